@@ -26,16 +26,16 @@ onEveryEngine("P3 repeated requests", (fixture) => {
     expect(await locks.forceRelease(name)).toBe(false);
   });
 
-  it("P3 a repeated acquire returns the current lease, with the same fencing token and expiry", async () => {
+  it("P3 a repeated acquire returns the current lease, with the same fencing token and the whole TTL", async () => {
     const name = fixture.name();
     const client = await fixture.warmClient();
     const lease = await client.locks.acquire(name, { ttlMs: 5000, attemptId: "attempt-of-p3" });
-    const endsAt = await recordEndsAt(fixture, name);
     await deliverTimes(3, lastRequest(client));
     const again = await fixture.client().locks.acquire(name, { ttlMs: 60_000, attemptId: "attempt-of-p3" });
     expect([again.fence, again.owner]).toEqual([lease.fence, lease.owner]);
-    expect(await recordEndsAt(fixture, name)).toBeCloseTo(endsAt, -1);
-    expect(again.remainingMs()).toBeLessThanOrEqual(0.99 * 5000 - 2);
+    expect(again.remainingMs()).toBeGreaterThan(50_000);
+    const { holders } = await client.locks.inspect(name);
+    expect(holders[0]?.expiresAt).toBeGreaterThanOrEqual(lease.fence / 1000 + 59_999);
     expect(await again.release()).toBe("released");
     expect(await readState(fixture, name)).toMatchObject({ ...FREE, lastFence: lease.fence });
   });

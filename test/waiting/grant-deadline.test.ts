@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
 import { enqueue, listeningClient } from "./queue.ts";
 
@@ -24,14 +24,13 @@ onEveryEngine("P1 the deadline of a lease from a notification", (fixture) => {
     },
   );
 
-  it("a lease that was granted long before the client learned of it is renewed once, for the whole TTL", async () => {
+  it("a grant whose first reply was lost has its whole TTL, without a renewal", async () => {
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "hang", afterExecuting: true });
     // The first try takes half of it.
     const lease = await locks.acquire(fixture.name(), { ttlMs: 1000 });
-    expect(lease.remainingMs()).toBeLessThan(500);
-    await vi.waitFor(() => expect(lease.remainingMs()).toBeGreaterThan(700), 2000);
+    expect(lease.remainingMs()).toBeGreaterThan(700);
     await sleep(600);
-    expect(network.requests).toHaveLength(3);
+    expect(network.requests).toHaveLength(2);
   });
 });

@@ -108,9 +108,10 @@ export const SCRIPTS: Mistakes = {
       replace: "",
     },
     "repeated-acquire-answers-whole-ttl": {
-      what: "A repeated acquire is answered with the TTL instead of the remaining time.",
-      find: "return done({ 'granted', mine.fence, mine.expiry - now, mine.owner, now })",
-      replace: "return done({ 'granted', mine.fence, a.ttl, mine.owner, now })",
+      what: "A repeated acquire is answered with the whole TTL, but the lease is not extended to it.",
+      find: "  if mine.expiry < now + a.ttl then\n",
+      replace:
+        "  if true then return done({ 'granted', mine.fence, a.ttl, mine.owner, now })\n  elseif false then\n",
     },
     "repeated-acquire-grants-anew": {
       what: "A repeated acquire gives its holder another fencing token.",

@@ -32,11 +32,13 @@ end
 
 local reply = { 'granted', a.ttl, a.owner, now }
 for i, r in ipairs(records) do
-  if r.attempt == a.attempt then
-    reply[2] = math.min(reply[2], r.expiry - now)
-  else
+  if r.attempt ~= a.attempt then
     grant(r, a, a.ttl, now, micros)
     write(r, now)
+  elseif r.expiry < now + a.ttl then
+    -- "granted" always means the whole ttl from now.
+    r.expiry, r.moved = now + a.ttl, r.head ~= '-'
+    commit(r, now)
   end
   reply[4 + i] = r.fence
 end

@@ -45,6 +45,12 @@ if mine then
   changed = changed or r.served
   -- The attempt asked for less at first, or its lease was downgraded.
   if a.weight > mine.weight then return done({ 'ended' }) end
+  -- "granted" always means the whole ttl from now. This confirms a reservation from the queue.
+  if mine.expiry < now + a.ttl then
+    mine.expiry = now + a.ttl
+    put_holder(r, a.attempt, mine)
+    changed, r.moved = true, r.head ~= '-'
+  end
   return done({ 'granted', mine.fence, mine.expiry - now, mine.owner, now })
 end
 if over(r, a.attempt, now) then return done({ 'ended' }) end
