@@ -42,7 +42,7 @@ export async function runClients(course: Course) {
   for (const name of "defghijk".slice(0, random.whole(2, clients))) {
     const client = simulation.addClient(name, { near: habits.hasty });
     const record = recorder.client(name, client.machine);
-    const choose = subject.connect({ client, keeps: habits.keeps, primitive, random, record });
+    const choose = subject.connect({ client, primitive, random, record });
     for (let caller = 1; caller <= random.whole(1, callers); caller++) {
       const id = `${name}.${caller}`;
       open.set(id, client.machine);
@@ -90,8 +90,6 @@ export interface Subject {
 
 export interface Joining {
   readonly client: SimulatedClient;
-  /** See {@link Habits}. */
-  readonly keeps: boolean;
   readonly primitive: PrimitiveName;
   /** Random numbers for the client's settings. */
   readonly random: Random;

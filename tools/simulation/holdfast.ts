@@ -14,7 +14,7 @@ export const PROMPT_MS = 1000;
 /** The longest delay of a message or timeout of a request, with a margin. */
 export const FELT_MS = 6000;
 
-type Own = Pick<Joining, "client" | "random"> & Partial<Pick<Joining, "keeps" | "record">>;
+type Own = Pick<Joining, "client" | "random"> & Partial<Pick<Joining, "record">>;
 
 /**
  * A client's own SDK.
@@ -23,7 +23,7 @@ type Own = Pick<Joining, "client" | "random"> & Partial<Pick<Joining, "keeps" | 
  */
 export function connect(
   sdk: Pick<Code, "createLocks" | "restStore">,
-  { client, keeps, random, record }: Own,
+  { client, random, record }: Own,
   over: (stores: core.Store[]) => core.Store = ([store]) => store as core.Store,
   hear?: core.EventListener,
 ): core.Locks {
@@ -34,8 +34,7 @@ export function connect(
     if (event.type === "extended") record?.renewed(event.name, event.fence);
     hear?.(event);
   };
-  const store = keeps ? { ...over(stores), staysOpen: true as const } : over(stores);
-  return sdk.createLocks({ store, clock, namespace: NAMESPACE, onEvent });
+  return sdk.createLocks({ store: over(stores), clock, namespace: NAMESPACE, onEvent });
 }
 
 export function holdfast(sdk: Pick<Code, "createLocks" | "restStore">): Subject {

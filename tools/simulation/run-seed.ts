@@ -8,7 +8,7 @@ import {
 import { runClients, type Subject } from "./clients.ts";
 import { asHistory } from "./faults-in-history.ts";
 import { type Code, holdfast } from "./holdfast.ts";
-import { type Kind, PRIMITIVE_NAMES, type PrimitiveName } from "./primitives.ts";
+import { type Kind, PRIMITIVE_NAMES } from "./primitives.ts";
 import { createRecorder } from "./recorder.ts";
 import type { RivalName } from "./rivals/index.ts";
 import type { Habits } from "./worker.ts";
@@ -71,8 +71,8 @@ export async function runSubject(subject: Subject, options: RunOptions): Promise
   const recorder = createRecorder(() => time.nowMs);
   const { history, write } = recorder;
   simulation.onFault((fault) => write(asHistory(fault)));
-  const habits = drawHabits(random, primitive);
-  if (!habits.keeps) subject.watch(simulation, write);
+  const habits = drawHabits(random);
+  subject.watch(simulation, write);
 
   const { until, atRest, troubles } = await runClients({
     subject,
@@ -113,9 +113,9 @@ export async function runSubject(subject: Subject, options: RunOptions): Promise
 /** Long enough for clocks to reach the allowed drift within one lease. */
 const LONGEST_TTL_MS = 30_000;
 
-function drawHabits(random: ReturnType<typeof createRandom>, primitive: PrimitiveName): Habits {
+function drawHabits(random: ReturnType<typeof createRandom>): Habits {
   const ttlMs = Math.ceil(random.magnitude(200, LONGEST_TTL_MS));
-  const habits = {
+  return {
     names: Array.from({ length: random.pick([1, 1, 2, 3, 10, 30]) }, (_, i) => `n${i + 1}`),
     ttlMs,
     holdMs: random.magnitude(0.5, ttlMs / 3),
@@ -123,5 +123,4 @@ function drawHabits(random: ReturnType<typeof createRandom>, primitive: Primitiv
     sparing: random.chance(0.25),
     hasty: random.chance(0.25),
   };
-  return { ...habits, keeps: habits.hasty && primitive === "mutex" && random.chance(0.5) };
 }

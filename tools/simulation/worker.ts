@@ -14,8 +14,6 @@ export interface Habits {
   readonly sparing: boolean;
   /** Whether clients near the server sometimes take a name again and again without a pause, past those who wait. */
   readonly hasty: boolean;
-  /** Whether these clients keep a mutex between two calls, as over TCP. The server does not know of each lease then. */
-  readonly keeps: boolean;
 }
 
 export interface Work {
@@ -44,9 +42,8 @@ export async function work({ client, choose, habits, random, record, done }: Wor
 
   async function inHaste(choice: Choice): Promise<void> {
     const { ttlMs } = habits;
-    const verb = habits.keeps ? "request" : "acquire";
     for (let times = random.whole(5, 20); times > 0 && !done(); times--)
-      await operation(choice, verb, { ttlMs, waitMs: Number.POSITIVE_INFINITY, fair: false }, 1);
+      await operation(choice, "acquire", { ttlMs, waitMs: Number.POSITIVE_INFINITY, fair: false }, 1);
   }
 
   async function operation(
@@ -72,8 +69,7 @@ export async function work({ client, choose, habits, random, record, done }: Wor
       ...(waits && !patient && maxWaiters !== undefined && { maxWaiters }),
       ...(waits && !patient && Number.isFinite(waitMs) && { waitMs }),
     });
-    // A mutex with metadata is not kept.
-    const asked = habits.keeps ? options : { ...options, metadata: op };
+    const asked = { ...options, metadata: op };
     try {
       if (verb === "request") {
         await choice.request?.(asked, async (held) => {

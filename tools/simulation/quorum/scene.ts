@@ -23,7 +23,6 @@ export function drawScene(random: Random) {
       pauseMs: random.magnitude(50, 1000),
       sparing: false,
       hasty: false,
-      keeps: false,
     },
     maxTtlMs,
     nodeTimeoutMs: Math.ceil(random.magnitude(500, 2000)),

@@ -115,13 +115,6 @@ export const CLIENT: Mistakes = {
     },
   },
   "queue/acquire.ts": {
-    "kept-with-its-token": {
-      what: "A client that keeps a mutex for its next call gives that the same fencing token.",
-      find: "fence: kept.fence + 1",
-      replace: "fence: kept.fence",
-      primitive: "mutex",
-      seed: 19,
-    },
     "cancel-leaves-its-place": {
       what: "A cancelled waiter stays in the queue.",
       find: "    const cancelled = attempt.cancel();",
