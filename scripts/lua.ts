@@ -92,7 +92,7 @@ const LOCKS: ScriptFolder = {
 };
 const JOBS: ScriptFolder = {
   folder: new URL("../packages/sdk/cron/scripts/", import.meta.url),
-  shared: ["task"],
+  shared: ["values", "ttl", "hash", "task", "job", "runs", "listing"],
   typeFrom: "../core/store/store.ts",
 };
 

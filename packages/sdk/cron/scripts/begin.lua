@@ -1,149 +1,267 @@
--- Starts an attempt at a task under a lease of the task's lock, or returns why it cannot. Without a lease, it only returns why.
+-- Starts an attempt at a task under a lease of the task's lock, or returns why it cannot. Without a lease, it
+-- only returns why.
 --
--- KEYS  task, job, order, runs: see task.lua
--- ARGV  1 fencing token of the lease, 0 without a lease  2 round within the lease  3 lock: "job" | "task"
---       4 maximum attempts, 0 for no limit  5 lockAtMostForMs  6 lockAtLeastForMs  7 keepForMs
---       8 scheduled time or "-"  9 cron expression  10 time zone  11 details of the run, as JSON  12 fingerprint
---       13 id of this call  14 "1" if the lock's holder is known to run this task
---       15 "1" if the call ends when the task is running  16 "1" if it ends when the lock is busy  17 occurrence
--- reply {"began", now, attempt, latest earlier scheduled time or "", 1 if the job must be added to the job list}
+-- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
+-- ARGV  see `args`
+-- reply {"began", now, attempt, previous scheduled time or "", 1 if the job must be added to the job list}
 --       | {"succeeded", now, attempt, end time, 1 if the result is stored, result}
---       | {"running", now, latest end time} | {"soon", now, earliest start time} | {"exhausted", now, attempts, error}
+--       | {"running", now, latest end time}
+--       | {"soon", now, earliest start time}
+--       | {"exhausted", now, attempts, error}
 --       | {"busy", now, when this call's turn comes, or "" if the call goes on}
---       | {"stale", now} | {"mismatch", now} | {"newer", now}: the record has a later version's format
+--       | {"stale", now}: a later attempt has started
+--       | {"mismatch", now}: the task has another fingerprint
+--       | {"newer", now}: a record has a later version's format
 --
--- One step, so that only one of two concurrent calls starts an attempt. A call that ends here is added to the job's history
--- in the same step.
+-- One step, so that only one of two concurrent calls starts an attempt. A call that ends here is added to the
+-- job's history in the same step.
 --@acknowledged began
---@include task
-local fence, round, under, most = tonumber(ARGV[1]), tonumber(ARGV[2]), ARGV[3], tonumber(ARGV[4])
-local at_most, at_least, keep_ms = tonumber(ARGV[5]), tonumber(ARGV[6]), tonumber(ARGV[7])
-local scheduled, schedule, mark, occurrence = ARGV[8], ARGV[9], ARGV[12], ARGV[17]
-local leased = fence > 0
-local now = clock()
-local t = read()
-if not t then return { 'newer', now } end
-local lifetime = math.max(keep_ms, at_most + 60000)
-local previous_run = run_id(t.fence, t.round)
+--@include values, ttl, hash, task, job, runs
+local args = {
+  -- 0 without a lease.
+  fence = tonumber(ARGV[1]),
+  round = tonumber(ARGV[2]),
+  -- "job" or "task".
+  lock = ARGV[3],
+  -- 0 for no limit.
+  max_attempts = tonumber(ARGV[4]),
+  lock_at_most_ms = tonumber(ARGV[5]),
+  lock_at_least_ms = tonumber(ARGV[6]),
+  keep_ms = tonumber(ARGV[7]),
+  -- nil for "-": the occurrence is not a time.
+  scheduled_at = tonumber(ARGV[8]),
+  schedule = ARGV[9],
+  time_zone = ARGV[10],
+  details = ARGV[11],
+  fingerprint = ARGV[12],
+  call_id = ARGV[13],
+  -- The holder of the lock is known to run this task.
+  held_for_task = ARGV[14] == '1',
+  -- Whether the call ends with such a reply, instead of waiting.
+  final_if_running = ARGV[15] == '1',
+  final_if_busy = ARGV[16] == '1',
+  occurrence = ARGV[17],
+}
 
-local function skip(cause)
-  add_run(ARGV[13], table.concat({ 'skipped:' .. cause, whole(t.tries), '0', whole(now), whole(now), scheduled, ARGV[11] }, ' '),
-    now, keep_ms)
+-- How long the client need not add the job to the job list again: LISTED_FOR_MS in job-list.ts.
+local LISTED_FOR_MS = 1800000
+
+local ttl_ms = running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
+local now = server_time()
+local task = read_task(KEYS[1])
+if not task then
+  return { 'newer', now }
+end
+if has_other_fingerprint(task, args.fingerprint) then
+  return { 'mismatch', now }
+end
+local job = read_job(KEYS[2], KEYS[3], KEYS[4])
+
+-- Refusals
+
+local function record_skip(reason)
+  local run = {
+    state = 'skipped:' .. reason,
+    attempt = task.attempts,
+    fence = 0,
+    started_at = now,
+    ended_at = now,
+    scheduled_at = args.scheduled_at,
+    details = args.details,
+  }
+  add_run(job, args.call_id, run, args.keep_ms)
 end
 
-if t.mark and t.mark ~= '' and mark ~= '' and t.mark ~= mark then return { 'mismatch', now } end
-local j = read_job()
-if t.phase == 'succeeded' then
-  if j then
-    if outdated(previous_run, t.phase) then
-      store_success(j, tonumber(t.ended), keep_ms)
-      retell(previous_run, t.phase, t.ended)
-    end
-    skip('succeeded')
+-- Returns when a refused call can start: at `free_at`, after the other occurrences that were refused.
+-- Schedulers deliver again only a few times, so runs that were refused together must not return together.
+local function next_turn(free_at)
+  if not job then
+    return free_at
   end
-  return { 'succeeded', now, t.tries, tonumber(t.ended), tonumber(t.kept), t.result }
-end
-if not j then return { 'newer', now } end
-
--- Returns when a call that was refused can start: after the run at `free`, and after the other occurrences that were refused
--- since the latest start. Schedulers deliver again only a few times, so runs that were refused together must not return together.
-local function turn(free)
-  local ids = redis.call('ZRANGE', order_key, -MOST_RUNS, -1)
-  local lines, refused, count = redis.call('HMGET', runs_key, unpack(ids)), {}, 0
-  for i = #ids, 1, -1 do
-    local line = lines[i] or ''
-    local state = string.match(line, '^%S*')
-    if state == 'skipped:overlap' or state == 'skipped:too-soon' then
-      local which = string.match(line, '{"occurrence":"(.-[^\\])"') or line
-      if not refused[which] then refused[which], count = true, count + 1 end
-    elseif string.sub(state, 1, 7) ~= 'skipped' then
-      break
-    end
-  end
-  return free + math.max(count - 1, 0) * at_most
+  local others = math.max(count_refused_occurrences(job) - 1, 0)
+  return free_at + others * args.lock_at_most_ms
 end
 
-local rescheduled = schedule ~= '' and (schedule ~= j.schedule or ARGV[10] ~= j.zone)
-local order = compare(t, fence, round)
--- A repeated request, or one whose first execution was stopped. The attempt has started, but later writes may be
--- missing.
-local again = t.phase == 'running' and leased and order == 0
-if t.phase == 'running' and not again then
-  -- A later fencing token of the same lock proves that the earlier lease has ended. Without a lease, or under another
-  -- lock, the run counts as active until its latest possible end.
-  local apart = not leased or t.under ~= under
-  local passed = t.under == 'job' and j.fence > t.fence
-  if apart and not passed and now < tonumber(t.ends_by) then
-    if ARGV[15] == '1' then skip('running') end
-    return { 'running', now, tonumber(t.ends_by) }
+local function refuse_as_succeeded()
+  -- The script that recorded the success may have been stopped before it updated the job.
+  if find_outdated_run(job, run_id(task), 'succeeded') then
+    record_job_success(job, task.ended_at, args.keep_ms)
+    end_run(job, run_id(task), { state = 'succeeded', ended_at = task.ended_at })
   end
-end
-if leased and order >= 0 and not again then return { 'stale', now } end
-if not leased then
-  if ARGV[14] == '1' then
-    if ARGV[15] == '1' then skip('running') end
-    return { 'running', now, now + at_most }
-  end
-  if ARGV[16] ~= '1' then return { 'busy', now, '' } end
-  skip('overlap')
-  return { 'busy', now, turn(now + at_most) }
+  record_skip('succeeded')
+  return { 'succeeded', now, task.attempts, task.ended_at, task.result_stored, task.result }
 end
 
-if not again then
-  if t.phase == 'running' then
-    retell(previous_run, 'abandoned', now)
-    t.phase, t.error = 'abandoned', ''
-    redis.call('HSET', task_key, 'state', t.phase, 'fault', '', 'ended', whole(now))
-  elseif t.tries > 0 then
-    retell(previous_run, t.phase, t.ended, nil, t.error)
+local function refuse_as_running(deadline)
+  if args.final_if_running then
+    record_skip('running')
   end
-  if most > 0 and t.tries >= most then
-    skip('exhausted')
-    return { 'exhausted', now, t.tries, t.error or '' }
-  end
-  if j.closed > now and j.holder ~= occurrence then
-    if ARGV[16] ~= '1' then return { 'soon', now, j.closed } end
-    skip('too-soon')
-    return { 'soon', now, turn(j.closed) }
-  end
-
-  if not t.prior then
-    t.prior = ''
-    -- None of the times since then was due if the job had another schedule.
-    if j.latest and not rescheduled and scheduled ~= '-' and tonumber(j.latest) < tonumber(scheduled) then t.prior = j.latest end
-  end
-  -- Block other occurrences first. If the script is stopped here, this one starts a little later. In the other order,
-  -- another occurrence could start too early.
-  if job_key and at_least > 0 and now + at_least > j.closed then
-    ensure_ttl(job_key, lifetime, BLANK_HASH)
-    redis.call('HSET', job_key, 'held', whole(now + at_least), 'holder', occurrence)
-  end
-  t.tries, t.started = t.tries + 1, now
-  keep_task(t, lifetime)
-  redis.call('HSET', task_key, 'state', 'running', 'attempt', whole(t.tries), 'fence', ARGV[1], 'round', ARGV[2],
-    'started', whole(now), 'lasts', whole(now + at_most), 'lock', under, 'before', t.prior, 'print', mark, 'fault', '')
+  return { 'running', now, deadline }
 end
 
--- A repeated request reports the job as unlisted again, since the first one may have been stopped before it was added.
-local unlisted = job_key and (again or tonumber(j.listed or 0) < now)
-if job_key then
-  local updates = {}
-  local function set(name, value)
-    updates[#updates + 1] = name
-    updates[#updates + 1] = value
+local function refuse_as_busy()
+  if not args.final_if_busy then
+    return { 'busy', now, '' }
   end
-  if schedule ~= '' then
-    set('cron', schedule)
-    set('zone', ARGV[10])
-    set('kept_until', whole(now + lifetime))
-  end
-  if rescheduled then set('since', whole(now)) end
-  if under == 'job' and fence > j.fence then set('fence', ARGV[1]) end
-  if unlisted then set('listed', whole(now + 1800000)) end
-  if scheduled ~= '-' and tonumber(scheduled) > tonumber(j.latest or 0) then set('latest', scheduled) end
-  ensure_ttl(job_key, lifetime, BLANK_HASH)
-  if #updates > 0 then redis.call('HSET', job_key, unpack(updates)) end
+  record_skip('overlap')
+  return { 'busy', now, next_turn(now + args.lock_at_most_ms) }
 end
-add_run(run_id(fence, round), table.concat({ 'running', whole(t.tries), ARGV[1], whole(t.started), '0', scheduled, ARGV[11] }, ' '),
-  t.started, lifetime)
-return { 'began', now, t.tries, t.prior, unlisted and 1 or 0 }
+
+local function refuse_as_too_soon()
+  if not args.final_if_busy then
+    return { 'soon', now, job.reserved_until }
+  end
+  record_skip('too-soon')
+  return { 'soon', now, next_turn(job.reserved_until) }
+end
+
+-- Whether the task's latest attempt may still be running. A later fencing token of the same lock proves that
+-- its lease has ended. Without that proof, it counts until its deadline.
+local function may_still_run()
+  if task.state ~= 'running' then
+    return false
+  end
+  if args.fence > 0 and args.lock == task.lock then
+    return false
+  end
+  if task.lock == 'job' and job and job.fence > task.fence then
+    return false
+  end
+  return now < task.deadline
+end
+
+local function is_reserved_for_other()
+  return job and job.reserved_until > now and job.reserved_for ~= args.occurrence
+end
+
+-- Starting
+
+-- Records the end of the task's latest attempt where a crash or a stopped script has left that undone.
+local function close_previous_attempt()
+  if task.state == 'running' then
+    end_run(job, run_id(task), { state = 'abandoned', ended_at = now })
+    write_task(task, { state = 'abandoned', ended_at = now, error = '' })
+    task.error = ''
+  elseif task.attempts > 0 then
+    end_run(job, run_id(task), { state = task.state, ended_at = task.ended_at, error = task.error })
+  end
+end
+
+local function has_new_schedule()
+  return args.schedule ~= '' and (args.schedule ~= job.schedule or args.time_zone ~= job.time_zone)
+end
+
+-- Returns the latest scheduled time that was started before this one, or "".
+local function find_previous_time()
+  -- If the job had another schedule, none of the times since then was due.
+  if not job or not job.latest_time or not args.scheduled_at or has_new_schedule() then
+    return ''
+  end
+  if job.latest_time >= args.scheduled_at then
+    return ''
+  end
+  return whole(job.latest_time)
+end
+
+local function reserve_job()
+  local reserved_until = now + args.lock_at_least_ms
+  if job and args.lock_at_least_ms > 0 and reserved_until > job.reserved_until then
+    write_job(job, { reserved_until = reserved_until, reserved_for = args.occurrence }, ttl_ms)
+  end
+end
+
+-- Returns the new attempt.
+local function start_attempt()
+  local attempt = {
+    state = 'running',
+    attempts = task.attempts + 1,
+    fence = args.fence,
+    round = args.round,
+    started_at = now,
+    deadline = now + args.lock_at_most_ms,
+    lock = args.lock,
+    previous_time = task.previous_time or find_previous_time(),
+    fingerprint = args.fingerprint,
+    error = '',
+  }
+  -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
+  -- the other order, another occurrence could start too early.
+  reserve_job()
+  set_task_ttl(task, ttl_ms)
+  write_task(task, attempt)
+  return attempt
+end
+
+local function update_job(must_be_listed)
+  local changes = {}
+  if args.schedule ~= '' then
+    changes.schedule = args.schedule
+    changes.time_zone = args.time_zone
+    changes.scheduled_until = now + ttl_ms
+  end
+  if has_new_schedule() then
+    changes.scheduled_since = now
+  end
+  if args.lock == 'job' and args.fence > job.fence then
+    changes.fence = args.fence
+  end
+  if must_be_listed then
+    changes.listed_until = now + LISTED_FOR_MS
+  end
+  if args.scheduled_at and args.scheduled_at > (job.latest_time or 0) then
+    changes.latest_time = args.scheduled_at
+  end
+  write_job(job, changes, ttl_ms)
+end
+
+-- Does the writes that follow the start of an attempt, and returns the reply.
+local function report_start(attempt, must_be_listed)
+  if not job then
+    return { 'began', now, attempt.attempts, attempt.previous_time, 0 }
+  end
+  update_job(must_be_listed)
+  local run = {
+    state = 'running',
+    attempt = attempt.attempts,
+    fence = attempt.fence,
+    started_at = attempt.started_at,
+    scheduled_at = args.scheduled_at,
+    details = args.details,
+  }
+  add_run(job, run_id(attempt), run, ttl_ms)
+  return { 'began', now, attempt.attempts, attempt.previous_time, must_be_listed and 1 or 0 }
+end
+
+-- The decision
+
+if task.state == 'succeeded' then
+  return refuse_as_succeeded()
+end
+if KEYS[2] and not job then
+  return { 'newer', now }
+end
+if task.state == 'running' and is_same_attempt(args, task) then
+  -- A repeated request. Its first execution may have been stopped before the later writes, or the listing.
+  return report_start(task, true)
+end
+if may_still_run() then
+  return refuse_as_running(task.deadline)
+end
+if args.fence == 0 then
+  if args.held_for_task then
+    return refuse_as_running(now + args.lock_at_most_ms)
+  end
+  return refuse_as_busy()
+end
+if not is_later_attempt(args, task) then
+  return { 'stale', now }
+end
+close_previous_attempt()
+if args.max_attempts > 0 and task.attempts >= args.max_attempts then
+  record_skip('exhausted')
+  return { 'exhausted', now, task.attempts, task.error or '' }
+end
+if is_reserved_for_other() then
+  return refuse_as_too_soon()
+end
+return report_start(start_attempt(), job and job.listed_until < now)

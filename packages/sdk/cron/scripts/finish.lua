@@ -1,60 +1,106 @@
 -- Records the end of an attempt, or withdraws one that never ran.
 --
--- KEYS  task, job, order, runs: see task.lua
--- ARGV  1 fencing token  2 round  3 state: "succeeded" | "failed" | "abandoned" | "withdrawn"  4 result, as JSON
---       5 1 if the result is stored, else 0  6 error  7 keepForMs  8 details of the run, as JSON  9 lockAtMostForMs
--- reply {"recorded", now} | {"stale", now}: a later attempt has started, or another one has succeeded
---       | {"newer", now}: the record has a later version's format
+-- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
+-- ARGV  see `args`
+-- reply {"recorded", now}
+--       | {"stale", now}: a later attempt has started, or another one has succeeded
+--       | {"newer", now}: the task's record has a later version's format
 --
 -- One step, so that an attempt cannot overwrite a later one.
 --@acknowledged recorded
---@include task
-local fence, round, to, keep_ms = tonumber(ARGV[1]), tonumber(ARGV[2]), ARGV[3], tonumber(ARGV[7])
-local now = clock()
-local t = read()
-if not t then return { 'newer', now } end
-local order = compare(t, fence, round)
-if order > 0 or order < 0 and t.phase == 'succeeded' then return { 'stale', now } end
-local lifetime = math.max(keep_ms, tonumber(ARGV[9]) + 60000)
-local id = run_id(fence, round)
-local j = read_job()
--- If the job's record has a later format, leave the history alone. The task's record can still be written.
-if not j then job_key = nil end
+--@include values, ttl, hash, task, job, runs
+local args = {
+  fence = tonumber(ARGV[1]),
+  round = tonumber(ARGV[2]),
+  -- "succeeded", "failed", "abandoned" or "withdrawn".
+  state = ARGV[3],
+  result = ARGV[4],
+  result_stored = tonumber(ARGV[5]),
+  error = ARGV[6],
+  keep_ms = tonumber(ARGV[7]),
+  details = ARGV[8],
+  lock_at_most_ms = tonumber(ARGV[9]),
+}
 
-if to == 'withdrawn' then
-  if order == 0 and t.phase ~= 'running' then return { 'recorded', now } end
-  local tries, phase = t.tries, t.phase or 'idle'
-  if order == 0 then
-    tries = tries - 1
-    phase = tries > 0 and 'failed' or 'idle'
-    if job_key then
-      redis.call('HDEL', runs_key, id)
-      redis.call('ZREM', order_key, id)
-      -- An earlier attempt has run, so lockAtLeastForMs still counts.
-      if tries == 0 and j.fence == fence then redis.call('HDEL', job_key, 'held', 'holder') end
+local now = server_time()
+local task = read_task(KEYS[1])
+if not task then
+  return { 'newer', now }
+end
+-- False if the attempt's `begin` has not arrived, or its record was lost.
+local has_begun = is_same_attempt(args, task)
+if is_later_attempt(task, args) or (task.state == 'succeeded' and not has_begun) then
+  return { 'stale', now }
+end
+-- If the job's record has a later format, it is nil and left alone. The task's record can still be written.
+local job = read_job(KEYS[2], KEYS[3], KEYS[4])
+
+-- Keeps this attempt's token and round, so that a delayed `begin` is refused as stale.
+local function record_withdrawal(state, attempts)
+  ensure_ttl(task.key, BLANK_HASH, running_ttl_ms(args.keep_ms, args.lock_at_most_ms))
+  write_task(task, { state = state, attempts = attempts, fence = args.fence, round = args.round })
+end
+
+local function withdraw_begun_attempt()
+  local earlier_attempts = task.attempts - 1
+  if job then
+    drop_runs(job, { run_id(args) })
+    -- If an earlier attempt has run, lockAtLeastForMs still counts.
+    if earlier_attempts == 0 and job.fence == args.fence then
+      end_job_reservation(job)
     end
-  elseif phase == 'running' then
-    -- The earlier attempt has lost its lease. `begin` would have marked it as abandoned.
-    retell(run_id(t.fence, t.round), 'abandoned', now)
-    phase = 'abandoned'
   end
-  -- Store this attempt's token and round, so that a delayed `begin` is refused as stale.
-  ensure_ttl(task_key, lifetime, BLANK_HASH)
-  redis.call('HSET', task_key, 'state', phase, 'attempt', whole(tries), 'fence', ARGV[1], 'round', ARGV[2])
-  return { 'recorded', now }
+  record_withdrawal(earlier_attempts > 0 and 'failed' or 'idle', earlier_attempts)
 end
 
--- A success counts even if the attempt was given up, unless another one has started. If the attempt's record was lost,
--- this request replaces it.
-if order == 0 and t.phase == to then
-  now = tonumber(t.ended)
-elseif order == 0 and t.phase ~= 'running' and to ~= 'succeeded' then
-  return { 'recorded', now }
-else
-  keep_task(t, keep_ms)
-  redis.call('HSET', task_key, 'state', to, 'attempt', whole(math.max(t.tries, 1)), 'fence', ARGV[1], 'round', ARGV[2],
-    'ended', whole(now), 'result', ARGV[4], 'kept', ARGV[5], 'fault', ARGV[6])
+local function withdraw_missing_attempt()
+  if task.state == 'running' then
+    -- The earlier attempt has lost its lease. `begin` would have marked it as abandoned.
+    end_run(job, run_id(task), { state = 'abandoned', ended_at = now })
+    record_withdrawal('abandoned', task.attempts)
+  else
+    record_withdrawal(task.state or 'idle', task.attempts)
+  end
 end
-if to == 'succeeded' then store_success(j, now, keep_ms) else store_failure(j, now, ARGV[6], keep_ms) end
-retell(id, to, now, ARGV[8])
+
+local function record_in_task()
+  set_task_ttl(task, args.keep_ms)
+  write_task(task, {
+    state = args.state,
+    attempts = math.max(task.attempts, 1),
+    fence = args.fence,
+    round = args.round,
+    ended_at = now,
+    result = args.result,
+    result_stored = args.result_stored,
+    error = args.error,
+  })
+end
+
+local function record_in_job(ended_at)
+  if args.state == 'succeeded' then
+    record_job_success(job, ended_at, args.keep_ms)
+  else
+    record_job_failure(job, ended_at, args.error, args.keep_ms)
+  end
+  end_run(job, run_id(args), { state = args.state, ended_at = ended_at, details = args.details })
+end
+
+if has_begun and task.state == args.state then
+  -- A repeated request. Its first execution may have been stopped before it updated the job.
+  record_in_job(task.ended_at)
+  return { 'recorded', task.ended_at }
+end
+-- The attempt has ended in another way. Only a success counts even then.
+if has_begun and task.state ~= 'running' and args.state ~= 'succeeded' then
+  return { 'recorded', now }
+end
+if args.state ~= 'withdrawn' then
+  record_in_task()
+  record_in_job(now)
+elseif has_begun then
+  withdraw_begun_attempt()
+else
+  withdraw_missing_attempt()
+end
 return { 'recorded', now }

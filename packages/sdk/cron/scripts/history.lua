@@ -1,29 +1,40 @@
--- Returns the latest runs of jobs, newest first.
+-- Returns jobs with their latest runs, newest first.
 --
 -- KEYS  for each job: its record, the order of its runs, its runs; at most 15 jobs
--- ARGV  1 number of runs per job
--- reply {now, {cron expression, time zone, time of the latest success, since when it has this schedule, until when it has it
---       without another run, time and error of the latest failure, id, run, ...}
---       or {"newer"}: the job's record has a later version's format, ...}
+-- ARGV  1 the number of runs for each job
+-- reply {now, job, ...}, where a job is
+--       {schedule, time zone, time of the latest success, since when it has this schedule, until when it has
+--       it without another run, time of the latest failure, its error, id of a run, its line, ...}
+--       | {"newer"}: the job's record has a later version's format
 --
--- One step, since a run could be removed between two.
-local time = redis.call('TIME')
-local reply = { time[1] * 1000 + math.floor(time[2] / 1000) }
-for i = 1, #KEYS, 3 do
-  local about = redis.pcall('HMGET', KEYS[i], 'cron', 'zone', 'success', 'since', 'kept_until', 'failure', 'fault', 'format')
-  if about.err and not string.find(about.err, 'WRONGTYPE', 1, true) then return about end
-  local lines = {}
-  if about.err or about[8] and about[8] ~= '1' then
-    lines[1] = 'newer'
-  else
-    for n = 1, 7 do lines[n] = about[n] or '' end
-    local ids = redis.call('ZRANGE', KEYS[i + 1], '-' .. ARGV[1], -1)
-    local runs = #ids > 0 and redis.call('HMGET', KEYS[i + 2], unpack(ids)) or {}
-    for n = #ids, 1, -1 do
-      lines[#lines + 1] = ids[n]
-      lines[#lines + 1] = runs[n] or ''
-    end
+-- One step, since a run could be dropped between two.
+--@include values, ttl, hash, job, runs
+local run_count = tonumber(ARGV[1])
+local KEYS_PER_JOB = 3
+
+local function describe_job(job)
+  if not job then
+    return { 'newer' }
   end
-  reply[#reply + 1] = lines
+  local row = {
+    job.schedule or '',
+    job.time_zone or '',
+    job.succeeded_at or '',
+    job.scheduled_since or '',
+    job.scheduled_until or '',
+    job.failed_at or '',
+    job.error or '',
+  }
+  local ids, lines = read_latest_runs(job, run_count)
+  for i = #ids, 1, -1 do
+    table.insert(row, ids[i])
+    table.insert(row, lines[i] or '')
+  end
+  return row
+end
+
+local reply = { server_time() }
+for i = 1, #KEYS, KEYS_PER_JOB do
+  table.insert(reply, describe_job(read_job(KEYS[i], KEYS[i + 1], KEYS[i + 2])))
 end
 return reply

@@ -2,23 +2,40 @@
 --
 -- KEYS  the tasks, at most 50
 -- ARGV  1 "1" to include results
--- reply {now, {state, attempt, start time, end time, latest end time, 1 if the result is stored, error, result, fencing token, round, lock}
---       or {} if there is no record or {"newer"}: the record has a later version's format, ...}
+-- reply {now, task, ...}, where a task is
+--       {state, attempts, start time, end time, deadline, "1" if the result is stored, error, result,
+--       fencing token, round, lock}
+--       | {}: there is no record
+--       | {"newer"}: the record has a later version's format
 --
 -- One step, so that all records are of the same moment.
-local time = redis.call('TIME')
-local reply = { time[1] * 1000 + math.floor(time[2] / 1000) }
-for i, key in ipairs(KEYS) do
-  local found = redis.pcall('HMGET', key, 'state', 'attempt', 'started', 'ended', 'lasts', 'kept', 'fault', 'result', 'fence',
-    'round', 'lock', 'format')
-  if found.err and not string.find(found.err, 'WRONGTYPE', 1, true) then return found end
-  if found.err or found[12] and found[12] ~= '1' then
-    reply[i + 1] = { 'newer' }
-  else
-    for n = 1, 11 do found[n] = found[n] or '' end
-    if ARGV[1] ~= '1' then found[8] = '' end
-    found[12] = nil
-    reply[i + 1] = found[1] ~= '' and found or {}
+--@include values, ttl, hash, task
+local with_results = ARGV[1] == '1'
+
+local function describe_task(task)
+  if not task then
+    return { 'newer' }
   end
+  if not task.state then
+    return {}
+  end
+  return {
+    task.state,
+    task.attempts,
+    task.started_at or '',
+    task.ended_at or '',
+    task.deadline or '',
+    whole(task.result_stored or 0),
+    task.error or '',
+    with_results and task.result or '',
+    whole(task.fence),
+    task.round,
+    task.lock or '',
+  }
+end
+
+local reply = { server_time() }
+for _, key in ipairs(KEYS) do
+  table.insert(reply, describe_task(read_task(key)))
 end
 return reply

@@ -1,17 +1,29 @@
 -- Allows a failed task to run again, with all of its attempts.
 --
--- KEYS  task, job, order, runs: see task.lua
+-- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
 -- reply {"reopened" | "succeeded" | "running" | "unknown", now}
 --       | {"newer", now}: the record has a later version's format
 --
--- One step, since an attempt could start between two. Token and round stay, so that delayed requests are still refused.
---@include task
-local now = clock()
-local t = read()
-if not t then return { 'newer', now } end
-if not t.phase then return { 'unknown', now } end
-if t.phase == 'succeeded' then return { 'succeeded', now } end
-if t.phase == 'running' and now < tonumber(t.ends_by) then return { 'running', now } end
-if t.phase == 'running' then retell(run_id(t.fence, t.round), 'abandoned', now) end
-redis.call('HSET', task_key, 'state', 'idle', 'attempt', '0')
+-- One step, since an attempt could start between two. Token and round stay, so that delayed requests are
+-- still refused.
+--@include values, ttl, hash, task, job, runs
+local now = server_time()
+local task = read_task(KEYS[1])
+if not task then
+  return { 'newer', now }
+end
+if not task.state then
+  return { 'unknown', now }
+end
+if task.state == 'succeeded' then
+  return { 'succeeded', now }
+end
+if task.state == 'running' then
+  if now < task.deadline then
+    return { 'running', now }
+  end
+  local job = read_job(KEYS[2], KEYS[3], KEYS[4])
+  end_run(job, run_id(task), { state = 'abandoned', ended_at = now })
+end
+write_task(task, { state = 'idle', attempts = 0 })
 return { 'reopened', now }

@@ -1,26 +1,39 @@
--- Changes the job list. With the list, the cost of finding jobs does not depend on the number of their runs.
+-- Changes the job list.
 --
--- KEYS  1 the names, each with the prefix "="  2 the progress of the scan for unlisted jobs
+-- KEYS  1 the names  2 the progress of the scan for unlisted jobs
 -- ARGV  1 "add" | "drop" | "scanned"  2 TTL in ms
---       3 for "scanned": the cursor to continue with, "0" at the end; otherwise the first name  4.. more names
+--       3.. the names; for "scanned", the cursor to continue with, "0" at the end
 -- reply 1
 --
 -- One step, so that the list always has a TTL.
---@include task
-local names_key, scan_key, ms = KEYS[1], KEYS[2], tonumber(ARGV[2])
-if ARGV[1] == 'scanned' then
-  redis.call('SET', scan_key, ARGV[3], 'PX', ARGV[2])
-  return 1
+--@include values, ttl, listing
+local names_key, scan_key = KEYS[1], KEYS[2]
+local action, ttl_ms = ARGV[1], tonumber(ARGV[2])
+local words = { unpack(ARGV, 3) }
+
+local function add_names(names)
+  local scored_members = {}
+  for _, name in ipairs(names) do
+    table.insert(scored_members, '0')
+    table.insert(scored_members, encode_job_name(name))
+  end
+  ensure_ttl(names_key, BLANK_SET, ttl_ms)
+  redis.call('ZADD', names_key, unpack(scored_members))
 end
-local members = {}
-for i = 3, #ARGV do
-  if ARGV[1] == 'add' then members[#members + 1] = '0' end
-  members[#members + 1] = '=' .. ARGV[i]
-end
-if ARGV[1] == 'add' then
-  ensure_ttl(names_key, ms, BLANK_SET)
-  redis.call('ZADD', names_key, unpack(members))
-else
+
+local function drop_names(names)
+  local members = {}
+  for _, name in ipairs(names) do
+    table.insert(members, encode_job_name(name))
+  end
   redis.call('ZREM', names_key, unpack(members))
+end
+
+if action == 'add' then
+  add_names(words)
+elseif action == 'drop' then
+  drop_names(words)
+else
+  redis.call('SET', scan_key, words[1], 'PX', whole(ttl_ms))
 end
 return 1

@@ -14,8 +14,9 @@ export const JOBS: Mistakes = {
   "../cron/scripts/task.lua": {
     "lifetime-last": {
       what: "A new record gets its TTL in a second step.",
-      find: "    create(task_key, ms, BLANK_HASH)",
-      replace: "    redis.call('HSET', task_key, '-', '')\n    redis.call('PEXPIRE', task_key, whole(ms))",
+      find: "    create_key(task.key, BLANK_HASH, ttl_ms)",
+      replace:
+        "    redis.call('HSET', task.key, '-', '')\n    redis.call('PEXPIRE', task.key, whole(ttl_ms))",
       primitive: "once",
       seed: 11,
     },
@@ -23,33 +24,29 @@ export const JOBS: Mistakes = {
   "../cron/scripts/begin.lua": {
     "success-forgotten": {
       what: "A task that has succeeded begins again.",
-      find: "if t.phase == 'succeeded' then",
-      replace: "if t.phase == 'succeeded' and not leased then",
+      find: "if task.state == 'succeeded' then",
+      replace: "if task.state == 'succeeded' and args.fence == 0 then",
       primitive: "once",
       seed: 1,
     },
     "too-soon-for-nobody": {
       what: "lockAtLeastForMs delays no other run.",
-      find: "if j.closed > now and",
-      replace: "if j.closed > now + 3600000 and",
+      find: "job.reserved_until > now and",
+      replace: "job.reserved_until > now + 3600000 and",
       primitive: "cron",
       seed: 2,
     },
     "hold-shortened": {
       what: "The period of lockAtLeastForMs starts at 0 instead of at the attempt.",
-      find: "'held', whole(now + at_least)",
-      replace: "'held', whole(now)",
+      find: "{ reserved_until = reserved_until,",
+      replace: "{ reserved_until = now,",
       primitive: "cron",
       seed: 2,
     },
     "hold-last": {
       what: "Other occurrences are blocked only after the attempt has started.",
-      find: "  if job_key and at_least > 0 and now + at_least > j.closed then",
-      replace:
-        "  keep_task(t, lifetime)\n" +
-        "  redis.call('HSET', task_key, 'state', 'running', 'attempt', whole(t.tries + 1), 'fence', ARGV[1], 'round', ARGV[2]," +
-        " 'started', whole(now), 'lasts', whole(now + at_most), 'lock', under, 'before', t.prior, 'print', mark, 'fault', '')\n" +
-        "  if job_key and at_least > 0 and now + at_least > j.closed then",
+      find: "  reserve_job()\n  set_task_ttl(task, ttl_ms)\n  write_task(task, attempt)\n",
+      replace: "  set_task_ttl(task, ttl_ms)\n  write_task(task, attempt)\n  reserve_job()\n",
       primitive: "cron",
       seed: 115,
     },
@@ -57,24 +54,24 @@ export const JOBS: Mistakes = {
   "../cron/scripts/finish.lua": {
     "result-lost": {
       what: "The result is not stored.",
-      find: "'result', ARGV[4], 'kept'",
-      replace: "'result', '', 'kept'",
+      find: "    result = args.result,",
+      replace: "    result = '',",
       primitive: "once",
       seed: 1,
     },
     "result-after-state": {
       what: "A success is written in two steps, and the script may be stopped between them.",
-      find: "  redis.call('HSET', task_key, 'state', to, 'attempt', ",
+      find: "  set_task_ttl(task, args.keep_ms)\n",
       replace:
-        "  redis.call('HSET', task_key, 'state', to, 'fence', ARGV[1], 'round', ARGV[2], 'ended', whole(now), 'kept', '1')\n" +
-        "  redis.call('HSET', task_key, 'state', to, 'attempt', ",
+        "  set_task_ttl(task, args.keep_ms)\n  write_task(task, { state = args.state, fence = args.fence, round = args.round, ended_at = now, result_stored = 1 })\n",
       primitive: "once",
       seed: 6,
     },
     "history-first": {
       what: "A success is written to the history before the task's record.",
-      find: "if order == 0 and t.phase == to then",
-      replace: "retell(id, to, now, ARGV[8])\nif order == 0 and t.phase == to then",
+      find: "  record_in_task()\n  record_in_job(now)\n",
+      replace:
+        "  end_run(job, run_id(args), { state = args.state, ended_at = now, details = args.details })\n  record_in_task()\n  record_in_job(now)\n",
       primitive: "cron",
       seed: 11,
     },
