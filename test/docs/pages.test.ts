@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { dirname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { OPTIONS } from "../../packages/sdk/core/options.ts";
+import { OPTIONS } from "../../packages/sdk/core/lease/options.ts";
 import { blocksOf, examplesOf } from "./markdown.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { OPTIONS } from "../../packages/sdk/core/options.ts";
+import { OPTIONS } from "../../packages/sdk/core/lease/options.ts";
 import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import * as limits from "./limits.ts";
 import {

@@ -1,5 +1,5 @@
 import type { LossReason } from "./errors.ts";
-import type { LeaseMode, ReleaseOutcome } from "./lease.ts";
+import type { LeaseMode, ReleaseOutcome } from "./values.ts";
 
 /** The kind of request that an event is about. */
 export type Verb = "acquire" | "extend" | "release" | "inspect" | "latch";

@@ -1,5 +1,8 @@
+export type { LockVerbs } from "./client/calls.ts";
+export type { LocksOptions } from "./client/context.ts";
 export { type Clock, systemClock } from "./clock.ts";
 export type { LockKind } from "./commands/target.ts";
+export { createLocks, type Locks } from "./create-locks.ts";
 export {
   type ErrorCode,
   HoldfastError,
@@ -9,8 +12,6 @@ export {
   type WaitState,
 } from "./errors.ts";
 export type { EventListener, LockEvent, NodeVote, RetryReason, StoreNotice } from "./events.ts";
-export type { LocksOptions } from "./kinds/context.ts";
-export { createLocks, type Locks } from "./kinds/create-locks.ts";
 export type { CampaignOptions, Election, Leader, Leadership, ObserveOptions } from "./kinds/election.ts";
 export {
   createGuard,
@@ -26,9 +27,8 @@ export type { CountDownOptions, Latch, LatchOptions, LatchWaitOptions } from "./
 export type { Mutexes } from "./kinds/mutexes.ts";
 export type { ReadWriteLock } from "./kinds/read-write.ts";
 export type { Semaphore, Weight } from "./kinds/semaphore.ts";
-export type { LockVerbs } from "./kinds/verbs.ts";
-export type { Json, Lease, LeaseJSON, LeaseMode, ReleaseOutcome } from "./lease.ts";
-export type { AcquireOptions, DefaultOptions, Renewal, TryAcquireOptions } from "./options.ts";
+export type { Lease, LeaseJSON } from "./lease/lease.ts";
+export type { AcquireOptions, DefaultOptions, Renewal, TryAcquireOptions } from "./lease/options.ts";
 export type { NodeHealth, NodeState } from "./quorum/leases.ts";
 export type { QuorumOptions } from "./quorum/options.ts";
 export { type HealthOptions, type QuorumStore, quorumStore } from "./quorum/quorum-store.ts";
@@ -58,3 +58,4 @@ export { restStore } from "./store/rest-store.ts";
 export type { RetryPolicy } from "./store/retry.ts";
 export { within } from "./store/retry.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "./store/store.ts";
+export type { Json, LeaseMode, ReleaseOutcome } from "./values.ts";

@@ -1,10 +1,10 @@
 export { guardSignal, onAbort } from "../abort.ts";
 export { checkFlag, checkKnown, checkMetadata, checkMs, checkSignal, checkWhole } from "../check.ts";
+export type { ClientOptions } from "../client/context.ts";
 export { chance, checkClock, sleep } from "../clock.ts";
+export { createLocksOver } from "../create-locks.ts";
 export { CrossSlotError, UnacknowledgedError } from "../errors.ts";
 export { type EventListener, notify } from "../events.ts";
-export type { ClientOptions } from "../kinds/context.ts";
-export { createLocksOver } from "../kinds/create-locks.ts";
 export { type CleanUp, type CleanUpContext, createCleanUp } from "../lease/clean-up.ts";
 export { keepAlive } from "../lease/held-lease.ts";
 export { LIMITS, type Range, READ_WRITE_CAPACITY, TOKEN_PATTERN } from "../limits.ts";

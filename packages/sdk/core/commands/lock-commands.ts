@@ -1,8 +1,8 @@
 import type { HoldfastError } from "../errors.ts";
 import type { Emit } from "../events.ts";
-import type { LeaseMode } from "../lease.ts";
 import { keyPattern, nameOf } from "../names.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
+import type { LeaseMode } from "../values.ts";
 import { latchChannel, storedChannel } from "./channels.ts";
 import { isCommandStore } from "./connection.ts";
 import { type LeaseCommands, type LeaseCommandsOfStore, leaseCommands } from "./lease-commands.ts";

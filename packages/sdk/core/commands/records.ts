@@ -1,5 +1,5 @@
-import type { Json, LeaseMode } from "../lease.ts";
 import { checkNamespace, keyPattern, nameOf } from "../names.ts";
+import type { Json, LeaseMode } from "../values.ts";
 import { decodeMetadata, decodeMode } from "./replies.ts";
 import type { LockKind } from "./target.ts";
 

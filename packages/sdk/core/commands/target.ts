@@ -1,5 +1,5 @@
 import type { Clock } from "../clock.ts";
-import type { LeaseMode } from "../lease.ts";
+import type { LeaseMode } from "../values.ts";
 import { storedChannel } from "./channels.ts";
 
 /** One attempt of one prospective holder. */

@@ -1,8 +1,8 @@
+import type { LocksOptions } from "../client/context.ts";
 import { systemClock } from "../clock.ts";
 import { hasCode, invalid } from "../errors.ts";
-import type { LocksOptions } from "../kinds/context.ts";
 import type { Mutexes } from "../kinds/mutexes.ts";
-import type { Lease } from "../lease.ts";
+import type { Lease } from "../lease/lease.ts";
 import { leanRestStore as restStore } from "../store/rest-store.ts";
 import type { Store } from "../store/store.ts";
 

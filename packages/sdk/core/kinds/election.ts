@@ -1,12 +1,13 @@
 import { abortWith, onAbort } from "../abort.ts";
 import { checkKnown, checkMs, checkSignal } from "../check.ts";
+import type { LocksContext } from "../client/context.ts";
 import { chance, sleep } from "../clock.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { mutex } from "../commands/target.ts";
-import { disposable, type Json, type ReleaseOutcome } from "../lease.ts";
-import { parseOptions } from "../options.ts";
+import { disposable } from "../disposable.ts";
+import { parseOptions } from "../lease/options.ts";
 import { acquire } from "../queue/acquire.ts";
-import type { LocksContext } from "./context.ts";
+import type { Json, ReleaseOutcome } from "../values.ts";
 import { type Holder, inspection } from "./inspection.ts";
 
 export interface CampaignOptions {

@@ -3,9 +3,9 @@ import type { Clock } from "../clock.ts";
 import { type LockCommands, noLock } from "../commands/lock-commands.ts";
 import type { InspectReply } from "../commands/replies.ts";
 import type { LockKind } from "../commands/target.ts";
-import type { Json } from "../lease.ts";
 import { checkListStart } from "../names.ts";
 import type { NodeHealth, NodeState } from "../quorum/leases.ts";
+import type { Json } from "../values.ts";
 
 /**
  * A waiter in the queue. Times are by the local clock, in milliseconds since the epoch, and accurate to the duration of

@@ -1,12 +1,12 @@
 import { checkKnown, checkMs, checkWhole } from "../check.ts";
+import type { LocksContext } from "../client/context.ts";
 import { chance, elapsedMs, instant } from "../clock.ts";
 import { token } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
+import { type ParsedOptions, parseOptions } from "../lease/options.ts";
 import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
-import { type ParsedOptions, parseOptions } from "../options.ts";
 import { pollingPace } from "../queue/pace.ts";
 import type { WakeUps } from "../queue/wake-ups.ts";
-import type { LocksContext } from "./context.ts";
 
 export interface LatchOptions {
   /** The number to count down from. All callers must pass the same. 1 to 100,000. */

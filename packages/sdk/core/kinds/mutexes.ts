@@ -1,3 +1,5 @@
+import { type RequestArguments, request, take } from "../client/calls.ts";
+import { type ClientContext, connectionOf, createContext, type LocksOptions } from "../client/context.ts";
 import { type LeaseScripts, leaseCommands } from "../commands/lease-commands.ts";
 import {
   mutexAcquireScript,
@@ -6,12 +8,11 @@ import {
   mutexTakeBackScript,
 } from "../commands/scripts.generated.ts";
 import { mutex, type Target } from "../commands/target.ts";
+import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
-import { disposable, type Lease } from "../lease.ts";
+import type { Lease } from "../lease/lease.ts";
+import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
 import { checkName } from "../names.ts";
-import type { AcquireOptions, TryAcquireOptions } from "../options.ts";
-import { type ClientContext, connectionOf, createContext, type LocksOptions } from "./context.ts";
-import { type RequestArguments, request, take } from "./verbs.ts";
 
 /** Exclusive locks by name. Arguments are checked before any request is sent. */
 export interface Mutexes extends AsyncDisposable {

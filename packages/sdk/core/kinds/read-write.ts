@@ -1,9 +1,10 @@
+import { type LockVerbs, lockVerbs } from "../client/calls.ts";
+import type { LocksContext } from "../client/context.ts";
 import { HoldfastError, invalid } from "../errors.ts";
 import { type HeldLease, isHeldLease } from "../lease/held-lease.ts";
-import type { Lease, LeaseMode } from "../lease.ts";
+import type { Lease } from "../lease/lease.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
-import type { LocksContext } from "./context.ts";
-import { type LockVerbs, lockVerbs } from "./verbs.ts";
+import type { LeaseMode } from "../values.ts";
 
 /**
  * Many readers or one writer, strictly first come, first served: a reader that arrives after a waiting writer waits

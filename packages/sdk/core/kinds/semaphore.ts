@@ -1,9 +1,9 @@
 import { checkKnown, checkWhole } from "../check.ts";
+import { type LockVerbs, lockVerbs } from "../client/calls.ts";
+import type { LocksContext } from "../client/context.ts";
 import { type Target, token } from "../commands/target.ts";
+import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
 import { MAX_PERMITS } from "../limits.ts";
-import type { AcquireOptions, TryAcquireOptions } from "../options.ts";
-import type { LocksContext } from "./context.ts";
-import { type LockVerbs, lockVerbs } from "./verbs.ts";
 
 export interface Weight {
   /** How many permits to take. 1 to `permits`; default 1. */

@@ -1,5 +1,6 @@
 import type { Claim, LockKind } from "../commands/target.ts";
-import type { Json, LeaseJSON, LeaseMode } from "../lease.ts";
+import type { Json, LeaseMode } from "../values.ts";
+import type { LeaseJSON } from "./lease.ts";
 
 /** What was granted. */
 export interface LeaseTerms {

@@ -1,3 +1,4 @@
+export type { LocksOptions } from "../client/context.ts";
 export { type Clock, systemClock } from "../clock.ts";
 export {
   type ErrorCode,
@@ -8,11 +9,11 @@ export {
   type WaitState,
 } from "../errors.ts";
 export type { EventListener, LockEvent, NodeVote, RetryReason, StoreNotice } from "../events.ts";
-export type { LocksOptions } from "../kinds/context.ts";
 export { createMutexes, type Mutexes } from "../kinds/mutexes.ts";
-export type { Json, Lease, LeaseJSON, LeaseMode, ReleaseOutcome } from "../lease.ts";
-export type { AcquireOptions, DefaultOptions, Renewal, TryAcquireOptions } from "../options.ts";
+export type { Lease, LeaseJSON } from "../lease/lease.ts";
+export type { AcquireOptions, DefaultOptions, Renewal, TryAcquireOptions } from "../lease/options.ts";
 export type { LeanRestStoreOptions as RestStoreOptions } from "../store/rest-store.ts";
 export { leanRestStore as restStore } from "../store/rest-store.ts";
 export type { RetryPolicy } from "../store/retry.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "../store/store.ts";
+export type { Json, LeaseMode, ReleaseOutcome } from "../values.ts";

@@ -2,10 +2,10 @@ import { atMost, instant, sleep } from "../clock.ts";
 import type { Claim, Target } from "../commands/target.ts";
 import { hasCode, LockTimeoutError, MissedLeaseError } from "../errors.ts";
 import { HeldLease } from "../lease/held-lease.ts";
+import type { ParsedOptions } from "../lease/options.ts";
 import { renew } from "../lease/renewal.ts";
-import type { ParsedOptions } from "../options.ts";
 import { Attempt, type Call, type Grant, type WaitContext } from "./attempt.ts";
-import { takeTurn, timeout } from "./turn.ts";
+import { takeTurn, timeout } from "./wait.ts";
 
 /** The pause before retrying a missed grant, so that a faulty server is not flooded. */
 export const ASK_ANEW_MS = 50;

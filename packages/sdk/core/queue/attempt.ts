@@ -20,8 +20,8 @@ import {
 } from "../errors.ts";
 import { type Emit, notify } from "../events.ts";
 import type { LeaseKeeper } from "../lease/keeper.ts";
+import type { ParsedOptions } from "../lease/options.ts";
 import { WHOLE } from "../lease/renewal.ts";
-import type { ParsedOptions } from "../options.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { Slices } from "./slices.ts";
 import type { ServerClock, WakeUps } from "./wake-ups.ts";

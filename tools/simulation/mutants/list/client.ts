@@ -155,7 +155,7 @@ export const CLIENT: Mistakes = {
       replace: "    if (false) {",
     },
   },
-  "queue/turn.ts": {
+  "queue/wait.ts": {
     "claim-relied-on-for-the-ttl": {
       what: "A wake-up counts as a grant for the whole TTL.",
       find: "const leaseMs = Math.min(wakeUp.leaseMs, options.ttlMs, options.claimMs);",

@@ -1,7 +1,7 @@
 import { abortWith, guardSignal } from "../../abort.ts";
-import type { Locks } from "../../kinds/create-locks.ts";
+import type { Locks } from "../../create-locks.ts";
 import { keepAlive, leave } from "../../lease/held-lease.ts";
-import type { Lease } from "../../lease.ts";
+import type { Lease } from "../../lease/lease.ts";
 import type { LockSource } from "../shared.ts";
 
 /** A client as passed to the constructor. */

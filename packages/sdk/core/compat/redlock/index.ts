@@ -1,8 +1,8 @@
 import { chance, sleep, systemClock } from "../../clock.ts";
+import { createLocks, type Locks } from "../../create-locks.ts";
 import { type ErrorCode, HoldfastError, hasCode, invalid } from "../../errors.ts";
 import { checkNames } from "../../kinds/acquire-all.ts";
-import { createLocks, type Locks } from "../../kinds/create-locks.ts";
-import { checkTtl } from "../../options.ts";
+import { checkTtl } from "../../lease/options.ts";
 import { locksOf, tryThenWait } from "../shared.ts";
 import { ErrorEmitter } from "./emitter.ts";
 import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./holding.ts";

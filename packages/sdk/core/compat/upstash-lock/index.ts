@@ -2,7 +2,7 @@ import { checkKnown, checkMs, checkWhole } from "../../check.ts";
 import { MAX_TIMER_MS, sleep, systemClock } from "../../clock.ts";
 import { hasCode, invalid } from "../../errors.ts";
 import { createMutexes, type Mutexes } from "../../kinds/mutexes.ts";
-import type { Lease } from "../../lease.ts";
+import type { Lease } from "../../lease/lease.ts";
 import { DAY_MS, MIN_TTL_MS } from "../../limits.ts";
 import { checkName } from "../../names.ts";
 import { type LockSource, locksOf, tryThenWait } from "../shared.ts";

@@ -1,11 +1,16 @@
 import type { Target } from "../commands/target.ts";
 import { invalid, originalOf } from "../errors.ts";
 import { keepAlive, leave } from "../lease/held-lease.ts";
-import type { Lease } from "../lease.ts";
-import { type AcquireOptions, checkTryOptions, parseOptions, type TryAcquireOptions } from "../options.ts";
+import type { Lease } from "../lease/lease.ts";
+import { nested, outermost } from "../lease/nested.ts";
+import {
+  type AcquireOptions,
+  checkTryOptions,
+  parseOptions,
+  type TryAcquireOptions,
+} from "../lease/options.ts";
 import { acquire } from "../queue/acquire.ts";
 import type { ClientContext } from "./context.ts";
-import { nested, outermost } from "./nested.ts";
 
 /** The three ways to take a lock. Arguments are checked before any request is sent. */
 export interface LockVerbs<

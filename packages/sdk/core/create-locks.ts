@@ -1,29 +1,36 @@
-import { checkKnown, checkWhole } from "../check.ts";
-import { latchChannel } from "../commands/channels.ts";
-import type { Connection } from "../commands/connection.ts";
-import { lockCommands } from "../commands/lock-commands.ts";
-import { token } from "../commands/target.ts";
-import { invalid } from "../errors.ts";
-import type { Lease } from "../lease.ts";
-import { checkName } from "../names.ts";
-import { type AcquireOptions, parseOptions } from "../options.ts";
-import { createWakeUps } from "../queue/wake-ups.ts";
-import { perRequest } from "../request-scope.ts";
-import { acquireAll, checkNames } from "./acquire-all.ts";
-import { adopt } from "./adopt.ts";
+import { checkKnown, checkWhole } from "./check.ts";
 import {
   CLIENT_OPTIONS,
   type ClientOptions,
   connectionOf,
   createContext,
   type LocksOptions,
-} from "./context.ts";
-import { type Election, election } from "./election.ts";
-import { type Inspection, inspection, type ListOptions, type LockPage, list, SHOWN } from "./inspection.ts";
-import { type Latch, type LatchOptions, latch } from "./latch.ts";
-import { type Mutexes, mutexes } from "./mutexes.ts";
-import { type ReadWriteLock, readWriteLock } from "./read-write.ts";
-import { type Semaphore, semaphore } from "./semaphore.ts";
+} from "./client/context.ts";
+import { latchChannel } from "./commands/channels.ts";
+import type { Connection } from "./commands/connection.ts";
+import { lockCommands } from "./commands/lock-commands.ts";
+import { token } from "./commands/target.ts";
+import { invalid } from "./errors.ts";
+import { acquireAll, checkNames } from "./kinds/acquire-all.ts";
+import { type Election, election } from "./kinds/election.ts";
+import {
+  type Inspection,
+  inspection,
+  type ListOptions,
+  type LockPage,
+  list,
+  SHOWN,
+} from "./kinds/inspection.ts";
+import { type Latch, type LatchOptions, latch } from "./kinds/latch.ts";
+import { type Mutexes, mutexes } from "./kinds/mutexes.ts";
+import { type ReadWriteLock, readWriteLock } from "./kinds/read-write.ts";
+import { type Semaphore, semaphore } from "./kinds/semaphore.ts";
+import { adopt } from "./lease/adopt.ts";
+import type { Lease } from "./lease/lease.ts";
+import { type AcquireOptions, parseOptions } from "./lease/options.ts";
+import { checkName } from "./names.ts";
+import { createWakeUps } from "./queue/wake-ups.ts";
+import { perRequest } from "./request-scope.ts";
 
 /** Locks by name: mutexes and all other kinds. Arguments are checked before any request is sent. */
 export interface Locks extends Mutexes {

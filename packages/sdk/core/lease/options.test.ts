@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { DAY_MS } from "./limits.ts";
+import { DAY_MS } from "../limits.ts";
 import { type AcquireOptions, parseDefaults, parseOptions } from "./options.ts";
 
 const parse = (given?: object, defaults: object = {}, renew = false) =>

@@ -2,7 +2,7 @@ import { abortedBy, abortWith, completeSignal, onAbort } from "../abort.ts";
 import { type Clock, sleep } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
 import type { LeaseKeeper } from "../lease/keeper.ts";
-import type { ParsedOptions } from "../options.ts";
+import type { ParsedOptions } from "../lease/options.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 /** Platforms end a process some seconds after they have asked it to stop: Deno Deploy after 5. */

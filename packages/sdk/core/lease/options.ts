@@ -1,6 +1,5 @@
-import { checkFlag, checkKnown, checkMetadata, checkMs, checkSignal, checkWhole } from "./check.ts";
-import { invalid } from "./errors.ts";
-import type { Json, Lease } from "./lease.ts";
+import { checkFlag, checkKnown, checkMetadata, checkMs, checkSignal, checkWhole } from "../check.ts";
+import { invalid } from "../errors.ts";
 import {
   DAY_MS,
   MAX_CLAIM_MS,
@@ -9,7 +8,9 @@ import {
   MIN_CLAIM_MS,
   MIN_TTL_MS,
   TOKEN_PATTERN,
-} from "./limits.ts";
+} from "../limits.ts";
+import type { Json } from "../values.ts";
+import type { Lease } from "./lease.ts";
 
 /** Whether to renew the lease: never, until it is released, or for at most `maxHoldMs`. */
 export type Renewal = boolean | { readonly maxHoldMs: number };

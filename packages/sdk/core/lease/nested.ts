@@ -1,7 +1,9 @@
 import type { Target } from "../commands/target.ts";
+import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
-import { type HeldLease, isHeldLease } from "../lease/held-lease.ts";
-import { disposable, type Lease, type ReleaseOutcome } from "../lease.ts";
+import type { ReleaseOutcome } from "../values.ts";
+import { type HeldLease, isHeldLease } from "./held-lease.ts";
+import type { Lease } from "./lease.ts";
 
 /**
  * Creates a lease inside a lease of the same name, with the same owner, fencing token and deadline. Sends no request.

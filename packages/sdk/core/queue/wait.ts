@@ -8,7 +8,7 @@ import {
   withCaller,
 } from "../errors.ts";
 import type { LeaseKeeper } from "../lease/keeper.ts";
-import type { ParsedOptions } from "../options.ts";
+import type { ParsedOptions } from "../lease/options.ts";
 import { type Attempt, type BusyAnswer, type Grant, LEAST_LEFT, type WaitContext } from "./attempt.ts";
 import { pollingPace, type QueueState, unanswered, unheardMs, wokenPace } from "./pace.ts";
 

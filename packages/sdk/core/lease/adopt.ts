@@ -1,12 +1,12 @@
 import { instant, reliableMs } from "../clock.ts";
 import type { LockKind } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
-import { HeldLease } from "../lease/held-lease.ts";
-import type { LeaseKeeper } from "../lease/keeper.ts";
-import type { Lease, LeaseJSON } from "../lease.ts";
 import { TOKEN_PATTERN } from "../limits.ts";
 import { checkName } from "../names.ts";
-import { checkTtl } from "../options.ts";
+import { HeldLease } from "./held-lease.ts";
+import type { LeaseKeeper } from "./keeper.ts";
+import type { Lease, LeaseJSON } from "./lease.ts";
+import { checkTtl } from "./options.ts";
 
 /** Restores a lease from its JSON. The holder may not rely on it until the store has confirmed it. */
 export function adopt(keeper: LeaseKeeper, value: unknown): Lease {

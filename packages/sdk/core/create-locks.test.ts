@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { LockCommands } from "../commands/lock-commands.ts";
+import type { LockCommands } from "./commands/lock-commands.ts";
 import { createLocks, createLocksOver } from "./create-locks.ts";
 
 it("a store that throws is treated like one that rejects: its error is the caller's", async () => {

@@ -1,14 +1,4 @@
-/** A value that JSON can represent. */
-export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };
-
-/** Whether others can hold the lock at the same time. */
-export type LeaseMode = "exclusive" | "shared";
-
-/**
- * The result of `release()`: the lease was held until now (`released`), had already expired (`expired`), or had been
- * force-released or stolen (`lost`).
- */
-export type ReleaseOutcome = "released" | "expired" | "lost";
+import type { Json, LeaseMode, ReleaseOutcome } from "../values.ts";
 
 /**
  * A serialized lease, for `locks.adopt` in another process. It contains the owner token, which is enough to extend and
@@ -76,18 +66,4 @@ export interface Lease extends AsyncDisposable {
   release(): Promise<ReleaseOutcome>;
   /** Serializes the lease for `locks.adopt` in another process. */
   toJSON(): LeaseJSON;
-}
-
-/**
- * Makes an object work with `await using`. Some browsers have no `Symbol.asyncDispose`, and a polyfill may define it
- * after this module was loaded, so call this when the object is created.
- */
-export function disposable<T extends object>(target: T, dispose: () => Promise<void>): T & AsyncDisposable {
-  if (Symbol.asyncDispose && !(Symbol.asyncDispose in target))
-    Object.defineProperty(target, Symbol.asyncDispose, {
-      value: dispose,
-      configurable: true,
-      enumerable: true,
-    });
-  return target as T & AsyncDisposable;
 }
