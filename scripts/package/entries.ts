@@ -7,6 +7,7 @@ export const ENTRIES: Readonly<Record<string, string>> = {
   "./compat/upstash-lock": "sdk/core/compat/upstash-lock/index.ts",
   "./compat/redlock": "sdk/core/compat/redlock/index.ts",
   "./compat/redlock-4": "sdk/core/compat/redlock-4/index.ts",
+  "./memory": "sdk/memory/index.ts",
   "./upstash": "sdk/upstash/index.ts",
   "./redis": "sdk/redis/index.ts",
   "./redis/ioredis": "sdk/redis/ioredis/index.ts",

@@ -10,6 +10,11 @@ export interface StoreContract {
   readonly makeStore: () => Store | Promise<Store>;
   /** Closes a store that {@link StoreContract.makeStore} created. Called once per store, after the tests. */
   readonly closeStore?: (store: Store) => void | Promise<void>;
+  /**
+   * `false` for a store that implements the commands itself, such as `memoryStore()` or a wrapper of it. The tests that
+   * send their own Lua are then left out. Default: `true`.
+   */
+  readonly runsLua?: boolean;
 }
 
 /** Shared functions for the parts of the contract. */

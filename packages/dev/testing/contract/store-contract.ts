@@ -37,9 +37,11 @@ export function locksContract(clients: ContractClients): void {
 export function storeContract(contract: StoreContract): void {
   describe(`store contract: ${contract.name}`, () => {
     const clients = contractClients(contract);
-    describe("arguments and replies", () => repliesContract(clients));
-    describe("scripts", () => runContract(clients));
-    describe("wake-ups", () => wakeUpContract(clients));
+    if (contract.runsLua ?? true) {
+      describe("arguments and replies", () => repliesContract(clients));
+      describe("scripts", () => runContract(clients));
+      describe("wake-ups", () => wakeUpContract(clients));
+    }
     locksContract(clients);
     describe("names and inspection", () => namesContract(clients));
   });

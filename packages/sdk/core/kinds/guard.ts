@@ -1,12 +1,11 @@
 import { checkKnown, checkMs, checkSignal, checkWhole } from "../check.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
-import { decodeWhole, garbage, list, text } from "../commands/replies.ts";
-import { guardScript } from "../commands/scripts.generated.ts";
+import { type GuardAction, type GuardReply, guardCommand } from "../commands/guard-command.ts";
 import { token } from "../commands/target.ts";
-import { HoldfastError, invalid } from "../errors.ts";
+import { invalid } from "../errors.ts";
 import { DAY_MS } from "../limits.ts";
 import { checkKeepsValues } from "../store/adapters.ts";
-import type { Reply, Store } from "../store/store.ts";
+import type { Store } from "../store/store.ts";
 
 export interface GuardOptions {
   /** The database with the keys. */
@@ -104,51 +103,50 @@ export function createGuard(options: GuardOptions): Guard {
   checkKeepsValues("createGuard", store);
   checkMs("keepMs", keepMs, 60_000, 30 * DAY_MS);
   checkClock(clock);
+  const command = guardCommand(store);
   let writer = "";
-  let writes = 0;
+  let requests = 0;
 
-  async function run(
+  function send(
     key: string,
     { fence, signal }: GuardedDeleteOptions,
-    ...act: [verb: string, value: string, ttlMs: number]
-  ): Promise<Reply> {
+    action: GuardAction,
+  ): Promise<GuardReply> {
     checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
     checkSignal(signal);
-    const keys = [key, fenceKeyOf(key)];
+    const fenceKey = fenceKeyOf(key);
     writer ||= token(clock);
-    const args = [fence, writer, ++writes, keepMs, ...act].map(String);
-    const reply = await store.run(guardScript, keys, args, { signal });
-    if (Array.isArray(reply) && reply[0] === "kind")
-      throw new HoldfastError("kind-mismatch", `${JSON.stringify(keys[1])} is in use by something else.`);
-    return reply;
+    return command({ key, fenceKey, keepMs, fence, writer, number: ++requests, action }, { signal });
   }
 
-  async function write(...args: Parameters<typeof run>): Promise<GuardedWrite> {
-    const [, { fence }] = args;
-    const seen = decodeWhole(await run(...args), fence);
-    return { outcome: seen === fence ? "written" : "stale", fence: seen };
+  async function write(
+    key: string,
+    options: GuardedDeleteOptions,
+    action: GuardAction,
+  ): Promise<GuardedWrite> {
+    // A lease may be passed as options, and a conversion changes its token.
+    const own = options.fence;
+    const { fence } = await send(key, options, action);
+    return { outcome: fence === own ? "written" : "stale", fence };
   }
 
   return {
     async get(key, options) {
       checkKnown(options, ["fence", "signal"], "guarded read option");
-      const { fence } = options;
-      const reply = await run(key, options, "get", "", 0);
-      if (!Array.isArray(reply)) return { outcome: "stale", fence: decodeWhole(reply, fence + 1) };
-      const [verb, value = null] = list(reply);
-      if (verb !== "found") throw garbage();
-      return { outcome: "read", fence, value: value === null ? null : text(value) };
+      const own = options.fence;
+      const { fence, value } = await send(key, options, { type: "get" });
+      return fence === own ? { outcome: "read", fence, value } : { outcome: "stale", fence };
     },
     async set(key, value, options) {
       // A lease may be passed as options. Its `ttlMs` is not that of the value.
       const { ttlMs } = { ...checkKnown(options, ["fence", "ttlMs", "signal"], "guarded write option") };
       if (typeof value !== "string") throw invalid("a guarded value must be a string.");
       if (ttlMs !== undefined) checkMs("ttlMs", ttlMs, 1, 365 * DAY_MS);
-      return write(key, options, "set", value, ttlMs ?? 0);
+      return write(key, options, { type: "set", value, ttlMs });
     },
     async delete(key, options) {
       checkKnown(options, ["fence", "signal"], "guarded write option");
-      return write(key, options, "delete", "", 0);
+      return write(key, options, { type: "delete" });
     },
   };
 }

@@ -1,0 +1,54 @@
+import { HoldfastError } from "../errors.ts";
+import type { RunOptions, Store } from "../store/store.ts";
+import { decodeWhole, garbage, list, text } from "./replies.ts";
+import { guardScript } from "./scripts.generated.ts";
+
+export type GuardAction =
+  | { readonly type: "get" }
+  | { readonly type: "delete" }
+  /** `ttlMs`: `undefined` keeps the value until it is deleted. */
+  | { readonly type: "set"; readonly value: string; readonly ttlMs: number | undefined };
+
+/** A read or write that is refused if the key has been used with a greater fencing token. */
+export interface GuardRequest {
+  readonly key: string;
+  /** The key that stores the greatest fencing token of `key`, and for how long. */
+  readonly fenceKey: string;
+  readonly keepMs: number;
+  readonly fence: number;
+  /** The guard, and its number for this request, from 1. Together they identify a repetition. */
+  readonly writer: string;
+  readonly number: number;
+  readonly action: GuardAction;
+}
+
+export interface GuardReply {
+  /** The greatest fencing token of the key. The request was carried out if this is its own. */
+  readonly fence: number;
+  /** What a read found. */
+  readonly value: string | null;
+}
+
+export type GuardCommand = (request: GuardRequest, options: RunOptions) => Promise<GuardReply>;
+
+/** A store that implements the guard itself, as a `CommandStore` does for locks. */
+export interface GuardStore extends Store {
+  guardCommand(store: Store): GuardCommand;
+}
+
+export function guardCommand(store: Store): GuardCommand {
+  if ("guardCommand" in store) return (store as GuardStore).guardCommand(store);
+  return async ({ key, fenceKey, keepMs, fence, writer, number, action }, options) => {
+    const [value, ttlMs = 0] = action.type === "set" ? [action.value, action.ttlMs] : [""];
+    const args = [fence, writer, number, keepMs, action.type, value, ttlMs].map(String);
+    const reply = await store.run(guardScript, [key, fenceKey], args, options);
+    const isRead = action.type === "get";
+    // A read answers with a token only if it was refused.
+    if (!Array.isArray(reply)) return { fence: decodeWhole(reply, isRead ? fence + 1 : fence), value: null };
+    const [status, found = null] = list(reply);
+    if (status === "kind")
+      throw new HoldfastError("kind-mismatch", `${JSON.stringify(fenceKey)} is in use by something else.`);
+    if (!isRead || status !== "found") throw garbage();
+    return { fence, value: found === null ? null : text(found) };
+  };
+}

@@ -1,0 +1,38 @@
+import type { Subscribe } from "../core/store/store.ts";
+
+/** Publish and subscribe, as in Redis: a message reaches those who are subscribed at that moment, and nobody later. */
+export interface Channels {
+  readonly subscribe: Subscribe;
+  publish(channel: string, message: string): void;
+  hasSubscriber(channel: string): boolean;
+}
+
+interface Subscriber {
+  readonly channel: string;
+  readonly onMessage: (message: string) => void;
+}
+
+export function createChannels(): Channels {
+  const subscribers = new Set<Subscriber>();
+  const subscribersOf = (channel: string) => [...subscribers].filter((one) => one.channel === channel);
+  return {
+    async subscribe(channel, onMessage, signal) {
+      if (signal.aborted) throw signal.reason;
+      const subscriber = { channel, onMessage };
+      subscribers.add(subscriber);
+      const closed = new Promise<void>((resolve) => {
+        const close = () => {
+          subscribers.delete(subscriber);
+          resolve();
+        };
+        signal.addEventListener("abort", close, { once: true });
+      });
+      return { closed };
+    },
+    publish(channel, message) {
+      // Deliver after the command has ended. Fake timers stop timers and may stop `queueMicrotask`, but no promise.
+      for (const { onMessage } of subscribersOf(channel)) void Promise.resolve(message).then(onMessage);
+    },
+    hasSubscriber: (channel) => subscribersOf(channel).length > 0,
+  };
+}

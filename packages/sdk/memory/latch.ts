@@ -1,0 +1,58 @@
+import { latchChannel } from "../core/commands/channels.ts";
+import type { LatchAsk } from "../core/commands/lock-commands.ts";
+import { findName, kindMismatch, publish, type Step, saveName } from "./database.ts";
+
+/** A latch exists from its first count. At zero it is open, and stays so until it is forgotten. */
+export interface Latch {
+  readonly kind: "latch";
+  /** The number that it counts down from. */
+  readonly capacity: number;
+  remaining: number;
+  /** What remained after each attempt that counted. A repetition gets that answer, and counts nothing. */
+  readonly counted: Map<string, number>;
+  /** The longest time that a caller has asked for. */
+  keepMs: number;
+  keptUntil: number;
+}
+
+/** Returns the remaining count. Without an attempt, it only reads. */
+export function latch(step: Step, name: string, ask: LatchAsk): number {
+  const found = findLatch(step, name, ask.count);
+  return ask.attempt === "" ? read(step, found, ask) : countDown(step, name, found ?? newLatch(ask), ask);
+}
+
+function read(step: Step, latch: Latch | undefined, { count, keepMs }: LatchAsk): number {
+  if (!latch) return count;
+  // A waiter keeps a closed latch alive.
+  if (latch.remaining > 0 && keepMs > 0) keep(step, latch, keepMs);
+  return latch.remaining;
+}
+
+function countDown(step: Step, name: string, latch: Latch, { attempt, n, keepMs }: LatchAsk): number {
+  if (latch.remaining > 0 && !latch.counted.has(attempt)) {
+    latch.remaining = Math.max(latch.remaining - n, 0);
+    latch.counted.set(attempt, latch.remaining);
+    keep(step, latch, keepMs);
+    saveName(step, name, latch);
+  }
+  const remaining = latch.counted.get(attempt) ?? 0;
+  if (remaining === 0) publish(step, latchChannel(name), "ask");
+  return remaining;
+}
+
+function keep({ now }: Step, latch: Latch, keepMs: number): void {
+  latch.keepMs = Math.max(latch.keepMs, keepMs);
+  latch.keptUntil = now + latch.keepMs;
+}
+
+/** @throws HoldfastError `kind-mismatch` if the name is a lock, or a latch with another count. */
+function findLatch(step: Step, name: string, count: number): Latch | undefined {
+  const found = findName(step, name);
+  if (!found || found.kind === "unused") return undefined;
+  if (found.kind !== "latch" || found.capacity !== count) throw kindMismatch(name, found);
+  return found;
+}
+
+function newLatch({ count }: LatchAsk): Latch {
+  return { kind: "latch", capacity: count, remaining: count, counted: new Map(), keepMs: 0, keptUntil: 0 };
+}

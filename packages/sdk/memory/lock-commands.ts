@@ -1,0 +1,47 @@
+import { listNames, noLock, type StoreCommands } from "../core/commands/lock-commands.ts";
+import type { Store } from "../core/store/store.ts";
+import type { Step } from "./database.ts";
+import { latch } from "./latch.ts";
+import { acquire, acquireAll } from "./lock/acquire.ts";
+import { inspect } from "./lock/inspect.ts";
+import { cancel, convert, extend, release } from "./lock/leases.ts";
+import { forceRelease, resize } from "./lock/operate.ts";
+import { stepRunner } from "./run.ts";
+
+/** The commands of locks in one namespace. `store` is a memory store, or a wrapper of one. */
+export function lockCommands(store: Store, namespace: string): StoreCommands {
+  const run = stepRunner(store, namespace);
+  return {
+    slotOf: () => 0,
+    acquire: (target, claim, terms, mode, maxWaiters, options) =>
+      run("acquire", options, (step) => acquire(step, { target, claim, terms }, mode, maxWaiters)),
+    acquireAll: (names, claim, terms, options) =>
+      run("acquire-all", options, (step) => acquireAll(step, names, claim, terms)),
+    extend: (leases, options) =>
+      run("extend", options, (step) => leases.map((lease) => extend(step, lease.name, lease, lease.ttlMs))),
+    release: (leases, claim, options) =>
+      run("release", options, (step) => leases.map(({ name }) => release(step, name, claim)).every(Boolean)),
+    takeBack: (targets, claim, _terms, options) =>
+      run("take-back", options, (step) => {
+        for (const target of targets) cancel(step, target, claim);
+      }),
+    convert: (name, claim, fence, mode, weight, options) =>
+      run("convert", options, (step) => convert(step, name, claim, { fence, mode, weight })),
+    resize: (target, call, options) => run("resize", options, (step) => resize(step, target, call)),
+    forceRelease: (name, call, options, only) =>
+      run("force-release", options, (step) => forceRelease(step, name, call, only)),
+    inspect: (name, limit, options) => run("inspect", options, (step) => inspect(step, name, limit)),
+    inspectAll: (names, limit, options) =>
+      run("inspect", options, (step) => names.map((name) => inspectIfLock(step, name, limit))),
+    latch: (name, ask, options) => run("latch", options, (step) => latch(step, name, ask)),
+    list: (query, options) => listNames(store, namespace, query, options),
+  };
+}
+
+function inspectIfLock(step: Step, name: string, limit: number) {
+  try {
+    return inspect(step, name, limit);
+  } catch (error) {
+    return noLock(error);
+  }
+}

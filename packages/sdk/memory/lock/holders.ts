@@ -1,0 +1,83 @@
+import type { Busy } from "../../core/commands/replies.ts";
+import type { Claim } from "../../core/commands/target.ts";
+import { type Holder, type Lock, type Request, remember } from "./lock.ts";
+
+// How leases begin and end.
+
+export function findHolder(lock: Lock, attempt: string): Holder | undefined {
+  return lock.holders.find((holder) => holder.attempt === attempt);
+}
+
+/** The lease of an attempt, if the caller has proven that it is the owner. */
+export function findOwnLease(lock: Lock, { attempt, owner }: Claim): Holder | undefined {
+  const holder = findHolder(lock, attempt);
+  return holder?.owner === owner ? holder : undefined;
+}
+
+export function usedWeight(lock: Lock): number {
+  return lock.holders.reduce((sum, { weight }) => sum + weight, 0);
+}
+
+export function hasRoom(lock: Lock, weight: number, capacity: number, now: number): boolean {
+  return lock.closedUntil <= now && usedWeight(lock) + weight <= capacity;
+}
+
+/** A fencing token is at least the time in microseconds, so tokens still increase after a name was forgotten. */
+export function nextFence(lock: Lock, now: number): number {
+  lock.fence = Math.max(lock.fence + 1, now * 1000);
+  return lock.fence;
+}
+
+export function grant(lock: Lock, { target, claim, terms }: Request, leaseMs: number, now: number): Holder {
+  const holder: Holder = {
+    attempt: claim.attempt,
+    owner: claim.owner,
+    fence: nextFence(lock, now),
+    expiresAt: now + leaseMs,
+    weight: target.weight,
+    mode: target.mode,
+    isReserved: false,
+    terms,
+  };
+  lock.holders.push(holder);
+  return holder;
+}
+
+/** Makes a lease last for `ttlMs` from now. It never shortens one, so a repeated or late request does no harm. */
+export function prolong(holder: Holder, ttlMs: number, now: number): void {
+  holder.expiresAt = Math.max(holder.expiresAt, now + ttlMs);
+  holder.isReserved = false;
+}
+
+export function endLease(lock: Lock, holder: Holder, outcome: "released" | "broken"): void {
+  lock.holders = lock.holders.filter((other) => other !== holder);
+  remember(lock, holder.attempt, outcome);
+}
+
+/** Ends the leases whose time is over, and returns them. One with a lock-delay leaves the name closed for that long. */
+export function expireLeases(lock: Lock, now: number): Holder[] {
+  const expired = lock.holders.filter(({ expiresAt }) => expiresAt <= now);
+  for (const holder of expired) {
+    const { lockDelayMs } = holder.terms;
+    if (lockDelayMs > 0) lock.closedUntil = Math.max(lock.closedUntil, holder.expiresAt + lockDelayMs);
+    endLease(lock, holder, "broken");
+  }
+  return expired;
+}
+
+/** The holders in the order in which their leases end. */
+export function byExpiry(holders: readonly Holder[]): Holder[] {
+  return [...holders].sort((a, b) => a.expiresAt - b.expiresAt);
+}
+
+/** When there may be more room without a release: the name opens again, or the next lease expires. */
+export function freeAt(lock: Lock, now: number): number {
+  if (lock.closedUntil > now) return lock.closedUntil;
+  return byExpiry(lock.holders)[0]?.expiresAt ?? now;
+}
+
+/** What a caller learns about a lock that it cannot have. */
+export function describeBusy(lock: Lock, now: number): Busy {
+  const grantedAt = Math.floor(lock.fence / 1000);
+  return { freeInMs: freeAt(lock, now) - now, heldForMs: Math.max(now - grantedAt, 0) };
+}

@@ -1,0 +1,75 @@
+import { sha1 } from "@noble/hashes/legacy.js";
+import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import type { InspectReply } from "../../core/commands/replies.ts";
+import type { SurveyedLock } from "../../core/commands/survey.ts";
+import type { AttemptTerms } from "../../core/commands/target.ts";
+import type { Json } from "../../core/values.ts";
+import type { Step } from "../database.ts";
+import { byExpiry, usedWeight } from "./holders.ts";
+import { findLock, readLock } from "./lock.ts";
+import { advance, queueOf } from "./queue.ts";
+
+/** The state of a lock, with up to `limit` holders and as many waiters. */
+export function inspect(step: Step, name: string, limit: number): InspectReply {
+  const lock = readLock(step, name);
+  advance(step, lock);
+  const queue = queueOf(lock);
+  const holders = byExpiry(lock.holders).map(({ attempt, expiresAt, fence, weight, mode, terms }) => {
+    return {
+      hash: hashAttempt(attempt),
+      expiry: expiresAt,
+      fence,
+      weight,
+      mode,
+      metadata: parseMetadata(terms),
+    };
+  });
+  const waiters = queue.map(({ claim, since, target: { weight, mode }, terms }) => {
+    return { hash: hashAttempt(claim.attempt), since, weight, mode, metadata: parseMetadata(terms) };
+  });
+  return {
+    kind: lock.kind,
+    capacity: lock.capacity,
+    used: usedWeight(lock),
+    fence: lock.fence,
+    serverNow: step.now,
+    closedUntil: lock.closedUntil > step.now ? lock.closedUntil : 0,
+    waiting: queue.length,
+    holders: holders.slice(0, limit),
+    waiters: waiters.slice(0, limit),
+  };
+}
+
+/** A line for a list of locks, or `undefined` if the name is none. It hides expired leases, but changes nothing. */
+export function summarize(step: Step, name: string): SurveyedLock | undefined {
+  const lock = findLock(step, name);
+  if (!lock || lock.kind === "unused") return undefined;
+  const holders = byExpiry(lock.holders).filter(({ expiresAt }) => expiresAt > step.now);
+  const [first] = holders;
+  return {
+    name,
+    kind: lock.kind,
+    capacity: lock.capacity,
+    used: usedWeight({ ...lock, holders }),
+    holders: holders.length,
+    waiting: queueOf(lock).length,
+    lastFence: lock.fence,
+    serverNow: step.now,
+    holder: first && {
+      hash: hashAttempt(first.attempt),
+      since: Math.floor(first.fence / 1000),
+      expiresAt: first.expiresAt,
+      mode: first.mode,
+      metadata: parseMetadata(first.terms),
+    },
+  };
+}
+
+/** An attempt is a secret, so only its SHA-1 is shown. `crypto.subtle` would answer late under fake timers. */
+export function hashAttempt(attempt: string): string {
+  return bytesToHex(sha1(utf8ToBytes(attempt)));
+}
+
+function parseMetadata({ metadata }: AttemptTerms): Json | undefined {
+  return metadata === "" ? undefined : (JSON.parse(metadata) as Json);
+}

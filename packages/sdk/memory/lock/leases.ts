@@ -1,0 +1,84 @@
+import type { ConvertReply } from "../../core/commands/replies.ts";
+import type { Claim, Target } from "../../core/commands/target.ts";
+import type { LeaseMode } from "../../core/values.ts";
+import { findName, type Step } from "../database.ts";
+import { endLease, findOwnLease, hasRoom, nextFence, prolong } from "./holders.ts";
+import { findLock, KEEP_MS, openLock, readLock, saveLock } from "./lock.ts";
+import { advance, leaveQueue } from "./queue.ts";
+
+// What an attempt can do after its `acquire`. Each command may arrive twice, or late.
+
+/** Returns the remaining milliseconds of the lease; 0 if it is not held. */
+export function extend(step: Step, name: string, claim: Claim, ttlMs: number): number {
+  const lock = findLock(step, name);
+  if (!lock) return 0;
+  advance(step, lock);
+  const holder = findOwnLease(lock, claim);
+  if (!holder) return 0;
+  prolong(holder, ttlMs, step.now);
+  advance(step, lock);
+  saveLock(step, name, lock);
+  return holder.expiresAt - step.now;
+}
+
+/**
+ * Returns whether this request, or an earlier try of it, released the lease. A lease whose expiry no command has noticed
+ * is released like any other: nobody else has had the lock, and its holder has stopped, so it needs no lock-delay.
+ */
+export function release(step: Step, name: string, claim: Claim): boolean {
+  const lock = findLock(step, name);
+  if (!lock) return false;
+  const holder = findOwnLease(lock, claim);
+  if (holder) endLease(lock, holder, "released");
+  const isReleased = lock.outcomes.get(claim.attempt) === "released";
+  advance(step, lock);
+  if (holder) saveLock(step, name, lock);
+  return isReleased;
+}
+
+/** Undoes an attempt that gave up: releases its lease, leaves the queue, and refuses its requests that arrive late. */
+export function cancel(step: Step, target: Target, claim: Claim): void {
+  const kind = findName(step, target.name)?.kind ?? "unused";
+  // The attempt was refused, and has nothing here.
+  if (kind !== "unused" && kind !== target.kind) return;
+  const lock = openLock(step, target);
+  const holder = findOwnLease(lock, claim);
+  if (holder) endLease(lock, holder, "released");
+  leaveQueue(lock, claim.attempt);
+  lock.cancelled = new Map([...lock.cancelled].filter(([, until]) => until > step.now));
+  lock.cancelled.set(claim.attempt, step.now + KEEP_MS);
+  advance(step, lock);
+  saveLock(step, target.name, lock);
+}
+
+export interface Conversion {
+  /** The fencing token of the lease before. A conversion gives a new one, so a late repetition converts nothing. */
+  readonly fence: number;
+  readonly mode: LeaseMode;
+  readonly weight: number;
+}
+
+/** Turns the writer into a reader, or the only reader into the writer. Nobody gets the lock in between. */
+export function convert(
+  step: Step,
+  name: string,
+  claim: Claim,
+  { fence, mode, weight }: Conversion,
+): ConvertReply {
+  const { now } = step;
+  const lock = readLock(step, name);
+  advance(step, lock);
+  const holder = findOwnLease(lock, claim);
+  if (!holder) return { status: "lost" };
+
+  if (holder.fence === fence) {
+    const moreWeight = weight - holder.weight;
+    if (moreWeight > 0 && !hasRoom(lock, moreWeight, lock.capacity, now)) return { status: "refused" };
+    Object.assign(holder, { fence: nextFence(lock, now), mode, weight });
+    advance(step, lock);
+    saveLock(step, name, lock);
+  }
+  const isConverted = holder.fence > fence && holder.mode === mode;
+  if (!isConverted) return { status: "lost" };
+  return { status: "converted", fence: holder.fence, remainingMs: holder.expiresAt - now };
+}

@@ -1,0 +1,39 @@
+import type { Target } from "../../core/commands/target.ts";
+import type { Step } from "../database.ts";
+import { endLease, expireLeases } from "./holders.ts";
+import { hashAttempt } from "./inspect.ts";
+import { type Holder, openLock, readLock, remember, saveLock } from "./lock.ts";
+import { advance } from "./queue.ts";
+
+// What an operator can do to a lock. `call` identifies the call, so that a repetition does not undo what came after it.
+
+/**
+ * Ends all leases without their owners, and returns whether there was one. `only`, a fencing token or the hash of an
+ * attempt, limits it to that lease.
+ */
+export function forceRelease(step: Step, name: string, call: string, only: string | undefined): boolean {
+  const lock = readLock(step, name);
+  if (lock.outcomes.has(call)) return lock.outcomes.get(call) === "broke-a-lease";
+  // Serve no waiter before, since that lease would be broken as well.
+  expireLeases(lock, step.now);
+  const isMeant = ({ attempt, fence }: Holder) =>
+    only === undefined || only === String(fence) || only === hashAttempt(attempt);
+  const broken = lock.holders.filter(isMeant);
+  for (const holder of broken) endLease(lock, holder, "broken");
+  remember(lock, call, broken.length > 0 ? "broke-a-lease" : "broke-nothing");
+  advance(step, lock);
+  saveLock(step, name, lock);
+  return broken.length > 0;
+}
+
+/** Changes the permits of a semaphore, also for its waiters. Leases stay, even if they no longer fit. */
+export function resize(step: Step, target: Target, call: string): void {
+  const lock = openLock(step, target);
+  if (lock.outcomes.has(call)) return;
+  remember(lock, call, "resized");
+  lock.capacity = target.capacity;
+  lock.isResized = true;
+  for (const waiter of lock.waiters) waiter.capacity = target.capacity;
+  advance(step, lock);
+  saveLock(step, target.name, lock);
+}

@@ -1,0 +1,58 @@
+import { checkKnown } from "../core/check.ts";
+import { type Clock, checkClock, systemClock } from "../core/clock.ts";
+import type { CommandStore } from "../core/commands/connection.ts";
+import type { GuardStore } from "../core/commands/guard-command.ts";
+import type { Store } from "../core/store/store.ts";
+import { createDatabase, type Database } from "./database.ts";
+import { guard } from "./guard.ts";
+import { summarize } from "./lock/inspect.ts";
+import { lockCommands } from "./lock-commands.ts";
+import { runScript, stepRunner } from "./run.ts";
+
+export interface MemoryStoreOptions {
+  /** The store's time is this clock's `wall()`. Pass the same clock to the store's clients. Default: `Date.now()`. */
+  readonly clock?: Clock;
+}
+
+/**
+ * Creates an empty store in this process's memory, for tests. Clients that get the same store compete as processes with
+ * one database do. It does no I/O and sets no timer.
+ *
+ * It excludes nobody in another process or isolate, so never deploy it. It runs no Lua: your own scripts, and a quorum
+ * over memory stores, are refused with `invalid-argument`.
+ *
+ * @throws HoldfastError `invalid-argument` for options that cannot work.
+ * @example
+ * ```ts
+ * const locks = createLocks({ store: memoryStore() });
+ * ```
+ */
+export function memoryStore(options: MemoryStoreOptions = {}): Store {
+  const { clock = systemClock } = checkKnown(options, ["clock"], "memoryStore option");
+  checkClock(clock);
+  return storeOver(createDatabase(), () => Math.floor(clock.wall()));
+}
+
+/** The store over a database. `now` returns whole milliseconds since the epoch. */
+export function storeOver(database: Database, now: () => number): Store {
+  const store: CommandStore & GuardStore = {
+    run: (script, _keys, _args, options = {}) => runScript(database, now(), script, options),
+    subscribe: database.channels.subscribe,
+    // One page has all names.
+    scan: async (_cursor, pattern) => ["0", ...database.names.keys(now()).filter(matches(pattern))],
+    lockCommands,
+    surveyNames: (outer, namespace, names, options) =>
+      stepRunner(outer, namespace)("survey", options, (step) =>
+        names.flatMap((name) => summarize(step, name) ?? []),
+      ),
+    guardCommand: (outer) => (request, options) =>
+      stepRunner(outer, "")("guard", options, (step) => guard(step, request)),
+  };
+  return store;
+}
+
+/** Tests keys with a pattern of `keyPattern`: an escaped prefix, then `*}`. */
+function matches(pattern: string): (key: string) => boolean {
+  const prefix = pattern.slice(0, -"*}".length).replace(/\\(.)/g, "$1");
+  return (key) => key.startsWith(prefix);
+}

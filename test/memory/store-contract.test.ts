@@ -1,0 +1,15 @@
+import { afterAll, beforeAll, describe } from "vitest";
+import { storeContract } from "../../packages/dev/testing/contract/index.ts";
+import { memoryStore } from "../../packages/sdk/memory/index.ts";
+import { startVirtualTime } from "../support/virtual/time.ts";
+
+describe("under fake timers", () => {
+  let stopTime = () => {};
+  beforeAll(() => {
+    stopTime = startVirtualTime();
+  });
+  afterAll(() => stopTime());
+
+  const store = memoryStore();
+  storeContract({ name: "memoryStore", makeStore: () => store, runsLua: false });
+});
