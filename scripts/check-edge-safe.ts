@@ -16,7 +16,7 @@ const PROTOCOL = join(ROOT, "packages/service/protocol/");
 /** The calls that create schemas, which the lock service does on import. */
 const SCHEMA_MAKERS = ["z", "keyInfo"];
 
-/** Globals that only Node has, and `eval`, which Workers forbid. */
+/** Globals that only Node has, and `eval`, which Workers forbid. `core/platform.ts` asks whether `process` exists. */
 const FORBIDDEN_GLOBALS = [
   "process",
   "Buffer",

@@ -37,7 +37,7 @@ onEveryEngine("createMutexes", (f) => {
     const other = f.name();
     await mutexes().acquire(other);
     await expect(mutexes().acquire(other, { waitMs: 0 })).rejects.toBeInstanceOf(LockTimeoutError);
-    expect(() => small.createMutexes({} as never)).toThrow(/createMutexes needs a store/);
+    expect(() => small.createMutexes({ store: {} } as never)).toThrow(/createMutexes needs a store/);
     expect(small.HoldfastError).toBe(HoldfastError);
   });
 

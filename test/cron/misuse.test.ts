@@ -96,7 +96,8 @@ describe("other functions of cron", () => {
 
   it("createCron and createOnce check their options", () => {
     for (const make of [createCron, createOnce]) {
-      expectThrownMistake(() => make({} as never), /needs a store/);
+      expectThrownMistake(() => make({ store: undefined } as never), /needs a store/);
+      expectThrownMistake(() => make({ locks: {} } as never), /needs a store beside locks/);
       expectThrownMistake(
         () => make({ store, nmespace: "x" } as never),
         /unknown create(Cron|Once) option "nmespace"/,

@@ -17,6 +17,7 @@ onRealEngine("mistakes of beginners", (f) => {
   const locks = () => f.client().locks;
 
   const mistakes: Record<string, () => unknown> = {
+    "no variables": () => createLocks({ env: {} }).acquire("x"),
     "an unset variable": () => take({ url: undefined }),
     "the URL for TCP": () => take({ url: "rediss://default:secret@example.upstash.io:6379" }),
     "a URL with a path": () => take({ url: "https://console.upstash.com/redis/1234" }),

@@ -22,9 +22,12 @@ afterEach(() => expect(network.requests, "requests that left").toEqual([]));
 
 describe("P12 createLocks", () => {
   const bad: [what: string, options: unknown, text: RegExp][] = [
-    ["nothing", undefined, /createLocks needs a store: \{ store/],
+    ["a store that is undefined", { store: undefined }, /createLocks needs a store: \{ store/],
     ["a store in the place of options", store, /createLocks needs a store: \{ store/],
     ["the function that creates a store", { store: restStore }, /needs a store/],
+    ["an address in the place of options", rest, /createLocks needs a store: \{ store/],
+    ["variables beside a store", { store, env: {} }, /store or env, not both/],
+    ["variables that are no object", { env: "production" }, /env must be an object/],
     ["a namespace with a space", { store, namespace: "my app" }, /namespace .* A-Z a-z 0-9/],
     ["a default out of range", { store, defaults: { ttlMs: 0 } }, /ttlMs .* 10 to 86400000/],
     ["a misspelled default", { store, defaults: { ttl: 1000 } }, /unknown default "ttl".*ttlMs/],
@@ -52,7 +55,8 @@ describe("P12 createLocks", () => {
 
 describe("P12 restStore", () => {
   const bad: [what: string, options: unknown, text: RegExp][] = [
-    ["no url", { ...rest, url: undefined }, /url .*UPSTASH_REDIS_REST_URL/],
+    ["a url that is no string", { ...rest, url: 6379 }, /url must be a string/],
+    ["variables beside a url", { ...rest, env: {} }, /url and token, or env, not both/],
     ["http to Upstash", { ...rest, url: "HTTP://EU1-db.Upstash.io:80/" }, /https:.*unencrypted/],
     ["a host without a protocol", { ...rest, url: "example.upstash.io" }, /url .*https:/],
     ["the TCP url", { ...rest, url: "rediss://example.upstash.io:6379" }, /redis:\/\/ is for ioredisStore/],
@@ -67,7 +71,6 @@ describe("P12 restStore", () => {
       { ...rest, url: "https://u:p@example.upstash.io" },
       /url must be the host alone.*pass the token as `token`/,
     ],
-    ["no token", { ...rest, token: undefined }, /token .*UPSTASH_REDIS_REST_TOKEN/],
     ["a token with its header", { ...rest, token: "Bearer token" }, /token/],
     ["a token with a line break inside", { ...rest, token: "to\nken" }, /token must be the value alone/],
     ["a token in quotes", { ...rest, token: '"token"' }, /token .*quotes/],

@@ -64,6 +64,8 @@ const defaults: limits.Limit = {
   values: limits.optionsOf(limits.defaults),
   good: (value) => limits.fits(limits.defaults, value) && holds(value as never, {}),
 };
+/** A missing URL or token is reported by the first call. */
+const isMissing = (value: unknown) => value === null || (typeof value === "string" && value.trim() === "");
 const url: limits.Limit = {
   values: fc.oneof(
     fc.webUrl(),
@@ -82,8 +84,9 @@ const url: limits.Limit = {
     anything,
   ),
   good(value) {
+    if (typeof value !== "string" || isMissing(value)) return isMissing(value);
     try {
-      const { protocol, username, password, search, hash } = new URL(value as string);
+      const { protocol, username, password, search, hash } = new URL(value);
       return /^https?:$/.test(protocol) && !username && !password && !search && !hash;
     } catch {
       return false;
@@ -98,7 +101,9 @@ const token: limits.Limit = {
     anything,
   ),
   // Whitespace around it is removed. Quotes around it are refused.
-  good: (value) => typeof value === "string" && /^(?!["'`]|[A-Z_]+_[A-Z]+=)[\x21-\x7e]+$/.test(value.trim()),
+  good: (value) =>
+    isMissing(value) ||
+    (typeof value === "string" && /^(?!["'`]|[A-Z_]+_[A-Z]+=)[\x21-\x7e]+$/.test(value.trim())),
 };
 const retry: limits.Limit = {
   values: limits.optionsOf(limits.retry),
@@ -107,11 +112,9 @@ const retry: limits.Limit = {
 
 interface Maker {
   readonly takes: limits.Limits;
-  /** The required options, with valid values. */
+  /** The options that name the database, with valid values. */
   readonly needs: Readonly<Record<string, unknown>>;
   readonly make: (options: never) => unknown;
-  /** Whether it can be called without options. */
-  readonly optional?: boolean;
 }
 const ofLocks = { store, namespace, defaults, onEvent: functions, waitUntil: functions, clock };
 const working = { store: { run: async () => null } };
@@ -119,7 +122,7 @@ const makers: Record<string, Maker> = {
   createLocks: { takes: ofLocks, needs: working, make: createLocks },
   createMutexes: { takes: ofLocks, needs: working, make: createMutexes },
   createGuard: { takes: { store, clock, ...limits.guard }, needs: working, make: createGuard },
-  parseRetryPolicy: { takes: limits.retry, needs: {}, make: parseRetryPolicy, optional: true },
+  parseRetryPolicy: { takes: limits.retry, needs: {}, make: parseRetryPolicy },
   restStore: {
     takes: { url, token, fetch: functions, timeoutMs: limits.timeoutMs, retry, clock },
     needs: { url: "https://example.com", token: "token" },
@@ -130,17 +133,17 @@ const makers: Record<string, Maker> = {
 describe("P12 constructors", () => {
   it.each(Object.entries(makers))(
     "%s accepts exactly the documented values. Any other is invalid-argument",
-    (_, { takes, needs, make, optional }) => {
+    (_, { takes, needs, make }) => {
       const seen = { true: 0, false: 0 };
       fc.assert(
         fc.property(limits.optionsOf(takes), (given) => {
           const filled = limits.isRecord(given) ? { ...given } : given;
-          // Required options are rarely omitted, so that the call is often valid.
+          // They are rarely omitted, so that the other options are tried beside them.
           if (limits.isRecord(filled) && Object.keys(filled).length % 8 > 0)
             for (const [key, value] of Object.entries(needs))
               if (filled[key] === undefined) filled[key] = value;
-          const complete = () => Object.keys(needs).every((key) => (filled as never)[key] !== undefined);
-          const good = given === undefined ? optional === true : limits.fits(takes, filled) && complete();
+          const namesNoStore = limits.isRecord(filled) && "store" in filled && filled.store === undefined;
+          const good = given === undefined || (limits.fits(takes, filled) && !namesNoStore);
           expect(accepts(() => make(filled as never))).toBe(good);
           seen[`${good}`]++;
         }),

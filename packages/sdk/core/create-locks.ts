@@ -97,16 +97,22 @@ export interface Locks extends Mutexes {
 }
 
 /**
- * Creates the locks of one client. Does no I/O.
+ * Creates the locks of one client. Does no I/O, and needs no secrets yet: without a `store`, the first call finds the
+ * database in `UPSTASH_REDIS_REST_URL` and `UPSTASH_REDIS_REST_TOKEN`, or in Vercel's `KV_REST_API_…`.
  *
  * @throws HoldfastError `invalid-argument` for options that cannot work.
  * @example
  * ```ts
- * const locks = createLocks({ store: restStore({ url, token }) });
+ * const locks = createLocks(); // in a Worker: createLocks({ env, waitUntil })
  * ```
  */
-export function createLocks(options: LocksOptions): Locks {
-  return locksOver(connectionOf("createLocks", options, lockCommands), options);
+export function createLocks(options: LocksOptions = {}): Locks {
+  return createLocksFor("createLocks", options);
+}
+
+/** The same for another public function or class, which messages then name. */
+export function createLocksFor(maker: string, options: LocksOptions): Locks {
+  return locksOver(connectionOf(maker, options, lockCommands), options);
 }
 
 /** The locks over a connection. */
@@ -170,11 +176,11 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
  * ```
  */
 export function createLocksOver(connection: Connection, options: ClientOptions = {}): Locks {
-  const { commands, ...rest } = checkKnown(
-    connection,
-    ["commands", "subscribe", "revocable"],
-    "connection part",
-  );
+  const {
+    commands,
+    maker: _,
+    ...rest
+  } = checkKnown(connection, ["commands", "subscribe", "revocable", "maker"], "connection part");
   if ((typeof commands !== "object" && typeof commands !== "function") || commands === null)
     throw invalid("createLocksOver needs a connection with commands.");
   for (const [part, fn] of Object.entries(rest))

@@ -1,7 +1,9 @@
+import { createBackground } from "../core/client/background.ts";
 import { checkClock, checkKeepsValues, checkKnown, notify } from "../core/commands/index.ts";
 import { invalid } from "../core/errors.ts";
-import { type Clock, type LockEvent, type Locks, type Store, systemClock } from "../core/index.ts";
-import { createMutexes, type Mutexes } from "../core/kinds/mutexes.ts";
+import { type Clock, type LockEvent, type Locks, systemClock } from "../core/index.ts";
+import { createMutexesFor, type Mutexes } from "../core/kinds/mutexes.ts";
+import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
 import type { CronCommands, SkipReason, Task } from "./commands.ts";
 import { type InspectsLocks, inspectLocks, type LockState } from "./store/job-histories.ts";
@@ -47,9 +49,7 @@ export interface CronClientOptions {
   readonly clock?: Clock;
 }
 
-export interface CronOptions extends CronClientOptions {
-  /** The database for locks and records. */
-  readonly store: Store;
+export interface CronOptions extends CronClientOptions, StoreOption {
   /** Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default `holdfast`. */
   readonly namespace?: string;
   /** Locks of the same store and namespace, to share their event stream. Default: new ones. */
@@ -68,35 +68,41 @@ export interface Context {
 }
 
 const CLIENT_OPTIONS: readonly string[] = ["host", "onEvent", "waitUntil", "clock"];
-const STORE_OPTIONS: readonly string[] = ["store", "namespace", "locks", ...CLIENT_OPTIONS];
+const STORE_OPTIONS: readonly string[] = [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS];
 
 /** The context of a client over a store. `maker` is the public function that was called. */
 export function storeContext(maker: string, options: CronOptions): Context {
+  const store = chooseStore(maker, options);
   const {
-    store,
+    store: _store,
+    env: _env,
     namespace = "holdfast",
     locks,
     ...rest
   } = checkKnown(options, STORE_OPTIONS, `${maker} option`);
   checkKeepsValues(maker, store);
+  // Its records would go to the default store, which may be another database than that of the locks.
+  if (locks !== undefined && !("store" in options))
+    throw invalid(`${maker} needs a store beside locks: theirs.`);
   const commands = storeCommands(store, namespace, locks);
-  if (locks !== undefined) return createContext({ commands, locks }, rest);
+  if (locks !== undefined) return createContext(maker, { commands, locks }, rest);
   const { host: _, ...lockOptions } = rest;
-  const mutexes = createMutexes({ store, namespace, ...lockOptions });
+  const mutexes = createMutexesFor(maker, { store, namespace, ...lockOptions });
   const inspect = async (name: string) => {
     const [state] = await inspectLocks(store, namespace, [name], {});
     return state as LockState;
   };
-  return createContext({ commands, locks: { ...mutexes, inspect } }, rest);
+  return createContext(maker, { commands, locks: { ...mutexes, inspect } }, rest);
 }
 
 /** The same over any backend. */
 export function backendContext(maker: string, backend: CronBackend, options: CronClientOptions): Context {
   checkKnown(backend, ["commands", "locks"], "backend part");
-  return createContext(backend, checkKnown(options, CLIENT_OPTIONS, `${maker} option`));
+  return createContext(maker, backend, checkKnown(options, CLIENT_OPTIONS, `${maker} option`));
 }
 
 function createContext(
+  maker: string,
   { commands, locks }: Pick<Context, "commands" | "locks">,
   { host, onEvent, waitUntil, clock = systemClock }: CronClientOptions,
 ): Context {
@@ -112,13 +118,6 @@ function createContext(
     clock,
     host: host ?? null,
     emit: (event) => notify(onEvent, event),
-    background(work) {
-      const settled = work.catch(() => {});
-      try {
-        waitUntil?.(settled);
-      } catch {
-        // A failing `waitUntil`, such as a detached `ctx.waitUntil`, must not affect the run.
-      }
-    },
+    background: createBackground(maker, waitUntil),
   };
 }

@@ -67,7 +67,7 @@ const SHORTEST_KEEP_MS = 1000;
  * const { result } = await once(`charge:${order.id}`, () => charge(order));
  * ```
  */
-export function createOnce(options: CronOptions): Once {
+export function createOnce(options: CronOptions = {}): Once {
   return onceOver(storeContext("createOnce", options));
 }
 

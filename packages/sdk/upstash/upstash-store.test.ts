@@ -211,9 +211,7 @@ test.each([
   expect(() => upstashStore(foreign as never)).toThrow("new Redis({ url, token })");
 });
 
-test("a client without a URL, or with one that would send the token unencrypted, is refused", () => {
-  vi.spyOn(console, "warn").mockImplementation(() => {});
-  expect(() => upstashStore(new Redis({ ...config, url: undefined }))).toThrow("has no url");
+test("a client that would send the token unencrypted is refused", () => {
   expect(() => upstashStore(new Redis({ ...config, url: "http://eu1-db.upstash.io" }))).toThrow("https:");
 });
 

@@ -3,7 +3,6 @@ import {
   checkEncrypted,
   createStore,
   fetchFailure,
-  HoldfastError,
   restListen,
   restReplies,
   type SendOutcome,
@@ -15,6 +14,7 @@ import {
   traitsOf,
   wrongClient,
 } from "../core/store/index.ts";
+import { notConfigured } from "../core/store/variables.ts";
 
 /** Time limit, retries and replica acknowledgement. The client's own retries count toward the time limit. */
 export type UpstashStoreOptions = StoreTiming;
@@ -38,6 +38,7 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
   return createStore(
     {
       maker: "upstashStore",
+      check: () => checkCredentials(requester),
       send: sendOver(requester),
       opensConnections: true,
       ...serverOf(requester),
@@ -65,7 +66,7 @@ interface Requester {
  * aborted separately, and they parse replies, so that metadata `"1"` would become a number. `client` is a protected
  * member that every 1.x version has.
  *
- * @throws HoldfastError `invalid-argument` for another kind of client, or one without a URL.
+ * @throws HoldfastError `invalid-argument` for another kind of client.
  */
 function requesterOf(redis: UpstashRedis): Requester {
   const { client, pipeline } = (redis ?? {}) as { client?: Partial<Requester>; pipeline?: unknown };
@@ -76,11 +77,17 @@ function requesterOf(redis: UpstashRedis): Requester {
         "With only a URL and a token, use restStore",
       redis,
     );
-  const { baseUrl = "", hasCredentials } = client as { baseUrl?: string; hasCredentials?: boolean };
-  if (hasCredentials === false)
-    throw new HoldfastError("invalid-argument", "upstashStore: the Redis client has no url.");
+  const { baseUrl = "" } = client as HttpClient;
   checkEncrypted("upstashStore", baseUrl);
   return client as Requester;
+}
+
+/** A build creates its clients without secrets, so only a call reports that they are missing. */
+function checkCredentials(requester: Requester): void {
+  if ((requester as HttpClient).hasCredentials === false)
+    throw notConfigured(
+      "upstashStore: the Redis client has no url or no token; are UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN set here?",
+    );
 }
 
 /** Returns the token that the client's requester sends. Empty if the client has its own requester. */
@@ -122,6 +129,7 @@ function decodeError(thrown: unknown, sent: Sent): SendOutcome {
 /** Members of the client's own requester that say where it sends requests. */
 interface HttpClient {
   readonly baseUrl?: string;
+  readonly hasCredentials?: boolean;
   readonly options?: { readonly backend?: string };
 }
 

@@ -1,51 +1,66 @@
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { countingClock } from "../test-clock.ts";
+import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
 import { createBackground } from "./background.ts";
 
-const warn = vi.spyOn(console, "warn");
+// Each warning appears once in a process, so each test has a name of its own for the public function.
 
+let warn: MockInstance<typeof console.warn>;
 beforeEach(() => {
-  vi.useFakeTimers();
-  warn.mockReset();
+  warn = vi.spyOn(console, "warn").mockImplementation(() => {});
 });
 afterEach(() => {
-  vi.useRealTimers();
   vi.unstubAllGlobals();
+  warn.mockRestore();
 });
 
-it("reports work that a Worker has ended with its request, once, when another request works", async () => {
-  vi.stubGlobal("WebSocketPair", class {});
-  // Timers end with the request that set them.
-  let request = 1;
-  const clock = countingClock();
-  const setTimer = (fn: () => void, ms: number) => {
-    const owner = request;
-    return clock.setTimeout(() => owner === request && fn(), ms);
-  };
-  const background = createBackground({ ...clock, setTimeout: setTimer }, undefined);
-  const awaited = new Promise((resolve) => setTimeout(resolve, 10_000));
-  background(awaited);
-  await vi.advanceTimersByTimeAsync(9000);
-  background(Promise.resolve());
-  await vi.advanceTimersByTimeAsync(1000);
+describe("in a Worker", () => {
+  beforeEach(() => void vi.stubGlobal("WebSocketPair", class {}));
+
+  it("warns once of a missing waitUntil, however many clients the requests create", () => {
+    for (let request = 0; request < 3; request++)
+      createBackground("createJobs", undefined)(Promise.resolve());
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("createJobs({ …, waitUntil })")]]);
+  });
+
+  it("tells the user of a class without that option where it goes", () => {
+    createBackground("Padlock", undefined)(Promise.resolve());
+    expect(warn.mock.calls).toEqual([
+      [expect.stringMatching(/Give Padlock locks.*createLocks\({ env, waitUntil/)],
+    ]);
+  });
+
+  it("warns of a waitUntil that was taken from its object", () => {
+    class ExecutionContext {
+      readonly #works: unknown[] = [];
+      waitUntil(work: unknown) {
+        this.#works.push(work);
+      }
+    }
+    createBackground("createLocks", new ExecutionContext().waitUntil)(Promise.resolve());
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("(work) => ctx.waitUntil(work)")]]);
+  });
+
+  it("gives waitUntil work that never rejects, and says nothing", async () => {
+    const waitUntil = vi.fn();
+    createBackground("createLocks", waitUntil)(Promise.reject(new Error("no answer")));
+    await expect(waitUntil.mock.calls[0]?.[0]).resolves.toBeUndefined();
+    expect(warn).not.toHaveBeenCalled();
+  });
+});
+
+it("says nothing in a process that goes on", () => {
+  createBackground("createLocks", undefined)(Promise.resolve());
   expect(warn).not.toHaveBeenCalled();
-
-  background(new Promise(() => {}));
-  request++;
-  await vi.advanceTimersByTimeAsync(5000);
-  background(Promise.resolve());
-  background(Promise.resolve());
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/ended before its work.*waitUntil/)]]);
-  await vi.advanceTimersByTimeAsync(0);
-  expect(clock.pending).toBe(0);
 });
 
-it("leaves the work to waitUntil, and sets no timer", () => {
-  vi.stubGlobal("WebSocketPair", class {});
-  const work = new Promise(() => {});
-  const waitUntil = vi.fn();
-  const clock = countingClock();
-  createBackground(clock, waitUntil)(work);
-  expect(waitUntil).toHaveBeenCalledOnce();
-  expect(clock.pending).toBe(0);
-});
+it.each(["@vercel/request-context", "@next/request-context"])(
+  "finds each request's waitUntil in %s",
+  (name) => {
+    const requests = [{ waitUntil: vi.fn() }, { waitUntil: vi.fn() }];
+    const background = createBackground("createLocks", undefined);
+    for (const request of requests) {
+      vi.stubGlobal(Symbol.for(name), { get: () => request });
+      background(Promise.resolve());
+    }
+    expect(requests.map(({ waitUntil }) => waitUntil.mock.calls.length)).toEqual([1, 1]);
+  },
+);

@@ -1,7 +1,7 @@
 import { checkKnown } from "../check.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
 import { wakeUpChannel } from "../commands/channels.ts";
-import { type Connection, checkStore, subscribeTo } from "../commands/connection.ts";
+import { type Connection, subscribeTo } from "../commands/connection.ts";
 import type { LeaseCommands } from "../commands/lease-commands.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { token } from "../commands/target.ts";
@@ -16,7 +16,8 @@ import { Slices } from "../queue/slices.ts";
 import { createServerClock, createWakeUps } from "../queue/wake-ups.ts";
 import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
 import type { Store, Subscribe } from "../store/store.ts";
-import { createBackground } from "./background.ts";
+import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
+import { createBackground, warnWithoutWaitUntil } from "./background.ts";
 import { Closing } from "./closing.ts";
 
 /** Options of a client of locks, over a store or over another connection. */
@@ -26,17 +27,15 @@ export interface ClientOptions {
   /** Receives events about this client's locks. */
   readonly onEvent?: EventListener;
   /**
-   * Keeps work alive after the response, like `ctx.waitUntil` of a Worker: `request`, renewal, and the cleanup after
-   * failed calls.
+   * Keeps work alive after the response, like `waitUntil` of a Worker: `request`, renewal, and the cleanup after
+   * failed calls. Default on Vercel: that of the current request.
    */
   readonly waitUntil?: (work: Promise<unknown>) => void;
   /** Replaces the platform's clock and random numbers, for tests. */
   readonly clock?: Clock;
 }
 
-export interface LocksOptions extends ClientOptions {
-  /** The database. */
-  readonly store: Store;
+export interface LocksOptions extends ClientOptions, StoreOption {
   /** Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default `holdfast`. */
   readonly namespace?: string;
 }
@@ -60,7 +59,7 @@ export type LocksContext = ClientContext<LockCommands>;
 
 /** Does no I/O. Option names have been checked already. */
 export function createContext<Commands extends LeaseCommands>(
-  { commands: given, subscribe, staysOpen }: Connection<Commands>,
+  { maker = "createLocksOver", commands: given, subscribe, staysOpen }: Connection<Commands>,
   { onEvent, waitUntil, clock = systemClock, ...options }: ClientOptions,
 ): ClientContext<Commands> {
   checkClock(clock);
@@ -68,10 +67,11 @@ export function createContext<Commands extends LeaseCommands>(
     if (fn !== undefined && typeof fn !== "function") throw invalid(`${name} must be a function.`);
   const emit = emitter(onEvent);
   const commands = typeof given === "function" ? given(emit) : given;
-  const background = createBackground(clock, waitUntil);
+  const background = createBackground(maker, waitUntil);
   // What several callers share runs in the context in which the client was created. A Worker needs one per request.
   const ownContext = isWorkerd() ? undefined : captureContext();
   const current = perRequest((): WaitContext<Commands> => {
+    warnWithoutWaitUntil(maker, waitUntil);
     const shared = ownContext ?? captureContext();
     const keeper = new LeaseKeeper(clock, emit, commands, background, shared);
     const channel = wakeUpChannel(token(clock));
@@ -114,15 +114,15 @@ export function connectionOf<Commands extends LeaseCommands>(
   options: LocksOptions,
   commandsOf: (store: Store, namespace: string, emit: Emit) => Commands,
 ): Connection<Commands> {
-  // Checked first: passing a store or its URL instead of options is a common mistake.
-  checkStore(maker, options?.store);
-  const { store, namespace = "holdfast" } = checkKnown(
+  const store = chooseStore(maker, options);
+  const { namespace = "holdfast" } = checkKnown(
     options,
-    ["store", "namespace", ...CLIENT_OPTIONS],
+    [...STORE_OPTION, "namespace", ...CLIENT_OPTIONS],
     `${maker} option`,
   );
   checkNamespace(namespace);
   return {
+    maker,
     commands: (emit) => commandsOf(store, namespace, emit),
     subscribe: subscribeTo(store, namespace),
     staysOpen: store.staysOpen,

@@ -8,6 +8,8 @@ import type { SurveyedLock } from "./survey.ts";
 
 /** How a client reaches its locks: commands and notifications. */
 export interface Connection<Commands extends LeaseCommands = LockCommands> {
+  /** The public function that creates the client, for messages. Default `createLocksOver`. */
+  readonly maker?: string | undefined;
   /** The commands, or a function that creates them with a listener for events (`undefined`: none). */
   readonly commands: Commands | ((emit: Emit) => Commands);
   /**

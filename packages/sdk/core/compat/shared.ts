@@ -3,7 +3,7 @@ import { systemClock } from "../clock.ts";
 import { hasCode, invalid } from "../errors.ts";
 import type { Mutexes } from "../kinds/mutexes.ts";
 import type { Lease } from "../lease/lease.ts";
-import { leanRestStore as restStore } from "../store/rest-store.ts";
+import { restStore } from "../store/rest-store.ts";
 import type { Store } from "../store/store.ts";
 
 /** A database's REST endpoint, as Upstash shows it. */
@@ -32,17 +32,20 @@ export type LockSource<Locks extends Mutexes = Mutexes> = Locks | Store | RestEn
 export function locksOf<Locks extends Mutexes>(
   className: string,
   source: LockSource<Locks>,
-  create: (options: LocksOptions) => Locks,
+  create: (maker: string, options: LocksOptions) => Locks,
 ): Locks {
   const given = Object(source) as Partial<Locks & Store & RestEndpoint & Client>;
   if (typeof given.acquire === "function" && typeof given.tryAcquire === "function") return source as Locks;
-  if (typeof given.run === "function") return create({ store: source as Store });
+  if (typeof given.run === "function") return create(className, { store: source as Store });
   const { baseUrl, headers } = given.client ?? {};
   const token = /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1];
-  if (typeof given.pipeline === "function" && baseUrl && token)
-    return create({ store: restStore({ url: baseUrl, token }) });
+  // A client without credentials, as in a build, has an empty URL and the token "undefined".
+  if (typeof given.pipeline === "function" && baseUrl !== undefined)
+    return create(className, {
+      store: restStore({ url: baseUrl, token: token === "undefined" ? "" : token }),
+    });
   if ("url" in given || "token" in given)
-    return create({ store: restStore({ url: given.url, token: given.token }) });
+    return create(className, { store: restStore({ url: given.url, token: given.token }) });
   throw invalid(
     `${className} needs a client of @upstash/redis with a URL and a token, { url, token }, locks, or a store, such as ` +
       "upstashStore(client) of holdfast/upstash or ioredisStore(client) of holdfast/redis.",

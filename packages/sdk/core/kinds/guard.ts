@@ -5,11 +5,9 @@ import { token } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import { DAY_MS } from "../limits.ts";
 import { checkKeepsValues } from "../store/adapters.ts";
-import type { Store } from "../store/store.ts";
+import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
 
-export interface GuardOptions {
-  /** The database with the keys. */
-  readonly store: Store;
+export interface GuardOptions extends StoreOption {
   /**
    * How long a key's greatest fencing token is remembered after the last write. A holder that was paused for longer is
    * no longer refused. 60,000 to 2,592,000,000 ms (30 days); default 604,800,000 (7 days).
@@ -91,15 +89,16 @@ export interface Guard {
  * @throws HoldfastError `invalid-argument` for options that cannot work.
  * @example
  * ```ts
- * const guard = createGuard({ store });
+ * const guard = createGuard();
  * ```
  */
-export function createGuard(options: GuardOptions): Guard {
-  const {
-    store,
-    keepMs = 7 * DAY_MS,
-    clock = systemClock,
-  } = checkKnown(options, ["store", "keepMs", "clock"], "createGuard option");
+export function createGuard(options: GuardOptions = {}): Guard {
+  const store = chooseStore("createGuard", options);
+  const { keepMs = 7 * DAY_MS, clock = systemClock } = checkKnown(
+    options,
+    [...STORE_OPTION, "keepMs", "clock"],
+    "createGuard option",
+  );
   checkKeepsValues("createGuard", store);
   checkMs("keepMs", keepMs, 60_000, 30 * DAY_MS);
   checkClock(clock);

@@ -73,14 +73,19 @@ const MUTEX_SCRIPTS: LeaseScripts = {
  * @throws HoldfastError `invalid-argument` for options that cannot work.
  * @example
  * ```ts
- * import { createMutexes, restStore } from "holdfast/mutex";
+ * import { createMutexes } from "holdfast/mutex";
  *
- * const locks = createMutexes({ store: restStore({ url, token }) });
+ * const locks = createMutexes();
  * await locks.request("invoice:42", async (lease) => charge(lease.fence));
  * ```
  */
-export function createMutexes(options: LocksOptions): Mutexes {
-  const connection = connectionOf("createMutexes", options, (store, namespace, emit) =>
+export function createMutexes(options: LocksOptions = {}): Mutexes {
+  return createMutexesFor("createMutexes", options);
+}
+
+/** The same for another public function or class, which messages then name. */
+export function createMutexesFor(maker: string, options: LocksOptions): Mutexes {
+  const connection = connectionOf(maker, options, (store, namespace, emit) =>
     leaseCommands(store, namespace, emit, MUTEX_SCRIPTS),
   );
   return mutexes(createContext(connection, options));

@@ -12,8 +12,7 @@ export type { EventListener, LockEvent, NodeVote, RetryReason, StoreNotice } fro
 export { createMutexes, type Mutexes } from "../kinds/mutexes.ts";
 export type { Lease, LeaseJSON } from "../lease/lease.ts";
 export type { AcquireOptions, DefaultOptions, Renewal, TryAcquireOptions } from "../lease/options.ts";
-export type { LeanRestStoreOptions as RestStoreOptions } from "../store/rest-store.ts";
-export { leanRestStore as restStore } from "../store/rest-store.ts";
+export { type RestStoreOptions, restStore } from "../store/rest-store.ts";
 export type { RetryPolicy } from "../store/retry.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "../store/store.ts";
 export type { Json, LeaseMode, ReleaseOutcome } from "../values.ts";

@@ -13,6 +13,10 @@ function storeFor(client: unknown): string | undefined {
   return undefined;
 }
 
+export function isRedisClient(value: unknown): boolean {
+  return storeFor(value) !== undefined;
+}
+
 /** The error of a call that got something else than it needs. Names the right call if that was another client. */
 export function wrongClient(needs: string, client: unknown): HoldfastError {
   const right = storeFor(client);

@@ -1,21 +1,12 @@
-import { invalid } from "../errors.ts";
+import { type HoldfastError, invalid } from "../errors.ts";
 
-/**
- * Removes whitespace, line ends and a byte-order mark around a copied value. Quotes or a variable name around it are an
- * error.
- */
-function cleanCopied(name: "url" | "token", value: unknown, wrong: RegExp): string {
-  const text = typeof value === "string" ? value.trim() : "";
-  const variable = `UPSTASH_REDIS_REST_${name.toUpperCase()}`;
-  if (!text)
-    throw invalid(
-      `restStore: ${name} is missing; is ${variable} set here? Vercel sets KV_REST_API_${name.toUpperCase()} instead.`,
-    );
-  if (wrong.test(text))
-    throw invalid(
-      `restStore: ${name} must be the value alone, without quotes, spaces or a name; check ${variable}.`,
-    );
-  return text;
+/** The start of a value that was copied with its quotes, or with the name of its variable. */
+const NOT_ALONE = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
+
+function notAlone(name: "url" | "token", variable: string): HoldfastError {
+  return invalid(
+    `restStore: ${name} must be the value alone, without quotes, spaces or a name; check ${variable}.`,
+  );
 }
 
 /** Upstash always offers TLS, and serves nothing below a path. */
@@ -23,8 +14,8 @@ export const UPSTASH: RegExp =
   /^https?:\/\/([^/]+\.)?(upstash\.(com|io)|kv\.vercel-storage\.com)\.?(:\d+)?\//i;
 
 /** @throws HoldfastError `invalid-argument` unless it can be the URL of a REST endpoint. */
-export function checkUrl(value: unknown): string {
-  const text = cleanCopied("url", value, /^(["'`]|[A-Z_]+_[A-Z]+=)/);
+export function checkUrl(text: string, variable: string): string {
+  if (NOT_ALONE.test(text)) throw notAlone("url", variable);
   let url: URL | undefined;
   try {
     url = new URL(text);
@@ -47,6 +38,7 @@ export function checkEncrypted(maker: string, url: string): void {
 }
 
 /** @throws HoldfastError `invalid-argument` unless it can be a bearer token. */
-export function checkToken(value: unknown): string {
-  return cleanCopied("token", value, /^(["'`]|[A-Z_]+_[A-Z]+=)|[^!-~]/);
+export function checkToken(text: string, variable: string): string {
+  if (NOT_ALONE.test(text) || /[^!-~]/.test(text)) throw notAlone("token", variable);
+  return text;
 }

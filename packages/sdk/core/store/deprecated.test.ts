@@ -47,3 +47,10 @@ describe("a custom store made without createStore", () => {
     expect(lines.filter(core.isBusy)).toEqual(["LOADING Redis is loading"]);
   });
 });
+
+it.each([0, "", false, null, undefined])(
+  "within returns the result %j, which is no timeout",
+  async (result) => {
+    expect(await core.within(core.systemClock, 5000, {}, async () => result)).toBe(result);
+  },
+);

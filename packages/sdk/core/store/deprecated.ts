@@ -1,5 +1,6 @@
 import { type Clock, elapsedMs, type Instant, systemClock } from "../clock.ts";
 import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
+import type { TryFailure as Failure } from "./retry.ts";
 import {
   type CommandReply as AnyReply,
   type NextCommand,
@@ -23,11 +24,19 @@ export {
   retryAfterMs,
   /** @deprecated Import it from `holdfast/store`. */
   serverError,
-  type TryFailure,
-  type TryOutcome,
   /** @deprecated Import it from `holdfast/store`. */
   withRetries,
 } from "./index.ts";
+
+/** @deprecated Import it from `holdfast/store`. */
+export interface TryFailure<T = never> extends Failure<T> {
+  /** A string. The first release required it and later ones did not: only this type lets programs of both compile. */
+  // biome-ignore lint/suspicious/noExplicitAny: see above.
+  readonly text?: any;
+}
+
+/** @deprecated Import it from `holdfast/store`. */
+export type TryOutcome<T> = { readonly answer: T } | TryFailure<T>;
 
 /** @deprecated `behind` is the reply to the command that was sent right after the first. */
 export type CommandReply = AnyReply & { readonly behind?: CommandReply | undefined };

@@ -1,10 +1,9 @@
 import { checkKnown } from "../check.ts";
 import type { Clock } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
-import { parseAcks } from "./acks.ts";
 import {
   type ParsedTiming,
-  parseTiming,
+  parseStoreTiming,
   type SendOutcome,
   type StoreTiming,
   scanBy,
@@ -12,64 +11,88 @@ import {
   type Transport,
 } from "./create-store.ts";
 import { checkToken, checkUrl } from "./credentials.ts";
+import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
 import { traitsOf } from "./script-runner.ts";
 import type { Store } from "./store.ts";
+import { findCredentials, notConfigured, UPSTASH_VARIABLES } from "./variables.ts";
 
 export interface RestStoreOptions extends StoreTiming {
   /**
-   * The database's REST URL (`UPSTASH_REDIS_REST_URL`). Required. The type allows `undefined` because `process.env`
-   * does, but the call throws.
+   * The database's REST URL. Default, if neither `url` nor `token` is named: the variable `UPSTASH_REDIS_REST_URL`, or
+   * else Vercel's `KV_REST_API_URL`. If it is named but `undefined`, each call rejects and says so.
    */
-  readonly url: string | undefined;
-  /** The database's REST token, which must have the right to run scripts. Required. Sent only in the header. */
-  readonly token: string | undefined;
+  readonly url?: string | undefined;
+  /**
+   * The database's REST token, which must have the right to run scripts. Sent only in the header. Default:
+   * `UPSTASH_REDIS_REST_TOKEN` or `KV_REST_API_TOKEN`, like `url`.
+   */
+  readonly token?: string | undefined;
+  /** A Worker's `env`, in which to look for these variables. Default: the variables of the process. */
+  readonly env?: object;
   /** Replaces the platform's `fetch`. */
   readonly fetch?: typeof globalThis.fetch;
 }
 
-/** The same options without replica acknowledgement. */
-export type LeanRestStoreOptions = Omit<RestStoreOptions, "acks">;
-
 /**
- * A store reached by `fetch` over the Upstash REST protocol.
+ * A store reached by `fetch` over the Upstash REST protocol. It can be created without its secrets, as in a build: the
+ * first call then says what is missing.
  *
  * @example
  * ```ts
- * const store = restStore({ url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN });
+ * const store = restStore({ url: env.LOCKS_URL, token: env.LOCKS_TOKEN });
  * ```
  * @throws HoldfastError `invalid-argument` for a URL, token or number that cannot work.
  */
-export function restStore(options: RestStoreOptions): Store {
-  return createRestStore(options, parseAcks, scanBy);
+export function restStore(options: RestStoreOptions = {}): Store {
+  return createRestStore("restStore", options);
 }
 
-/**
- * A store reached by `fetch` over the Upstash REST protocol, without the option `acks`. If you need that option, import
- * `restStore` from `holdfast`.
- *
- * @example
- * ```ts
- * const store = restStore({ url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN });
- * ```
- * @throws HoldfastError `invalid-argument` for a URL, token or number that cannot work.
- */
-export function leanRestStore(options: LeanRestStoreOptions): Store {
-  return createRestStore(options, noAcks);
+const KNOWN = ["url", "token", "env", "fetch", "timeoutMs", "retry", "acks", "clock"];
+
+/** The same for a client's default store. `maker` is the public function that was called. */
+export function createRestStore(maker: string, options: RestStoreOptions): Store {
+  const { url, token, env, fetch, ...rest } = checkKnown(options, KNOWN, "restStore option");
+  if (fetch !== undefined && typeof fetch !== "function")
+    throw invalid("restStore: fetch must be a function.");
+  if (env !== undefined && (typeof env !== "object" || env === null))
+    throw invalid(`${maker}: env must be an object with variables, such as a Worker's env.`);
+  const timing = parseStoreTiming("restStore", rest);
+
+  // An option that is named but empty does not fall back on the variables: they may name another database.
+  if (!("url" in options || "token" in options))
+    return deferredStore(() => {
+      const found = findCredentials(maker, env);
+      const href = checkUrl(found.url, found.names.url);
+      return storeAt(href, checkToken(found.token, found.names.token), fetch, timing);
+    });
+
+  if (env !== undefined) throw invalid("restStore takes url and token, or env, not both.");
+  const given = { url: givenText("url", url), token: givenText("token", token) };
+  const href = given.url && checkUrl(given.url, UPSTASH_VARIABLES.url);
+  const bearer = checkToken(given.token, UPSTASH_VARIABLES.token);
+  if (href && bearer) return storeAt(href, bearer, fetch, timing);
+  const missing = href ? "token" : "url";
+  return deferredStore(() => {
+    throw notConfigured(`restStore: ${missing} is missing; is ${UPSTASH_VARIABLES[missing]} set here?`);
+  });
 }
 
-const noAcks: typeof parseAcks = (acks) => {
-  if (acks) throw invalid("acks needs restStore from holdfast, not from holdfast/mutex.");
-  return undefined;
-};
+/** Removes whitespace, line ends and a byte-order mark around a copied value. Returns "" for a missing one. */
+function givenText(name: string, value: unknown): string {
+  if (value === undefined || value === null) return "";
+  if (typeof value !== "string") throw invalid(`restStore: ${name} must be a string.`);
+  return value.trim();
+}
 
-function createRestStore(
-  options: RestStoreOptions,
-  acksOf: typeof parseAcks,
-  scan?: Transport["scan"],
-): Store {
-  const { url, token, fetch, ...timing } = parseRestOptions(options, acksOf);
+function storeAt(
+  url: string,
+  token: string,
+  ownFetch: typeof globalThis.fetch | undefined,
+  timing: ParsedTiming,
+): EndpointStore {
+  const fetch = ownFetch ?? platformFetch;
   const hasPath = new URL(url).pathname !== "/";
   const pipelineUrl = joinUrl(url, "pipeline");
   const headers = {
@@ -92,28 +115,11 @@ function createRestStore(
     opensConnections: true,
     listen: restListen(fetch, url, token),
     // A custom `fetch` may send requests for this URL to another server, so do not share what is known about it.
-    traits: options.fetch ? {} : traitsOf(url),
-    ...(scan && { scan }),
+    traits: ownFetch ? {} : traitsOf(url),
+    scan: scanBy,
   };
-  return storeOver(transport, timing);
-}
-
-const KNOWN = ["url", "token", "fetch", "timeoutMs", "retry", "acks", "clock"];
-
-function parseRestOptions(
-  options: RestStoreOptions,
-  acksOf: typeof parseAcks,
-): { url: string; token: string; fetch: typeof globalThis.fetch } & ParsedTiming {
-  const { url, token, fetch, ...timing } = checkKnown(options ?? {}, KNOWN, "restStore option");
-  const href = checkUrl(url);
-  if (fetch !== undefined && typeof fetch !== "function")
-    throw invalid("restStore: fetch must be a function.");
-  return {
-    ...parseTiming("restStore", timing, acksOf),
-    url: href,
-    token: checkToken(token),
-    fetch: fetch ?? platformFetch,
-  };
+  // The transport listens and scans, so the store does.
+  return storeOver(transport, timing) as EndpointStore;
 }
 
 /** The errors of Upstash if the URL has a path, which it takes for the beginning of the command. */

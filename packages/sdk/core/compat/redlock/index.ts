@@ -1,5 +1,5 @@
 import { chance, sleep, systemClock } from "../../clock.ts";
-import { createLocks, type Locks } from "../../create-locks.ts";
+import { createLocksFor, type Locks } from "../../create-locks.ts";
 import { type ErrorCode, HoldfastError, hasCode, invalid } from "../../errors.ts";
 import { checkNames } from "../../kinds/acquire-all.ts";
 import { checkTtl } from "../../lease/options.ts";
@@ -55,7 +55,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     this.#quorum = Math.floor(this.clients.size / 2) + 1;
     if (this.clients.size === 0) throw invalid("Redlock needs at least one client.");
     for (const client of this.clients) {
-      const locks = locksOf("Redlock", client, createLocks);
+      const locks = locksOf("Redlock", client, createLocksFor);
       if (typeof locks.acquireAll !== "function") throw invalid("Redlock needs locks of createLocks.");
       this.#locks.set(client, locks);
     }

@@ -1,7 +1,7 @@
 import { checkKnown, checkMs, checkWhole } from "../../check.ts";
 import { MAX_TIMER_MS, sleep, systemClock } from "../../clock.ts";
 import { hasCode, invalid } from "../../errors.ts";
-import { createMutexes, type Mutexes } from "../../kinds/mutexes.ts";
+import { createMutexesFor, type Mutexes } from "../../kinds/mutexes.ts";
 import type { Lease } from "../../lease/lease.ts";
 import { DAY_MS, MIN_TTL_MS } from "../../limits.ts";
 import { checkName } from "../../names.ts";
@@ -85,7 +85,7 @@ export class Lock {
   /** @throws HoldfastError `invalid-argument` for an id, client or number that cannot work. Does no I/O. */
   constructor({ id, redis, lease, retry }: LockCreateConfig) {
     checkName(id);
-    this.#locks = locksOf("Lock", redis, createMutexes);
+    this.#locks = locksOf("Lock", redis, createMutexesFor);
     this.id = id;
     this.#terms = termsOf({ lease, retry }, DEFAULTS);
   }
