@@ -11,6 +11,7 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { installedPath, installPackage, userEnvironment } from "../support/installed.ts";
 import { startWorker } from "../support/worker.ts";
 import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown.ts";
+import { RUNNERS } from "./test-runners.ts";
 
 // Compiles the code of each page and the examples that it links, and runs its snippets, in an empty folder with the packed
 // package and what the page tells readers to install.
@@ -84,13 +85,13 @@ describe("snippets", { timeout: 60_000 }, () => {
       expect(output).toContain(snippet.note);
     });
 
-    const runners = new Set([...files.keys()].map(dirname).filter((app) => app in RUNNERS));
-    it.each([...runners] as (keyof typeof RUNNERS)[])(
-      "unit tests with %s pass with their own engine",
+    const apps = new Set([...files.keys()].map((path) => path.split("/")[0]));
+    it.each(Object.entries(RUNNERS).filter(([name]) => apps.has(name)))(
+      "the tests of the app %s pass without the reader's database",
       { timeout: 120_000 },
-      async (runner) => {
-        const app = join(folder, runner);
-        await execute(process.execPath, await RUNNERS[runner](app), app);
+      async (name, prepare) => {
+        const app = join(folder, name);
+        await execute(process.execPath, await prepare(app, databaseVariables()), app);
         expect(await gateway.command("DBSIZE")).toBe(0);
       },
     );
@@ -114,18 +115,6 @@ const OPTIONS = {
   "@cloudflare/workers-types": { ...BUNDLED, types: ["@cloudflare/workers-types"] },
   next: { ...BUNDLED, types: ["node"], lib: [...LIB, "DOM"], skipLibCheck: true },
 };
-/** Test runners that pages show an app for, in a folder of the same name. */
-const RUNNERS = {
-  vitest: async () => [join(await installedPath("vitest"), "vitest.mjs"), "run"],
-  // Installed here, since nothing else in the repository needs it.
-  jest: async (folder: string) => {
-    await writeFile(join(folder, "package.json"), '{ "private": true }');
-    await promisify(execFile)("npm", ["install", "--no-save", "--no-audit", "--no-fund", "jest@30.5.2"], {
-      cwd: folder,
-    });
-    return [join(folder, "node_modules/jest/bin/jest.js")];
-  },
-};
 /** A reader's shell keeps the variables that an earlier block exported. */
 const IN_ONE_SHELL = 'touch exports; . ./exports; . "$0"; export -p > exports';
 const LIMIT_MS = 30_000;
@@ -147,7 +136,10 @@ async function folderOf(
   await cp(join(ROOT, "scripts/keys.ts"), join(folder, "scripts/keys.ts"));
   const all = new Map([
     ["package.json", '{ "private": true, "type": "module" }'],
-    ["tsconfig.json", JSON.stringify({ compilerOptions, include: ["*.ts", "examples", "vitest"] })],
+    [
+      "tsconfig.json",
+      JSON.stringify({ compilerOptions, include: ["*.ts", "examples", "vitest", "gateway"] }),
+    ],
     ...files,
   ]);
   for (const snippet of snippets) {
@@ -166,14 +158,17 @@ async function folderOf(
   return folder;
 }
 
+function databaseVariables(): Record<string, string> {
+  return { UPSTASH_REDIS_REST_URL: `http://${servers[8079]}`, UPSTASH_REDIS_REST_TOKEN: TOKEN };
+}
+
 /** Runs a program as a reader would. @returns its output. @throws Error with its output if it fails. */
 async function execute(file: string, args: readonly string[], cwd: string): Promise<string> {
   const env = {
     ...userEnvironment(),
     PATH: `${join(cwd, "node_modules/.bin")}:${process.env.PATH}`,
     NO_COLOR: "1",
-    UPSTASH_REDIS_REST_URL: `http://${servers[8079]}`,
-    UPSTASH_REDIS_REST_TOKEN: TOKEN,
+    ...databaseVariables(),
   };
   const running = promisify(execFile)(file, args, { cwd, env, timeout: LIMIT_MS });
   const { stdout, stderr } = await running.catch(({ killed, code, stdout, stderr }) => {

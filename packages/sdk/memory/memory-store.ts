@@ -2,6 +2,7 @@ import { checkKnown } from "../core/check.ts";
 import { type Clock, checkClock, systemClock } from "../core/clock.ts";
 import type { CommandStore } from "../core/commands/connection.ts";
 import type { GuardStore } from "../core/commands/guard-command.ts";
+import { isWorkerd } from "../core/request-scope.ts";
 import type { Store } from "../core/store/store.ts";
 import { createDatabase, type Database } from "./database.ts";
 import { guard } from "./guard.ts";
@@ -37,7 +38,8 @@ export function memoryStore(options: MemoryStoreOptions = {}): Store {
 export function storeOver(database: Database, now: () => number): Store {
   const store: CommandStore & GuardStore = {
     run: (script, _keys, _args, options = {}) => runScript(database, now(), script, options),
-    subscribe: database.channels.subscribe,
+    // Under Cloudflare's test runner one request cannot wake another, so waiters poll with their own timers.
+    ...(!isWorkerd() && { subscribe: database.channels.subscribe }),
     // One page has all names.
     scan: async (_cursor, pattern) => ["0", ...database.names.keys(now()).filter(matches(pattern))],
     lockCommands,

@@ -2,6 +2,7 @@ import { abort, acquire, errors, fences, mutexEntry, upstash } from "./acquire.t
 import { client } from "./client.ts";
 import { contend, wakeUp } from "./hand-over.ts";
 import { expire, renew, taken } from "./lease-life.ts";
+import { memory } from "./memory.ts";
 import { lazy, type Scenario } from "./scenario.ts";
 import { webLocks } from "./web-locks.ts";
 
@@ -22,5 +23,6 @@ export const scenarios: readonly Scenario[] = [
   mutexEntry,
   upstash,
   webLocks,
+  memory,
   client,
 ];

@@ -91,6 +91,8 @@ export interface World extends Setting {
   readonly second: Client;
   /** Creates another client. */
   client(): Client;
+  /** The options of locks that this platform needs. */
+  readonly platform: Pick<LocksOptions, "waitUntil">;
 }
 
 /** `platform`: options of the locks that the platform needs. */
@@ -104,7 +106,7 @@ export function createWorld(
     const store = restStore({ url, token, fetch: traffic.fetch });
     return { store, traffic, locks: createLocks({ store, namespace, ...platform }) };
   };
-  return { ...setting, client, first: client(), second: client() };
+  return { ...setting, platform, client, first: client(), second: client() };
 }
 
 /** The result of one scenario in one runtime. */

@@ -1,0 +1,101 @@
+import { execFile } from "node:child_process";
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { promisify } from "node:util";
+import { installedPath } from "../support/installed.ts";
+
+/**
+ * Prepares the app in a folder, and returns Node's arguments to run its tests. `variables` name a database that the tests
+ * must not touch.
+ */
+type Runner = (folder: string, variables: Readonly<Record<string, string>>) => Promise<string[]>;
+
+/** The apps of pages whose tests are run, by the name of their folder. Each gets the files that its page leaves out. */
+export const RUNNERS: Readonly<Record<string, Runner>> = {
+  vitest: async () => [await vitest(), "run"],
+
+  async gateway(folder) {
+    await write(folder, {
+      "vitest.config.js": 'export default { test: { globalSetup: "./lock-server.ts" } };',
+      "locks.test.js": GATEWAY_TEST,
+    });
+    return [await vitest(), "run"];
+  },
+
+  async cloudflare(folder, variables) {
+    await write(folder, {
+      "package.json": '{ "private": true, "type": "module" }',
+      "wrangler.jsonc": '{ "name": "app", "main": "src/index.ts", "compatibility_date": "2026-11-02" }',
+      ".dev.vars": Object.entries(variables)
+        .map(([name, value]) => `${name}=${value}\n`)
+        .join(""),
+      "src/store.ts": WORKER_STORE,
+      "src/index.ts": WORKER,
+      "src/forgotten.test.ts": FORGOTTEN_TEST,
+    });
+    // Installed here, since nothing else in the repository needs it.
+    const libraries = ["@cloudflare/vitest-plugin@1.11.3", "vitest@5.1.0"];
+    await promisify(execFile)("npm", ["install", "--no-save", "--no-audit", "--no-fund", ...libraries], {
+      cwd: folder,
+    });
+    return [join(folder, "node_modules/vitest/vitest.mjs"), "run"];
+  },
+};
+
+const GATEWAY_TEST = `
+import { createLocks } from "holdfast";
+import { expect, test } from "vitest";
+
+test("locks work", async () => {
+  expect(await createLocks({}).request("order:42", () => "processed")).toBe("processed");
+});
+`;
+
+const WORKER_STORE = `
+import { env } from "cloudflare:workers";
+import { restStore } from "holdfast";
+
+export const store = restStore({ env });
+`;
+
+/** Without its lock, two requests at a time would both answer 1. */
+const WORKER = `
+import { waitUntil } from "cloudflare:workers";
+import { createLocks } from "holdfast";
+import { store } from "./store.js";
+
+const locks = createLocks({ store, waitUntil });
+let visits = 0;
+
+export default {
+  fetch: () =>
+    locks.request("visits", async () => {
+      const before = visits;
+      await scheduler.wait(100);
+      visits = before + 1;
+      return new Response(String(visits));
+    }),
+};
+`;
+
+const FORGOTTEN_TEST = `
+import { waitUntil } from "cloudflare:workers";
+import { createLocks } from "holdfast";
+import { expect, test } from "vitest";
+import { store } from "./store.js";
+
+test("a store that was not replaced does not use the database of .dev.vars", async () => {
+  await expect(createLocks({ store, waitUntil }).tryAcquire("visits")).rejects.toThrow("UPSTASH_REDIS_REST_TOKEN is not");
+});
+`;
+
+async function vitest(): Promise<string> {
+  return join(await installedPath("vitest"), "vitest.mjs");
+}
+
+async function write(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
+  for (const [path, text] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), text);
+  }
+}
