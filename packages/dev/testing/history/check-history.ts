@@ -1,4 +1,5 @@
 import { type Check, type CheckOptions, DEFAULT_TOLERANCE_MS, reporter, type Violation } from "./check.ts";
+import { availability, outages } from "./checks/availability.ts";
 import { conversions } from "./checks/conversions.ts";
 import { exclusion, renewal } from "./checks/exclusion.ts";
 import { effects, fences } from "./checks/fences.ts";
@@ -6,7 +7,9 @@ import { agreement, answers, capacity, lasting, loss } from "./checks/leases.ts"
 import { leaks, leftovers } from "./checks/leftovers.ts";
 import { liveness, stalls } from "./checks/liveness.ts";
 import { once, withdrawals } from "./checks/once.ts";
+import { lockDelay, views, wholeLease } from "./checks/promised.ts";
 import { overtaking, queue } from "./checks/queue.ts";
+import { lastLook, successors } from "./checks/successors.ts";
 import { claims, handOn, places, wakeUps } from "./checks/waiting.ts";
 import type { HistoryEvent } from "./events.ts";
 import { readHistory } from "./history.ts";
@@ -36,6 +39,9 @@ const CHECKED = {
   exclusion,
   capacity,
   agreement,
+  views,
+  "whole-lease": wholeLease,
+  "lock-delay": lockDelay,
   fences,
   effects,
   answers,
@@ -49,7 +55,11 @@ const CHECKED = {
   claims,
   "wake-ups": wakeUps,
   "hand-on": handOn,
+  successors,
+  "last-look": lastLook,
   lasting,
+  outages,
+  availability,
   loss,
   leftovers,
   stalls,

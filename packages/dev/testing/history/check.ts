@@ -89,6 +89,15 @@ export interface CheckOptions {
    * `promptMs`. Default: 0.
    */
   readonly aftermathMs?: number;
+  /**
+   * How long it takes at most, without a fault, until a caller has the lease that the server has granted or confirmed.
+   * Default: it is not checked that a lease lasts for its `ttlMs`.
+   */
+  readonly travelMs?: number;
+  /** A lease that is renewed survives an outage that ends this long before it does. Default: not checked. */
+  readonly recoveryMs?: number;
+  /** Whether waiters that died with the holder are skipped together. Default: false, and not checked. */
+  readonly skipsDead?: boolean;
   /** Whether a queue entry expires after `waitMs`. Default: false, and not checked. */
   readonly placesEnd?: boolean;
   /** Whether a release grants the lock to the next waiter in the same step. Default: false, and not checked. */

@@ -12,6 +12,8 @@ export type HistoryEvent =
   | Converting
   | Converted
   | Refused
+  | Observed
+  | Handed
   | Lost
   | Releasing
   | Released
@@ -54,6 +56,8 @@ export interface Invoked extends OfOperation<"invoked"> {
   readonly lastsMs?: number;
   /** It fails instead of waiting if there are this many waiters. Default: no limit. */
   readonly maxWaiters?: number;
+  /** How long the name stays locked if the lease expires. Default: 0. */
+  readonly lockDelayMs?: number;
 }
 
 /** The client learned that it is in the queue. */
@@ -63,6 +67,8 @@ export type Queued = OfOperation<"queued">;
 export interface Granted extends OfOperation<"granted"> {
   /** One per name, in the order of `names`; empty for a lock without fencing tokens. */
   readonly fences: readonly number[];
+  /** The one token that the holder of several names sends with writes to any of them. Default: each name's own. */
+  readonly fence?: number;
   /** The time until which the holder may rely on the lease. */
   readonly until: number;
 }
@@ -74,6 +80,8 @@ export interface Ended extends OfOperation<"failed" | "unknown"> {
    * effect may remain until it expires. Default false.
    */
   readonly turnedAway?: boolean;
+  /** True if the error says that the server did not answer. Default false. */
+  readonly unavailable?: boolean;
 }
 
 /** The holder extends its lease by another time than the call's `ttlMs`, counted from now. */
@@ -102,6 +110,17 @@ export interface Converted extends OfOperation<"converted"> {
 
 /** The holder learned that its lease keeps its weight, because others hold the name as well. */
 export type Refused = OfOperation<"refused">;
+
+/** A view of the lease says that it is held: the lease itself, one that is nested in it, or an adopted copy. */
+export interface Observed extends OfOperation<"observed"> {
+  readonly weight: number;
+  readonly until: number;
+}
+
+/** The holder passes the lease on, and no longer relies on it. The other client may extend and release it. */
+export interface Handed extends OfOperation<"handed"> {
+  readonly to: string;
+}
 
 /** The holder learned that it can no longer rely on the lease. */
 export type Lost = OfOperation<"lost">;
@@ -143,6 +162,8 @@ export interface ServerState {
   readonly queue: readonly ServerWaiter[];
   /** Waiters that were first but seemed dead. They return to the front if they poll again. Default: none. */
   readonly aside?: readonly ServerWaiter[];
+  /** The operations whose request has led to this state. Default: unknown. */
+  readonly requestedBy?: readonly Operation[];
   /** The lock cannot be acquired before this time. Default: it can. */
   readonly closedUntil?: number;
 }
@@ -190,6 +211,15 @@ export interface Fault {
   readonly clockStopped?: boolean;
   /** How long the fault may have effects after its end. Default: `aftermathMs` of the options. */
   readonly feltMs?: number;
+  /**
+   * Set if it affects nothing else: `requests` fail or are late, as in an outage, or `notifications` do. Default: it may
+   * affect anything.
+   */
+  readonly only?: "requests" | "notifications";
+  /** For how long after its end it may hold up a message that then still arrives. Default: it holds up none. */
+  readonly delaysMs?: number;
+  /** The names on the affected server, if each name has one of several. Default: all. */
+  readonly names?: readonly string[];
 }
 
 /** No fault is active from now on: every waiter must get an answer. */

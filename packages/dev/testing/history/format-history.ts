@@ -65,6 +65,10 @@ function words(event: HistoryEvent): string {
       return `converted${event.fences.map((fence) => ` #${fence}`).join("")}`;
     case "refused":
       return "refused: it keeps its weight";
+    case "observed":
+      return `a view of it has a weight of ${event.weight} until ${timeWords(event.until)}`;
+    case "handed":
+      return `handed over to ${event.to}`;
     case "released":
       return `release answered: ${event.outcome}`;
     case "withdrawn":

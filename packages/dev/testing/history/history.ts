@@ -1,5 +1,14 @@
-import type { End, HistoryEvent, Operation, ServerState, Withdrawn } from "./events.ts";
-import { FaultIndex } from "./intervals.ts";
+import type {
+  End,
+  Handed,
+  HistoryEvent,
+  Lost,
+  Operation,
+  Releasing,
+  ServerState,
+  Withdrawn,
+} from "./events.ts";
+import { countWhile, FaultIndex } from "./intervals.ts";
 import { bounded, fenceOf, type Noted, type OperationRecord, recordOf } from "./operation-record.ts";
 import { readServed, type Served } from "./served.ts";
 
@@ -104,17 +113,28 @@ function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: n
       if (reliance.end !== "until" || event.at >= reliance.to + toleranceMs) record.revived ??= event;
       else reliance.to = Math.max(event.until, event.at);
       break;
+    case "observed":
+      record.observed.push(event);
+      break;
+    case "handed":
+      record.handed ??= event;
+      endReliance(record, event);
+      break;
     case "lost":
     case "releasing":
       record[event.type] ??= event;
-      if (reliance?.end !== "until" || event.at > reliance.to) break;
-      reliance.to = event.at;
-      reliance.end = event.type;
+      endReliance(record, event);
       break;
     case "released":
       record.released ??= event;
       break;
   }
+}
+
+function endReliance({ reliance }: OperationRecord, { type, at }: Handed | Lost | Releasing): void {
+  if (reliance?.end !== "until" || at > reliance.to) return;
+  reliance.to = at;
+  reliance.end = type;
 }
 
 /**
@@ -151,6 +171,12 @@ export class NameHistory {
   constructor(history: History, name: string) {
     this.history = history;
     this.name = name;
+  }
+
+  /** The server's latest state at that time. */
+  stateAt(moment: number): ServerState | undefined {
+    const { states } = this;
+    return states[countWhile(states.length, (i) => (states[i] as ServerState).at <= moment) - 1];
   }
 
   get served(): Served {

@@ -59,6 +59,11 @@ export function countWhile(length: number, holds: (index: number) => boolean): n
   return low;
 }
 
+interface Caller {
+  readonly client: string;
+  readonly names: readonly string[];
+}
+
 type OfClient = (client: string) => Intervals;
 
 /** Finds the faults that affected a client or the server at a given time. */
@@ -75,11 +80,22 @@ export class FaultIndex {
   readonly deaf: OfClient;
   /** When a fault affected the server, or the client other than by missed messages. */
   readonly touching: OfClient;
+  /** When an answer may have been held up on its way to a client's caller. */
+  readonly late: OfClient;
+  readonly all: readonly Fault[];
   /** Faults that have effects for as long as the options say. */
   readonly #feltAsUsual: OfClient;
   readonly #feltForItself: OfClient;
 
   constructor(faults: readonly Fault[]) {
+    this.all = faults;
+    this.late = byClient(
+      faults.flatMap((fault) => {
+        const { at, until = at, delaysMs, breaks } = fault;
+        if (delaysMs !== undefined) return [{ ...fault, until: until + delaysMs }];
+        return breaks === "client" ? [fault] : [];
+      }),
+    );
     this.exclusion = intervals(faults.filter(({ breaks }) => breaks === "exclusion"));
     this.order = intervals(faults.filter(({ breaks }) => breaks === "exclusion" || breaks === "order"));
     const ofClients = faults.filter(({ client }) => client !== undefined);
@@ -102,6 +118,17 @@ export class FaultIndex {
     return (
       this.#feltAsUsual(client).overlap(from - aftermathMs, to) ||
       this.#feltForItself(client).overlap(from, to)
+    );
+  }
+
+  /** The faults between `from` and `to` of the client, or of a server that has one of the names. Costs O(n). */
+  during({ client, names }: Caller, from: number, to: number): Fault[] {
+    return this.all.filter(
+      (fault) =>
+        fault.at <= to &&
+        (fault.until ?? fault.at) >= from &&
+        (fault.client ?? client) === client &&
+        (fault.names ?? names).some((name) => names.includes(name)),
     );
   }
 

@@ -5,7 +5,9 @@ import type {
   Extended,
   Extending,
   Granted,
+  Handed,
   Invoked,
+  Observed,
   Operation,
   Refused,
   Released,
@@ -31,11 +33,13 @@ export interface OperationRecord extends Required<Request> {
   queued?: Noted;
   granted?: Noted<Granted>;
   ended?: Noted<Ended>;
+  handed?: Noted<Handed>;
   lost?: Noted;
   releasing?: Noted;
   released?: Noted<Released>;
   readonly extending: Extending[];
   readonly conversions: Conversion[];
+  readonly observed: Observed[];
   /** The first extension after the lease had ended. */
   revived?: Extended;
   reliance?: Reliance;
@@ -53,7 +57,7 @@ export function recordOf(invoked: Noted<Invoked>): OperationRecord {
   const [capacity, weight] = [bounded(invoked.capacity), bounded(invoked.weight)];
   const exclusive = weight >= capacity;
   const request = { op, client, names, capacity, weight, fair, waits };
-  return { ...request, invoked, exclusive, extending: [], conversions: [] };
+  return { ...request, invoked, exclusive, extending: [], conversions: [], observed: [] };
 }
 
 /** The fencing token that the client got for a name with the grant. */
@@ -85,12 +89,12 @@ export function fencesOf(record: OperationRecord, name: string): Token[] {
 }
 
 /**
- * The period in which a holder could rely on its lease: from learning of the grant until it released, learned of the
- * loss, or the promised time ended.
+ * The period in which a holder could rely on its lease: from learning of the grant until it released, handed it
+ * over, learned of the loss, or the promised time ended.
  */
 interface Reliance {
   readonly from: number;
   to: number;
   /** What ended the period. */
-  end: "until" | "lost" | "releasing";
+  end: "until" | "handed" | "lost" | "releasing";
 }

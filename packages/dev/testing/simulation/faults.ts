@@ -42,17 +42,25 @@ export const SCRIPT_FAULTS = {
   "stop-script": "the server ends a script after some of its commands, and its writes remain",
 } as const;
 
+/** Faults of serverless platforms, between two steps of a caller. */
+export const PLATFORM_FAULTS = {
+  compute: "a Worker computes for up to 30 s, and its clock shows that only after the next I/O",
+  "freeze-idle": "a Lambda is frozen between two invocations, and its event streams are dropped unnoticed",
+} as const;
+
+export type PlatformFault = keyof typeof PLATFORM_FAULTS;
 export type ScriptFault = keyof typeof SCRIPT_FAULTS;
 export type NetworkFault = keyof typeof NETWORK_FAULTS;
 export type Disaster = keyof typeof DISASTERS;
 export type NodeFault = keyof typeof NODE_FAULTS;
-export type FaultKind = NetworkFault | Disaster | NodeFault | ScriptFault;
+export type FaultKind = NetworkFault | Disaster | NodeFault | ScriptFault | PlatformFault;
 
 export const FAULT_KINDS: readonly FaultKind[] = Object.keys({
   ...NETWORK_FAULTS,
   ...DISASTERS,
   ...NODE_FAULTS,
   ...SCRIPT_FAULTS,
+  ...PLATFORM_FAULTS,
 }) as FaultKind[];
 
 /** A fault that was injected. */

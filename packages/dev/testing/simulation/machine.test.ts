@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createRandom } from "../random.ts";
-import { createMachine } from "./machine.ts";
+import { createMachine, type Machine } from "./machine.ts";
 import { createVirtualTime } from "./virtual-time.ts";
 
 function machine(seed = 1) {
@@ -72,5 +72,36 @@ describe("a simulated machine", () => {
     made.deliver(() => seen.push("reply"));
     await advance(1000);
     expect(seen).toEqual([]);
+  });
+});
+
+describe("the machine of a Worker", () => {
+  /** Computes for 20 s, and then runs `next`. */
+  async function afterComputing(next: (made: Machine, passedMs: () => number) => void) {
+    const time = createVirtualTime();
+    const made = createMachine(time, createRandom(1, "machine"), 0, true);
+    const from = made.clock.now();
+    void made.block(20_000).then(() => next(made, () => Math.round(made.clock.now() - from)));
+    await time.advance(21_000);
+  }
+
+  it("has a clock that stands still while code computes", async () => {
+    const seen: number[] = [];
+    await afterComputing((made, passedMs) => seen.push(passedMs(), Math.round(made.lagMs)));
+    expect(seen).toEqual([0, 20_000]);
+  });
+
+  it("fires a timer at once that counts from the stale time, and shows the time for which it was set", async () => {
+    const seen: number[] = [];
+    await afterComputing((made, passedMs) =>
+      made.clock.setTimeout(() => seen.push(passedMs(), Math.round(made.lagMs)), 5000),
+    );
+    expect(seen).toEqual([5000, 15_000]);
+  });
+
+  it("shows the true time when a message arrives", async () => {
+    const seen: number[] = [];
+    await afterComputing((made, passedMs) => made.deliver(() => seen.push(passedMs())));
+    expect(seen).toEqual([20_000]);
   });
 });

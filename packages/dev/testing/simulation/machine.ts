@@ -15,10 +15,14 @@ export interface Machine {
   readonly state: "running" | "frozen" | "dead";
   /** How fast its clock runs, relative to the true time. */
   readonly rate: number;
+  /** How far a standing clock is behind, in its own milliseconds; 0 for other clocks. */
+  readonly lagMs: number;
   /** Calls a function on the machine: now, after it thaws, or never. */
   deliver(what: () => void): void;
   /** Stops the machine for `ms`. `clockStops`: the monotonic clock stops too, as in a paused virtual machine. */
   freeze(ms: number, clockStops: boolean): void;
+  /** Stops the machine for `ms`. The caller then continues before any timer or message. */
+  block(ms: number): Promise<void>;
   thaw(): void;
   /** Stops the machine for good. */
   kill(): void;
@@ -33,8 +37,17 @@ interface Timer {
   planned: Planned;
 }
 
-/** @param mostDrift how much the clock's rate may differ from the true rate. */
-export function createMachine(time: VirtualTime, random: Random, mostDrift: number = MOST_DRIFT): Machine {
+/**
+ * @param mostDrift how much the clock's rate may differ from the true rate.
+ * @param stands whether the clock is that of a deployed Worker. It moves only when a message arrives or a timer fires,
+ * and never past a timer that has not fired.
+ */
+export function createMachine(
+  time: VirtualTime,
+  random: Random,
+  mostDrift: number = MOST_DRIFT,
+  stands = false,
+): Machine {
   const rate = 1 + random.between(-mostDrift, mostDrift);
   const startMs = random.between(0, 1e6);
   let wallOffsetMs = EPOCH_MS + random.between(-1e5, 1e5);
@@ -45,14 +58,25 @@ export function createMachine(time: VirtualTime, random: Random, mostDrift: numb
   let backlog: { what: () => void; timer: boolean }[] = [];
   const timers = new Map<number, Timer>();
   let handles = 0;
+  /** Continues the caller of `block`. */
+  let unblock: (() => void) | undefined;
 
   const monotonic = () => startMs + ((clockStoppedAt ?? time.nowMs) - stoppedMs) * rate;
   /** The true time at which the monotonic clock shows `dueMs`. */
   const trueTimeOf = (dueMs: number) => (dueMs - startMs) / rate + stoppedMs;
+  let shownMs = monotonic();
+  const now = () => (stands ? shownMs : monotonic());
+
+  /** Moves a standing clock as far as its timers allow. */
+  function catchUp(): void {
+    const dueMs = Math.min(monotonic(), ...[...timers.values()].map((timer) => timer.dueMs));
+    shownMs = Math.max(shownMs, dueMs);
+  }
 
   function deliver(what: () => void, timer = false): void {
     if (state === "running") {
       time.entered();
+      if (stands) catchUp();
       what();
     } else if (state === "frozen") backlog.push({ what, timer });
   }
@@ -65,6 +89,16 @@ export function createMachine(time: VirtualTime, random: Random, mostDrift: numb
     return { dueMs, fire, planned: time.at(trueTimeOf(dueMs) + random.between(...TIMER_JITTER_MS), run) };
   }
 
+  function freeze(ms: number, clockStops: boolean): void {
+    if (state !== "running") return;
+    state = "frozen";
+    if (clockStops) {
+      clockStoppedAt = time.nowMs;
+      for (const timer of timers.values()) timer.planned.cancel();
+    }
+    thawing = time.at(time.nowMs + ms, thaw);
+  }
+
   function thaw(): void {
     if (state !== "frozen") return;
     thawing?.cancel();
@@ -74,19 +108,22 @@ export function createMachine(time: VirtualTime, random: Random, mostDrift: numb
       clockStoppedAt = undefined;
       for (const [handle, timer] of timers) timers.set(handle, plan(handle, timer.dueMs, timer.fire));
     }
+    time.entered();
+    unblock?.();
+    unblock = undefined;
     // Platforms run overdue timers and received messages in either order, each callback as its own task.
-    const timersFirst = random.chance(0.5);
+    const timersFirst = random.chance(0.5) || stands;
     backlog.sort((a, b) => Number(b.timer === timersFirst) - Number(a.timer === timersFirst));
     for (const { what } of backlog) time.at(time.nowMs, () => deliver(what));
     backlog = [];
   }
 
   const clock: Clock = {
-    now: monotonic,
-    wall: () => Math.floor(wallOffsetMs + time.nowMs * rate),
+    now,
+    wall: () => Math.floor(wallOffsetMs + time.nowMs * rate - (monotonic() - now())),
     setTimeout(fire, ms) {
       const handle = ++handles;
-      timers.set(handle, plan(handle, monotonic() + Math.max(ms, 0), fire));
+      timers.set(handle, plan(handle, now() + Math.max(ms, 0), fire));
       return handle;
     },
     clearTimeout(handle) {
@@ -102,15 +139,17 @@ export function createMachine(time: VirtualTime, random: Random, mostDrift: numb
     get state() {
       return state;
     },
+    get lagMs() {
+      return monotonic() - now();
+    },
     deliver,
-    freeze(ms, clockStops) {
-      if (state !== "running") return;
-      state = "frozen";
-      if (clockStops) {
-        clockStoppedAt = time.nowMs;
-        for (const timer of timers.values()) timer.planned.cancel();
-      }
-      thawing = time.at(time.nowMs + ms, thaw);
+    freeze,
+    block(ms) {
+      if (state !== "running") return Promise.resolve();
+      freeze(ms, false);
+      return new Promise((resolve) => {
+        unblock = resolve;
+      });
     },
     thaw,
     kill() {

@@ -5,6 +5,7 @@ import { createInjector, FAULT_KINDS, type FaultKind, type InjectedFault } from 
 import { createMachine, type Machine, MOST_DRIFT } from "./machine.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { type Node, planNodeDisasters } from "./node-disasters.ts";
+import { createPause, type Platform } from "./platforms.ts";
 import { type SimulatedServer, startServer } from "./server.ts";
 import { createVirtualTime, type VirtualTime } from "./virtual-time.ts";
 
@@ -31,6 +32,8 @@ export interface NodesOptions {
   readonly count: number;
   /** For how long a restarted server counts as broken, in milliseconds. At most a minority may be broken. */
   readonly mendMs: number;
+  /** Whether all their clocks run at the true rate. Default false. */
+  readonly sameRate?: boolean;
 }
 
 /** A client with its own machine and network. */
@@ -42,6 +45,9 @@ export interface SimulatedClient {
   readonly clock: Clock;
   readonly fetch: typeof globalThis.fetch;
   readonly machine: Machine;
+  readonly platform: Platform;
+  /** Call this where a Worker may compute, or a Lambda be frozen. Resolves to whether that has happened. */
+  pause(): Promise<boolean>;
 }
 
 /** One or several servers, clients and a network with a common simulated time, controlled by a seed. */
@@ -55,9 +61,12 @@ export interface Simulation {
   onFault(listener: (fault: InjectedFault) => void): void;
   /**
    * @param options `near`: whether the client is in the server's data centre, with round trips of 0.1 to 3 ms instead of
-   * 2 to 60. Default false.
+   * 2 to 60. Default false. `platform`: where it runs. Default `server`.
    */
-  addClient(name: string, options?: { readonly near?: boolean }): SimulatedClient;
+  addClient(
+    name: string,
+    options?: { readonly near?: boolean; readonly platform?: Platform },
+  ): SimulatedClient;
   /** Random numbers for the clients' work; one source per label. */
   random(label: string): Random;
   /** Ends all faults that can end. Killed clients stay dead. */
@@ -86,7 +95,7 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
   } = options;
   const time = createVirtualTime();
   const nodes = several
-    ? await startNodes(time, seed, several.count)
+    ? await startNodes(time, seed, several)
     : [{ name: "redis", server: await startServer(time) }];
   const { server } = nodes[0] as Node;
   const chosen = mix(createRandom(seed, "mix"), faults, several ? SELDOM_FOR_NODES : SELDOM, every);
@@ -114,9 +123,14 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
     servers: nodes.map((node) => node.server),
     injected: injector.injected,
     onFault: injector.onFault,
-    addClient(name, { near = false } = {}) {
+    addClient(name, { near = false, platform = "server" } = {}) {
       const mostDrift = several ? MOST_DRIFT_EACH : MOST_DRIFT;
-      const machine = createMachine(time, createRandom(seed, `machine ${name}`), mostDrift);
+      const machine = createMachine(
+        time,
+        createRandom(seed, `machine ${name}`),
+        mostDrift,
+        platform === "worker",
+      );
       const networks = nodes.map(({ name: node, server }) => {
         const link = several ? `${name}>${node}` : name;
         const random = createRandom(seed, `network ${link}`);
@@ -126,7 +140,15 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
       clients.set(name, { machine, networks });
       const urls = nodes.map((node) => `http://${node.name}.test`);
       const [url] = urls as [string];
-      return { name, url, urls, clock: machine.clock, fetch: fetchOver(urls, networks), machine };
+      const pause = createPause(
+        name,
+        platform,
+        { machine, networks },
+        createRandom(seed, `pauses ${name}`),
+        injector,
+      );
+      const fetch = fetchOver(urls, networks);
+      return { name, url, urls, clock: machine.clock, fetch, machine, platform, pause };
     },
     random: (label) => createRandom(seed, `work ${label}`),
     heal() {
@@ -140,14 +162,18 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
   };
 }
 
-async function startNodes(time: VirtualTime, seed: number, count: number): Promise<Node[]> {
+async function startNodes(
+  time: VirtualTime,
+  seed: number,
+  { count, sameRate }: NodesOptions,
+): Promise<Node[]> {
   const names = Array.from({ length: count }, (_, i) => `redis-${i + 1}`);
   return Promise.all(
     names.map(async (name) => {
       const random = createRandom(seed, `clock ${name}`);
       const rate = 1 + random.between(-MOST_DRIFT_EACH, MOST_DRIFT_EACH);
       const skewMs = random.between(0, MOST_SKEW_MS) * random.pick([-1, 0, 1]);
-      return { name, server: await startServer(time, { skewMs, rate }) };
+      return { name, server: await startServer(time, { skewMs, rate: sameRate ? 1 : rate }) };
     }),
   );
 }

@@ -27,6 +27,8 @@ export interface Streams {
   cut(): void;
   /** Keeps the open streams open, but delivers nothing on them any more. */
   stall(): void;
+  /** The same, but the server notices that they are gone. */
+  drop(): void;
 }
 
 /** An open subscription as the client sees it. */
@@ -63,7 +65,7 @@ const NOTICED_AFTER_MS = 30;
 
 export function createStreams(ends: Ends, link: Link): Streams {
   const { client, link: linkName, machine, server, time, random, injector } = ends;
-  const streams = new Set<{ cut(): void; stall(): void }>();
+  const streams = new Set<Omit<Streams, "open">>();
   let wakeUps = 0;
   let unheardEnds = 0;
 
@@ -105,6 +107,10 @@ export function createStreams(ends: Ends, link: Link): Streams {
         },
         stall: () => {
           stalled = true;
+        },
+        drop: () => {
+          stalled = true;
+          drop();
         },
       };
       const line = (data: string) => opened?.line(data);
@@ -152,6 +158,9 @@ export function createStreams(ends: Ends, link: Link): Streams {
     },
     stall: () => {
       for (const stream of streams) stream.stall();
+    },
+    drop: () => {
+      for (const stream of streams) stream.drop();
     },
   };
 }

@@ -43,7 +43,12 @@ function byClients(named: NameHistory, report: Report): void {
   const { name } = named;
   const tokens = named.granted.flatMap((record) => {
     const ordered = exemptFrom(named, record) === Number.POSITIVE_INFINITY;
-    return fencesOf(record, name).map((token) => ({ ...token, ordered, capacity: record.capacity }));
+    return fencesOf(record, name).map((token) => ({
+      ...token,
+      fence: record.granted?.fence ?? token.fence,
+      ordered,
+      capacity: record.capacity,
+    }));
   });
   const owners = new Map<number, Token>();
   /** Each token that was the greatest so far. */

@@ -55,7 +55,8 @@ interface Due {
 }
 
 function dueOf(history: History, record: OperationRecord, measures: Measures): Due | undefined {
-  const { ended, granted, released, client } = record;
+  const { ended, granted, released, handed } = record;
+  const client = handed?.to ?? record.client;
   if (ended && !granted) {
     const how = `ended as ${ended.type}`;
     return { at: ended.at, how, by: goneBy(history, client, ended.at, measures) };

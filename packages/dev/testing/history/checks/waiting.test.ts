@@ -18,6 +18,11 @@ describe("the check `claims`", () => {
     expect(check(fault(50, "exclusion"), long)).toEqual([]);
   });
 
+  it("allows the whole TTL only to the waiter's own request", () => {
+    expect(check({ ...long, requestedBy: ["a1"] })).toEqual([]);
+    expect(check({ ...long, requestedBy: ["b1"] })).toHaveLength(1);
+  });
+
   it("reports a longer lease if the client never claimed it", () => {
     expect(check(letIn, longer)).toEqual([
       'op a1 (client a) was granted "x" from the queue at 50 and kept until 160, longer than the claim window of 20, though its client never claimed it',

@@ -12,6 +12,7 @@ export const claims: Check = perName(({ history, name, served, states }, measure
     const claimMs = record?.invoked.claimMs ?? measures.claimMs;
     // An unfair request can acquire a free name ahead of the queue, even if it is queued itself.
     if (!serve.fromQueue || !record?.fair || claimMs === undefined) continue;
+    if (serve.begunIn.requestedBy?.includes(op)) continue;
     if (history.faults.exclusion.overlap(from, serve.to)) continue;
     const limit = from + claimMs + measures.toleranceMs;
     // No grant event is recorded for one name of several, or if the client does not know what it got.
@@ -21,14 +22,14 @@ export const claims: Check = perName(({ history, name, served, states }, measure
       // The client may have sent its request before it died.
       history.faults.down(record.client).overlap(from, limit) ||
       (record.granted !== undefined && (fenceOf(record, name) ?? serve.fence) === serve.fence);
-    if (serve.firstUntil > limit && !byOwnRequest(states, from, op))
+    if (serve.firstUntil > limit && (serve.begunIn.requestedBy || !byOwnRequest(states, from, op)))
       report`${from}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} until ${{ at: serve.firstUntil }}, longer than the claim window of ${claimMs}`;
     else if (!claimed && serve.to > limit)
       report`${limit}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} and kept until ${{ at: serve.to }}, longer than the claim window of ${claimMs}, though its client never claimed it`;
   }
 });
 
-/** Whether it was granted the name by its own request, for the whole TTL, rather than as a waiter. */
+/** Whether its own request may have been granted the name, for the whole TTL, if the states do not say so. */
 function byOwnRequest(states: readonly ServerState[], at: number, op: Operation): boolean {
   const before = states.filter((state) => state.at < at).at(-1);
   // The name was free, so only a request of the first waiter can have acquired it.

@@ -42,6 +42,8 @@ export const of = (op: Operation) => {
     converting: event("converting", (weight: number) => ({ weight })),
     converted: event("converted", (...fences: number[]) => ({ fences })),
     refused: event("refused", () => ({})),
+    observed: event("observed", (until: number, weight: number = 1) => ({ until, weight })),
+    handed: event("handed", (to: string) => ({ to })),
     lost: event("lost", () => ({})),
     releasing: event("releasing", () => ({})),
     released: event("released", (outcome: Released["outcome"] = "released") => ({ outcome })),

@@ -1,0 +1,44 @@
+import { describe, expect, it } from "vitest";
+import type { Fault, HistoryEvent } from "../events.ts";
+import { a1, fault, verdict } from "../test-support/hand-made.ts";
+
+describe("the check `outages`", () => {
+  const granted = [a1.asks(0, { ttlMs: 10_000, lastsMs: 60_000 }), a1.granted(10, 9900, 1)];
+  const check = (during: Fault) =>
+    verdict("outages", [...granted, during, a1.lost(9900)], { recoveryMs: 1200 });
+  const outage = (until: number, more: Partial<Fault> = {}) =>
+    fault(3000, "nothing", { until, only: "requests", ...more });
+
+  it("reports a renewed lease that is lost although the outage ended in time", () => {
+    expect(check(outage(6000))).toEqual([
+      "op a1 (client a) lost its renewed lease at 9900, though its server had answered every request since 6000",
+    ]);
+    expect(check(outage(9000))).toEqual([]);
+  });
+
+  it("does not excuse a loss by the outage of another shard", () => {
+    expect(check(outage(20_000, { names: ["x"] }))).toEqual([]);
+    expect(check(outage(20_000, { names: ["y"] }))).toHaveLength(1);
+  });
+
+  it("excuses it by a fault that is no outage", () => {
+    expect(check(fault(3000, "client", { client: "a", until: 4000 }))).toEqual([]);
+  });
+});
+
+describe("the check `availability`", () => {
+  const call = [a1.asks(1000, { ttlMs: 5000 }), { ...a1.unknown(1100), unavailable: true }];
+  const check = (...faults: HistoryEvent[]) =>
+    verdict("availability", [...faults, ...call], { promptMs: 100, aftermathMs: 500 });
+
+  it("reports a call that blames a healthy server", () => {
+    expect(check()).toEqual([
+      "op a1 (client a) was told at 1100 that the server did not answer, though there was no fault",
+    ]);
+    expect(check(fault(900, "nothing"))).toEqual([]);
+  });
+
+  it("does not excuse it by computing before the call", () => {
+    expect(check(fault(0, "client", { client: "a", until: 1000, feltMs: 0 }))).toHaveLength(1);
+  });
+});

@@ -1,0 +1,34 @@
+import type { Check } from "../check.ts";
+
+/** Two clocks may differ by 1.5 %, and a holder counts its lease as shorter by the same share. */
+const SHORTEST = 0.97;
+
+/** A lease that is renewed survives every outage that ends `recoveryMs` before the lease does. */
+export const outages: Check = ({ operations, faults }, { recoveryMs }, report) => {
+  if (recoveryMs === undefined) return;
+  for (const record of operations.values()) {
+    const { op, invoked, granted, lost } = record;
+    const { ttlMs = 0, lastsMs = ttlMs } = invoked;
+    if (!granted || !lost || lastsMs <= ttlMs || ttlMs < recoveryMs) continue;
+    const calmFrom = lost.at - recoveryMs;
+    if (calmFrom < granted.at || lost.at >= invoked.at + lastsMs * SHORTEST - recoveryMs) continue;
+    const during = faults.during(record, invoked.at, lost.at).filter(({ only }) => only !== "notifications");
+    if (during.some(({ only, at, until = at }) => only !== "requests" || until >= calmFrom)) continue;
+    const endedAt = Math.max(granted.at, ...during.map(({ at, until = at }) => until));
+    report`${lost.at}: ${{ op }} lost its renewed lease at ${{ at: lost.at }}, though its server had answered every request since ${{ at: endedAt }}`;
+  }
+};
+
+/** A call says that the server did not answer only if there was a fault, or too little time for an answer. */
+export const availability: Check = ({ operations, faults }, measures, report) => {
+  const { promptMs, aftermathMs = 0, toleranceMs } = measures;
+  if (promptMs === undefined) return;
+  for (const { op, client, invoked, ended } of operations.values()) {
+    const { ttlMs = promptMs, waitMs = promptMs } = invoked;
+    if (!ended?.unavailable || Math.min(ttlMs, waitMs) < promptMs) continue;
+    // A pause that ended with the start of the call is no excuse.
+    const from = invoked.at + toleranceMs;
+    if (faults.felt(client, from, Math.max(ended.at, from), aftermathMs)) continue;
+    report`${ended.at}: ${{ op }} was told at ${{ at: ended.at }} that the server did not answer, though there was no fault`;
+  }
+};

@@ -1,0 +1,75 @@
+import { describe, expect, it } from "vitest";
+import type { HistoryEvent } from "../events.ts";
+import { a1, b1, fault, server, verdict } from "../test-support/hand-made.ts";
+
+describe("the check `whole-lease`", () => {
+  const check = (...events: HistoryEvent[]) =>
+    verdict("whole-lease", [a1.asks(0, { ttlMs: 1000 }), ...events], { travelMs: 50 });
+  const reserved = server(100, [a1.holds(300, 1)]);
+  const whole = server(100, [a1.holds(1100, 1)]);
+
+  it("reports a lease that is shorter on the server, even if it says so and is extended later", () => {
+    expect(check(reserved, a1.granted(110, 290, 1), server(150, [a1.holds(1150, 1)]))).toEqual([
+      'op a1 (client a) asked for 1000 ms of "x" and got its lease at 110, but the server held it only until 300',
+    ]);
+  });
+
+  it("accepts a reservation that was confirmed first", () => {
+    expect(check(reserved, server(120, [a1.holds(1120, 1)]), a1.granted(130, 1100, 1))).toEqual([]);
+  });
+
+  it("reports the rest of a lease after a lost reply", () => {
+    expect(check(whole, fault(100, "nothing"), a1.granted(600, 1080, 1))).toHaveLength(1);
+  });
+
+  it("deducts the time for which the answer was held up", () => {
+    const late = a1.granted(600, 1080, 1);
+    expect(check(fault(90, "nothing", { delaysMs: 600 }), whole, late)).toEqual([]);
+    expect(check(whole, fault(105, "client", { client: "a", until: 600 }), late)).toEqual([]);
+  });
+
+  it("does not excuse a reservation by a slow answer", () => {
+    expect(check(fault(90, "nothing", { delaysMs: 600 }), reserved, a1.granted(200, 290, 1))).toHaveLength(1);
+  });
+});
+
+describe("the check `views`", () => {
+  const granted = [a1.asks(0), server(10, [a1.holds(500, 1)]), a1.granted(20, 490, 1)];
+  const check = (...events: HistoryEvent[]) => verdict("views", [...granted, ...events]);
+
+  it("accepts what the server holds", () => {
+    expect(check(a1.observed(30, 490))).toEqual([]);
+  });
+
+  it("reports more weight or more time", () => {
+    expect(check(a1.observed(30, 490, 2))).toEqual([
+      'a view of op a1 (client a) showed a weight of 2 of "x" for 460 ms at 30, but the server held a weight of 1 for 470 ms',
+    ]);
+    expect(check(a1.observed(30, 501))).toHaveLength(1);
+  });
+
+  it("reports an adopted lease that its sender has released", () => {
+    expect(check(a1.handed(25, "b"), server(28, []), a1.observed(30, 490))).toHaveLength(1);
+  });
+});
+
+describe("the check `lock-delay`", () => {
+  const held = [
+    a1.asks(0, { lockDelayMs: 600 }),
+    b1.asks(0),
+    server(10, [a1.holds(100, 1)]),
+    a1.granted(20, 90, 1),
+  ];
+  const check = (...events: HistoryEvent[]) => verdict("lock-delay", [...held, ...events]);
+
+  it("reports a grant during the delay", () => {
+    expect(check(server(700, [b1.holds(900, 2)]))).toEqual([]);
+    expect(check(server(200, [b1.holds(900, 2)]))).toEqual([
+      'op b1 (client b) was granted "x" at 200, though the lease of op a1 (client a) had expired at 100 with a lock-delay of 600',
+    ]);
+  });
+
+  it("expects none after a release", () => {
+    expect(check(a1.releasing(150), server(200, [b1.holds(900, 2)]))).toEqual([]);
+  });
+});

@@ -1,0 +1,72 @@
+import { type Check, perName } from "../check.ts";
+import type { NameHistory } from "../history.ts";
+import { bounded, type OperationRecord } from "../operation-record.ts";
+
+// These checks compare the server's states with what a caller asked for, whatever its lease says about itself.
+
+/**
+ * When a call hands out a lease, the server holds it for the whole `ttlMs`, less the time on the way. The state of that
+ * moment counts: a later request might never be sent.
+ */
+export const wholeLease: Check = perName((named, { travelMs, toleranceMs, aftermathMs = 0 }, report) => {
+  if (travelMs === undefined) return;
+  const { history, name, served } = named;
+  for (const record of named.granted) {
+    const { op, invoked, granted } = record;
+    const holder = granted && holderAt(named, record, granted.at);
+    if (!granted || !holder || invoked.ttlMs === undefined) continue;
+    const begun = served.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
+    // One of several names may wait for the repeated request of another.
+    const isLate =
+      record.names.length > 1
+        ? history.faults.felt(record.client, begun, granted.at, aftermathMs)
+        : history.faults.late(record.client).overlap(begun, granted.at);
+    const countsFrom = isLate ? begun : Math.max(begun, granted.at - travelMs);
+    if (holder.until >= countsFrom + invoked.ttlMs - toleranceMs) continue;
+    report`${granted.at}: ${{ op }} asked for ${invoked.ttlMs} ms of ${{ name }} and got its lease at ${{ at: granted.at }}, but the server held it only until ${{ at: holder.until }}`;
+  }
+});
+
+/** No view of a lease shows more weight or more time than the server holds at that moment. */
+export const views: Check = perName((named, _, report) => {
+  const { history, name, states } = named;
+  if (states.length === 0) return;
+  for (const record of named.granted)
+    for (const { op, at, weight, until } of record.observed) {
+      if (history.faults.exclusion.overlap(record.invoked.at, at)) continue;
+      const holder = holderAt(named, record, at);
+      if (holder && bounded(holder.weight) >= bounded(weight) && holder.until >= until) continue;
+      const held = holder
+        ? `a weight of ${holder.weight} for ${Math.round(holder.until - at)} ms`
+        : "nothing";
+      report`${at}: a view of ${{ op }} showed a weight of ${weight} of ${{ name }} for ${Math.round(until - at)} ms at ${{ at }}, but the server held ${held}`;
+      break;
+    }
+});
+
+/** After a lease with a lock-delay has expired, nobody is granted the name for that time. */
+export const lockDelay: Check = perName(({ history, name, granted, served }, { toleranceMs }, report) => {
+  const { faults } = history;
+  for (const { op, client, invoked, granted: told, lost, releasing } of granted) {
+    const { lockDelayMs = 0, ttlMs = 0, lastsMs = ttlMs } = invoked;
+    const last = served.of(op).at(-1);
+    if (lockDelayMs === 0 || !told || !last || last.takenAt !== undefined) continue;
+    // A late duplicate of a request was granted, of which the caller knows nothing.
+    if (last.from > told.at && !last.continues) continue;
+    const next = served.all.find(({ from, continues }) => from >= last.to && !continues);
+    if (!next || next.from >= last.to + lockDelayMs - toleranceMs) continue;
+    // A late release still ends the delay. A client releases by itself when it stops renewing, or is closed.
+    const byItself = lost && (lastsMs > ttlMs || faults.touching(client).overlap(lost.at, lost.at));
+    if (byItself || (releasing && releasing.at <= next.from)) continue;
+    if (faults.exclusion.overlap(invoked.at, next.from)) continue;
+    report`${next.from}: ${{ op: next.op }} was granted ${{ name }} at ${{ at: next.from }}, though the lease of ${{ op }} had expired at ${{ at: last.to }} with a lock-delay of ${lockDelayMs}`;
+  }
+});
+
+/** What the server held for an operation at that time, unless it may have lost data or its clock has jumped. */
+function holderAt(named: NameHistory, { op, invoked }: OperationRecord, at: number) {
+  if (named.history.faults.exclusion.overlap(invoked.at, at)) return undefined;
+  const own = named.stateAt(at)?.holders.filter((holder) => holder.op === op && holder.until > at);
+  // An attempt that was given up may still be there.
+  return own?.sort((a, b) => b.until - a.until)[0];
+}

@@ -1,0 +1,58 @@
+import { describe, expect, it } from "vitest";
+import type { HistoryEvent } from "../events.ts";
+import { a1, b1, c1, end, fault, of, server, verdict } from "../test-support/hand-made.ts";
+
+describe("the check `successors`", () => {
+  const terms = { ttlMs: 1000, claimMs: 100 };
+  const kill = (client: string) => fault(50, "client", { client, until: Number.POSITIVE_INFINITY });
+  /** The holder "a1" and a waiter die. Then "b1" is granted the name. */
+  const check = (waiter: string, grantedAt: number) =>
+    verdict(
+      "successors",
+      [
+        ...[a1, of(waiter), b1].map(({ asks }) => asks(0, terms)),
+        server(10, [a1.holds(1000, 1)], [waiter, "b1"]),
+        ...[...new Set(["a", waiter.charAt(0)])].map(kill),
+        server(grantedAt, [b1.holds(grantedAt + 1000, 2)]),
+        end(5000),
+      ],
+      { skipsDead: true, promptMs: 10 },
+    );
+
+  it("allows two claim windows if the dead were one client", () => {
+    expect(check("a2", 1200)).toEqual([]);
+    expect(check("a2", 1300)).toEqual([
+      'the leases of dead clients on "x" ended at 1000, and op b1 (client b) still waited behind 2 of their calls at 1210',
+    ]);
+  });
+
+  it("allows one more TTL if they were several", () => {
+    expect(check("c1", 2200)).toEqual([]);
+    expect(check("c1", 2300)).not.toEqual([]);
+  });
+});
+
+describe("the check `last-look`", () => {
+  const check = (...events: HistoryEvent[]) =>
+    verdict("last-look", [a1.asks(0, { waitMs: 1000 }), c1.asks(0), ...events, a1.failed(1000)], {
+      promptMs: 100,
+      travelMs: 50,
+      aftermathMs: 500,
+    });
+  const reserved = server(800, [a1.holds(2800, 2)]);
+
+  it("reports a timeout while the name is reserved for the waiter, even if its notification was lost", () => {
+    expect(check(reserved, fault(800, "nothing", { only: "notifications" }))).toEqual([
+      'op a1 (client a) timed out at 1000, though it could have had "x" since 950 or earlier',
+    ]);
+  });
+
+  it("reports a timeout of the first waiter while the name is free", () => {
+    expect(check(server(10, [c1.holds(900, 1)], ["a1"]))).toHaveLength(1);
+    expect(check(server(10, [c1.holds(1100, 1)], ["a1"]))).toEqual([]);
+  });
+
+  it("excuses it by a lost request", () => {
+    expect(check(reserved, fault(950, "nothing", { only: "requests" }))).toEqual([]);
+  });
+});
