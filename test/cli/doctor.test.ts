@@ -236,6 +236,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
       scripts: "fine",
       commands: "fine",
       lifetimes: "fine",
+      sha1hex: "fine",
       channels: "fine",
       "wake-ups": "fine",
       "hand-over": "fine",

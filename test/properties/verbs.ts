@@ -157,8 +157,9 @@ export async function callResult(
   const { error } = outcome;
   if (error === SECRET && sent === 0) return "aborted";
   expect(error).toBeInstanceOf(HoldfastError);
-  const { code } = error as HoldfastError;
-  expect(errorText(error)).not.toContain("sEcret");
+  const { code, lock } = error as HoldfastError;
+  // An error names its lock, and the secret is a valid name.
+  if (lock !== SECRET) expect(errorText(error)).not.toContain("sEcret");
   expect([code, sent > 0]).toEqual(
     code === "unauthorized" ? ["unauthorized", true] : ["invalid-argument", false],
   );

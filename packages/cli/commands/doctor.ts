@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signals.ts";
 import { type ConnectOptions, databaseOf } from "../connect.ts";
-import { commands, keyLocking, lifetimes, listing, scripts } from "../doctor/checks/commands.ts";
+import { commands, hashing, keyLocking, lifetimes, listing, scripts } from "../doctor/checks/commands.ts";
 import { cost, handOver } from "../doctor/checks/hand-over.ts";
 import { requestSize, scriptLimit } from "../doctor/checks/limits.ts";
 import { replicas, slots } from "../doctor/checks/nodes.ts";
@@ -21,6 +21,7 @@ const CHECKS: readonly Check[] = [
   scripts,
   commands,
   lifetimes,
+  hashing,
   channels,
   keyLocking,
   slots,

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
-import { COMMANDS, keyLocking } from "./checks/commands.ts";
+import { COMMANDS, hashing, keyLocking } from "./checks/commands.ts";
 import { scriptLimit } from "./checks/limits.ts";
 import { replicas } from "./checks/nodes.ts";
 import { connection, eviction } from "./checks/server.ts";
@@ -63,6 +63,15 @@ describe("servers that the tests cannot start", () => {
     expect(await run(replicas, pool)).toMatchObject({ status: "problem", severity: "warning" });
     const one = server("another host", ([name]) => ({ result: name === "CLIENT" ? 7 : 1 }));
     expect(await run(replicas, one)).toMatchObject({ status: "fine", data: { replicas: 1 } });
+  });
+
+  it.each([
+    [{ error: "ERR Error running script: attempt to call a non-function object" }, "not-supported"],
+    [{ result: "abc" }, "not-supported"],
+    [{ error: "ERR max requests limit exceeded" }, "unknown"],
+  ])("for a server whose redis.sha1hex answers %o, it is %s", async (answer, status) => {
+    const database = server("Upstash", () => answer);
+    expect(await run(hashing, database)).toMatchObject({ status });
   });
 
   it("for Upstash, which hides the eviction policy, it says where to look", async () => {

@@ -9,6 +9,7 @@ export {
   LockLostError,
   LockTimeoutError,
   type LossReason,
+  type RefusalReason,
   type WaitState,
 } from "./errors.ts";
 export type { EventListener, LockEvent, NodeVote, RetryReason, StoreNotice } from "./events.ts";
@@ -56,6 +57,6 @@ export { type Answer, exchange } from "./store/exchange.ts";
 export type { RestStoreOptions } from "./store/rest-store.ts";
 export { restStore } from "./store/rest-store.ts";
 export type { RetryPolicy } from "./store/retry.ts";
-export { within } from "./store/retry.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "./store/store.ts";
+export { within } from "./store/time-limit.ts";
 export type { Json, LeaseMode, ReleaseOutcome } from "./values.ts";

@@ -14,6 +14,7 @@ import {
   traitsOf,
   wrongClient,
 } from "../core/store/index.ts";
+import { withoutToken } from "../core/store/redact.ts";
 import { notConfigured } from "../core/store/variables.ts";
 
 /** Time limit, retries and replica acknowledgement. The client's own retries count toward the time limit. */
@@ -104,11 +105,12 @@ function sendOver(requester: Requester): Transport["send"] {
   return async (commands, signal) => {
     const [single = [], ...others] = commands;
     const request = others.length > 0 ? { path: ["pipeline"], body: commands } : { body: single };
+    const token = tokenOf(requester);
     try {
       const answer = await requester.request({ ...request, signal: signal() });
-      return restReplies(answer, commands.length) ?? [NOT_THE_PROTOCOL];
+      return withoutToken(restReplies(answer, commands.length) ?? [NOT_THE_PROTOCOL], token);
     } catch (thrown) {
-      return [decodeError(thrown, { token: tokenOf(requester), body: JSON.stringify(commands) })];
+      return withoutToken([decodeError(thrown, { token, body: JSON.stringify(commands) })], token);
     }
   };
 }

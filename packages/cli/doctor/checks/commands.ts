@@ -137,6 +137,28 @@ export const lifetimes: Check = {
   },
 };
 
+/** The SHA-1 of "abc" (FIPS 180, appendix A). */
+const DIGEST_OF_ABC = "a9993e364706816aba3e25717850c26c9cd0d89d";
+
+/** Scripts that show holders hash their ids, which are secret. Servers with a Lua of their own may lack the function. */
+export const hashing: Check = {
+  id: "sha1hex",
+  optional: true,
+  async run(context) {
+    const answer = await evaluate(context, "return redis.sha1hex('abc')");
+    if ("result" in answer && answer.result === DIGEST_OF_ABC) return success("scripts have redis.sha1hex");
+    const without = "Locks can be taken without it, but jobs, inspect, list and the dashboard fail.";
+    if ("error" in answer && !/sha1hex|attempt to call/i.test(answer.error))
+      return refused(context.namespace, "warning", answer.error);
+    return {
+      status: "not-supported",
+      severity: "error",
+      found: "error" in answer ? answer.error : "redis.sha1hex returns a wrong digest",
+      cure: `Use Redis 6.2 or newer, or Valkey. ${without}`,
+    };
+  },
+};
+
 /** On Upstash, a script locks the whole database unless it begins with this flag. */
 export const keyLocking: Check = {
   id: "key-locking",

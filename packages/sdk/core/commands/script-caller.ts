@@ -1,4 +1,4 @@
-import { HoldfastError, withCaller } from "../errors.ts";
+import { HoldfastError, withCaller, withLock } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
 import { keysOf } from "../names.ts";
 import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
@@ -22,24 +22,31 @@ export function scriptCaller(store: Store, namespace: string, emit: Emit): Scrip
     const [only = ""] = names;
     const keys =
       names.length === 1 ? keysOf(namespace, only) : names.flatMap((name) => keysOf(namespace, name));
-    const reply = await store.run(
-      script,
-      keys,
-      args.map(String),
-      emit
-        ? {
-            ...options,
-            onRetry: (info) => emit({ type: "retried", names, during, ...info }),
-            onNotice: (notice) => emit({ names, during, ...notice }),
-          }
-        : options,
-    );
+    let reply: Reply;
+    try {
+      reply = await store.run(script, keys, args.map(String), reporting(options, emit, names, during));
+    } catch (error) {
+      throw withLock(error, names, options);
+    }
     if (!Array.isArray(reply)) return reply;
     checkReadable(names, reply);
     if (reply.at(-1) !== "muted") return reply;
     if (!muted) emit?.({ type: "muted", names, during });
     muted = true;
     return reply.slice(0, -1);
+  };
+}
+
+/** The options, which also report retries and notices as events. */
+function reporting(options: RunOptions, emit: Emit, names: readonly string[], during: Verb): RunOptions {
+  if (!emit) return options;
+  return {
+    ...options,
+    onRetry(info) {
+      options.onRetry?.(info);
+      emit({ type: "retried", names, during, ...info });
+    },
+    onNotice: (notice) => emit({ names, during, ...notice }),
   };
 }
 
@@ -57,7 +64,7 @@ export function checkReadable(names: string | undefined | readonly string[], rep
           "refused",
           `${JSON.stringify(name)} was last written by a newer version of Holdfast, whose records this one cannot read: upgrade this client.`,
         );
-  throw withCaller(error, {});
+  throw withCaller(withLock(error, name === undefined ? [] : [name]), {});
 }
 
 function kindMismatch(name: string | undefined, [, kind, capacity]: readonly Reply[]): HoldfastError {

@@ -6,6 +6,7 @@ export {
   LockLostError,
   LockTimeoutError,
   type LossReason,
+  type RefusalReason,
   type WaitState,
 } from "../errors.ts";
 export type { EventListener, LockEvent, NodeVote, RetryReason, StoreNotice } from "../events.ts";

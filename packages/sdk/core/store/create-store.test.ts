@@ -1,4 +1,5 @@
 import { expect, it, vi } from "vitest";
+import { manualClock } from "../../../dev/testing/index.ts";
 import { systemClock } from "../clock.ts";
 import { subscribeBy } from "./create-store.ts";
 
@@ -12,4 +13,21 @@ it("a subscription ends on the server too if its signal aborts while it opens", 
   stop.abort();
   await expect(opening).rejects.toMatchObject({ code: "unavailable" });
   expect(ended).toHaveBeenCalledOnce();
+});
+
+it("a subscription that the server does not confirm within timeoutMs fails, and is closed", async () => {
+  const clock = manualClock();
+  let opened: AbortSignal | undefined;
+  const subscribe = subscribeBy(clock, 5000, (_channel, _events, signal) => {
+    opened = signal;
+    return new Promise(() => {});
+  });
+  const opening = subscribe("channel", () => {}, new AbortController().signal);
+  const failed = expect(opening).rejects.toMatchObject({ code: "unavailable" });
+  await clock.advance(4999);
+  expect(opened?.aborted).toBe(false);
+  await clock.advance(1);
+  await failed;
+  expect(opened?.aborted).toBe(true);
+  expect(clock.pendingTimers).toBe(0);
 });

@@ -4,11 +4,12 @@ import { type Clock, checkClock, type Instant, instant, MAX_TIMER_MS, systemCloc
 import { HoldfastError, withCaller } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
 import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
-import { parseRetryPolicy, type RetryPolicy, type TryFailure, withRetries, withTimeLimit } from "./retry.ts";
+import { parseRetryPolicy, type RetryPolicy, type TryFailure, withRetries } from "./retry.ts";
 import { type CommandReply, type NextCommand, runScript, type ServerTraits } from "./script-runner.ts";
 import { outcomeOf, serverError } from "./server-error.ts";
 import { shareRequests } from "./share-requests.ts";
 import type { RunOptions, Store, Subscribe } from "./store.ts";
+import { withTimeLimit } from "./time-limit.ts";
 
 /** What became of one command: the server's reply, or the reason why there is none. */
 export type SendOutcome = CommandReply | TryFailure;
@@ -76,7 +77,7 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
   /** In a Worker, requests may not wait for each other's answers. */
   const scope = perRequest(() => ({
     send: transport.opensConnections ? shareRequests(clock, transport.send) : transport.send,
-    sources: new Map(),
+    loaders: new Map(),
   }));
 
   const ask = (
@@ -97,7 +98,7 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
     return withRetries(clock, retry, timeoutMs, options, tryOnce, started);
   };
 
-  const server = { clock, ask, traits, acks, sources: () => scope().sources };
+  const server = { clock, ask, traits, acks, loaders: () => scope().loaders };
   return {
     run: (script, keys, args, options = {}) => runScript(server, script, keys, args, options),
     ...(subscribe && { subscribe: acks ? acks.unproven(subscribe) : subscribe }),
@@ -122,7 +123,7 @@ export function scanBy(
     scriptsScan: true,
     async scan(cursor, pattern, count, options = {}) {
       const reply = await send(["SCAN", cursor, "MATCH", pattern, "COUNT", String(count)], options);
-      if ("error" in reply) throw serverError("list", reply.error);
+      if ("error" in reply) throw serverError("list", reply.error, [pattern]);
       return [reply.result].flat(2) as [string, ...string[]];
     },
   };

@@ -55,7 +55,7 @@ export type ScriptRunner = (
 
 /** @deprecated Use `createStore` of `holdfast/store`. */
 export function createScriptRunner(acks?: Required<AcksOptions>): ScriptRunner {
-  const server = { clock: systemClock, traits: {}, acks: acks && acksOf(acks), sources: () => new Map() };
+  const server = { clock: systemClock, traits: {}, acks: acks && acksOf(acks), loaders: () => new Map() };
   return (send, script, keys, args, options = {}) => {
     const ask: ScriptServer["ask"] = async (command, _options, _started, next) => {
       const reply = await send(command, next);

@@ -1,3 +1,4 @@
+import { MIN_SECRET_LENGTH } from "./redact.ts";
 import type { TryFailure } from "./retry.ts";
 
 /** Messages of a `TypeError` caused by a bug. `fetch` uses the same class for network failures. */
@@ -27,16 +28,13 @@ export function fetchFailure(error: unknown, sent: Sent): TryFailure {
   return failure;
 }
 
-/** A shorter token, such as the "x" of a test, occurs in most texts by coincidence, so it is not searched for. */
-const SHORTEST_TOKEN = 4;
-
 /** Node's `fetch` could not reach the server. Where only a proxy can, that is why. */
 const UNREACHED = /^(ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT)$/;
 
 /** A failed connection. The error becomes the `cause`, unless it contains a secret from the request. */
 export function networkFailure(error: unknown, { token, body }: Sent): TryFailure {
   const secrets = body.split(/[^\w-]+/).filter(isSecret);
-  if (token.length >= SHORTEST_TOKEN) secrets.push(token);
+  if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
   // The code cannot contain a secret, so it is always shown.
   const code = codeOf((error as Error | undefined)?.cause);
   const advice = UNREACHED.test(code) ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1" : "";
@@ -75,7 +73,7 @@ function isSecret(word: string): boolean {
 }
 
 /** An error with more parts, such as one that references a socket, is not shown. */
-const MOST_PARTS = 500;
+const MAX_PARTS = 500;
 
 /** Whether the value, or anything that it references, contains one of the secrets. True if it has too many parts. */
 function contains(value: unknown, secrets: readonly string[], seen = new Set<unknown>()): boolean {
@@ -85,5 +83,5 @@ function contains(value: unknown, secrets: readonly string[], seen = new Set<unk
   const parts: unknown[] = [(value as Error).message];
   for (const name of Object.getOwnPropertyNames(value)) parts.push((value as Record<string, unknown>)[name]);
   if (value instanceof Headers) parts.push(...value.values());
-  return seen.size + parts.length > MOST_PARTS || parts.some((part) => contains(part, secrets, seen));
+  return seen.size + parts.length > MAX_PARTS || parts.some((part) => contains(part, secrets, seen));
 }

@@ -23,7 +23,6 @@ export {
   type RetryPolicy,
   type TryFailure,
   type TryOutcome,
-  within,
   withRetries,
 } from "./retry.ts";
 export type { CommandReply, ServerTraits } from "./script-runner.ts";
@@ -31,3 +30,4 @@ export { traitsOf } from "./script-runner.ts";
 export { serverError } from "./server-error.ts";
 export type { Reply, RetryInfo, RunOptions, Store, Subscribe, Subscription } from "./store.ts";
 export { KEY_LOCKING, type Script } from "./store.ts";
+export { within } from "./time-limit.ts";

@@ -5,7 +5,7 @@ import type { CommandReply } from "./script-runner.ts";
 import type { Reply } from "./store.ts";
 
 /** The most streams of a store at a time, each with its own connection. Further waiters poll. */
-const MOST_STREAMS = 500;
+const MAX_STREAMS = 500;
 
 /** Appends a path to the URL of the database. */
 export function joinUrl(url: string, path: string): string {
@@ -25,7 +25,7 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
   const currentStreams = perRequest(() => new Set<AbortSignal>());
   return async (channel, { ready, heard }, signal) => {
     const streams = currentStreams();
-    if (streams.size >= MOST_STREAMS) return;
+    if (streams.size >= MAX_STREAMS) return;
     streams.add(signal);
     try {
       const { ok, body } = await fetch(

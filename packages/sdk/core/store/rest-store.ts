@@ -13,8 +13,10 @@ import {
 import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
+import { withoutToken } from "./redact.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
 import { traitsOf } from "./script-runner.ts";
+import { isQuotaError } from "./server-error.ts";
 import type { Store } from "./store.ts";
 import { findCredentials, notConfigured, UPSTASH_VARIABLES } from "./variables.ts";
 
@@ -110,7 +112,7 @@ function storeAt(
       if ("retry" in answer) return [answer];
       headers["upstash-sync-token"] =
         answer.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];
-      return decode(answer, timing.clock, commands.length, hasPath);
+      return withoutToken(decode(answer, timing.clock, commands.length, hasPath), token);
     },
     opensConnections: true,
     listen: restListen(fetch, url, token),
@@ -135,6 +137,10 @@ function decode(
   count: number,
   hasPath: boolean,
 ): readonly SendOutcome[] {
+  const replies = restReplies(parseJson(text), count);
+  const [first] = replies ?? [];
+  if (replies && first && "error" in first && isQuotaError(first.error)) return replies;
+  if (status === 413) return [{ error: "ERR max request size exceeded" }];
   if (status === 429 || status >= 500)
     return [
       {
@@ -146,8 +152,6 @@ function decode(
   if (status === 401 || status === 403)
     throw new HoldfastError("unauthorized", `the store answered HTTP ${status}: check the REST token.`);
 
-  const replies = restReplies(parseJson(text), count);
-  const [first] = replies ?? [];
   if (hasPath && first && "error" in first && PATH_AS_COMMAND.test(first.error))
     throw new HoldfastError(
       "refused",

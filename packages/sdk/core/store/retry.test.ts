@@ -40,3 +40,16 @@ it("ends with the signal's reason when that aborts during a pause", async () => 
   await ended;
   expect(clock.pendingTimers).toBe(0);
 });
+
+it("spreads the retries of many clients over the second half of each pause", async () => {
+  const clock = manualClock();
+  const firstPauses: number[] = [];
+  const onRetry = ({ delayMs }: { delayMs: number }) => void firstPauses.push(delayMs);
+  const policy = { retries: 1, minDelayMs: 1000, maxDelayMs: 1000 };
+  const clients = Array.from({ length: 200 }, () =>
+    withRetries(clock, policy, 5000, { onRetry }, async () => LOST).catch(() => {}),
+  );
+  await Promise.all([...clients, clock.advance(1000)]);
+  const tenths = new Set(firstPauses.map((ms) => Math.floor(ms / 100)));
+  expect([...tenths].sort()).toEqual([5, 6, 7, 8, 9]);
+});

@@ -20,7 +20,7 @@ function server({ knowsFlag = false } = {}) {
     cached.add(digest);
     return Response.json({ result: 1 });
   };
-  return { commands, fetch };
+  return { commands, fetch, flush: () => cached.clear() };
 }
 
 /** Runs the script with a new store. */
@@ -31,7 +31,7 @@ test.each([
   [true, "flagged"],
   [false, "plain"],
 ])(
-  "of many calls at once, one sends the source (a server that knows the flag: %s)",
+  "many calls at once need no more requests to load a script than one call (a server that knows the flag: %s)",
   async (knowsFlag, digest) => {
     const { commands, fetch } = server({ knowsFlag });
     const store = restStore({ url: "https://store.invalid", token: "token", fetch });
@@ -39,11 +39,24 @@ test.each([
     expect(replies).toEqual(Array(20).fill(1));
     for (const source of new Set([digest, "flagged"]))
       expect(commands.filter((command) => command === `EVAL ${source}`)).toHaveLength(1);
+    expect(commands).toHaveLength(knowsFlag ? 21 : 23);
     commands.length = 0;
     await store.run(script, [], []);
     expect(commands).toEqual([`EVALSHA ${digest}`]);
   },
 );
+
+test("calls do not wait for each other once the script is known, and one sends it again after a restart", async () => {
+  const { commands, fetch, flush } = server({ knowsFlag: true });
+  const store = restStore({ url: "https://store.invalid", token: "token", fetch });
+  await store.run(script, [], []);
+  commands.length = 0;
+  flush();
+  const calls = Array.from({ length: 5 }, () => store.run(script, [], []));
+  expect(commands).toHaveLength(5);
+  await Promise.all(calls);
+  expect(commands.filter((command) => command.startsWith("EVAL "))).toHaveLength(1);
+});
 
 test("a call sends the source itself if the one that did so gets no answer", async () => {
   const { fetch } = server();

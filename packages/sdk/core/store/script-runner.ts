@@ -29,8 +29,8 @@ export interface ScriptServer {
   ): Promise<Replies>;
   readonly traits: ServerTraits;
   readonly acks: Acks | undefined;
-  /** The sources that are on their way, by digest. */
-  readonly sources: () => Map<string, Promise<unknown>>;
+  /** By digest, the end of the call that makes sure that the server has the script. */
+  readonly loaders: () => Map<string, Promise<unknown>>;
 }
 
 /**
@@ -50,80 +50,113 @@ export interface ServerTraits {
   readonly plain?: boolean;
   /** Digests of scripts that use keys which the server refuses under key locking. */
   unlocked?: ReadonlySet<string>;
+  /** Digests of scripts that the server has run, and probably still has. */
+  loaded?: Set<string>;
   /** The server runs all commands of a request on the same connection. */
   joined?: boolean;
 }
 
-/** How long a call waits for the source that another one sends, before it sends the source itself. */
-const LONGEST_WAIT_MS = 1000;
+/** How long a call waits for another one to load a script, since that one may never be answered. */
+const MAX_LOAD_WAIT_MS = 1000;
 
 /**
- * Runs a script by its digest, and sends the source only to a server that lacks it (NOSCRIPT). Of many calls at once,
- * one sends it, and the others wait for that.
+ * Runs a script by its digest, and sends the source only to a server that lacks it (NOSCRIPT).
  *
- * The first script finds out whether the server supports `allow-key-locking`, and `traits` remembers the result.
+ * Until the server is known to have the script, one call goes ahead and the others wait for it. Otherwise each would
+ * spend a request on learning the same, and a Worker may send only 50.
  */
 export async function runScript(
-  { clock, ask, traits, acks, sources }: ScriptServer,
+  server: ScriptServer,
   script: Script,
   keys: readonly string[],
   args: readonly string[],
-  options: RunOptions,
+  given: RunOptions,
 ): Promise<Reply> {
-  const started = instant(clock);
-  const { acknowledged } = script;
-  let locking =
-    !script.plain && !(traits.refusesKeyLocking ?? traits.plain) && !traits.unlocked?.has(script.digest);
-  /** A call waits once for each source that another one sends. */
-  let awaited = "";
-  const refusesLocking = (reply: CommandReply) => {
-    const refuses = locking && "error" in reply && REFUSES_KEY_LOCKING.test(reply.error);
-    if (refuses) traits.refusesKeyLocking = true;
-    return refuses;
+  const { clock, ask, traits, acks } = server;
+  let started = instant(clock);
+  const options: RunOptions = {
+    ...given,
+    onStaleClock() {
+      started = instant(clock);
+      given.onStaleClock?.();
+    },
+  };
+  const loading = joinLoading(server.loaders(), script);
+  const waitFor = (loader: Promise<unknown>) => {
+    const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, started);
+    return atMost(clock, Math.min(leftMs / 2, MAX_LOAD_WAIT_MS), loader, options.signal, options.background);
   };
   try {
     const ack =
-      acknowledged &&
+      script.acknowledged &&
       acks &&
       (await acks.begin((command, next) => ask(command, options, started, next), traits));
-    const send = (verb: string, script: string) =>
-      ask([verb, script, String(keys.length), ...keys, ...args], options, started, ack?.command);
+    const send = (verb: string, text: string) =>
+      ask([verb, text, String(keys.length), ...keys, ...args], options, started, ack?.command);
+
+    let loader = traits.loaded?.has(script.digest) ? undefined : loading.otherLoader();
     for (;;) {
-      const digest = locking ? script.keyLockingDigest : script.digest;
-      let [reply, next] = await send("EVALSHA", digest);
+      if (loader) await waitFor(loader);
+      loader = undefined;
+      const locksKeys = mayLockKeys(traits, script);
+      let [reply, next] = await send("EVALSHA", locksKeys ? script.keyLockingDigest : script.digest);
       if ("error" in reply && reply.error.includes("NOSCRIPT")) {
-        const sent = sources().get(digest);
-        if (sent && awaited !== digest) {
-          awaited = digest;
-          const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, started);
-          const patienceMs = Math.min(leftMs / 2, LONGEST_WAIT_MS);
-          await atMost(clock, patienceMs, sent, options.signal, options.background);
-          // That call may have found out that the server needs the other source.
-          locking &&= !traits.refusesKeyLocking;
-          continue;
-        }
-        const source = locking ? KEY_LOCKING + script.source : script.source;
-        const answer = send("EVAL", source);
-        // Those who wait for it need to know whether the server takes this source.
-        const learned = answer.then(([reply]) => refusesLocking(reply));
-        sources().set(
-          digest,
-          learned.catch(() => {}),
-        );
-        [reply, next] = await answer.finally(() => sources().delete(digest));
+        // A server that has forgotten one script has forgotten all.
+        if (traits.loaded?.has(script.digest)) traits.loaded.clear();
+        loader = loading.otherLoader();
+        if (loader) continue;
+        [reply, next] = await send("EVAL", locksKeys ? KEY_LOCKING + script.source : script.source);
       }
       if (!("error" in reply)) {
-        ack?.check(next, acknowledged?.(reply.result, args) === true, options);
+        traits.loaded ??= new Set();
+        traits.loaded.add(script.digest);
+        ack?.check(next, script.acknowledged?.(reply.result, args) === true, options);
         return reply.result;
       }
-      if (locking && REFUSES_KEY.test(reply.error))
-        traits.unlocked = new Set(traits.unlocked).add(script.digest);
-      else if (!refusesLocking(reply)) throw serverError(script.name, reply.error);
-      locking = false;
+      if (!locksKeys || !noteKeyLockingRefusal(traits, script, reply.error))
+        throw serverError(script.name, reply.error, [...keys, ...args]);
     }
   } catch (error) {
     throw withCaller(error, options);
+  } finally {
+    loading.leave();
   }
+}
+
+/** The part of one call in loading a script: it either loads it, or waits once for the call that does. */
+function joinLoading(loaders: Map<string, Promise<unknown>>, { digest }: Script) {
+  let hasDecided = false;
+  let finish: (() => void) | undefined;
+  return {
+    /** Returns the end of the call to wait for. If there is none, this call is the one. */
+    otherLoader(): Promise<unknown> | undefined {
+      if (hasDecided) return undefined;
+      hasDecided = true;
+      if (loaders.has(digest)) return loaders.get(digest);
+      const finished = new Promise<void>((resolve) => {
+        finish = resolve;
+      });
+      loaders.set(digest, finished);
+      return undefined;
+    },
+    leave(): void {
+      if (!finish) return;
+      loaders.delete(digest);
+      finish();
+    },
+  };
+}
+
+function mayLockKeys(traits: ServerTraits, script: Script): boolean {
+  return !script.plain && !(traits.refusesKeyLocking ?? traits.plain) && !traits.unlocked?.has(script.digest);
+}
+
+/** Returns whether the error refuses key locking, for this script or for all, and remembers that. */
+function noteKeyLockingRefusal(traits: ServerTraits, script: Script, error: string): boolean {
+  if (REFUSES_KEY.test(error)) traits.unlocked = new Set(traits.unlocked).add(script.digest);
+  else if (REFUSES_KEY_LOCKING.test(error)) traits.refusesKeyLocking = true;
+  else return false;
+  return true;
 }
 
 const known = new Map<string, ServerTraits>();

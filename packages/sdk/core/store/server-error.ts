@@ -1,68 +1,137 @@
-import { CrossSlotError, type ErrorCode, HoldfastError, UnacknowledgedError } from "../errors.ts";
+import {
+  CrossSlotError,
+  type ErrorCode,
+  HoldfastError,
+  type RefusalReason,
+  UnacknowledgedError,
+} from "../errors.ts";
 import type { SendOutcome } from "./create-store.ts";
+import { redact } from "./redact.ts";
 import type { TryOutcome } from "./retry.ts";
 import type { Replies } from "./script-runner.ts";
 
+/** What an error line of the server means. */
+interface Rule {
+  /** The beginning of the line. The matched text is shown, so it must not contain anything that a caller sent. */
+  readonly beginning: RegExp;
+  readonly code: ErrorCode;
+  readonly reason?: RefusalReason;
+  /** What to do. Without it, the error names the missing right. */
+  readonly advice?: string;
+  /**
+   * - `busy`: a temporary refusal. Retry for as long as the caller waits.
+   * - `status`: part of the script may have run. Retry a few times, to complete it.
+   * - none: nothing was written, and a retry would fail too.
+   */
+  readonly retry?: "busy" | "status";
+}
+
 /**
- * The beginning of an error line, its meaning, the advice, and whether to retry the request:
- * - `busy`: a temporary refusal. Retry for as long as the caller waits.
- * - `status`: part of the script may have run. Retry a few times, to complete it.
- * - none: nothing was written, and a retry would fail too.
- */
-type Rule = readonly [beginning: RegExp, code: ErrorCode, advice: string, retry?: "busy" | "status"];
-
-const OLD = "check that it is Redis 6.2 or newer and allows EVAL";
-
-const FULL = "the database is out of memory; free some or raise its limit";
-
-/**
- * The first matching rule applies. The matched text is shown, so it must not contain anything that a caller sent. Redis
- * checks role, memory, disk and replicas before the first write of a script, so after these errors nothing was written.
+ * The first matching rule applies. Redis checks role, memory, disk and replicas before the first write of a script, so
+ * after these errors nothing was written.
  */
 const RULES: readonly Rule[] = [
-  [
-    /^(LOADING|BUSY|TRYAGAIN|CLUSTERDOWN|MASTERDOWN)\b/,
-    "unavailable",
-    "the database is busy or loading",
-    "busy",
-  ],
-  [/^execution timed out/, "unavailable", "the database stopped it", "busy"],
-  [/^READONLY/, "refused", "this is a read-only replica; use the primary's URL", "busy"],
-  [/^(The user executing|ACL failure)/, "unauthorized", "", "status"],
-  [/^NOPERM/, "unauthorized", ""],
-  [/^(NOAUTH|WRONGPASS|Unauthorized)/, "unauthorized", "check the token or password"],
-  [/^WRONGTYPE/, "kind-mismatch", "the name's key holds another data type; choose another name or namespace"],
-  [/^OOM/, "refused", FULL],
-  [/^DB capacity quota/, "refused", FULL, "status"],
-  [/^max (\w+ )?requests? limit/, "refused", "the plan has no requests left"],
-  [/^max request size/, "refused", "send less metadata"],
-  [/^NOREPLICAS/, "refused", "too few replicas take part in writes"],
-  [/^MISCONF/, "refused", "the database cannot persist what is written"],
-  [/^CROSSSLOT/, "refused", "its keys need one hash tag, such as {invoice:42}"],
-  [/^Dynamic keys/, "refused", "turn off Lua Strict Key Locking for this database"],
-  [
-    /^(NOSCRIPT|unknown (redis )?command|command is not|unexpected flag|error compiling|syntax error|write commands)/i,
-    "refused",
-    OLD,
-  ],
+  {
+    beginning: /^(LOADING|BUSY|TRYAGAIN|CLUSTERDOWN|MASTERDOWN)\b/,
+    code: "unavailable",
+    advice: "the database is busy or loading",
+    retry: "busy",
+  },
+  {
+    beginning: /^execution timed out/,
+    code: "unavailable",
+    advice: "the database stopped it",
+    retry: "busy",
+  },
+  {
+    beginning: /^READONLY/,
+    code: "refused",
+    reason: "read-only",
+    advice: "this is a read-only replica; use the primary's URL",
+    retry: "busy",
+  },
+  { beginning: /^(The user executing|ACL failure)/, code: "unauthorized", retry: "status" },
+  { beginning: /^NOPERM/, code: "unauthorized" },
+  {
+    beginning: /^(NOAUTH|WRONGPASS|Unauthorized)/,
+    code: "unauthorized",
+    advice: "check the token or password",
+  },
+  {
+    beginning: /^WRONGTYPE/,
+    code: "kind-mismatch",
+    advice: "the name's key holds another data type; choose another name or namespace",
+  },
+  {
+    beginning: /^OOM/,
+    code: "refused",
+    reason: "out-of-memory",
+    advice: "the database is out of memory; free some or raise its limit",
+  },
+  {
+    beginning: /^DB capacity quota/,
+    code: "refused",
+    reason: "quota",
+    advice: "the database is out of memory for its plan; delete data or change the plan",
+    retry: "status",
+  },
+  {
+    beginning: /^max (\w+ )?(requests?|bandwidth) limit/,
+    code: "refused",
+    reason: "quota",
+    advice: "the plan has no requests left; change the plan or wait for its next period",
+  },
+  {
+    beginning: /^max (request|single record) size/,
+    code: "refused",
+    reason: "too-large",
+    advice: "the request is too large for the database; send less",
+  },
+  { beginning: /^NOREPLICAS/, code: "refused", advice: "too few replicas take part in writes" },
+  { beginning: /^MISCONF/, code: "refused", advice: "the database cannot persist what is written" },
+  { beginning: /^CROSSSLOT/, code: "refused", advice: "its keys need one hash tag, such as {invoice:42}" },
+  {
+    beginning: /^Dynamic keys/,
+    code: "refused",
+    advice: "turn off Lua Strict Key Locking for this database",
+  },
+  {
+    beginning:
+      /^(NOSCRIPT|unknown (redis )?command|command is not|unexpected flag|error compiling|syntax error|write commands)/i,
+    code: "refused",
+    advice: "check that it is Redis 6.2 or newer and allows EVAL",
+  },
 ];
 
 /** The text that Redis 6.2 and Upstash put before the error of a command in a script, and the generic code ERR. */
 const WRAPPING = /^(ERR )?(Error running script[^:]*: (@?user_script: ?\d+: )*-?(ERR )?)?/;
 
 /** Finds the rule for an error line, and the text that it matched. */
-function classify(line: string): readonly [match: string, rule: Rule] {
+function classify(line: string): (Rule & { readonly match: string }) | undefined {
   const bare = line.replace(WRAPPING, "");
   for (const rule of RULES) {
-    const found = rule[0].exec(bare);
-    if (found) return [found[0], rule];
+    const found = rule.beginning.exec(bare);
+    if (found) return { ...rule, match: found[0] };
   }
-  return ["unknown error", [WRAPPING, "unavailable", OLD, "status"]];
+  return undefined;
 }
 
 /** Whether to retry a command that was answered with this error line, and how. */
-export function retryOf(line: string): Rule[3] {
-  return classify(line)[1][3];
+export function retryOf(line: string): Rule["retry"] {
+  const rule = classify(line);
+  // An unknown error may have ended the script halfway.
+  return rule ? rule.retry : "status";
+}
+
+/** Whether the line says that the plan is used up. Hosts send that with various HTTP statuses. */
+export function isQuotaError(line: string): boolean {
+  return classify(line)?.reason === "quota";
+}
+
+/** Whether the server would answer any other command with the same error line. */
+export function refusesAllCommands(line: string): boolean {
+  const rule = classify(line);
+  return rule?.reason === "quota" || rule?.retry === "busy" || rule?.code === "unauthorized";
 }
 
 /**
@@ -88,17 +157,25 @@ function missingRight(line: string): string {
   return `the token or user has no right to ${(kind === "command" && name) || `a ${kind}`}; use one with full access, or the ACL of docs/stores.md`;
 }
 
-/** Converts a server's error line to an error that says what to do and contains nothing that was sent. */
-export function serverError(script: string, line: string): HoldfastError {
-  const [match, [, code, advice, retry]] = classify(line);
-  const Kind =
-    match === "CROSSSLOT"
-      ? CrossSlotError
-      : retry === "status" && code !== "unavailable"
-        ? UnacknowledgedError
-        : HoldfastError;
-  return new Kind(
-    code,
-    `the script "${script}" failed (${advice ? match : "NOPERM"}): ${advice || missingRight(line)}.`,
-  );
+/**
+ * Converts a server's error line to an error that says what to do and contains nothing that was sent.
+ *
+ * @param sent - The keys and arguments of the command. If they are given, the error shows the rest of an unknown line.
+ */
+export function serverError(script: string, line: string, sent?: readonly string[]): HoldfastError {
+  const failed = `the script "${script}" failed`;
+  const rule = classify(line);
+  if (!rule) {
+    const text = sent && redact(line, sent);
+    const what = text ? `the server said "${text}"` : "unknown error";
+    return new HoldfastError(
+      "unavailable",
+      `${failed} (${what}): check the database with npx holdfast doctor.`,
+    );
+  }
+  const { match, code, reason, advice, retry } = rule;
+  const message = advice ? `${failed} (${match}): ${advice}.` : `${failed} (NOPERM): ${missingRight(line)}.`;
+  if (match === "CROSSSLOT") return new CrossSlotError(code, message);
+  if (retry === "status") return new UnacknowledgedError(code, message, { reason });
+  return new HoldfastError(code, message, { reason });
 }

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { HoldfastError } from "../errors.ts";
 import { type CountingClock, countingClock } from "../test-clock.ts";
 import type { SendOutcome } from "./create-store.ts";
 import { shareRequests } from "./share-requests.ts";
@@ -93,4 +94,34 @@ it("gives each caller the refusal of the whole request, and keeps a script and i
   requests[33]?.answer();
   for (const call of calls) expect(await call).toEqual([{ error: "ERR max requests limit exceeded" }]);
   expect(await pair).toEqual([{ result: "script" }, { result: "WAIT" }]);
+});
+
+it("keeps a shared request below a megabyte, and sends a larger command alone", async () => {
+  const { requests, send, call } = server();
+  for (const name of names(0, 32)) void call(name);
+  const signal = () => new AbortController().signal;
+  // Three bytes for each character.
+  const values = { a: 150_000, b: 150_000, c: 150_000, huge: 400_000, small: 1 };
+  for (const [name, length] of Object.entries(values)) void send([[name, "€".repeat(length)]], signal);
+  await vi.advanceTimersByTimeAsync(400);
+  expect(requests.slice(32).map(({ commands }) => commands)).toEqual([
+    ["a", "b"],
+    ["c"],
+    ["huge"],
+    ["small"],
+  ]);
+});
+
+it.each([
+  ["an error", async (): Promise<SendOutcome[]> => [{ error: "ERR failed to parse command" }]],
+  ["a status", () => Promise.reject(new HoldfastError("refused", "the store answered HTTP 400"))],
+])("a command for which a whole request is refused with %s fails alone", async (_, refuse) => {
+  const send = shareRequests(clock, async (commands) =>
+    commands.some(([name]) => name === "c50") ? refuse() : commands.map(([result = ""]) => ({ result })),
+  );
+  const outcomes = await Promise.all(
+    names(0, 100).map((name) => send([[name]], () => new AbortController().signal).catch(() => [])),
+  );
+  const succeeded = outcomes.flat().flatMap((outcome) => ("result" in outcome ? [outcome.result] : []));
+  expect(succeeded).toEqual([...names(0, 50), ...names(51, 49)]);
 });

@@ -44,7 +44,7 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
           const match = keyPrefix.replace(/[*?[\]\\]/g, "\\$&") + pattern;
           const command = ["SCAN", right ?? left, "MATCH", match, "COUNT", String(count)];
           const reply = await ask(command, options, sendOver(connection, sendToMaster));
-          if ("error" in reply) throw serverError("list", reply.error);
+          if ("error" in reply) throw serverError("list", reply.error, [match]);
           const [next, keys] = reply.result as readonly [string, readonly string[]];
           const following = next === "0" ? `${at + 1}.0` : `${at}.${next}`;
           return [

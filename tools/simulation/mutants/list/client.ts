@@ -35,7 +35,7 @@ export const CLIENT: Mistakes = {
       faults: ["garbage"],
     },
   },
-  "store/retry.ts": {
+  "store/time-limit.ts": {
     "no-time-limit": {
       what: "An unanswered request has no timeout.",
       find: "await atMost(clock, limitMs, answer,",

@@ -1,0 +1,105 @@
+import { describe, expect, it } from "vitest";
+import { type HoldfastError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+
+const ALWAYS = Number.POSITIVE_INFINITY;
+const QUOTA = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000.";
+
+/** Each returns a call about the name, after what it needs has been set up. */
+const calls: Record<string, (locks: Locks, name: string) => Promise<() => Promise<unknown>>> = {
+  acquire: async (locks, name) => () => locks.acquire(name),
+  tryAcquire: async (locks, name) => () => locks.tryAcquire(name),
+  request: async (locks, name) => () => locks.request(name, () => {}),
+  acquireAll: async (locks, name) => () => locks.acquireAll([name, `${name}-too`]),
+  inspect: async (locks, name) => () => locks.inspect(name),
+  forceRelease: async (locks, name) => () => locks.forceRelease(name),
+  "a reader": async (locks, name) => () => locks.readWrite(name).read.acquire(),
+  resize: async (locks, name) => () => locks.semaphore(name, { permits: 2 }).resize(3),
+  countDown: async (locks, name) => () => locks.latch(name, { count: 2 }).countDown(),
+  async extend(locks, name) {
+    const lease = await locks.acquire(name);
+    return () => lease.extend();
+  },
+  async release(locks, name) {
+    const lease = await locks.acquire(name);
+    return () => lease.release();
+  },
+};
+
+const failure = (call: Promise<unknown>) =>
+  call.then(
+    () => expect.unreachable("the call succeeded"),
+    (error: HoldfastError) => error,
+  );
+
+onEveryEngine("an outage is easy to handle", (fixture) => {
+  describe.each([
+    ["HTTP 503", { action: "status", times: ALWAYS }],
+    ["a wrong token", { action: "status", status: 401, times: ALWAYS }],
+  ] as const)("after %s", (_, fault) => {
+    it.each(Object.entries(calls))("the error of %s names its lock", async (_, prepare) => {
+      const { locks, network } = fixture.client();
+      const name = fixture.name();
+      const call = await prepare(locks, name);
+      network.fail(fault);
+      const error = await failure(call());
+      network.clear();
+      expect(error.lock).toBe(name);
+      expect(error.message).toContain(JSON.stringify(name));
+      expect(error.stack).toContain(error.message);
+    });
+  });
+
+  it("calls that shared a request each name their own lock", async () => {
+    const { locks, network } = await fixture.warmClient();
+    network.fail({ action: "status", status: 401, times: ALWAYS });
+    const names = Array.from({ length: 40 }, fixture.name);
+    const errors = await Promise.all(names.map((name) => failure(locks.tryAcquire(name))));
+    expect(network.requests.length).toBeLessThan(40);
+    expect(errors.map(({ lock }) => lock)).toEqual(names);
+  });
+
+  it.each([400, 403, 429])("a used-up plan, sent with HTTP %i, has the reason quota", async (status) => {
+    const { locks, network } = await fixture.warmClient();
+    network.fail({ action: "status", status, error: QUOTA });
+    expect(await failure(locks.tryAcquire(fixture.name()))).toMatchObject({
+      code: "refused",
+      reason: "quota",
+    });
+    expect(network.requests).toHaveLength(1);
+  });
+
+  it.each([
+    [413, "Payload Too Large", "too-large"],
+    [400, "ERR unknown command 'EVALSHA'", undefined],
+  ])("a wrong request (HTTP %i) has another reason", async (status, error, reason) => {
+    const { locks, network } = await fixture.warmClient();
+    network.fail({ action: "status", status, error });
+    const refusal = await failure(locks.tryAcquire(fixture.name()));
+    expect([refusal.code, refusal.reason]).toEqual(["refused", reason]);
+  });
+
+  it("tryAcquire gives up on a silent database within 5 seconds, after a second try", async () => {
+    const { locks, network } = await fixture.warmClient({ timeoutMs: 5000 });
+    network.fail({ action: "hang", times: 2 });
+    const started = performance.now();
+    expect((await failure(locks.tryAcquire(fixture.name()))).message).toContain("(2 tries)");
+    expect(performance.now() - started).toBeLessThan(5500);
+  });
+
+  it("an unknown error of the server shows its text, but not what the server quotes", async () => {
+    const token = "the-rest-token";
+    const quoting: typeof fetch = async (_, init) => {
+      const error = `ERR tenant is suspended (${token}): ${JSON.parse(String(init?.body)).slice(1).join(" ")}`;
+      return Response.json({ error }, { status: 400 });
+    };
+    const store = restStore({ url: fixture.gateway.url, token, fetch: quoting });
+    const { locks } = fixture.client({ store });
+    const name = fixture.name();
+    const options = { attemptId: "secret-attempt", metadata: { card: "4242" }, ttlMs: 500 };
+    const { code, message } = await failure(locks.tryAcquire(name, options));
+    expect(code).toBe("unavailable");
+    expect(message).toContain('"ERR tenant is suspended (…): …');
+    expect(message).not.toMatch(/secret-attempt|4242|holdfast:|rest-token|[\w-]{22}/);
+  });
+});
