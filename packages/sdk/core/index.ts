@@ -30,10 +30,10 @@ export type { ReadWriteLock } from "./kinds/read-write.ts";
 export type { Semaphore, Weight } from "./kinds/semaphore.ts";
 export type { Lease, LeaseJSON } from "./lease/lease.ts";
 export type { AcquireOptions, DefaultOptions, Renewal, TryAcquireOptions } from "./lease/options.ts";
-export type { NodeHealth, NodeState } from "./quorum/leases.ts";
+export type { NodeHealth, NodeState } from "./quorum/health.ts";
+export { type FoundingOptions, foundQuorum } from "./quorum/initialize.ts";
 export type { QuorumOptions } from "./quorum/options.ts";
 export { type HealthOptions, type QuorumStore, quorumStore } from "./quorum/quorum-store.ts";
-export { type FoundingOptions, foundQuorum } from "./quorum/vote.ts";
 export type { AcksOptions } from "./store/acks.ts";
 export type { StoreTiming } from "./store/create-store.ts";
 export {

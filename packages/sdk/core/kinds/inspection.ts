@@ -4,7 +4,7 @@ import { type LockCommands, noLock } from "../commands/lock-commands.ts";
 import type { InspectReply } from "../commands/replies.ts";
 import type { LockKind } from "../commands/target.ts";
 import { checkListStart } from "../names.ts";
-import type { NodeHealth, NodeState } from "../quorum/leases.ts";
+import type { NodeHealth, NodeState } from "../quorum/health.ts";
 import type { Json } from "../values.ts";
 
 /**

@@ -83,6 +83,24 @@ it("gives the time that nodes grant which have the token, not that of nodes whic
   expect(await take(nodes)).toMatchObject({ status: "granted", remainingMs: 900 });
 });
 
+it("gives several names one token, and has each of them record it", async () => {
+  const raised: (readonly string[])[] = [];
+  const nodes = ["a", "b", "c"].map(
+    (epoch): Store => ({
+      async run({ name }, _, args) {
+        if (name === "vote") return [epoch, "granted", 1000, args[0]?.split(" ")[1] ?? "", 1, 3, 9];
+        raised.push(args.slice(-2));
+        return 1;
+      },
+    }),
+  );
+  const { commands } = storeConnection(quorumStore(nodes), "test");
+  const claim = { attempt: "attempt", owner: "owner" };
+  const reply = await commands.acquireAll(["x", "y"], claim, { ...UNQUEUED, ttlMs: 1000 }, {});
+  expect(reply).toMatchObject({ status: "granted", fences: [9, 9] });
+  expect(raised).toEqual(Array(3).fill(["9", "9"]));
+});
+
 it("ends when a majority is impossible, and says of each node why", async () => {
   const nodes = [
     { vote: barred("a", 41_000) },

@@ -1,9 +1,6 @@
 import { checkFlag, checkKnown, checkMs } from "../check.ts";
-import { type Clock, checkClock, type Instant, MAX_TIMER_MS, systemClock } from "../clock.ts";
-import { lockCommands, type StoreCommands } from "../commands/lock-commands.ts";
-import { token } from "../commands/target.ts";
+import { type Clock, checkClock, MAX_TIMER_MS, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
-import type { Emit } from "../events.ts";
 import { DAY_MS, MIN_TTL_MS } from "../limits.ts";
 import { checkNamespace } from "../names.ts";
 import type { Store } from "../store/store.ts";
@@ -46,36 +43,11 @@ export interface QuorumOptions {
   readonly clock?: Clock;
 }
 
-/** A node, and what its latest answer has shown. */
-export interface QuorumNode {
-  readonly label: string;
-  readonly store: Store;
-  /** How long it took, in milliseconds; missing if there was none. */
-  latencyMs?: number | undefined;
-  /** The node's clock showed `serverNow` at some moment after `sentAt`. */
-  seen?: { readonly sentAt: Instant; readonly serverNow: number };
-}
-
-/** What earlier tries of a waiting attempt have shown. */
-export interface EarlierTries {
-  /** The node to ask before the others, in the next `left` tries. */
-  readonly first: QuorumNode | undefined;
-  left: number;
-  /** How many tries in a row have split the votes, so that no attempt got a majority. */
-  readonly splits: number;
-}
-
-export interface Quorum extends Required<Omit<QuorumOptions, "labels" | "waitUntil" | "membership">> {
+/** The options, checked and with their defaults. */
+export interface QuorumSettings extends Required<Omit<QuorumOptions, "labels" | "waitUntil" | "membership">> {
   readonly membership: string | undefined;
-  readonly nodes: readonly QuorumNode[];
-  readonly majority: number;
-  /** By the id of the attempt. */
-  readonly waiting: Map<string, EarlierTries>;
-  /** Creates the name of the next try: 8 characters, as in `vote.lua`. A node knows by the last 4 which try is later. */
-  readonly tryName: () => string;
-  /** Creates a name for the next membership epoch, in case one begins. */
-  readonly epochName: () => string;
-  readonly background: (work: Promise<unknown>) => void;
+  readonly waitUntil: QuorumOptions["waitUntil"];
+  readonly nodes: readonly { readonly label: string; readonly store: Store }[];
 }
 
 const MIN_NODES = 3;
@@ -93,7 +65,11 @@ const KNOWN = [
 ];
 
 /** @throws HoldfastError `invalid-argument` for nodes or options that cannot work. */
-export function parseQuorum(maker: string, stores: readonly Store[], options: QuorumOptions): Quorum {
+export function parseOptions(
+  caller: string,
+  stores: readonly Store[],
+  options: QuorumOptions,
+): QuorumSettings {
   const {
     maxTtlMs = 60_000,
     nodeTimeoutMs = 1000,
@@ -104,7 +80,7 @@ export function parseQuorum(maker: string, stores: readonly Store[], options: Qu
     labels,
     waitUntil,
     clock = systemClock,
-  } = checkKnown(options, KNOWN, `${maker} option`);
+  } = checkKnown(options, KNOWN, `${caller} option`);
   checkClock(clock);
   if (typeof driftFactor !== "number" || !(driftFactor >= 0.01 && driftFactor <= 0.5))
     throw invalid("driftFactor must be a number from 0.01 to 0.5.");
@@ -113,48 +89,23 @@ export function parseQuorum(maker: string, stores: readonly Store[], options: Qu
   if (membership !== undefined) checkNamespace(membership);
   if (waitUntil !== undefined && typeof waitUntil !== "function")
     throw invalid("waitUntil must be a function.");
-  const nodes = checkNodes(maker, stores, labels);
-  const majority = Math.floor(nodes.length / 2) + 1;
-  // Random, since another process may repeat the same attempt. Created on first use: a Worker has no random numbers
-  // outside of requests.
-  let random: string | undefined;
-  let tries = 0;
-  let epochs = 0;
   return {
+    nodes: checkNodes(caller, stores, labels),
     maxTtlMs: checkMs("maxTtlMs", maxTtlMs, MIN_TTL_MS, DAY_MS),
     nodeTimeoutMs: checkMs("nodeTimeoutMs", nodeTimeoutMs, 1, MAX_TIMER_MS),
     driftFactor,
     writeBack,
     restarts,
     membership,
+    waitUntil,
     clock,
-    nodes,
-    majority,
-    waiting: new Map(),
-    tryName() {
-      random ??= token(clock);
-      tries = (tries + 1) % 36 ** 4;
-      return random.slice(0, 4) + tries.toString(36).padStart(4, "0");
-    },
-    epochName() {
-      random ??= token(clock);
-      return `${random}.${++epochs}`;
-    },
-    background(work) {
-      const settled = work.catch(() => {});
-      try {
-        waitUntil?.(settled);
-      } catch {
-        // A failing `waitUntil` must not affect the lock.
-      }
-    },
   };
 }
 
-function checkNodes(maker: string, stores: readonly Store[], labels: unknown): readonly QuorumNode[] {
+function checkNodes(caller: string, stores: readonly Store[], labels: unknown): QuorumSettings["nodes"] {
   if (!Array.isArray(stores) || stores.length < MIN_NODES || stores.length > MAX_NODES)
     throw invalid(
-      `${maker} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, each for a separate database. With fewer, none could fail.`,
+      `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, each for a separate database. With fewer, none could fail.`,
     );
   const given = labels ?? stores.map((_, i) => `node-${i + 1}`);
   const fits =
@@ -169,38 +120,17 @@ function checkNodes(maker: string, stores: readonly Store[], labels: unknown): r
   return [...stores].map((store: Store, i) => {
     const label = given[i] as string;
     if (typeof store?.run !== "function")
-      throw invalid(`${maker}: ${label} is not a store, such as restStore({ url, token }).`);
+      throw invalid(`${caller}: ${label} is not a store, such as restStore({ url, token }).`);
     if (store.locksOnly)
-      throw invalid(`${maker}: ${label} is itself a quorum. Pass the stores of its databases instead.`);
+      throw invalid(`${caller}: ${label} is itself a quorum. Pass the stores of its databases instead.`);
     if (store.slotOf)
       throw invalid(
-        `${maker}: ${label} is a Redis Cluster, but a node must have all names in one place. Use a server without cluster mode.`,
+        `${caller}: ${label} is a Redis Cluster, but a node must have all names in one place. Use a server without cluster mode.`,
       );
     if (stores.indexOf(store) !== i)
       throw invalid(
-        `${maker}: ${label} is a store that is already in the list. Each node needs its own database.`,
+        `${caller}: ${label} is a store that is already in the list. Each node needs its own database.`,
       );
     return { label, store };
   });
-}
-
-/** A quorum as one client uses it, for the names of one namespace. */
-export interface QuorumClient extends Quorum {
-  readonly namespace: string;
-  /** The key of each node's membership. */
-  readonly memberKey: string;
-  /** The commands that a node has like any other store. */
-  readonly commandsOf: (node: QuorumNode) => StoreCommands;
-}
-
-export function createQuorumClient(quorum: Quorum, namespace: string, emit: Emit): QuorumClient {
-  const commands = new Map(
-    quorum.nodes.map((node) => [node, lockCommands(node.store, namespace, emit)] as const),
-  );
-  return {
-    ...quorum,
-    namespace,
-    memberKey: `${quorum.membership ?? namespace}:member`,
-    commandsOf: (node) => commands.get(node) as StoreCommands,
-  };
 }

@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { manualClock } from "../../../dev/testing/index.ts";
 import { instant } from "../clock.ts";
 import type { Reply, Store } from "../store/store.ts";
-import { parseQuorum } from "./options.ts";
-import { decodeVote, proposedFence } from "./vote.ts";
+import { createQuorum } from "./quorum.ts";
+import { decodeVote, proposeFence } from "./vote.ts";
 
 it.each<[string, Reply, string]>([
   ["a name of another kind", ["kind", "semaphore", 3], "kind-mismatch"],
@@ -26,16 +26,16 @@ it.each<[string, Reply, string]>([
 it("a client proposes the time that a majority of the nodes has reached, so one wrong clock does not matter", async () => {
   const clock = manualClock(1_000_000);
   const stores = [1, 2, 3].map((): Store => ({ run: async () => null }));
-  const quorum = parseQuorum("test", stores, { clock });
+  const quorum = createQuorum("test", stores, { clock });
   const seen = (node: number, serverNow: number) =>
     Object.assign(quorum.nodes[node] ?? {}, { seen: { sentAt: instant(clock), serverNow } });
-  expect(proposedFence(quorum), "without an answer, its own time").toBe(1_000_000_000);
+  expect(proposeFence(quorum), "without an answer, its own time").toBe(1_000_000_000);
   seen(0, 5_000_000);
   seen(1, 9_999_999);
   seen(2, 5_000_200);
-  expect(proposedFence(quorum)).toBe(5_000_200_000);
+  expect(proposeFence(quorum)).toBe(5_000_200_000);
   await clock.advance(300);
-  expect(proposedFence(quorum)).toBe(5_000_500_000);
+  expect(proposeFence(quorum)).toBe(5_000_500_000);
   seen(0, 5_000_600);
-  expect(proposedFence(quorum)).toBe(5_000_600_000);
+  expect(proposeFence(quorum)).toBe(5_000_600_000);
 });

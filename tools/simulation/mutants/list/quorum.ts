@@ -48,57 +48,58 @@ export const QUORUM: Mistakes = {
       seed: 7,
     },
   },
-  "quorum/options.ts": {
+  "quorum/quorum.ts": {
     "majority-off-by-one": {
       what: "Half of the nodes are enough.",
-      find: "const majority = Math.floor(nodes.length / 2) + 1",
-      replace: "const majority = Math.floor(nodes.length / 2)",
+      find: "Math.floor(nodes.length / 2) + 1",
+      replace: "Math.floor(nodes.length / 2)",
       seed: 1,
     },
   },
   "quorum/elect.ts": {
     "nothing-given-back": {
-      what: "The votes of a try that failed are left where they are.",
-      find: ".filter((node) => isMeant(votes.get(node)))",
+      what: "The votes of a failed try are not withdrawn.",
+      find: ".filter((node) => matches(ballot.votes.get(node)))",
       replace: ".filter(() => false)",
       seed: 41,
     },
     "silent-nodes-left-out": {
-      what: "A try that failed is taken back only where it is known to have a vote.",
+      what: "A failed try withdraws only the votes that it knows of.",
       find: '(vote) => !vote || "error" in vote',
       replace: "() => false",
       seed: 26,
     },
-    "no-write-back": {
-      what: "The greatest fence is not written to anybody.",
-      find: "const isRecorded = !client.writeBack || ",
-      replace: "const isRecorded = client.nodes.length > 0 || ",
-      seed: 2,
-    },
-    "write-back-to-one": {
-      what: "The fence is written to one node, and counts.",
-      find: "writers.length >= majority",
-      replace: "writers.length >= 1",
-      seed: 2,
-    },
     "smallest-fence": {
-      what: "The fence is the smallest that was proposed.",
-      find: "?? Math.max(...column)",
-      replace: "?? Math.min(...column)",
+      what: "The fencing token is the smallest that was proposed.",
+      find: "Math.max(...voters.flatMap(",
+      replace: "Math.min(...voters.flatMap(",
       seed: 1,
     },
     "counted-from-the-answers": {
-      what: "A lease is counted from when the answers were there.",
-      find: `if (outcome.status === "granted" && outcome.owner === claim.owner)`,
-      replace: `options.onSend?.();
-    if (outcome.status === "granted" && outcome.owner === claim.owner)`,
+      what: "A lease counts from the arrival of the answers.",
+      find: `if (outcome.status === "granted" &&`,
+      replace: `options.onSend?.();\n  if (outcome.status === "granted" &&`,
       faults: ["delay", "slow-server"],
       seed: 12,
     },
   },
-  "quorum/leases.ts": {
+  "quorum/ballot.ts": {
+    "no-write-back": {
+      what: "The greatest fencing token is not written to any node.",
+      find: "if (!this.#client.writeBack || ",
+      replace: "if (true || ",
+      seed: 2,
+    },
+    "write-back-to-one": {
+      what: "The fencing token counts when one node has it.",
+      find: "recorders.length >= this.#client.majority) return recorders;",
+      replace: "recorders.length >= 1) return this.#countVoters();",
+      seed: 2,
+    },
+  },
+  "quorum/poll.ts": {
     "extended-by-a-minority": {
-      what: "A lease goes on when one node says so.",
+      what: "A lease continues if one node says so.",
       find: "if (yes.length >= majority) return reachedBy(yes, majority);",
       replace: "if (yes.length >= 1) return reachedBy(yes, 1);",
       faults: ["isolate-server", "lose-request"],

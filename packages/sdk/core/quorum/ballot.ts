@@ -1,0 +1,154 @@
+import { elapsedMs, type Instant, instant } from "../clock.ts";
+import { groupBy } from "../commands/slots.ts";
+import type { RunOptions } from "../store/store.ts";
+import { checkDistinct } from "./node-errors.ts";
+import { Pending } from "./pending.ts";
+import type { QuorumClient, QuorumNode } from "./quorum.ts";
+import { createRound, type Round } from "./round.ts";
+import { askForVote, type Candidate, raiseFences, type Vote, type VoteResult } from "./vote.ts";
+
+/** A node that has voted yes. */
+export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
+
+/** After a rejection, a try waits for slow nodes for this time, or for this multiple of the time that it has taken. */
+const SLOW_MS = 30;
+const SLOW_FACTOR = 3;
+/** A try that cannot win waits for missing answers for this share of its time so far. */
+const SETTLING_SHARE = 0.25;
+
+/** The requests of one try to all nodes, and their answers so far. No step waits for a node that it does not need. */
+export class Ballot {
+  readonly votes: Map<QuorumNode, VoteResult> = new Map();
+  /** Whether a voter has recorded the lease's fencing tokens. */
+  readonly #recorded = new Map<QuorumNode, boolean>();
+  readonly #requests = new Map<QuorumNode, Promise<VoteResult>>();
+  readonly #client: QuorumClient;
+  readonly #candidate: Candidate;
+  readonly #patience: number;
+  readonly #round: Round;
+  readonly #pending: Pending;
+  readonly #started: Instant;
+  /** When missing votes are given up, in milliseconds since the start. */
+  #givesUpAtMs = Number.POSITIVE_INFINITY;
+  #hasGivenUp = false;
+
+  /** @param patience multiplies the time to wait for slow nodes. */
+  constructor(client: QuorumClient, candidate: Candidate, patience: number, options: RunOptions) {
+    this.#client = client;
+    this.#candidate = candidate;
+    this.#patience = patience;
+    this.#round = createRound(client, options);
+    this.#pending = new Pending(client, options.signal);
+    this.#started = instant(client.clock);
+  }
+
+  /** Asks a node for its vote, once. */
+  ask(node: QuorumNode): Promise<VoteResult> {
+    const known = this.#requests.get(node);
+    if (known) return known;
+    const request = askForVote(this.#client, this.#round.ask, node, this.#candidate).then((vote) => {
+      this.votes.set(node, vote);
+      return vote;
+    });
+    this.#requests.set(node, request);
+    return request;
+  }
+
+  /** Asks all nodes. Returns the voters once they are a majority; `undefined` if they cannot become one. */
+  async collectVotes(): Promise<Voter[] | undefined> {
+    const { majority, nodes } = this.#client;
+    this.#round.signal?.throwIfAborted();
+    for (const node of nodes) this.#pending.add(this.ask(node));
+    do {
+      const voters = this.#countVoters();
+      // An existing lease already has its tokens. Wait for all answers, since they show which.
+      const isComplete = voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
+      if (voters.length >= majority && isComplete) return voters;
+    } while (await this.#waitForAnswer());
+    return undefined;
+  }
+
+  /**
+   * Writes the tokens to the voters that have smaller ones, also to those that vote later. Returns the voters that have
+   * recorded them once they are a majority; `undefined` if they cannot become one.
+   */
+  async recordFences(fences: readonly number[]): Promise<Voter[] | undefined> {
+    for (const node of this.#client.nodes) this.#pending.add(this.#writeBack(node, fences));
+    do {
+      const recorders = this.#countVoters().filter(({ node }) => this.#recorded.get(node));
+      if (recorders.length >= this.#client.majority) return recorders;
+    } while (await this.#waitForAnswer());
+    return undefined;
+  }
+
+  /** Failed requests are no longer retried. */
+  close(): void {
+    this.#round.decided();
+  }
+
+  /** How long a node that is merely slow may need for another answer. */
+  slowAnswerMs(): number {
+    return SLOW_FACTOR * Math.max(this.#elapsedMs(), SLOW_MS);
+  }
+
+  async #writeBack(node: QuorumNode, fences: readonly number[]): Promise<void> {
+    const vote = await this.ask(node);
+    if (vote.vote !== "yes") return;
+    const differences = vote.fences.map((fence, i) => fence - (fences[i] ?? 0));
+    if (!this.#client.writeBack || differences.every((difference) => difference === 0)) {
+      this.#recorded.set(node, true);
+    } else if (differences.some((difference) => difference > 0)) {
+      // A late vote with a greater token: there may have been other leases in between.
+      this.#recorded.set(node, false);
+    } else {
+      const voted = { ...this.#candidate, claim: { ...this.#candidate.claim, owner: vote.owner } };
+      this.#recorded.set(node, await raiseFences(this.#client, this.#round.ask, node, voted, fences));
+    }
+  }
+
+  /** The nodes that vote for this try, or the majority that votes for an earlier try of the attempt. */
+  #countVoters(): Voter[] {
+    const votes = [...this.votes];
+    checkDistinct(votes.flatMap(([{ label }, vote]) => ("epoch" in vote ? [[label, vote.epoch]] : [])));
+    const yes = votes.flatMap(([node, vote]) => (vote.vote === "yes" ? [{ node, ...vote }] : []));
+    const winners = groupBy(yes, ({ owner }) => owner).find(({ length }) => length >= this.#client.majority);
+    return winners ?? yes.filter(({ owner }) => owner === this.#candidate.claim.owner);
+  }
+
+  /** Waits for the next answer, or until missing votes are given up. Returns false if waiting is of no use. */
+  async #waitForAnswer(): Promise<boolean> {
+    if (this.#pending.count === 0) return false;
+    if (this.#hasGivenUp) return this.#canWin() && this.#pending.next();
+    const patienceMs = this.#patienceMs();
+    if (patienceMs === 0) return false;
+    this.#givesUpAtMs = Math.min(this.#givesUpAtMs, this.#elapsedMs() + patienceMs);
+    this.#hasGivenUp = !(await this.#pending.next(this.#givesUpAtMs - this.#elapsedMs()));
+    return true;
+  }
+
+  #canWin(): boolean {
+    const { majority, nodes } = this.#client;
+    const usable = this.#countVoters().filter(({ node }) => this.#recorded.get(node) !== false);
+    const missing = this.#hasGivenUp ? 0 : nodes.length - this.votes.size;
+    return usable.length + missing >= majority;
+  }
+
+  /** How long to wait for missing votes from now on. */
+  #patienceMs(): number {
+    const { majority, nodes } = this.#client;
+    const votes = [...this.votes.values()].map(({ vote }) => vote);
+    const isRejected = votes.includes("no");
+    if (!this.#canWin()) {
+      // Each missing answer costs a request to withdraw a vote. An error is reported at once.
+      return isRejected || votes.includes("ended") ? this.#elapsedMs() * SETTLING_SHARE : 0;
+    }
+    if (!isRejected || votes.length < majority) return Number.POSITIVE_INFINITY;
+    // This try's votes block others, and most likely another client has the lock.
+    const usualMs = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
+    return this.#patience * Math.max(SLOW_FACTOR * this.#elapsedMs(), SLOW_MS, 2 * Math.max(...usualMs));
+  }
+
+  #elapsedMs(): number {
+    return elapsedMs(this.#client.clock, this.#started);
+  }
+}

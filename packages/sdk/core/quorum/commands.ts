@@ -1,0 +1,114 @@
+import { listNames, type StoreCommands } from "../commands/lock-commands.ts";
+import type { InspectReply } from "../commands/replies.ts";
+import { checkReadable, scriptCaller } from "../commands/script-caller.ts";
+import { invalid } from "../errors.ts";
+import type { Emit, Verb } from "../events.ts";
+import type { RunOptions, Script, Store } from "../store/store.ts";
+import { extend } from "./extend.ts";
+import { inspect } from "./inspect.ts";
+import { createQuorumClient, type Quorum } from "./quorum.ts";
+import { endAttempt, forceRelease } from "./release.ts";
+import { toAttempt, tryToAcquire } from "./tries.ts";
+
+/** The commands of locks over a quorum. `store` is the quorum's store, or a wrapper of it. */
+export function quorumCommands(quorum: Quorum, store: Store, namespace: string, emit: Emit): StoreCommands {
+  const client = createQuorumClient(quorum, namespace, emit);
+  const run = runThrough(store, namespace, emit);
+  const inspectAll: StoreCommands["inspectAll"] = (names, limit, options) =>
+    run("inspect", "inspect", names, options, (options) => inspect(client, names, limit, options));
+  return {
+    // A node has all names, so one request can be about several.
+    slotOf: () => 0,
+    async acquire({ name, kind }, claim, terms, acquireMode, maxWaiters, options) {
+      if (kind !== "mutex") return refuse();
+      if (acquireMode === "barge-steal")
+        throw invalid(
+          "a quorum cannot steal a lock: ending a lease and taking the lock is one step on one database only.",
+        );
+      if (maxWaiters > 0) throw invalid("a quorum has no queue, so it cannot limit maxWaiters.");
+      checkTtl(quorum, terms.ttlMs, terms.lockDelayMs);
+      return run("acquire", "acquire", [name], options, async (options) => {
+        const reply = await tryToAcquire(client, [name], claim, terms, options);
+        if (reply.status === "ended") return reply;
+        if (reply.status === "held") return { ...reply, place: 0 };
+        const { fences, ...lease } = reply;
+        return { ...lease, fence: fences[0] ?? 0 };
+      });
+    },
+    async acquireAll(names, claim, terms, options) {
+      checkTtl(quorum, terms.ttlMs, terms.lockDelayMs);
+      const execute = (options: RunOptions) => tryToAcquire(client, names, claim, terms, options);
+      return run("acquire-all", "acquire", names, options, execute);
+    },
+    async extend(leases, options) {
+      for (const { ttlMs } of leases) checkTtl(quorum, ttlMs);
+      return run("extend", "extend", toNames(leases), options, (options) => extend(client, leases, options));
+    },
+    release: (leases, claim, options) =>
+      run("release", "release", toNames(leases), options, (options) =>
+        endAttempt(client, toNames(leases), toAttempt(claim), options),
+      ),
+    async takeBack(targets, claim, _, options) {
+      await run("take-back", "release", toNames(targets), options, (options) =>
+        endAttempt(client, toNames(targets), claim, options),
+      );
+    },
+    forceRelease: (name, attempt, options, holder) =>
+      run("force-release", "release", [name], options, (options) =>
+        forceRelease(client, name, attempt, holder, options),
+      ),
+    async inspect(name, limit, options) {
+      const [state] = await inspectAll([name], limit, options);
+      if (!state) checkReadable(name, ["kind"]);
+      return state as InspectReply;
+    },
+    inspectAll,
+    list: (query, options) => listNames(store, namespace, query, options),
+    convert: refuse,
+    resize: refuse,
+    latch: refuse,
+  };
+}
+
+function toNames(items: readonly { readonly name: string }[]): string[] {
+  return items.map(({ name }) => name);
+}
+
+/** What the `run` of a quorum gets in place of a Lua script. */
+export interface QuorumScript extends Script {
+  readonly execute: (options: RunOptions) => Promise<unknown>;
+}
+
+/**
+ * Executes commands through the `run` of a store, which reports them as events. The quorum's own `run` only calls
+ * `execute`, but a wrapper (`{ ...store, run }`) may do more.
+ */
+export function runThrough(store: Store, namespace: string, emit: Emit) {
+  const run = scriptCaller(store, namespace, emit);
+  return async <T>(
+    name: string,
+    during: Verb,
+    names: readonly string[],
+    options: RunOptions,
+    execute: (options: RunOptions) => Promise<T>,
+  ): Promise<T> => {
+    const script: QuorumScript = { name, source: "", digest: "", keyLockingDigest: "", execute };
+    return (await run(script, during, names, [], options)) as T;
+  };
+}
+
+async function refuse(): Promise<never> {
+  throw invalid(
+    "a quorum supports exclusive locks only: independent nodes cannot agree on counts and values. Use one database, " +
+      "with replica acknowledgement (acks) if losing its data would do harm.",
+  );
+}
+
+/** @throws HoldfastError `invalid-argument` for a lease that would outlast the wait of a recovering node. */
+function checkTtl({ maxTtlMs }: Quorum, ttlMs: number, lockDelayMs = 0): void {
+  if (ttlMs + lockDelayMs > maxTtlMs)
+    throw invalid(
+      `ttlMs${lockDelayMs > 0 ? " and lockDelayMs together" : ""} may be at most the quorum's maxTtlMs, which is ${maxTtlMs}. ` +
+        "To allow more, set a greater maxTtlMs in quorumStore, the same in all clients.",
+    );
+}

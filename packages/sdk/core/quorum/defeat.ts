@@ -1,0 +1,62 @@
+import type { AcquireAllReply } from "../commands/replies.ts";
+import { groupBy } from "../commands/slots.ts";
+import { noMajority } from "./node-errors.ts";
+import type { Quorum, QuorumNode } from "./quorum.ts";
+import type { VoteResult } from "./vote.ts";
+
+/** The result of a try. */
+export type Outcome =
+  | Extract<AcquireAllReply, { status: "granted" | "ended" }>
+  | (Extract<AcquireAllReply, { status: "held" }> & {
+      /** The first node that rejected the try, if a majority did or if it was the only one asked. */
+      readonly rejectedBy: QuorumNode | undefined;
+    });
+
+/**
+ * The result of a try that got no majority.
+ *
+ * @throws HoldfastError if too few nodes voted.
+ */
+export function explainDefeat(quorum: Quorum, votes: ReadonlyMap<QuorumNode, VoteResult>): Outcome {
+  const { majority, nodes } = quorum;
+  const all = [...votes].map(([node, vote]) => ({ node, ...vote }));
+  const errors = all.flatMap((vote) => ("error" in vote ? [vote.error] : []));
+  const mismatch = errors.find(({ code }) => code === "kind-mismatch");
+  if (mismatch) throw mismatch;
+  const ended = all.filter(({ vote }) => vote === "ended").length;
+  const held = all.flatMap((vote) => (vote.vote === "no" ? [vote] : []));
+  if (ended >= majority || (ended > 0 && held.length === 0)) return { status: "ended" };
+  const [first] = held;
+  if (first) {
+    const yes = all.filter(({ vote }) => vote === "yes").map(() => 0);
+    const free = [...yes, ...held.map(({ freeInMs }) => freeInMs)].sort((a, b) => a - b);
+    return {
+      status: "held",
+      blocked: first.blocked,
+      freeInMs: free[majority - 1] ?? Math.max(...free),
+      heldForMs: Math.max(...held.map(({ heldForMs }) => heldForMs)),
+      serverNow: first.serverNow,
+      rejectedBy: held.length >= majority ? first.node : undefined,
+    };
+  }
+  const message = `fewer than ${majority} of the ${nodes.length} nodes of the quorum voted in time.`;
+  throw noMajority(quorum, errors, `${message} ${explainMissingVotes(all)}.`);
+}
+
+/** Says of each node why it did not vote, and what to do about it. */
+function explainMissingVotes(all: readonly (VoteResult & { readonly node: QuorumNode })[]): string {
+  const waits = all.flatMap((vote) => (vote.vote === "barred" && vote.forMs > 0 ? [vote.forMs] : []));
+  const explain = (vote: VoteResult) => {
+    if (vote.vote === "silent") return "no answer";
+    if (vote.vote === "refused") return "refused";
+    if (vote.vote !== "barred") return "";
+    return vote.forMs > 0
+      ? `new or restarted, and able to vote in ${Math.ceil(Math.min(...waits) / 1000)} s at the earliest (to initialize a ` +
+          "new quorum, call foundQuorum once, with the namespace of the locks)"
+      : "restarted, and able to vote once a majority of the nodes answers that kept their data";
+  };
+  const reasons = groupBy(all.filter(explain), explain).map(
+    (group) => `${group.map(({ node }) => node.label).join(", ")}: ${explain(group[0])}`,
+  );
+  return reasons.join("; ") || "the votes expired before the fencing token was written";
+}

@@ -1,0 +1,80 @@
+import { type Claim, UNQUEUED } from "../commands/target.ts";
+import type { RunOptions } from "../store/store.ts";
+import { checkVersions, noMajority } from "./node-errors.ts";
+import { poll } from "./poll.ts";
+import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
+import { endAttempt } from "./release.ts";
+import { createRound } from "./round.ts";
+import { toAttempt } from "./tries.ts";
+import { askForVote, proposeFence } from "./vote.ts";
+
+interface HeldName extends Claim {
+  readonly name: string;
+  readonly ttlMs: number;
+}
+
+/**
+ * Extends leases. Returns the milliseconds that a majority grants each of them; 0 if no majority has it any more, in
+ * which case the remaining votes are withdrawn; -1 if too few nodes answer.
+ *
+ * @throws HoldfastError `unavailable` if that is so for all leases.
+ */
+export async function extend(
+  client: QuorumClient,
+  leases: readonly HeldName[],
+  options: RunOptions,
+): Promise<number[]> {
+  /** For each lease, the first node that has it. */
+  const holding: QuorumNode[] = [];
+  const ask = async (node: QuorumNode, nodeOptions: RunOptions) => {
+    const names = leases.map(({ name }) => name);
+    const numbers = checkVersions(names, await client.commandsFor(node).extend(leases, nodeOptions));
+    numbers.forEach((ms, i) => {
+      if (ms > 0) holding[i] ??= node;
+    });
+    if (numbers.includes(0)) client.background(restore(node, numbers));
+    return numbers;
+  };
+  const polling = poll(client, { count: leases.length, retries: 0, ask }, options);
+  /** Restores leases that only this node lacks. It may answer before or after the majority is known. */
+  async function restore(node: QuorumNode, numbers: readonly number[]): Promise<void> {
+    const { results } = await polling;
+    const lacking = leases.map((lease, i) => {
+      const isLacking = numbers[i] === 0 && (results[i] ?? 0) > 0;
+      return isLacking ? regain(client, node, lease, holding[i]) : undefined;
+    });
+    await Promise.all(lacking);
+  }
+  const { results, errors } = await polling;
+  if (results.every((ms) => ms === undefined)) throw noMajority(client, errors);
+  for (const [i, lease] of leases.entries())
+    if (results[i] === 0) client.background(endAttempt(client, [lease.name], toAttempt(lease), {}));
+  return results.map((ms = -1) => (ms > 0 ? deductDrift(client, ms) : ms));
+}
+
+/**
+ * Asks a node for the vote of a lease that a majority has but this node lacks, because it lost its data or was
+ * unreachable. Otherwise a long lease would lose a vote with each replaced node, and finally its majority.
+ *
+ * @param holding a node that knows the lease's fencing token and metadata.
+ */
+async function regain(
+  client: QuorumClient,
+  node: QuorumNode,
+  lease: HeldName,
+  holding: QuorumNode | undefined,
+): Promise<void> {
+  const { name, ttlMs } = lease;
+  const { ask, decided } = createRound(client, {});
+  decided();
+  const state =
+    holding && (await ask(holding, (options) => client.commandsFor(holding).inspect(name, 1, options)));
+  const holder = state && "value" in state ? state.value.holders[0] : undefined;
+  const metadata = holder?.metadata === undefined ? "" : JSON.stringify(holder.metadata);
+  await askForVote(client, ask, node, {
+    names: [name],
+    claim: lease,
+    terms: { ...UNQUEUED, ttlMs, metadata },
+    fence: holder?.fence ?? proposeFence(client),
+  });
+}

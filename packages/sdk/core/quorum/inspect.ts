@@ -1,0 +1,117 @@
+import type { InspectReply } from "../commands/replies.ts";
+import { groupBy } from "../commands/slots.ts";
+import { type SurveyedLock, surveyNames } from "../commands/survey.ts";
+import type { RunOptions } from "../store/store.ts";
+import { readHealth } from "./health.ts";
+import { reachedBy, sharedBy } from "./majority.ts";
+import { noMajority } from "./node-errors.ts";
+import type { QuorumClient } from "./quorum.ts";
+import { askAll } from "./round.ts";
+
+/**
+ * Returns the states of names, and what each node knows of them; `undefined` for a name that is no lock. A name is held
+ * if a majority reports the same attempt, or could: nodes that do not answer may be among them.
+ *
+ * @throws HoldfastError `unavailable` if no majority answers.
+ */
+export async function inspect(
+  client: QuorumClient,
+  names: readonly string[],
+  limit: number,
+  options: RunOptions,
+): Promise<(InspectReply | undefined)[]> {
+  if (names.length === 0) return [];
+  const [{ answers, values, errors }, health] = await Promise.all([
+    askAll(client, options, (node, nodeOptions) =>
+      client.commandsFor(node).inspectAll(names, limit, nodeOptions),
+    ),
+    readHealth(client, options),
+  ]);
+  if (values.length < client.majority) throw noMajority(client, errors);
+  return names.map((_, i) => {
+    const states = values.flatMap((known) => known[i] ?? []);
+    // A node has something else at the key of this name.
+    if (states.length < values.length) return undefined;
+    const nodes = health.map(({ latencyMs, ...node }, at) => {
+      const answer = answers[at];
+      const state = answer && "value" in answer ? answer.value[i] : undefined;
+      const hash = state?.holders[0]?.hash ?? "";
+      return { ...node, latencyMs: Math.round(latencyMs), hash, fence: state?.fence ?? 0 };
+    });
+    return { ...merge(client, states), nodes };
+  });
+}
+
+/** Merges the states of a name on several nodes into what a majority agrees on. */
+function merge(client: QuorumClient, states: readonly InspectReply[]): InspectReply {
+  const { majority } = client;
+  const holding = findAgreeing(client, states.length, states, ({ holders }) => holders[0]?.hash);
+  const used = states.filter(({ kind }) => kind !== "unused");
+  const [shown] = (holding ?? (used.length > 0 ? used : states)) as [InspectReply];
+  const fence = agreeOnFence(
+    states.map((state) => state.fence),
+    majority,
+  );
+  const free = { ...shown, used: 0, fence, waiting: 0, holders: [], waiters: [] };
+  const [holder] = shown.holders;
+  if (!holding || !holder) return free;
+  // Each node has its own clock, so only durations can be compared.
+  const remaining = holding.map((state) => (state.holders[0]?.expiry ?? 0) - state.serverNow);
+  return {
+    ...free,
+    used: 1,
+    holders: [
+      {
+        ...holder,
+        expiry: shown.serverNow + reachedBy(remaining, Math.min(majority, remaining.length)),
+        fence: agreeOnFence(
+          holding.map((state) => state.holders[0]?.fence ?? 0),
+          majority,
+        ),
+        // A node that lost its data and voted again may lack the metadata.
+        metadata: holding.map(({ holders }) => holders[0]?.metadata).find((json) => json !== undefined),
+      },
+    ],
+  };
+}
+
+/**
+ * The fencing token that a majority has recorded. A late voter may know a greater one that was never granted. If too
+ * few nodes answer, the smallest is returned, which never exceeds the lease's.
+ */
+function agreeOnFence(fences: readonly number[], majority: number): number {
+  return sharedBy(fences, majority) ?? Math.min(...fences);
+}
+
+/**
+ * The states that report the same holder, if their nodes are a majority together with those that did not answer.
+ *
+ * @param answered the number of nodes that answered.
+ */
+function findAgreeing<T>(
+  { majority, nodes }: QuorumClient,
+  answered: number,
+  states: readonly T[],
+  identify: (state: T) => string | undefined,
+): [T, ...T[]] | undefined {
+  const needed = Math.max(majority - (nodes.length - answered), 1);
+  return groupBy(states.filter(identify), identify).find((group) => group.length >= needed);
+}
+
+/** Returns those of the names that are locks in use. A holder is missing unless a majority reports the same. */
+export async function surveyQuorum(
+  client: QuorumClient,
+  names: readonly string[],
+  options: RunOptions,
+): Promise<SurveyedLock[]> {
+  const { values, errors } = await askAll(client, options, ({ store }, nodeOptions) =>
+    surveyNames(store, client.namespace, names, nodeOptions),
+  );
+  if (values.length < client.majority) throw noMajority(client, errors);
+  return groupBy(values.flat(), ({ name }) => name).map((locks) => {
+    const holding = findAgreeing(client, values.length, locks, ({ holder }) => holder?.hash);
+    if (!holding) return { ...locks[0], used: 0, holders: 0, holder: undefined };
+    // A node that lost its data and voted again may lack the metadata.
+    return holding.find(({ holder }) => holder?.metadata !== undefined) ?? holding[0];
+  });
+}

@@ -1,0 +1,60 @@
+import { checkReadable } from "../commands/script-caller.ts";
+import { HoldfastError, invalid } from "../errors.ts";
+import type { Quorum } from "./quorum.ts";
+
+/** Why a node gave no usable answer. The message begins with the node's label. */
+export class NodeError extends HoldfastError {
+  /**
+   * Whether the store threw something other than a HoldfastError, which is then the `cause`. Next.js, for one, signals
+   * with an error of its own that a page is dynamic.
+   */
+  readonly isForeign: boolean;
+
+  constructor(label: string, error: unknown) {
+    const known = error instanceof HoldfastError ? error : undefined;
+    super(known?.code ?? "unavailable", `${label}: ${known?.message ?? "the request failed."}`, {
+      cause: known ? known.cause : error,
+    });
+    this.isForeign = !known;
+  }
+}
+
+/** Checks numbers that a script returned for several names: -1 stands for a record of a newer version. */
+export function checkVersions([name]: readonly string[], numbers: number[]): number[] {
+  if (numbers.includes(-1)) checkReadable(name, ["newer"]);
+  return numbers;
+}
+
+/**
+ * Returns what to throw if too few nodes answered as needed. If so many failed for the same reason that no majority is
+ * left, that is the first refusal, or the error that a store threw and that is none of this library.
+ */
+export function noMajority(
+  { majority, nodes }: Quorum,
+  errors: readonly NodeError[],
+  message = `fewer than ${majority} of the ${nodes.length} nodes of the quorum answered in time.`,
+): unknown {
+  const tolerable = nodes.length - majority;
+  const refusals = errors.filter(({ code }) => code !== "unavailable");
+  if (refusals.length > tolerable) return refusals[0];
+  const foreign = errors.filter(({ isForeign }) => isForeign);
+  if (foreign.length > tolerable) return foreign[0]?.cause;
+  const silent = errors.find(({ code }) => code === "unavailable");
+  return new HoldfastError("unavailable", message, { cause: silent?.cause });
+}
+
+/**
+ * Refuses a database that is listed as two nodes, since it would have two votes.
+ *
+ * @param epochs of each node's membership, by its label.
+ * @throws HoldfastError `invalid-argument`
+ */
+export function checkDistinct(epochs: readonly (readonly [label: string, epoch: string])[]): void {
+  const labels = new Map<string, string>();
+  for (const [label, epoch] of epochs) {
+    const other = labels.get(epoch);
+    if (other !== undefined)
+      throw invalid(`${other} and ${label} of the quorum are the same database; each node needs its own.`);
+    labels.set(epoch, label);
+  }
+}

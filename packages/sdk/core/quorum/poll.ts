@@ -1,0 +1,60 @@
+import type { RunOptions } from "../store/store.ts";
+import { reachedBy } from "./majority.ts";
+import type { NodeError } from "./node-errors.ts";
+import { Pending } from "./pending.ts";
+import type { Quorum, QuorumNode } from "./quorum.ts";
+import { createRound } from "./round.ts";
+
+export interface Question {
+  /** How many numbers each node returns. 0 means no. */
+  readonly count: number;
+  /** How often a failed request is retried after the decision. */
+  readonly retries: number;
+  ask(node: QuorumNode, options: RunOptions): Promise<number[]>;
+}
+
+export interface PollResult {
+  /** What a majority reaches; 0 if that is impossible; `undefined` if too few nodes answered. */
+  readonly results: readonly (number | undefined)[];
+  readonly errors: readonly NodeError[];
+}
+
+/** Asks all nodes for a number per name, until a majority has decided each or no more answers can come. */
+export async function poll(quorum: Quorum, question: Question, options: RunOptions): Promise<PollResult> {
+  options.signal?.throwIfAborted();
+  const round = createRound(quorum, options, question.retries);
+  const answers: number[][] = [];
+  const errors: NodeError[] = [];
+  const ask = async (node: QuorumNode) => {
+    const answer = await round.ask(
+      node,
+      (nodeOptions) => question.ask(node, nodeOptions),
+      (numbers) => (numbers.every((number) => number > 0) ? "yes" : "no"),
+    );
+    if ("error" in answer) errors.push(answer.error);
+    else answers.push(answer.value);
+  };
+  const pending = new Pending(quorum, options.signal);
+  for (const node of quorum.nodes) pending.add(ask(node));
+
+  try {
+    for (;;) {
+      const results = Array.from({ length: question.count }, (_, i) =>
+        decide(
+          quorum,
+          answers.map((numbers) => numbers[i] ?? 0),
+        ),
+      );
+      if (pending.count === 0 || !results.includes(undefined)) return { results, errors };
+      await pending.next();
+    }
+  } finally {
+    round.decided();
+  }
+}
+
+function decide({ majority, nodes }: Quorum, numbers: readonly number[]): number | undefined {
+  const yes = numbers.filter((number) => number > 0);
+  if (yes.length >= majority) return reachedBy(yes, majority);
+  return numbers.length - yes.length > nodes.length - majority ? 0 : undefined;
+}

@@ -1,0 +1,95 @@
+import { elapsedMs, instant } from "../clock.ts";
+import type { NodeVote } from "../events.ts";
+import type { RunOptions } from "../store/store.ts";
+import { NodeError } from "./node-errors.ts";
+import type { Quorum, QuorumNode } from "./quorum.ts";
+
+/** What a node returned, or why it did not. */
+type Answer<T> = ({ readonly value: T } | { readonly error: NodeError }) & {
+  readonly durationMs: number;
+};
+
+/**
+ * Sends a request to one node and reports its vote as an event. Never rejects.
+ *
+ * @param toVote the vote that an answer means; `yes` by default.
+ */
+export type AskNode = <T>(
+  node: QuorumNode,
+  request: (options: RunOptions) => Promise<T>,
+  toVote?: (value: T) => NodeVote,
+) => Promise<Answer<T>>;
+
+/** Requests to several nodes for one purpose. */
+export interface Round {
+  readonly ask: AskNode;
+  readonly signal: AbortSignal | undefined;
+  /** Ends the round: from now on, a failed request is retried at most `retries` times. */
+  decided(): void;
+}
+
+/** Starts a round. Each request has the node's time limit, within that of the caller. */
+export function createRound(quorum: Quorum, options: RunOptions, retries = 0): Round {
+  const { clock, nodeTimeoutMs } = quorum;
+  const { signal, background, onRetry } = options;
+  const begun = instant(clock);
+  let open = true;
+  const retryWhile = (attempt: number) => open || attempt <= retries;
+  return {
+    signal,
+    async ask(node, request, toVote = () => "yes") {
+      const started = instant(clock);
+      const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, begun);
+      const limitMs = Math.min(nodeTimeoutMs, leftMs);
+      const answered = (vote: NodeVote) => {
+        const durationMs = elapsedMs(clock, started);
+        options.onNotice?.({ type: "voted", node: node.label, vote, durationMs });
+        return durationMs;
+      };
+      try {
+        const limits = { budgetMs: limitMs, attemptMs: limitMs };
+        const value = await request({ signal, background, onRetry, retryWhile, ...limits });
+        node.latencyMs = answered(toVote(value));
+        return { value, durationMs: node.latencyMs };
+      } catch (thrown) {
+        const error = new NodeError(node.label, thrown);
+        // An abort says nothing about the node.
+        if (signal?.aborted) return { error, durationMs: elapsedMs(clock, started) };
+        node.latencyMs = undefined;
+        return { error, durationMs: answered(errorToVote(error)) };
+      }
+    },
+    decided() {
+      open = false;
+    },
+  };
+}
+
+function errorToVote({ code }: NodeError): NodeVote {
+  if (code === "unavailable") return "silent";
+  // The node works, but the name is in use as another kind of lock.
+  return code === "kind-mismatch" ? "no" : "refused";
+}
+
+/** Sends a request to every node, and returns the answers in the order of the nodes. Rejects with the reason of an abort. */
+export async function askAll<T>(
+  quorum: Quorum,
+  options: RunOptions,
+  request: (node: QuorumNode, options: RunOptions) => Promise<T>,
+  toVote?: (value: T) => NodeVote,
+): Promise<{
+  readonly answers: readonly Answer<T>[];
+  readonly values: readonly T[];
+  readonly errors: readonly NodeError[];
+}> {
+  const { ask } = createRound(quorum, options);
+  const answers = await Promise.all(
+    quorum.nodes.map((node) => ask(node, (nodeOptions) => request(node, nodeOptions), toVote)),
+  );
+  options.signal?.throwIfAborted();
+  return {
+    answers,
+    values: answers.flatMap((answer) => ("value" in answer ? [answer.value] : [])),
+    errors: answers.flatMap((answer) => ("error" in answer ? [answer.error] : [])),
+  };
+}
