@@ -39,6 +39,7 @@ export async function showNight(page: Page): Promise<void> {
         mostWaited: [row],
         longestHeld: [row, ...others],
         complete: true,
+        readAt: now,
       },
       losses: events.filter(({ type }) => type === "expired"),
       jobs: {
@@ -46,6 +47,7 @@ export async function showNight(page: Page): Promise<void> {
         inTrouble: jobs.length,
         worst: jobs.map((job) => ({ ...job, occurrence: null, startedAt: null })),
         complete: true,
+        readAt: now,
       },
     } satisfies StuckBody,
   };

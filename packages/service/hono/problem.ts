@@ -13,7 +13,7 @@ export interface ProblemExtras {
 }
 
 /** A retry soon can succeed. */
-const PASSING = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
+const TEMPORARY = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
 
 /** An error response as `application/problem+json` (RFC 9457). The caller sees its message. */
 export class Problem extends Error {
@@ -46,7 +46,7 @@ export class Problem extends Error {
       status,
       headers: {
         "content-type": "application/problem+json",
-        ...(PASSING.test(code) && { "retry-after": "1" }),
+        ...(TEMPORARY.test(code) && { "retry-after": "1" }),
         ...extras.headers,
       },
     });

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { PROBLEMS, type ProblemCode } from "../protocol/index.ts";
-import { toProblem, unexpected } from "./errors.ts";
 import { type LockServiceOptions, lockService } from "./index.ts";
+import { toProblem, unexpected } from "./instance/errors.ts";
 import { type Answer, expectProblem, newLock, newToken, send, testApp } from "./test-service.ts";
 
 const service = testApp({ history: false });

@@ -3,12 +3,13 @@ import { afterAll, beforeAll, expect, vi } from "vitest";
 import { type Gateway, startGateway } from "../../dev/gateway/index.ts";
 import { type RunningEngine, realRedis } from "../../dev/testing/node/index.ts";
 import type { AuditEntry, CreatedKey, CreateKeyRequest, LeaseBody } from "../protocol/index.ts";
-import type { ServiceContext } from "./context.ts";
-import { type Realm, realmFor } from "./history/realm.ts";
+import { lockService } from "./app/lock-service.ts";
 import { type Recorded, record } from "./history/record.ts";
-import type { LockServiceOptions, Principal } from "./options.ts";
-import { lockService } from "./service.ts";
-import { serviceOf } from "./services.ts";
+import { Batch } from "./instance/batch.ts";
+import type { ServiceContext } from "./instance/context.ts";
+import { getService } from "./instance/service.ts";
+import { forTenant, type TenantContext } from "./instance/tenant.ts";
+import type { LockServiceOptions, Principal } from "./options/options.ts";
 
 export const OPERATOR = "the-operator's-own-key-of-these-tests";
 
@@ -164,7 +165,7 @@ export interface LockApp {
   call<T>(method: string, path: string, body?: object, headers?: Record<string, string>): Promise<T>;
   acquire(name: string, body: object): Promise<LeaseBody>;
   /** The operator's own names, for functions that need no request. */
-  readonly realm: Realm;
+  readonly context: TenantContext;
   /** Records events as another caller's and waits for them, since they are written after the response. */
   record(events: readonly Recorded[], principal?: Partial<Principal>): Promise<void>;
 }
@@ -179,10 +180,10 @@ export function lockApp(options: LockServiceOptions): LockApp {
   return {
     app,
     call,
-    get realm() {
-      const { onEvent } = options;
-      return realmFor(
-        { service: serviceOf(options), waitUntil() {}, ...(onEvent && { onEvent }) },
+    get context() {
+      const service = getService(options);
+      return forTenant(
+        { service, db: new Batch(service), waitUntil() {}, onEvent: options.onEvent },
         undefined,
       );
     },
@@ -191,13 +192,13 @@ export function lockApp(options: LockServiceOptions): LockApp {
     async record(events, principal) {
       const works: Promise<unknown>[] = [];
       const variables: Record<string, unknown> = {
-        service: serviceOf(options),
+        service: getService(options),
         options,
         principal: { id: "tester", via: "key", ...principal },
         arrivedAt: performance.now(),
       };
       const get = (name: string) => variables[name];
-      const context = { var: variables, get, executionCtx: waitingFor(works) };
+      const context = { var: variables, get, set() {}, executionCtx: waitingFor(works) };
       record(context as unknown as ServiceContext, events);
       await Promise.all(works);
     },

@@ -99,15 +99,15 @@ export const limitedBody: MiddlewareHandler = async (c, next) => {
 };
 
 /** The most that is read of a refused body. */
-const MOST_DISCARDED = 64 * 1_048_576;
+const MAX_DISCARDED = 64 * 1_048_576;
 
 /** Clients read a response only after sending everything. If the server closed earlier, they would see a failure. */
 export const drainRefusedBody: MiddlewareHandler = async (c, next) => {
   const request = c.req.raw;
   await next();
-  if (c.res.ok || (lengthOf(request) ?? MOST_DISCARDED) <= LIMITS.bodyBytes || request.body?.locked) return;
+  if (c.res.ok || (lengthOf(request) ?? MAX_DISCARDED) <= LIMITS.bodyBytes || request.body?.locked) return;
   const reader = request.body?.getReader();
-  for (let size = 0; size <= MOST_DISCARDED; ) {
+  for (let size = 0; size <= MAX_DISCARDED; ) {
     const part = await reader?.read().catch(() => undefined);
     if (part === undefined || part.done) return;
     size += part.value.length;

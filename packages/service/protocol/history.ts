@@ -1,5 +1,5 @@
 import { z } from "@hono/zod-openapi";
-import { lockRow } from "./looking.ts";
+import { freshness, lockRow } from "./looking.ts";
 import { EVENT_TYPES, type LockEventBody } from "./plain.ts";
 import { jobState } from "./tasks.ts";
 import { duration, fence, hash, holderQuery, kind, lockName, mode, moment, prefix, since } from "./values.ts";
@@ -85,25 +85,22 @@ const jobInTrouble = z
 export const stuck = z
   .object({
     asOf: moment,
-    locks: z
-      .object({
-        total: z.int().min(0),
-        waiting: z.int().min(0).describe("The number of waiters for all locks, without those that are gone."),
-        mostWaited: few(lockRow).describe("The longest queues."),
-        longestHeld: few(lockRow),
-        complete: z.boolean(),
-      })
-      .describe("Can be a few seconds old."),
+    locks: z.object({
+      total: z.int().min(0),
+      waiting: z.int().min(0).describe("The number of waiters for all locks, without those that are gone."),
+      mostWaited: few(lockRow).describe("The longest queues."),
+      longestHeld: few(lockRow),
+      ...freshness,
+    }),
     losses: few(lockEvent).describe(
       "Leases that expired or were lost while in use, and broken locks. Latest first.",
     ),
-    jobs: z
-      .object({
-        total: z.int().min(0),
-        inTrouble: z.int().min(0),
-        worst: few(jobInTrouble).describe("Jobs that are overdue, failed or abandoned, longest first."),
-        complete: z.boolean().describe("False while the jobs are still being read. Repeat the request."),
-      })
-      .describe("Can be some minutes old."),
+    jobs: z.object({
+      total: z.int().min(0),
+      inTrouble: z.int().min(0),
+      worst: few(jobInTrouble).describe("Jobs that are overdue, failed or abandoned, longest first."),
+      complete: z.boolean().describe("False if there are too many jobs to read them all."),
+      readAt: moment.describe("When all jobs were last read. Later failures are included."),
+    }),
   })
   .openapi("Stuck");

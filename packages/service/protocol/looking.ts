@@ -47,11 +47,7 @@ const holding = {
       "Who acquired the lock through this service, if known: the key's label, the subject of the JWT, or `operator`.",
     ),
   since: moment,
-  renewedAt: moment
-    .optional()
-    .describe(
-      "When the lease was last extended, for locks that were acquired through this service; `since` if it was not. Assumes that each extension is as long as the first lease.",
-    ),
+  renewedAt: moment.optional().describe("When the lease was last extended; `since` if it never was."),
   expiresAt: moment,
 };
 
@@ -69,7 +65,7 @@ const waiter = z
       .boolean()
       .optional()
       .describe(
-        "True if it has probably died: its client has no connection to the database any more, or it has waited for longer than it wanted to.",
+        "True if its client has no connection to the database any more, or it has waited for longer than it wanted to.",
       ),
   })
   .openapi("Waiter");
@@ -136,7 +132,7 @@ export const lockRow = z
       .min(0)
       .optional()
       .describe(
-        "How many of the waiters have probably died. Only in sorted lists, once the first one has waited for a minute.",
+        "How many of the first 100 waiters are gone. Only in sorted lists, for the 50 longest queues.",
       ),
     lastFence: z.int().min(0),
     holder: z.object(holding).optional().describe("The first holder."),
@@ -152,18 +148,40 @@ export const listQuery = z.strictObject({
   prefix: prefix.optional(),
   cursor: lockCursor.optional(),
   limit: z.coerce.number().pipe(within(LIMITS.page)).default(50),
+  details: z
+    .enum(["true", "false"])
+    .optional()
+    .transform((text) => text === "true")
+    .describe("With true, the page has the inspection of each lock. Not with sort or a filter."),
   ...sorting,
 });
+
+/** How current a view of all locks is. */
+export const freshness = {
+  complete: z
+    .boolean()
+    .describe(
+      "False if locks may be missing: the scan for those that SDKs take directly has not covered the database lately, or there are more than 50,000.",
+    ),
+  readAt: moment.describe("When the locks were read."),
+  scannedAt: moment
+    .optional()
+    .describe(
+      "Locks that SDKs have taken directly since this time may be missing. Missing before the first complete scan.",
+    ),
+};
 
 export const lockPage = z
   .object({
     locks: z.array(lockRow),
     asOf: moment,
     total: z.int().min(0).optional().describe("Only in sorted lists: the number of locks on all pages."),
-    complete: z
-      .boolean()
+    // Only in sorted lists.
+    ...z.object(freshness).partial().shape,
+    inspections: z
+      .array(inspection)
       .optional()
-      .describe("Only in sorted lists: false if there are too many locks to sort them all."),
+      .describe("Only with details. The rows then have no `holder`."),
     cursor: z.string().optional().describe("Returns the next page. Missing after the last page."),
   })
   .openapi("LockPage");

@@ -29,6 +29,8 @@ export interface RecordedHolder {
   /** A secret: hash it before you show it. */
   readonly attempt: string;
   readonly fence: number;
+  /** When the lease was last extended; missing if it never was. */
+  readonly renewedAt?: number | undefined;
   readonly expiresAt: number;
   readonly mode: LeaseMode;
   readonly metadata: Json | undefined;

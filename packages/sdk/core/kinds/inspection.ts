@@ -20,11 +20,15 @@ export interface Waiter {
   readonly mode: string;
   readonly metadata: Json | undefined;
   readonly since: number;
+  /** True if its client has no connection any more, or it has waited for longer than it wanted to. */
+  readonly gone?: boolean;
 }
 
 /** A holder of a lock. */
-export interface Holder extends Omit<Waiter, "position"> {
+export interface Holder extends Omit<Waiter, "position" | "gone"> {
   readonly fence: number;
+  /** When the lease was last extended; missing if it never was. */
+  readonly renewedAt?: number | undefined;
   readonly expiresAt: number;
 }
 

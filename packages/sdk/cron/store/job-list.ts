@@ -1,10 +1,11 @@
+import { decodeName, encodeName } from "../../core/commands/index.ts";
 import { scanKeys } from "../../core/commands/lock-commands.ts";
 import { decodeTexts } from "../../core/commands/replies.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import { TASK_LIMITS } from "../check.ts";
-import { readListScript, updateListScript } from "../scripts.generated.ts";
+import { noteFailureScript, readListScript, updateListScript } from "../scripts.generated.ts";
 import type { RunScript } from "./job-histories.ts";
-import { jobOf, jobPattern, listKeys } from "./keys.ts";
+import { failuresKey, jobOf, jobPattern, listKeys } from "./keys.ts";
 
 const NAMES_PER_PAGE = 100;
 /** A page scans at most 10,000 keys, which limits its cost. */
@@ -14,8 +15,18 @@ const KEYS_PER_SCAN = 1000;
 const LISTED_FOR_MS = 1_800_000;
 /** The longest time that a run waits for its job to be added. */
 const ADD_MS = 2000;
-/** How long the progress or completion of a scan is remembered. */
-const SCANNED_MS = 3_600_000;
+/** How long the progress or completion of a scan is remembered. Only the first release leaves jobs unlisted. */
+const SCANNED_MS = 30 * 86_400_000;
+const FAILURES_KEPT_MS = 86_400_000;
+/** Enough for about 200 failures. The lock service finds older ones when it next reads all jobs. */
+const MAX_FAILURES_BYTES = 8000;
+
+/** Returns the jobs with failures that were noted between two readings of `failuresKey`. */
+export function findNewFailures(before: string, now: string): string[] {
+  const known = new Set(before.split("\n"));
+  const added = now.split("\n").filter((line) => line !== "" && !known.has(line));
+  return [...new Set(added.map((line) => decodeName(line.slice(line.indexOf(" ") + 1))))];
+}
 
 /** The names of all jobs. The first release keeps no list, so reading it also scans the keys for unlisted jobs. */
 export function createJobList(store: Store, namespace: string, run: RunScript) {
@@ -64,6 +75,17 @@ export function createJobList(store: Store, namespace: string, run: RunScript) {
     /** @param ms How long to remember the jobs. */
     async add(jobs: readonly string[], ms: number, options: RunOptions): Promise<void> {
       await write("add", ms + LISTED_FOR_MS, jobs, { ...options, budgetMs: ADD_MS });
+    },
+    /** Ignores errors: the run's failure is already stored, and is found later without the note. */
+    async noteFailure(job: string, runId: string, options: RunOptions): Promise<void> {
+      const args = [`${runId} ${encodeName(job)}`, FAILURES_KEPT_MS, MAX_FAILURES_BYTES];
+      await run(noteFailureScript, [failuresKey(namespace)], args, { ...options, budgetMs: ADD_MS }).catch(
+        () => {},
+      );
+    },
+    /** Returns the first `count` listed names, without a scan. */
+    async names(count: number, options: RunOptions): Promise<string[]> {
+      return (await listed("", 0, count, options)).names;
     },
     /** Removes jobs that no longer exist. Returns the cursor of the next page, adjusted for the removed entries. */
     async remove(jobs: readonly string[], cursor: string, options: RunOptions): Promise<string> {

@@ -32,6 +32,11 @@ export function listKeys(namespace: string): string[] {
   return [`${namespace}:jobs:{all}:names`, `${namespace}:jobs:{all}:scanned`];
 }
 
+/** Returns the key that names the latest failed runs: see note-failure.lua. */
+export function failuresKey(namespace: string): string {
+  return `${namespace}:jobs:{all}:failures`;
+}
+
 /** Returns a pattern that matches the first key of all jobs. */
 export function jobPattern(namespace: string): string {
   return `${namespace}:{${jobLock("*")}}:job`;

@@ -1,10 +1,10 @@
 import { checkKeepsValues, checkNamespace } from "../../core/commands/index.ts";
 import type { RunOptions, Script, Store } from "../../core/index.ts";
-import { TASK_LIMITS } from "../check.ts";
-import type { BeginAsk, CronCommands, FinishAsk, JobHistory, RunRecord, Task } from "../commands.ts";
+import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Task } from "../commands.ts";
 import { beginScript, finishScript, reopenScript } from "../scripts.generated.ts";
 import { createReader, type InspectsLocks } from "./job-histories.ts";
 import { createJobList } from "./job-list.ts";
+import { isThere, readJobs } from "./job-overview.ts";
 import { taskKeys } from "./keys.ts";
 import {
   decodeBegin,
@@ -42,8 +42,14 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
         await list.add([task.job], Math.max(keepForMs, lockAtMostForMs), options);
       return begun;
     },
-    finish: async (ask, options) =>
-      decodeFinish(await run(finishScript, taskKeys(namespace, ask.task), finishArguments(ask), options)),
+    async finish(ask, options) {
+      const { task, state, fence, round } = ask;
+      const reply = decodeFinish(
+        await run(finishScript, taskKeys(namespace, task), finishArguments(ask), options),
+      );
+      if ("job" in task && state === "failed") await list.noteFailure(task.job, `${fence}.${round}`, options);
+      return reply;
+    },
     async look({ tasks, results }, options) {
       const { now, found } = await reader.tasks(tasks, results, options);
       return { now, records: found.map((task) => task?.record ?? null) };
@@ -55,17 +61,7 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
     },
     async jobs({ prefix, cursor, limit }, options) {
       const { names, cursor: next } = await list.page(prefix, cursor, options);
-      const latest = await reader.jobs(names, limit, options);
-      // While a long run is busy, many deliveries are skipped. The run still shows how the job is.
-      const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(hasBegun));
-      const hiddenNames = hidden.map(({ job }) => job);
-      const whole = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);
-      const jobs = latest.map((job) => {
-        const begun = whole[hidden.indexOf(job)]?.runs.find(hasBegun);
-        return begun ? { ...job, runs: [...job.runs, begun] } : job;
-      });
-      // Of a job in a later format, only the name is shown. A job without any data is removed from the list.
-      const isThere = (job: FoundJob) => job.unknown || job.schedule !== null || job.runs.length > 0;
+      const jobs = await readJobs(reader, names, limit, options);
       const removedJobs = jobs.filter((job) => !isThere(job)).map(({ job }) => job);
       const shown = jobs.filter(isThere);
       return {
@@ -75,8 +71,6 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
     },
   };
 }
-
-const hasBegun = ({ state }: RunRecord) => state !== "skipped";
 
 function historyOf({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
   return history;

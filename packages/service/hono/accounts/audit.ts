@@ -1,18 +1,19 @@
 import type { AuditEntry } from "../../protocol/index.ts";
-import { leaveTo, type ServiceContext } from "../context.ts";
-import { answerOf, fieldOf, readStored } from "../database.ts";
-import type { Handler } from "../mount.ts";
-import type { Principal } from "../options.ts";
+import { inBackground } from "../context.ts";
+import type { Handler, ServiceContext } from "../instance/context.ts";
+import { awaitReply, fieldOf, readStored } from "../instance/database.ts";
+import { mapPerService } from "../instance/service.ts";
+import { tenantContext } from "../instance/tenant.ts";
+import type { Principal } from "../options/options.ts";
 import { Problem } from "../problem.ts";
-import { mapPerService } from "../services.ts";
 import { keyIdIn } from "./key-records.ts";
 import { mayName } from "./rights.ts";
 
 /** The audit log: who did what with special rights. A stream per tenant, limited in length and time, without secrets. */
 
-const MOST_ENTRIES = 10_000;
+const MAX_ENTRIES = 10_000;
 const KEPT_S = 90 * 86_400;
-const LONGEST = 512;
+const MAX_LENGTH = 512;
 /** The whole entry as JSON in one field, since the client would convert a separate value such as `42` to a number. */
 const FIELD = "entry";
 
@@ -22,29 +23,29 @@ type Audited = Omit<AuditEntry, "id" | "at" | "actor" | "actorLabel">;
 export function audit(c: ServiceContext, entry: Audited, tenant?: string): void {
   const { service, principal } = c.var;
   const namespace = service.namespaceOf({ tenant: tenant ?? principal.tenant });
-  write(c, namespace, { ...actorOf(principal), ...entry });
+  write(c, namespace, { ...toActor(principal), ...entry });
 }
 
-export function actorOf({ id, label }: Principal): Pick<AuditEntry, "actor" | "actorLabel"> {
+export function toActor({ id, label }: Principal): Pick<AuditEntry, "actor" | "actorLabel"> {
   return { actor: id, actorLabel: label };
 }
 
 function write(c: ServiceContext, namespace: string, entry: Omit<AuditEntry, "id" | "at">): void {
   const text = JSON.stringify(entry, (_, value) => (typeof value === "string" ? shorten(value) : value));
-  const key = keyOf(namespace);
-  const trim = { type: "MAXLEN", comparison: "~", threshold: MOST_ENTRIES } as const;
-  const { redis } = c.get("service");
+  const key = toKey(namespace);
+  const trim = { type: "MAXLEN", comparison: "~", threshold: MAX_ENTRIES } as const;
+  const { redis } = tenantContext(c).db;
   const writing = redis.pipeline().xadd(key, "*", { [FIELD]: text }, { trim });
-  leaveTo(c)(answerOf(writing.expire(key, KEPT_S).exec()));
+  inBackground(c)(awaitReply(writing.expire(key, KEPT_S).exec()));
 }
 
 /** `GET /v1/audit`: the latest entries since a time that the principal may read, oldest first. */
 export const listAudit: Handler<"audit"> = async (c, { query: { since = 0, limit } }) => {
   const { service, principal } = c.var;
-  const key = keyOf(service.namespaceOf(principal));
+  const key = toKey(service.namespaceOf(principal));
   // Read more than `limit`, since the principal may not see all of them.
-  const rows: unknown = await answerOf(service.redis.xrevrange(key, "+", String(since), MOST_ENTRIES / 10));
-  const entries = Array.isArray(rows) ? rows.flatMap(entryOf) : [];
+  const rows: unknown = await awaitReply(service.redis.xrevrange(key, "+", String(since), MAX_ENTRIES / 10));
+  const entries = Array.isArray(rows) ? rows.flatMap(toEntry) : [];
   const seen = entries.filter((entry) => mayRead(principal, entry));
   return c.json({ entries: seen.slice(0, limit).reverse() });
 };
@@ -58,19 +59,19 @@ function mayRead(principal: Principal, { actor, action, target }: AuditEntry): b
 }
 
 /** Returns nothing for an entry that only a newer version can read. */
-function entryOf(row: unknown): AuditEntry[] {
+function toEntry(row: unknown): AuditEntry[] {
   const [id, fields] = row as [string, string[]];
   const entry = readStored<AuditEntry>(fieldOf(fields, FIELD));
   if (typeof entry?.actor !== "string" || typeof entry.action !== "string") return [];
   return [{ ...(entry as AuditEntry), id, at: Number.parseInt(id, 10) }];
 }
 
-function keyOf(namespace: string): string {
+function toKey(namespace: string): string {
   return `${namespace}:svc:audit`;
 }
 
 function shorten(text: string): string {
-  return text.length > LONGEST ? `${text.slice(0, LONGEST - 1)}…` : text;
+  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text;
 }
 
 /** Refused callers can repeat requests without limit, so an isolate writes one refusal per second and kind. */

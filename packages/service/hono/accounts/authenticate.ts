@@ -1,16 +1,18 @@
 import { Ratelimit } from "@upstash/ratelimit";
 import type { MiddlewareHandler } from "hono";
-import type { Service, ServiceContext, ServiceEnv } from "../context.ts";
 import { sameDigest, sha256 } from "../digest.ts";
-import type { Principal } from "../options.ts";
+import type { ServiceContext, ServiceEnv } from "../instance/context.ts";
+import type { Service } from "../instance/service.ts";
+import { mapPerService } from "../instance/service.ts";
+import type { Principal } from "../options/options.ts";
 import { invalidToken, noToken, Problem } from "../problem.ts";
-import { mapPerService } from "../services.ts";
 import { looksLikeJwt, verifyJwt } from "./jwt.ts";
-import { type KeyRecord, keyIdIn, lookUpKey } from "./key-records.ts";
+import { lookUpKey } from "./key-cache.ts";
+import { type KeyRecord, keyIdIn } from "./key-records.ts";
 import { inTenant, TENANT_HEADER } from "./rights.ts";
 
 /** Longer than any key. Servers do not accept headers with longer tokens. */
-const LONGEST_TOKEN = 8192;
+const MAX_TOKEN_LENGTH = 8192;
 
 const OPERATOR: Principal = {
   id: "operator",
@@ -24,7 +26,7 @@ const digests = /* @__PURE__ */ mapPerService<string>(1000);
 
 /** @throws Problem `unauthorized` for an invalid token; `unavailable` and similar if it cannot be checked at present. */
 async function authenticate(service: Service, token: string): Promise<Principal> {
-  if (token.length > LONGEST_TOKEN) throw invalidToken("The token is too long.");
+  if (token.length > MAX_TOKEN_LENGTH) throw invalidToken("The token is too long.");
   const { operatorKey = "" } = service.options;
   const known = digests(service);
   const operator = known.get(operatorKey) ?? (await sha256(operatorKey));
@@ -64,7 +66,7 @@ export const signedIn: MiddlewareHandler<ServiceEnv> = async (c, next) => {
 };
 
 /** How long a request waits for the limiter. Then it is allowed. */
-const PATIENCE_MS = 1000;
+const TIMEOUT_MS = 1000;
 /** How long a refusal needs no database. Not longer, since a sliding window frees capacity all the time. */
 const BLOCKED_MS = 1000;
 
@@ -82,16 +84,16 @@ async function limitRate(c: ServiceContext): Promise<Record<string, string>> {
   const { service, principal } = c.var;
   const { rateLimit, id } = principal;
   if (rateLimit === undefined) return {};
-  const verdict = await judge(service, service.namespaceOf(principal), id, rateLimit);
-  if (verdict === undefined) return {};
+  const result = await checkRate(service, service.namespaceOf(principal), id, rateLimit);
+  if (result === undefined) return {};
 
-  const resetS = Math.max(1, Math.ceil((verdict.reset - Date.now()) / 1000));
+  const resetS = Math.max(1, Math.ceil((result.reset - Date.now()) / 1000));
   const headers = {
     "ratelimit-policy": `"key";q=${rateLimit.requests};w=${Math.ceil(rateLimit.windowMs / 1000)}`,
     // The parameters of draft 12 first, then those of earlier drafts for older clients.
-    ratelimit: `"key";a=${verdict.remaining};w=${resetS};r=${verdict.remaining};t=${resetS}`,
+    ratelimit: `"key";a=${result.remaining};w=${resetS};r=${result.remaining};t=${resetS}`,
   };
-  if (verdict.success) return headers;
+  if (result.success) return headers;
   throw new Problem(
     "rate-limited",
     `This key is limited to ${rateLimit.requests} requests in ${rateLimit.windowMs} ms.`,
@@ -104,17 +106,17 @@ async function limitRate(c: ServiceContext): Promise<Record<string, string>> {
 type Rate = NonNullable<Principal["rateLimit"]>;
 
 /** Returns `undefined` if the database did not answer. */
-async function judge(service: Service, namespace: string, id: string, rate: Rate) {
+async function checkRate(service: Service, namespace: string, id: string, rate: Rate) {
   const blocked = refusals(service);
   const callerKey = `${namespace} ${id}`;
   const before = blocked.get(callerKey);
   if (before && Date.now() < Math.min(before.since + BLOCKED_MS, before.reset))
     return { success: false, remaining: 0, reset: before.reset };
   const limiter = limiterFor(service, namespace, rate);
-  const verdict = await limiter.limit(id).catch(() => undefined);
-  if (verdict === undefined || verdict.reason === "timeout") return undefined;
-  if (!verdict.success) blocked.set(callerKey, { since: Date.now(), reset: verdict.reset });
-  return verdict;
+  const result = await limiter.limit(id).catch(() => undefined);
+  if (result === undefined || result.reason === "timeout") return undefined;
+  if (!result.success) blocked.set(callerKey, { since: Date.now(), reset: result.reset });
+  return result;
 }
 
 /** The limiter's keys expire two windows and a second after the last request. */
@@ -127,7 +129,7 @@ function limiterFor(service: Service, namespace: string, { requests, windowMs }:
       redis: service.redis,
       limiter: Ratelimit.slidingWindow(requests, `${windowMs} ms`),
       prefix: `${namespace}:svc:rate`,
-      timeout: PATIENCE_MS,
+      timeout: TIMEOUT_MS,
       ephemeralCache: false,
       analytics: false,
       enableTelemetry: false,

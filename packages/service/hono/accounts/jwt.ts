@@ -11,11 +11,11 @@ import {
   jwtVerify,
 } from "jose";
 import { prefix, type Scope } from "../../protocol/index.ts";
-import type { Service } from "../context.ts";
-import type { Principal } from "../options.ts";
+import type { Service } from "../instance/service.ts";
+import { perService } from "../instance/service.ts";
+import type { CheckedIssuer } from "../options/jwt.ts";
+import type { Principal } from "../options/options.ts";
 import { invalidToken, Problem } from "../problem.ts";
-import { perService } from "../services.ts";
-import type { CheckedIssuer } from "./jwt-options.ts";
 import { commonPrefix } from "./rights.ts";
 
 const verifiersOf = /* @__PURE__ */ perService(
@@ -145,8 +145,8 @@ function isAboutToken(error: unknown): boolean {
   );
 }
 
-const LONGEST_SUBJECT = 255;
-const MOST_PREFIXES = 20;
+const MAX_SUBJECT = 255;
+const MAX_PREFIXES = 20;
 
 /** @throws Problem `forbidden` if the token is valid but gives no rights here. */
 function principalOf(issuer: CheckedIssuer, claims: JWTPayload): Principal {
@@ -164,7 +164,7 @@ function principalOf(issuer: CheckedIssuer, claims: JWTPayload): Principal {
 }
 
 function subjectOf({ sub }: JWTPayload): string {
-  if (typeof sub !== "string" || sub === "" || sub.length > LONGEST_SUBJECT || /[\p{Cc}\p{Cs}]/u.test(sub))
+  if (typeof sub !== "string" || sub === "" || sub.length > MAX_SUBJECT || /[\p{Cc}\p{Cs}]/u.test(sub))
     throw new Problem("forbidden", "The token's claim sub must be 1 to 255 characters of text.");
   return sub;
 }
@@ -188,13 +188,13 @@ function scopesOf(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): readonl
 
 /** The prefixes in the token, limited to those of its issuer. Without the claim, the token has all of them. */
 function prefixesOf(issuer: CheckedIssuer, claims: JWTPayload, subject: string): readonly string[] {
-  const most = issuer.prefixes?.map((template) => filled(template, subject));
-  const { holdfast_prefixes: claimed = most } = claims;
+  const max = issuer.prefixes?.map((template) => filled(template, subject));
+  const { holdfast_prefixes: claimed = max } = claims;
   const list = Array.isArray(claimed) ? claimed : [];
-  if (list.length === 0 || list.length > MOST_PREFIXES || !list.every((it) => prefix.safeParse(it).success))
+  if (list.length === 0 || list.length > MAX_PREFIXES || !list.every((it) => prefix.safeParse(it).success))
     throw new Problem("forbidden", "The token's claim holdfast_prefixes must be a list of 1 to 20 prefixes.");
-  if (most === undefined || claimed === most) return list;
-  const counting = new Set(list.flatMap((one) => most.flatMap((other) => commonPrefix(one, other))));
+  if (max === undefined || claimed === max) return list;
+  const counting = new Set(list.flatMap((one) => max.flatMap((other) => commonPrefix(one, other))));
   if (counting.size === 0)
     throw new Problem(
       "forbidden",

@@ -1,28 +1,27 @@
 import manifest from "../../../../package.json" with { type: "json" };
 import type { CreatedKey, KeyInfo, Me } from "../../protocol/index.ts";
-import type { ServiceContext } from "../context.ts";
 import { sha256 } from "../digest.ts";
-import { realmOf } from "../history/realm.ts";
-import type { Handler } from "../mount.ts";
-import type { Principal } from "../options.ts";
-import { type Cached, cached } from "../overview/cached.ts";
-import { Problem, unprocessable } from "../problem.ts";
+import { cached } from "../instance/cached.ts";
+import type { Handler, ServiceContext } from "../instance/context.ts";
+import { tenantContext } from "../instance/tenant.ts";
+import type { Principal } from "../options/options.ts";
+import { invalidToken, Problem, unprocessable } from "../problem.ts";
 import { audit } from "./audit.ts";
+import { forgetKey } from "./key-cache.ts";
 import {
   findKey,
-  forgetKey,
   type KeyRecord,
   keysOfAll,
   keysOfTenant,
-  lastUses,
   newKey,
   putKey,
-  removeKey,
+  removeKeys,
 } from "./key-records.ts";
-import { checkTenantFits, foreignTenant, grantable, lackOf } from "./rights.ts";
+import { lastUses } from "./key-uses.ts";
+import { checkTenantFits, findMissingRight, foreignTenant, grantable } from "./rights.ts";
 
 /** A limit per tenant, so that none can fill the shared database. */
-const MOST_KEYS = 1000;
+const MAX_KEYS = 1000;
 /** How long an expired key stays in the list. */
 const LISTED_MS = 30 * 86_400_000;
 
@@ -34,6 +33,7 @@ export function me(c: ServiceContext): Response {
 
 export const createKey: Handler<"createKey"> = async (c, { body }) => {
   const { service, principal } = c.var;
+  await checkCallerAgain(c);
   const tenant = tenantFor(c, body.tenant);
   const rights = grantable(principal, body);
   if (rights.expiresAt !== undefined && rights.expiresAt <= Date.now())
@@ -53,24 +53,32 @@ export const createKey: Handler<"createKey"> = async (c, { body }) => {
   await putKey(service, record);
   const reason = `${body.label}: ${rights.scopes.join(" ")}`;
   audit(c, { action: "key-created", target: id, reason }, tenant);
-  return c.json<CreatedKey, 201>({ ...infoOf(record), key }, 201);
+  return c.json<CreatedKey, 201>({ ...toKeyInfo(record), key }, 201);
 };
 
 export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => {
   const { service, principal } = c.var;
+  await checkCallerAgain(c);
   const record = await findKey(service, id);
   // An earlier request may have removed the key without a response, so remove it from the cache as well.
   if (record === undefined) forgetKey(service, id);
   if (record === undefined || !canManage(principal, record))
     throw new Problem("not-found", "There is no key with this id.");
   try {
-    await removeKey(service, record);
+    await removeKeys(service, record.tenant, [id]);
   } finally {
     forgetKey(service, id);
   }
   audit(c, { action: "key-revoked", target: id, reason: record.label }, record.tenant);
   return c.body(null, 204);
 };
+
+/** The cache trusts a revoked key for some time, which must not be enough to create or revoke others. */
+async function checkCallerAgain({ var: { service, principal } }: ServiceContext): Promise<void> {
+  if (principal.via !== "key" || (await findKey(service, principal.id)) !== undefined) return;
+  forgetKey(service, principal.id);
+  throw invalidToken("The API key is not valid.");
+}
 
 function tenantFor(c: ServiceContext, named: string | undefined): string | undefined {
   const { service, principal } = c.var;
@@ -82,22 +90,27 @@ function tenantFor(c: ServiceContext, named: string | undefined): string | undef
   return named;
 }
 
-/** A key can be managed with all of its rights, in the same tenant. The operator can manage all keys. */
+/** A principal can manage the keys that it could have created. The operator can manage all keys. */
 function canManage(principal: Principal, record: KeyRecord): boolean {
   if (principal.via === "operator" && principal.tenant === undefined) return true;
-  return principal.tenant === record.tenant && lackOf(principal, record) === undefined;
+  return principal.tenant === record.tenant && findMissingRight(principal, record) === undefined;
 }
 
 async function makeRoom({ var: { service } }: ServiceContext, tenant: string | undefined): Promise<void> {
   const records = await keysOfTenant(service, tenant);
   const old = Date.now() - LISTED_MS;
   const ended = records.filter(({ expiresAt }) => expiresAt !== undefined && expiresAt < old);
-  for (const record of ended) await removeKey(service, record);
-  if (records.length - ended.length >= MOST_KEYS)
-    throw new Problem("forbidden", `The limit of ${MOST_KEYS} keys is reached. Revoke unused keys.`);
+  if (ended.length > 0)
+    await removeKeys(
+      service,
+      tenant,
+      ended.map(({ id }) => id),
+    );
+  if (records.length - ended.length >= MAX_KEYS)
+    throw new Problem("forbidden", `The limit of ${MAX_KEYS} keys is reached. Revoke unused keys.`);
 }
 
-function infoOf({ sha256: _, ...record }: KeyRecord): KeyInfo {
+function toKeyInfo({ sha256: _, ...record }: KeyRecord): KeyInfo {
   // The visible part identifies a key.
   return { ...record, shown: `hf_${record.id}_…` };
 }
@@ -107,7 +120,7 @@ const FEW = 1000;
 const FRESH_MS = 5000;
 
 /** The keys of one tenant, or for the operator of all tenants. */
-const allKeys: Cached<KeyRecord[]> = /* @__PURE__ */ cached(
+const allKeys = /* @__PURE__ */ cached(
   async ({ service, tenant }) => {
     return tenant === undefined ? keysOfAll(service) : keysOfTenant(service, tenant);
   },
@@ -121,11 +134,9 @@ export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cur
   if (!Number.isSafeInteger(after))
     throw unprocessable([{ field: "cursor", detail: "must be the cursor of the previous page." }]);
   // Only the operator's own keys have no tenant, and only the operator can see all keys.
-  const realm = realmOf(c);
+  const context = tenantContext(c);
   const mine = principal.via === "operator" || principal.tenant !== undefined;
-  const all = mine
-    ? ((await allKeys(realm, { withOldMs: 100, withNoneMs: 10_000 })) ?? [])
-    : await keysOfTenant(service, undefined);
+  const all = mine ? await allKeys(context) : await keysOfTenant(service, undefined);
   const text = contains.toLowerCase();
   const found = all.filter(
     (record) =>
@@ -139,6 +150,6 @@ export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cur
     service,
     page.map(({ id }) => id),
   );
-  const keys = page.map((record) => ({ ...infoOf(record), lastUsedAt: uses.get(record.id) }));
+  const keys = page.map((record) => ({ ...toKeyInfo(record), lastUsedAt: uses.get(record.id) }));
   return c.json({ keys, total: found.length, cursor: end > limit ? String(after + limit) : undefined });
 };

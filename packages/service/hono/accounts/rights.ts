@@ -1,6 +1,8 @@
 import { type CreateKeyRequest, type Scope, tenant as tenantName } from "../../protocol/index.ts";
-import type { Service, ServiceContext } from "../context.ts";
-import type { Principal } from "../options.ts";
+import type { ServiceContext } from "../instance/context.ts";
+import type { Service } from "../instance/service.ts";
+import { maxTenantLength } from "../options/jwt.ts";
+import type { Principal } from "../options/options.ts";
 import { lacksScope, Problem, unprocessable } from "../problem.ts";
 import { check } from "../validate.ts";
 
@@ -32,17 +34,28 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
     throw unprocessable([{ field, detail: `must be at most ${maxTtlMs} with this key.` }]);
 }
 
-/** Returns a right that the principal lacks, in words, or `undefined` if it has them all. */
-export function lackOf(
-  principal: Principal,
-  rights: Pick<Principal, "scopes" | "prefixes" | "maxTtlMs">,
-): string | undefined {
+type Rights = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" | "expiresAt">;
+
+/** Returns one of the rights that the principal lacks, in words, or `undefined` if it has them all. */
+export function findMissingRight(principal: Principal, rights: Rights): string | undefined {
   const scope = rights.scopes.find((wanted) => !principal.scopes.includes(wanted));
   if (scope !== undefined) return `the scope ${scope}`;
   if (!rights.prefixes.every((prefix) => mayName(principal, prefix))) return "one of the prefixes";
-  if (principal.maxTtlMs !== undefined && (rights.maxTtlMs ?? Number.POSITIVE_INFINITY) > principal.maxTtlMs)
-    return `leases of more than ${principal.maxTtlMs} ms`;
+  if (exceeds(rights.maxTtlMs, principal.maxTtlMs)) return `leases of more than ${principal.maxTtlMs} ms`;
+  if (isFaster(rights.rateLimit, principal.rateLimit)) return "a higher rate";
+  if (exceeds(rights.expiresAt, principal.expiresAt)) return "a later expiry";
   return undefined;
+}
+
+/** `undefined` means no limit. */
+function exceeds(wanted = Number.POSITIVE_INFINITY, own = Number.POSITIVE_INFINITY): boolean {
+  return wanted > own;
+}
+
+function isFaster(wanted: Rights["rateLimit"], own: Rights["rateLimit"]): boolean {
+  if (own === undefined) return false;
+  if (wanted === undefined) return true;
+  return wanted.requests > own.requests || wanted.requests * own.windowMs > own.requests * wanted.windowMs;
 }
 
 /** The requested rights, and the creator's limits where none were requested. */
@@ -51,26 +64,21 @@ export function grantable(
   wanted: CreateKeyRequest & { prefixes: string[] },
 ): Omit<typeof wanted, "tenant" | "label"> {
   const { maxTtlMs = principal.maxTtlMs, rateLimit = principal.rateLimit, scopes, prefixes } = wanted;
-  const { expiresAt = principal.expiresAt } = wanted;
-  const lack =
-    lackOf(principal, { scopes, prefixes, maxTtlMs }) ??
-    (isLooser(rateLimit, principal.rateLimit) ? "a higher rate" : undefined) ??
-    ((expiresAt ?? Number.POSITIVE_INFINITY) > (principal.expiresAt ?? Number.POSITIVE_INFINITY)
-      ? "a later expiry"
-      : undefined);
-  if (lack !== undefined)
-    throw new Problem("forbidden", `This key cannot create a key with a right that it lacks: ${lack}.`);
-  return { scopes, prefixes, maxTtlMs, rateLimit, expiresAt };
-}
-
-function isLooser(wanted: Principal["rateLimit"], own: Principal["rateLimit"]): boolean {
-  if (own === undefined || wanted === undefined) return false;
-  return wanted.requests > own.requests || wanted.requests * own.windowMs > own.requests * wanted.windowMs;
+  const rights = {
+    scopes,
+    prefixes,
+    maxTtlMs,
+    rateLimit,
+    expiresAt: wanted.expiresAt ?? principal.expiresAt,
+  };
+  const missing = findMissingRight(principal, rights);
+  if (missing !== undefined)
+    throw new Problem("forbidden", `This key cannot create a key with a right that it lacks: ${missing}.`);
+  return rights;
 }
 
 /** Each tenant has separate lock names, in the namespace `<namespace of the service>.<tenant>`. */
 
-const LONGEST_NAMESPACE = 64;
 export const TENANT_HEADER = "Holdfast-Tenant";
 
 /** Only the operator can choose a tenant. Others get the same answer whether it exists or not. */
@@ -87,11 +95,7 @@ export function foreignTenant(): Problem {
 }
 
 export function checkTenantFits({ options }: Service, tenant: string, field: string): void {
-  const most = longestTenant(options.namespace);
-  if (tenant.length > most)
-    throw unprocessable([{ field, detail: `must have at most ${most} characters in this service.` }]);
-}
-
-export function longestTenant(namespace: string): number {
-  return LONGEST_NAMESPACE - namespace.length - 1;
+  const max = maxTenantLength(options.namespace);
+  if (tenant.length > max)
+    throw unprocessable([{ field, detail: `must have at most ${max} characters in this service.` }]);
 }

@@ -3,13 +3,15 @@ import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import type { LockEventBody } from "../../protocol/index.ts";
-import type { ServiceEvent } from "../history/event.ts";
-import type { SeenLock } from "../overview/all-locks.ts";
-import type { JobSeen } from "../overview/jobs.ts";
+import type { SeenJob } from "../inventory/jobs.ts";
+import type { SeenLock } from "../inventory/seen-lock.ts";
+import type { AlertsOptions } from "../options/alerts.ts";
+import type { ServiceEvent } from "../options/events.ts";
 import { lockApp, SOON, testService } from "../test-service.ts";
+import { findChanges, NOTHING } from "./changes.ts";
 import { checkAll } from "./check.ts";
-import { type Check, NOTHING, newsOf } from "./news.ts";
-import { type AlertsOptions, messageFor } from "./settings.ts";
+import { messageFor } from "./message.ts";
+import type { Check } from "./problems.ts";
 
 const SECRET = "a-secret-of-the-alert-tests";
 const dashboardUrl = "https://locks.example.com/";
@@ -61,7 +63,7 @@ const seen = (more: Partial<Check>): Check => ({
   ...more,
 });
 const options = { webhooks: [], dashboardUrl };
-const job: JobSeen = {
+const job: SeenJob = {
   job: "nightly",
   state: "failed",
   occurrence: null,
@@ -99,7 +101,7 @@ test("jobs come first, then long holds, long waits and losses, each with its lin
   const loss: LockEventBody = { id: "1-0", at: 9_999_000, type: "expired", name: "lost", actor: "web" };
   const jobs = [job, { ...job, job: "failed", overdue: false }];
   const all = seen({ locks, losses: [loss, { ...loss, id: "0-1", at: now - 3_600_000 }], jobs });
-  const { alerts } = newsOf(NOTHING, all, options);
+  const { alerts } = findChanges(NOTHING, all, options);
   expect(alerts.map(({ rule, name }) => `${rule} ${name}`)).toEqual([
     ...["failed failed", "overdue nightly", "held a b", "waited a b", "loss lost"],
   ]);
@@ -108,13 +110,13 @@ test("jobs come first, then long holds, long waits and losses, each with its lin
   expect(alerts[0]?.url).toBe("https://locks.example.com/#/jobs/failed");
   expect(alerts[2]?.url).toBe("https://locks.example.com/#/locks/a%20b");
   const off = { heldMs: false, waitedMs: false, losses: false, overdue: false, failed: false } as const;
-  expect(newsOf(NOTHING, all, { ...options, ...off }).alerts).toEqual([]);
+  expect(findChanges(NOTHING, all, { ...options, ...off }).alerts).toEqual([]);
 });
 
 test("an alert is over when it is known that its problem is", () => {
-  const open = newsOf(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)], jobs: [job] }), options);
+  const open = findChanges(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)], jobs: [job] }), options);
   const later = (more: Partial<Check>) =>
-    newsOf(open.reported, seen({ now: now + 60_000, ...more }), options);
+    findChanges(open.reported, seen({ now: now + 60_000, ...more }), options);
   expect(later({ complete: { locks: false, jobs: false } })).toMatchObject({ alerts: [], resolved: [] });
   const { alerts, resolved, reported } = later({});
   expect([alerts, reported.open]).toEqual([[], []]);
@@ -123,16 +125,16 @@ test("an alert is over when it is known that its problem is", () => {
 });
 
 test("a loss is sent once, with a signature, and again if sending failed", async () => {
-  const { realm, record } = lockApp(service.options());
+  const { context, record } = lockApp(service.options());
   const alerts = alertsTo("signed");
   const now = Date.now();
   const lost = (name: string) => record([{ type: "lost", name, attempt: name, fence: (now - 5000) * 1000 }]);
   await lost("a");
   answer = 500;
-  await checkAll(realm, alerts);
+  await checkAll(context, alerts, true);
   answer = 200;
-  await checkAll(realm, alerts);
-  await checkAll(realm, alerts);
+  await checkAll(context, alerts, true);
+  await checkAll(context, alerts, true);
   expect(received).toHaveLength(2);
   const [first, second] = received;
   // The same id, in case the receiver has got the first one.
@@ -148,7 +150,7 @@ test("a loss is sent once, with a signature, and again if sending failed", async
   });
 
   await lost("b");
-  await checkAll(realm, alerts);
+  await checkAll(context, alerts, true);
   expect(JSON.parse(received[2]?.body ?? "").data.alerts).toMatchObject([{ name: "b" }]);
 }, 30_000);
 
@@ -169,7 +171,7 @@ test("requests to /healthz trigger alerts, and names are escaped for Slack", asy
 test("a host name with an address inside the network is refused, and nothing is sent", async () => {
   const told: string[] = [];
   const onEvent = ({ type }: { type: string }) => void told.push(type);
-  const { realm, record } = lockApp({ ...service.options(), onEvent });
+  const { context, record } = lockApp({ ...service.options(), onEvent });
   await record([{ type: "lost", name: "a", attempt: "a" }]);
   const platform = globalThis.fetch;
   const sent = vi.fn(async () => new Response());
@@ -177,7 +179,7 @@ test("a host name with an address inside the network is refused, and nothing is 
     String(to).includes("looks-fine") ? sent() : platform(to, init),
   );
   const webhooks = [{ url: "https://looks-fine.example.com/hook", kind: "slack" } as const];
-  await checkAll(realm, { webhooks, dashboardUrl, resolve: async () => ["10.0.0.7"] });
+  await checkAll(context, { webhooks, dashboardUrl, resolve: async () => ["10.0.0.7"] }, true);
   vi.unstubAllGlobals();
   expect(sent).not.toHaveBeenCalled();
   expect(told).toContain("trouble");
@@ -196,12 +198,12 @@ test("if the check of one tenant fails, the others still get their alerts", asyn
   const options = service.options();
   const told: unknown[] = [];
   const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && told.push(event.tenant));
-  const { realm, record } = lockApp({ ...options, onEvent });
+  const { context, record } = lockApp({ ...options, onEvent });
   for (const tenant of ["acme", "broken"]) await record([{ type: "lost", name: "a" }], { tenant });
   const losses = `${options.namespace}.broken:svc:losses`;
   await service.gateway.command("DEL", losses);
   await service.gateway.command("SET", losses, "not a stream");
-  await checkAll(realm, alertsTo("slack"));
+  await checkAll(context, alertsTo("slack"), true);
   expect(received).toHaveLength(1);
   expect(told).toEqual(["broken"]);
 });

@@ -1,119 +1,90 @@
-import { notify } from "../../../sdk/core/commands/index.ts";
-import { answerOf, databaseProblem, readStored } from "../database.ts";
-import { attemptHash } from "../digest.ts";
-import { latestEvents } from "../history/entries.ts";
-import { latestTenants, type Realm, realmFor } from "../history/realm.ts";
-import { settle } from "../history/settle.ts";
-import { allLocks } from "../overview/all-locks.ts";
-import { allJobs } from "../overview/jobs.ts";
-import { perService } from "../services.ts";
-import { MOST_LOSSES, type News, NOTHING, newsOf, type Reported } from "./news.ts";
-import { type AlertsOptions, type AlertWebhook, isInside, messageFor } from "./settings.ts";
+import { getRuntimeKey } from "hono/adapter";
+import { databaseProblem } from "../instance/database.ts";
+import { perService } from "../instance/service.ts";
+import { forTenant, type TenantContext } from "../instance/tenant.ts";
+import { READ_REQUESTS } from "../inventory/locks.ts";
+import { advanceScan, SCAN_PACE } from "../inventory/scan.ts";
+import { MAX_TENANTS, readTenants } from "../inventory/tenants.ts";
+import type { AlertsOptions } from "../options/alerts.ts";
+import { checkTenant } from "./check-tenant.ts";
+import { isDue, type Plan, readSignals, storePlans, wasActive } from "./schedule.ts";
+import { reportTrouble, SEND_REQUESTS, sendChanges } from "./send.ts";
 
 /** How often an instance checks, triggered by a request. Slightly less than the minute at which monitors call. */
 const EVERY_MS = 55_000;
-const MOST_TENANTS = 50;
-/** How long an instance may take to send. If it crashes, another one sends the same afterwards. */
-const CLAIMED_MS = 30_000;
-const REPORTED_MS = 30 * 86_400_000;
-const PATIENCE_MS = 10_000;
-const WHOLE = { withOldMs: 10_000, withNoneMs: 10_000 };
+/** A request that has done much itself leaves the check to the next one. */
+const MIN_REQUESTS = 34;
 
 const lastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));
 
 /** Checks for problems once a minute, in the background of a request. A monitor's requests to /healthz are enough. */
-export function checkSometimes(realm: Realm, alerts: AlertsOptions | undefined): void {
-  const now = Date.now();
-  const last = lastCheck(realm.service);
-  if (alerts === undefined || now - last.at < EVERY_MS) return;
-  last.at = now;
-  realm.waitUntil(checkAll(realm, alerts));
+export function checkSometimes(context: TenantContext, alerts: AlertsOptions): void {
+  const last = lastCheck(context.service);
+  if (Date.now() - last.at < EVERY_MS || !context.db.hasRequests(MIN_REQUESTS)) return;
+  // A process may have been started with other settings. Isolates of a Worker start too often for that.
+  const isStart = last.at === 0 && getRuntimeKey() !== "workerd";
+  last.at = Date.now();
+  context.waitUntil(checkAll(context, alerts, isStart));
 }
 
-export async function checkAll(realm: Realm, alerts: AlertsOptions): Promise<void> {
-  // If the database fails, the first check reports it.
-  const tenants = await latestTenants(realm.service, MOST_TENANTS).catch(() => []);
-  for (const tenant of [undefined, ...tenants])
-    await check(realmFor(realm, tenant), alerts).catch((error) =>
-      tell(realm, databaseProblem(error).message, tenant),
-    );
-}
-
-function tell({ onEvent }: Realm, reason: string, tenant: string | undefined): void {
-  notify(onEvent, { type: "trouble", at: Date.now(), during: "alerting", reason, tenant });
-}
-
-async function check(realm: Realm, alerts: AlertsOptions): Promise<void> {
-  const { service, keys, tenant } = realm;
-  await settle(realm);
-  const [locks, losses, jobs] = await Promise.all([
-    allLocks(realm, WHOLE),
-    latestEvents(service, keys.latestLosses, 0, MOST_LOSSES),
-    allJobs(realm, WHOLE),
-  ]);
-  const seen = {
-    now: Date.now(),
-    tenant,
-    losses,
-    locks: locks?.locks ?? [],
-    jobs: jobs?.jobs ?? [],
-    complete: { locks: locks?.complete ?? false, jobs: jobs?.complete ?? false },
-  };
-  for (const webhook of alerts.webhooks)
-    await report(realm, alerts, webhook, (reported) => newsOf(reported, seen, alerts));
-}
-
-/** Sends what this webhook does not know yet. The first instance that claims the webhook sends. */
-async function report(
-  realm: Realm,
+/** @param everything - Whether to read all tenants and jobs, also those that are not due. */
+export async function checkAll(
+  context: TenantContext,
   alerts: AlertsOptions,
-  webhook: AlertWebhook,
-  newsAfter: (reported: Reported) => News,
+  everything: boolean,
 ): Promise<void> {
-  const { redis } = realm.service;
-  const key = `${realm.service.namespaceOf(realm)}:svc:alerts:${(await attemptHash(webhook.url)).slice(0, 12)}`;
-  const claim = `${key}:claim`;
-  if (isOld(newsAfter(reportedIn(await answerOf(redis.get(key)))))) return;
-  const claiming = redis.pipeline().set(claim, "1", { nx: true, px: CLAIMED_MS }).get(key);
-  const [claimed, stored] = await answerOf(claiming.exec<[string | null, string | null]>());
-  if (claimed === null) return;
-
-  // Another instance may have sent in the meantime.
-  const news = newsAfter(reportedIn(stored));
-  const done = redis.pipeline().del(claim);
-  if (!isOld(news)) {
-    const failure = await send(alerts, webhook, news).catch(({ name }: Error) => `did not answer (${name})`);
-    if (failure === undefined) done.set(key, JSON.stringify(news.reported), { px: REPORTED_MS });
-    // Its URL is secret.
-    else tell(realm, `Webhook ${alerts.webhooks.indexOf(webhook) + 1} ${failure}.`, realm.tenant);
-  }
-  await answerOf(done.exec());
+  const own = forTenant(context, undefined);
+  await checkDueTenants(own, alerts, everything).catch((error) =>
+    reportTrouble(own, databaseProblem(error).message),
+  );
 }
 
-function isOld({ alerts, resolved }: News): boolean {
-  return alerts.length + resolved.length === 0;
-}
+async function checkDueTenants(
+  own: TenantContext,
+  alerts: AlertsOptions,
+  everything: boolean,
+): Promise<void> {
+  const signals = await readSignals(own);
+  const known = new Map(signals.plans.map((plan) => [plan.tenant, plan]));
+  const mayBeDue = (plan: Plan) => isDue(plan, signals.activeAt, signals);
+  if (!everything && known.size > 0 && !signals.plans.some(mayBeDue)) return;
 
-function reportedIn(text: unknown): Reported {
-  return { ...NOTHING, ...readStored<Reported>(text) };
-}
+  own.db.reserve(SEND_REQUESTS + alerts.webhooks.length);
+  const scan = await advanceScan(own, SCAN_PACE.monitor, READ_REQUESTS);
+  const tenants = await readTenants(own, scan);
+  const all = [[undefined, signals.activeAt] as const, ...tenants.activeAt];
+  const due = all.filter(([tenant, activeAt]) => everything || isDue(known.get(tenant), activeAt, signals));
+  const results = await Promise.all(
+    due.map(([tenant, activeAt]) => {
+      const before = known.get(tenant);
+      const readsHistory =
+        everything || wasActive(before, activeAt) || (before?.historyAt ?? Infinity) <= Date.now();
+      return checkTenant(forTenant(own, tenant), alerts, {
+        scan,
+        before,
+        readsHistory,
+        readsAllJobs: everything,
+      });
+    }),
+  );
+  const unsent = await sendChanges(
+    own,
+    alerts,
+    results.map(({ check }) => check),
+  );
 
-/** Returns why the webhook does not have the news, if so. */
-async function send({ allowInside = false, resolve }: AlertsOptions, webhook: AlertWebhook, news: News) {
-  const { hostname } = new URL(webhook.url);
-  if (!allowInside && resolve && (await resolve(hostname)).some(isInside))
-    return "leads into the network; set allowInside to allow that";
-  const told = [...news.alerts, ...news.resolved.map(({ id }) => ({ id: `${id} resolved` }))];
-  const id = await attemptHash(told.map((alert) => alert.id).join("\n"));
-  const { headers, body } = await messageFor(webhook, news, id, Date.now());
-  const answer = await fetch(webhook.url, {
-    method: "POST",
-    headers,
-    body,
-    // A redirect could lead to any address.
-    redirect: "manual",
-    signal: AbortSignal.timeout(PATIENCE_MS),
-  });
-  await answer.body?.cancel();
-  return answer.ok ? undefined : `answered HTTP ${answer.status}`;
+  for (const { plan } of results)
+    known.set(plan.tenant, unsent.has(plan.tenant) ? { ...plan, nextAt: 0, historyAt: 0 } : plan);
+  await storePlans(
+    own,
+    signals,
+    all.flatMap(([tenant]) => known.get(tenant) ?? []),
+  );
+  if (!scan.complete)
+    reportTrouble(
+      own,
+      "The scan has not covered the database yet, so locks that SDKs take directly may be missing.",
+    );
+  if (!tenants.complete)
+    reportTrouble(own, `Only the ${MAX_TENANTS} tenants that were active last are checked.`);
 }

@@ -1,6 +1,8 @@
 import { createHmac } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { type AlertsOptions, checkAlerts, isInside, signatures } from "./settings.ts";
+import { isInside } from "../options/addresses.ts";
+import { type AlertsOptions, checkAlerts } from "../options/alerts.ts";
+import { signatures } from "./signatures.ts";
 
 /** Names and addresses. No request is sent to them. */
 

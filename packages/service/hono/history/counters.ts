@@ -1,7 +1,5 @@
-import type { LockEvent, NodeVote } from "../../../sdk/core/index.ts";
 import { type LockEventBody, lockEvent } from "../../protocol/index.ts";
-import type { Service } from "../context.ts";
-import { perService } from "../services.ts";
+import { family, type Labels, sample } from "../prometheus.ts";
 
 /**
  * In a Redis hash, since isolates share only the database. An event with a duration increments a bucket of its type's
@@ -58,27 +56,6 @@ function counted(fields: ReadonlyMap<string, number>, type: EventType): Counted 
   return { total: timed + read(field.count(type)), atMost, timed, sumMs: read(field.sum(type)) };
 }
 
-/** The text format of Prometheus, version 0.0.4. */
-export const CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-
-export function family(
-  metric: string,
-  type: "counter" | "gauge" | "histogram",
-  help: string,
-  samples: readonly string[],
-): string {
-  const lines = [`# HELP ${metric} ${help}`, `# TYPE ${metric} ${type}`, ...samples, ""];
-  return samples.length === 0 ? "" : lines.join("\n");
-}
-
-type Labels = Readonly<Record<string, string>>;
-
-/** Nothing needs escaping: tenants use `a-z 0-9 -`, nodes `A-Z a-z 0-9 _ . : -`, and the other values are fixed. */
-export function sample(metric: string, labels: Labels, value: number): string {
-  const pairs = Object.entries(labels).map(([label, text]) => `${label}="${text}"`);
-  return `${metric}{${pairs.join(",")}} ${value}`;
-}
-
 /** The counters of a tenant. `tenant` is empty for the operator's own names. */
 export interface TenantCounters {
   readonly tenant: string;
@@ -114,34 +91,4 @@ function buckets(metric: string, labels: Labels, { atMost, timed, sumMs }: Count
     sample(`${metric}_sum`, labels, sumMs / 1000),
     sample(`${metric}_count`, labels, timed),
   ];
-}
-
-/** Per isolate: each request to a quorum causes as many votes as there are nodes, too many to store in the database. */
-const noticesOf = /* @__PURE__ */ perService(({ nodes }) => ({
-  votes: new Map<string, Map<NodeVote, number>>(nodes?.labels.map((label) => [label, new Map()])),
-  underReplicated: 0,
-}));
-
-export function countNotice(service: Service, event: LockEvent): void {
-  const notices = noticesOf(service);
-  if (event.type === "under-replicated") notices.underReplicated++;
-  if (event.type !== "voted") return;
-  const votes = notices.votes.get(event.node);
-  votes?.set(event.vote, (votes.get(event.vote) ?? 0) + 1);
-}
-
-const VOTES = ["yes", "no", "barred", "silent", "refused"] as const;
-
-export function notices(service: Service): string {
-  const { votes, underReplicated } = noticesOf(service);
-  const [node, replicas] = ["holdfast_node_votes_total", "holdfast_under_replicated_total"] as const;
-  const counts = [...votes].flatMap(([label, of]) =>
-    VOTES.map((vote) => sample(node, { node: label, vote }, of.get(vote) ?? 0)),
-  );
-  return (
-    family(node, "counter", "Replies of the nodes to requests of this isolate.", counts) +
-    family(replicas, "counter", "Requests of this isolate that too few replicas acknowledged.", [
-      `${replicas} ${underReplicated}`,
-    ])
-  );
 }

@@ -1,42 +1,45 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { mayName } from "../accounts/rights.ts";
-import type { Service } from "../context.ts";
-import { answerOf, fieldOf, readStored } from "../database.ts";
-import type { Principal } from "../options.ts";
+import { awaitReply, fieldOf, readStored } from "../instance/database.ts";
+import type { Service } from "../instance/service.ts";
+import type { Principal } from "../options/options.ts";
 
 export const PAGE = 1000;
 export const EVENT_FIELD = "e";
 
+/** A service, or the batch of a request. */
+type Database = Pick<Service, "redis">;
+
 export type Entries = readonly (readonly [id: string, fields: readonly string[]])[];
 
 /** Reads entries as the database returns them. The client does not convert them, although its types say so. */
-async function entriesOf(asked: Promise<unknown>): Promise<Entries> {
-  return (await answerOf(asked)) as Entries;
+async function readEntries(asked: Promise<unknown>): Promise<Entries> {
+  return (await awaitReply(asked)) as Entries;
 }
 
 /** Returns the events after an id, oldest first. `full`: there may be more. */
 export async function eventsAfter(
-  { redis }: Service,
+  { redis }: Database,
   key: string,
   id: string,
-  most: number,
+  max: number,
 ): Promise<{ events: LockEventBody[]; last: string; full: boolean }> {
-  const entries = await entriesOf(redis.xrange(key, `(${id}`, "+", most));
+  const entries = await readEntries(redis.xrange(key, `(${id}`, "+", max));
   return {
     events: eventsIn(entries),
     last: entries.at(-1)?.[0] ?? id,
-    full: entries.length === most,
+    full: entries.length === max,
   };
 }
 
-export async function latestId({ redis }: Service, key: string): Promise<string> {
-  const [latest] = await entriesOf(redis.xrevrange(key, "+", "-", 1));
+export async function latestId({ redis }: Database, key: string): Promise<string> {
+  const [latest] = await readEntries(redis.xrevrange(key, "+", "-", 1));
   return latest?.[0] ?? "0-0";
 }
 
 /** Whether entries after this id may have been dropped. */
-export async function isForgotten({ redis }: Service, key: string, id: string): Promise<boolean> {
-  const [oldest] = await entriesOf(redis.xrange(key, "-", "+", 1));
+export async function isForgotten({ redis }: Database, key: string, id: string): Promise<boolean> {
+  const [oldest] = await readEntries(redis.xrange(key, "-", "+", 1));
   return oldest !== undefined && isAfter(oldest[0], id);
 }
 
@@ -53,13 +56,13 @@ export interface PageBack {
 }
 
 export async function* pagesBack(
-  { redis }: Service,
+  { redis }: Database,
   key: string,
   since: number,
   size: number = PAGE,
 ): AsyncGenerator<PageBack> {
   for (let end = "+"; ; ) {
-    const entries = await entriesOf(redis.xrevrange(key, end, String(since), size));
+    const entries = await readEntries(redis.xrevrange(key, end, String(since), size));
     const from = entries.at(-1)?.[0] ?? "0-0";
     const isLast = entries.length < size;
     yield { events: eventsIn(entries), from, isLast };
@@ -69,17 +72,17 @@ export async function* pagesBack(
 }
 
 export async function latestEvents(
-  service: Service,
+  db: Database,
   key: string,
   since: number,
-  most: number,
+  max: number,
 ): Promise<LockEventBody[]> {
   const found: LockEventBody[] = [];
-  for await (const { events } of pagesBack(service, key, since, Math.min(most, PAGE))) {
+  for await (const { events } of pagesBack(db, key, since, Math.min(max, PAGE))) {
     found.push(...events);
-    if (found.length >= most) break;
+    if (found.length >= max) break;
   }
-  return found.slice(0, most);
+  return found.slice(0, max);
 }
 
 export function eventsIn(entries: Entries): LockEventBody[] {

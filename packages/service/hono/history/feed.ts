@@ -1,10 +1,10 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import type { Service } from "../context.ts";
-import { perService } from "../services.ts";
+import type { Service } from "../instance/service.ts";
+import { perService } from "../instance/service.ts";
 import { eventsAfter, isAfter, latestId } from "./entries.ts";
 
 const BATCH = 500;
-const MOST = 2000;
+const MAX_COUNT = 2000;
 /** How often a subscriber confirms that it is active, */
 const BEAT_MS = 1000;
 /** and after how long without that it counts as gone. The same limit applies to a read. */
@@ -21,8 +21,8 @@ export class Feed {
   /** The feed has all events after this id, up to `last`. */
   #from = "";
   last: string | undefined;
-  #hasNews = false;
-  #lookedAt = Date.now();
+  #hasUnread = false;
+  #readAt = Date.now();
   /** When each subscriber was last active. With late timers, one can be replaced before it leaves. */
   readonly #listeners = new Map<AbortSignal, number>();
   #readingSince = 0;
@@ -51,13 +51,13 @@ export class Feed {
     };
     ending.addEventListener("abort", leave, { once: true });
     const hear = () => {
-      this.#hasNews = true;
+      this.#hasUnread = true;
       wake();
     };
     const { closed } = await this.#service.store.subscribe(this.#key, hear, ending);
     void closed.then(end);
     // Events may have been missed without a subscriber.
-    if (this.last !== undefined) this.#hasNews = true;
+    if (this.last !== undefined) this.#hasUnread = true;
     else this.#from = this.last = await latestId(this.#service, this.#key);
   }
 
@@ -65,26 +65,26 @@ export class Feed {
   isDue(last: string, keepAliveMs: number): boolean {
     const now = Date.now();
     const isRead = now - this.#readingSince < GONE_MS;
-    return !isRead && !this.#hasAfter(last) && (this.#hasNews || now - this.#lookedAt >= keepAliveMs);
+    return !isRead && !this.#hasAfter(last) && (this.#hasUnread || now - this.#readAt >= keepAliveMs);
   }
 
   async read(): Promise<void> {
     const begin = this.last ?? "0-0";
     this.#readingSince = Date.now();
-    this.#hasNews = false;
+    this.#hasUnread = false;
     try {
       const found = await eventsAfter(this.#service, this.#key, begin, BATCH);
       // This read was too slow, and another follower has taken over.
       if (this.last !== begin) return;
       this.last = found.last;
-      this.#entries.push(...found.events.map(entryOf));
-      const surplus = this.#entries.splice(0, this.#entries.length - MOST);
+      this.#entries.push(...found.events.map(toEntry));
+      const surplus = this.#entries.splice(0, this.#entries.length - MAX_COUNT);
       this.#from = surplus.at(-1)?.id ?? this.#from;
-      this.#hasNews ||= found.full;
-      this.#lookedAt = Date.now();
+      this.#hasUnread ||= found.full;
+      this.#readAt = Date.now();
       if (found.events.length > 0) for (const wake of this.followers) wake();
     } catch (error) {
-      this.#hasNews = true;
+      this.#hasUnread = true;
       throw error;
     } finally {
       this.#readingSince = 0;
@@ -109,7 +109,7 @@ export class Feed {
     }
     // The feed does not have them any more. At their end, the follower has also passed all that the feed had read before.
     const { events, last, full } = await eventsAfter(this.#service, this.#key, id, BATCH);
-    return { entries: events.map(entryOf), last: full || isAfter(last, reached) ? last : reached };
+    return { entries: events.map(toEntry), last: full || isAfter(last, reached) ? last : reached };
   }
 }
 
@@ -119,7 +119,7 @@ interface Entry {
   readonly text: string;
 }
 
-function entryOf(event: LockEventBody): Entry {
+function toEntry(event: LockEventBody): Entry {
   const { id } = event;
   return { id, event, text: `id: ${id}\nevent: lock\ndata: ${JSON.stringify(event)}\n\n` };
 }

@@ -1,8 +1,9 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { commonPrefix } from "../accounts/rights.ts";
-import { answerOf } from "../database.ts";
-import type { Handler } from "../mount.ts";
-import type { Principal } from "../options.ts";
+import type { Handler } from "../instance/context.ts";
+import { awaitReply } from "../instance/database.ts";
+import { type TenantContext, tenantContext } from "../instance/tenant.ts";
+import type { Principal } from "../options/options.ts";
 import {
   createFilter,
   type Entries,
@@ -12,19 +13,20 @@ import {
   PAGE,
   pagesBack,
 } from "./entries.ts";
-import { indexedIds, latestOf } from "./name-index.ts";
-import { type Realm, realmOf } from "./realm.ts";
-import { positionOf, settleFirst } from "./settle.ts";
+import { readLatest } from "./latest-events.ts";
+import { indexedIds } from "./name-index.ts";
+import { readPosition } from "./position.ts";
+import { catchUp } from "./processing.ts";
 
 export const history: Handler<"history"> = async (c, { query: { since = 0, holder, ...search } }) => {
   const { service, principal } = c.var;
-  const realm = realmOf(c);
+  const context = tenantContext(c);
   const { events, keepMs } = service.options.history;
-  await settleFirst(realm);
+  await catchUp(context);
   const wanted = { ...search, events, since: Math.max(since, Date.now() - keepMs) };
   const found = await (holder === undefined
-    ? findEvents(realm, principal, wanted)
-    : eventsOfHolder(realm, principal, holder, wanted));
+    ? findEvents(context, principal, wanted)
+    : eventsOfHolder(context, principal, holder, wanted));
   return c.json({ events: inOrder(found) });
 };
 
@@ -35,52 +37,61 @@ interface Search extends EventQuery {
 }
 
 /** Latest first. For a name, also those that the history has dropped for busier ones. */
-async function findEvents(realm: Realm, principal: Principal, search: Search): Promise<LockEventBody[]> {
+async function findEvents(
+  context: TenantContext,
+  principal: Principal,
+  search: Search,
+): Promise<LockEventBody[]> {
   const { since, limit, name } = search;
-  const found = await searchHistory(realm, principal, search);
+  const found = await searchHistory(context, principal, search);
   if (name === undefined || found.length >= limit) return found;
   const isWanted = createFilter(principal, search);
   const known = new Set(found.map(({ id }) => id));
-  const kept = (await latestOf(realm, name)).filter(
+  const kept = (await readLatest(context, name)).filter(
     (event) => !known.has(event.id) && event.at >= since && isWanted(event),
   );
   return [...found, ...kept].sort((a, b) => (isAfter(a.id, b.id) ? -1 : 1)).slice(0, limit);
 }
 
 /** How many of the latest events are searched before the index is used, which may lack them. */
-const LOOKED_THROUGH = 2000;
+const MAX_UNINDEXED_EVENTS = 2000;
 
-async function searchHistory(realm: Realm, principal: Principal, search: Search): Promise<LockEventBody[]> {
+async function searchHistory(
+  context: TenantContext,
+  principal: Principal,
+  search: Search,
+): Promise<LockEventBody[]> {
   const { since, limit, name, prefix = "", events } = search;
-  const { service, keys } = realm;
+  const { db, keys } = context;
   const isWanted = createFilter(principal, search);
   const isAll = name === undefined && prefix === "" && principal.prefixes.includes("");
-  const { at: readTo, read } = isAll ? { at: "", read: 0 } : await positionOf(realm);
+  const { at: readTo, read } = isAll ? { at: "", read: 0 } : await readPosition(context);
   const found: LockEventBody[] = [];
   let readCount = 0;
   let end = "";
-  for await (const page of pagesBack(service, keys.events, since, isAll ? Math.min(limit, PAGE) : PAGE)) {
+  for await (const page of pagesBack(db, keys.events, since, isAll ? Math.min(limit, PAGE) : PAGE)) {
     found.push(...page.events.filter(isWanted));
     if (found.length >= limit || page.isLast) return found.slice(0, limit);
     readCount += page.events.length;
     end = page.from;
-    if (!isAll && readCount >= LOOKED_THROUGH && !isAfter(end, readTo)) break;
+    const isIndexed = !isAll && readCount >= MAX_UNINDEXED_EVENTS && !isAfter(end, readTo);
+    if (isIndexed || !db.hasRequests(1)) break;
   }
   const prefixes = principal.prefixes.flatMap((allowed) => commonPrefix(allowed, prefix));
-  const ids = await indexedIds(realm, { name, prefixes }, end, { read, events }, limit - found.length);
+  const ids = await indexedIds(context, { name, prefixes }, end, { read, events }, limit - found.length);
   const recent = ids.filter((id) => Number.parseInt(id, 10) >= since);
   if (recent.length === 0) return found;
-  const pipeline = service.redis.pipeline();
+  const pipeline = db.redis.pipeline();
   for (const id of recent) pipeline.xrange(keys.events, id, id, 1);
-  const older = (await answerOf(pipeline.exec<Entries[]>())).flatMap(eventsIn);
+  const older = (await awaitReply(pipeline.exec<Entries[]>())).flatMap(eventsIn);
   return [...found, ...older.filter(isWanted)];
 }
 
-const MOST_SEARCHED = 20_000;
+const MAX_SEARCHED = 20_000;
 
 /** Returns the latest events of a holder's attempts, latest first: what did build-3 hold? */
 async function eventsOfHolder(
-  { service, keys }: Realm,
+  { db, keys }: TenantContext,
   principal: Principal,
   holder: string,
   search: Search,
@@ -90,7 +101,7 @@ async function eventsOfHolder(
   const attempts = new Set<string | undefined>();
   const events: LockEventBody[] = [];
   let searched = 0;
-  for await (const page of pagesBack(service, keys.events, search.since)) {
+  for await (const page of pagesBack(db, keys.events, search.since)) {
     for (const event of page.events.filter(isWanted)) {
       events.push(event);
       const { holder: hash, holderName, type, actor, actorLabel } = event;
@@ -99,7 +110,7 @@ async function eventsOfHolder(
       if (hash !== undefined && isHolder(hash, [holderName, ...by])) attempts.add(hash);
     }
     searched += page.events.length;
-    if (searched >= MOST_SEARCHED) break;
+    if (searched >= MAX_SEARCHED || !db.hasRequests(1)) break;
   }
   return events.filter((event) => attempts.has(event.holder)).slice(0, search.limit);
 }

@@ -1,10 +1,10 @@
 import { describe, expect, test, vi } from "vitest";
 import type { HistoryBody, LockEventBody, LockPageBody, OverviewBody } from "../../protocol/index.ts";
 import { attemptHash } from "../digest.ts";
+import type { ServiceEvent } from "../options/events.ts";
 import { fenceAt, type LockApp, lockApp, readerOf, testService } from "../test-service.ts";
-import type { ServiceEvent } from "./event.ts";
 import { holderFilter } from "./find-events.ts";
-import { knownHolders } from "./holds.ts";
+import { readActors } from "./holds.ts";
 import type { Recorded } from "./record.ts";
 
 const service = testService();
@@ -253,20 +253,12 @@ test("names match by whole words, and special characters have no meaning", () =>
   expect(holderFilter("bäcker")(undefined, ["bäckerei"])).toBe(false);
 });
 
-test("a holder's last renewal is known from the length of its first lease", async () => {
+test("who acquired a lease is known by the hash of its attempt", async () => {
   const app = lockApp(service.options());
-  const now = Date.now();
-  const since = now - 20_000;
-  const lease = { fence: fenceAt(since), waitedMs: 1, expiresAt: since + 30_000 };
-  await app.record([{ type: "acquired", name: "a", attempt: "attempt-1", ...lease }]);
+  const lease = { fence: fenceAt(Date.now()), expiresAt: Date.now() + 30_000 };
+  await app.record([{ type: "acquired", name: "a", attempt: "attempt-1", waitedMs: 1, ...lease }]);
   await app.call("GET", "/v1/history");
-  const known = await knownHolders(app.realm, ["a"]);
-  const hash = await attemptHash("attempt-1");
-  const renewedAt = (expiresAt: number) => known("a", { hash, since, expiresAt }).renewedAt;
-  expect(renewedAt(now + 22_000)).toBe(now - 8000);
-  expect(renewedAt(since + 30_000)).toBe(since);
-  // An extension for longer.
-  expect(renewedAt(now + 60_000)).toBeUndefined();
-  expect(known("a", { hash }).actor).toBe("tester");
-  expect(known("a", { hash: "0".repeat(40), since, expiresAt: now })).toEqual({});
+  const findActor = await readActors(app.context, ["a"]);
+  expect(findActor("a", await attemptHash("attempt-1"))).toBe("tester");
+  expect(findActor("a", "0".repeat(40))).toBeUndefined();
 });

@@ -1,13 +1,13 @@
-import type { LockEventBody, LockRow } from "../../protocol/index.ts";
+import type { LockEventBody } from "../../protocol/index.ts";
 import { EVENT_TYPES } from "../../protocol/plain.ts";
-import { answerOf, readStored } from "../database.ts";
-import type { Realm } from "./realm.ts";
-import type { Command } from "./settle.ts";
+import type { Command } from "../instance/database.ts";
+import { awaitReply, readStored } from "../instance/database.ts";
+import type { TenantContext } from "../instance/tenant.ts";
 
 export interface Hold {
   /** When the lease ends unless it is extended, by the service's clock. */
   readonly expiresAt: number;
-  /** How long the lease was at first. Missing in what earlier versions have stored. */
+  /** How long the lease was at first. Only earlier versions use it. */
   readonly ttlMs?: number;
   readonly actor: string;
   readonly actorLabel?: string | undefined;
@@ -31,7 +31,7 @@ export interface Ended {
   readonly wasOpen?: boolean;
 }
 
-const MOST_HOLDERS = 100;
+const MAX_HOLDERS = 100;
 const ENDS = /* @__PURE__ */ EVENT_TYPES.filter(
   (type) => !["queued", "acquired", "converted"].includes(type),
 );
@@ -56,8 +56,7 @@ export function heldAfter(
     } else if (ENDS.includes(type)) ended.set(holder, { holder, at, fence, wasOpen: held.delete(holder) });
     else if (type === "acquired") {
       if (mode === "exclusive" && fence !== undefined) taken.push({ fence, at });
-      if (expiresAt === undefined || hasEnded(event, ended.get(holder)) || held.size >= MOST_HOLDERS)
-        continue;
+      if (expiresAt === undefined || hasEnded(event, ended.get(holder)) || held.size >= MAX_HOLDERS) continue;
       const ttlMs = expiresAt - at;
       held.set(holder, { expiresAt, ttlMs, fence, actor, actorLabel, holderName, kind, mode });
     }
@@ -77,27 +76,27 @@ function hasEnded({ at, fence }: LockEventBody, end: Ended | undefined): boolean
 
 /** How long the grant of an ended lease may be on its way. */
 const LATE_MS = 60_000;
-const MOST_EARLY = 500;
+const MAX_EARLY = 500;
 
 /** Returns the ends whose grants may still follow. */
 export function earlyEnds(ended: ReadonlyMap<string, Ended>): Ended[] {
   const now = Date.now();
-  return [...ended.values()].filter(({ at, wasOpen }) => !wasOpen && now - at < LATE_MS).slice(-MOST_EARLY);
+  return [...ended.values()].filter(({ at, wasOpen }) => !wasOpen && now - at < LATE_MS).slice(-MAX_EARLY);
 }
 
 /** Open leases: a hash with those of each name as JSON, and a sorted set of the names by the earliest expiry. */
 
-export async function holdsOf(
-  { service: { redis }, keys }: Realm,
+export async function readHolds(
+  { db: { redis }, keys }: TenantContext,
   names: readonly string[],
 ): Promise<Map<string, Holds>> {
   if (names.length === 0) return new Map();
-  const texts = (await answerOf(redis.hmget(keys.holds, ...names))) as unknown as (string | null)[];
+  const texts = (await awaitReply(redis.hmget(keys.holds, ...names))) as unknown as (string | null)[];
   return new Map(names.map((name, i) => [name, decode(texts[i])]));
 }
 
 export function holdsCommands(
-  { keys }: Realm,
+  { keys }: TenantContext,
   before: ReadonlyMap<string, Holds>,
   after: ReadonlyMap<string, Holds>,
   keepMs: number,
@@ -128,31 +127,16 @@ function decode(text: string | null | undefined): Holds {
   return new Map(Object.entries(holds));
 }
 
-type Holder = NonNullable<LockRow["holder"]>;
-/** What the history knows: who acquired the lease (label, subject or `operator`), and when it was last extended. */
-export type Known = (
-  name: string,
-  holder: Pick<Holder, "hash"> & Partial<Pick<Holder, "since" | "expiresAt">>,
-) => Pick<Holder, "actor" | "renewedAt">;
+/** Returns who acquired a lease: the key's label, the JWT's subject, or `operator`. */
+export type FindActor = (name: string, hash: string) => string | undefined;
 
-/** A shorter difference may come from the clocks, or from a grant by the queue. */
-const SAME_MS = 3000;
-
-/** Finds what is known about the holders of these locks. Very short leases may not have been recorded. */
-export async function knownHolders(realm: Realm, names: readonly string[]): Promise<Known> {
-  if (names.length === 0 || !realm.service.options.hasHistory) return () => ({});
+/** Reads who holds these locks, as far as the history knows. Very short leases may not have been recorded. */
+export async function readActors(context: TenantContext, names: readonly string[]): Promise<FindActor> {
+  if (names.length === 0 || !context.service.options.hasHistory) return () => undefined;
   // Without the history, holders are still shown with their hashes.
-  const holds = await holdsOf(realm, [...new Set(names)]).catch(() => new Map());
-  return (name, { hash, since, expiresAt }) => {
-    const hold: Hold | undefined = holds.get(name)?.get(hash);
-    return { actor: hold?.actorLabel ?? hold?.actor, renewedAt: renewal(hold, since, expiresAt) };
+  const holds = await readHolds(context, [...new Set(names)]).catch(() => new Map<string, Holds>());
+  return (name, hash) => {
+    const hold = holds.get(name)?.get(hash);
+    return hold?.actorLabel ?? hold?.actor;
   };
-}
-
-/** The database stores only when a lease ends. Extensions are usually as long as the lease was at first. */
-function renewal({ ttlMs }: Partial<Hold> = {}, since = 0, expiresAt = 0): number | undefined {
-  if (ttlMs === undefined || expiresAt === 0) return undefined;
-  const at = Math.floor(expiresAt - ttlMs);
-  if (at < since + SAME_MS) return since;
-  return at < Date.now() + SAME_MS ? at : undefined;
 }

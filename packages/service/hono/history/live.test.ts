@@ -2,7 +2,8 @@ import { createParser, type EventSourceMessage } from "eventsource-parser";
 import { expect, test, vi } from "vitest";
 import type { FaultRequest } from "../../../dev/gateway/index.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { serviceOf } from "../services.ts";
+import { getService } from "../instance/service.ts";
+import type { ServiceEvent } from "../options/events.ts";
 import {
   AS_OPERATOR,
   type LockApp,
@@ -13,7 +14,6 @@ import {
   testService,
 } from "../test-service.ts";
 import { createFilter } from "./entries.ts";
-import type { ServiceEvent } from "./event.ts";
 import { Feed } from "./feed.ts";
 import { follow } from "./live.ts";
 
@@ -146,7 +146,7 @@ function followed(
   signal?: AbortSignal,
 ) {
   return follow({
-    service: serviceOf(options),
+    service: getService(options),
     key: `${options.namespace}:svc:events`,
     wanted: createFilter({ id: "tester", via: "key", scopes: [], prefixes: [""] }, {}),
     timing: timing ?? {},
@@ -191,7 +191,7 @@ test("sends comments at intervals, reads the history with each, and ends with th
 test("buffers at most one batch for a client that does not read, and disconnects it after a while", async () => {
   const options = service.options();
   const app = lockApp(options);
-  const body = await followed(options, { paceMs: 1, patienceMs: 300 });
+  const body = await followed(options, { paceMs: 1, unreadMs: 300 });
   await service.gateway.meter.reset();
   for (let i = 0; i < 20; i++) await app.record(Array.from({ length: 100 }, (_, n) => queued(`${i}-${n}`)));
   await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0));
@@ -250,7 +250,7 @@ test("when the subscribed follower leaves, another one subscribes, and none miss
 
 test("a follower with late timers does not subscribe twice, and its successor keeps its place when it leaves", async () => {
   const options = service.options();
-  const feed = new Feed(serviceOf(options), `${options.namespace}:svc:events`);
+  const feed = new Feed(getService(options), `${options.namespace}:svc:events`);
   const [late, next] = [new AbortController(), new AbortController()];
   const wake = () => {};
   const listen = (follower: AbortController) => feed.listen(wake, follower.signal, () => follower.abort());

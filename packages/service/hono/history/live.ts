@@ -1,19 +1,19 @@
 import { notify } from "../../../sdk/core/commands/index.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
-import type { Service } from "../context.ts";
-import { databaseProblem } from "../database.ts";
-import { pause } from "../locks/delivery.ts";
-import type { Handler } from "../mount.ts";
+import type { Handler } from "../instance/context.ts";
+import { databaseProblem } from "../instance/database.ts";
+import type { Service } from "../instance/service.ts";
+import { tenantContext } from "../instance/tenant.ts";
 import { unprocessable } from "../problem.ts";
+import { pause } from "../timing.ts";
 import { createFilter, isForgotten } from "./entries.ts";
 import { joinFeed } from "./feed.ts";
-import { realmOf } from "./realm.ts";
 
 export const events: Handler<"events"> = async (c, { query }) => {
   const after = c.req.header("last-event-id") || undefined;
   if (after !== undefined && !/^\d{1,19}-\d{1,19}$/.test(after))
     throw unprocessable([{ field: "Last-Event-ID", detail: "must be the id of an event." }]);
-  const { service, keys, tenant, onEvent } = realmOf(c);
+  const { service, keys, tenant, onEvent } = tenantContext(c);
   const stream = await follow({
     service,
     key: keys.events,
@@ -54,14 +54,14 @@ interface Timing {
   /** The minimum time between two reads of the database. */
   readonly paceMs: number;
   /** How long the client may leave sent data unread. */
-  readonly patienceMs: number;
+  readonly unreadMs: number;
   /** The maximum duration of the stream, so that revoked keys lose access. Clients continue with a new one. */
   readonly lifetimeMs: number;
 }
 
-const TIMING: Timing = { keepAliveMs: 15_000, paceMs: 250, patienceMs: 60_000, lifetimeMs: 600_000 };
+const TIMING: Timing = { keepAliveMs: 15_000, paceMs: 250, unreadMs: 60_000, lifetimeMs: 600_000 };
 
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 const SOON_MS = 25;
 
 /**
@@ -73,7 +73,7 @@ const SOON_MS = 25;
  */
 export async function follow(following: Following): Promise<ReadableStream<Uint8Array>> {
   const { service, key, wanted, after, signal, onTrouble } = following;
-  const { keepAliveMs, paceMs, patienceMs, lifetimeMs } = { ...TIMING, ...following.timing };
+  const { keepAliveMs, paceMs, unreadMs, lifetimeMs } = { ...TIMING, ...following.timing };
   const stream = new AbortController();
   const ending = AbortSignal.any([stream.signal, ...(signal ? [signal] : [])]);
   const end = () => stream.abort();
@@ -99,7 +99,7 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
         });
         if (value !== undefined) {
           controller.enqueue(encoder.encode(value));
-          patience = setTimeout(end, patienceMs);
+          patience = setTimeout(end, unreadMs);
         } else {
           end();
           controller.close();
@@ -137,7 +137,7 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
       if (hasNew) await pause(Math.max(0, checkedAt + paceMs - performance.now()), ending);
       else {
         // A signal that was sent meanwhile ends the pause at once.
-        await pause(Math.min(LOOK_MS, keepAliveMs), AbortSignal.any([ending, news.signal]));
+        await pause(Math.min(POLL_MS, keepAliveMs), AbortSignal.any([ending, news.signal]));
         news = new AbortController();
       }
     }

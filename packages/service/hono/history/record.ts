@@ -1,18 +1,21 @@
 import { notify } from "../../../sdk/core/commands/index.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { actorOf } from "../accounts/audit.ts";
-import { leaveTo, type ServiceContext } from "../context.ts";
-import { databaseProblem } from "../database.ts";
+import { toActor } from "../accounts/audit.ts";
+import { inBackground } from "../context.ts";
 import { attemptHash } from "../digest.ts";
-import { mapPerService } from "../services.ts";
+import type { ServiceContext } from "../instance/context.ts";
+import { databaseProblem } from "../instance/database.ts";
+import { mapPerService } from "../instance/service.ts";
+import { type TenantContext, tenantContext } from "../instance/tenant.ts";
+import { noteUsage } from "../inventory/lock-index.ts";
+import { inParts } from "../lists.ts";
 import { increments } from "./counters.ts";
 import { EVENT_FIELD } from "./entries.ts";
-import { type Realm, realmOf, tenantsKey } from "./realm.ts";
 
 /** An event before it is written. The database assigns its id. */
-export type Happened = Omit<LockEventBody, "id">;
+export type NewEvent = Omit<LockEventBody, "id">;
 
-export interface Recorded extends Omit<Happened, "at" | "actor" | "actorLabel" | "heldMs"> {
+export interface Recorded extends Omit<NewEvent, "at" | "actor" | "actorLabel" | "heldMs"> {
   /** The attempt's id. Only its hash is recorded, the same as for holders. */
   readonly attempt?: string | undefined;
 }
@@ -20,7 +23,7 @@ export interface Recorded extends Omit<Happened, "at" | "actor" | "actorLabel" |
 /** The assumed accuracy of the clocks, which is good enough to distinguish new grants from old ones. */
 const CLOCKS_AGREE_MS = 1000;
 /** A longer hold means that a caller sent an invented fencing token. */
-const LONGEST_HOLD_MS = 30 * 86_400_000;
+const MAX_HOLD_MS = 30 * 86_400_000;
 
 /** Neither throws nor delays the response. A repeated acquire returns its first lease again, which is no new grant. */
 export function record(c: ServiceContext, recorded: Recorded | readonly Recorded[]): void {
@@ -29,7 +32,7 @@ export function record(c: ServiceContext, recorded: Recorded | readonly Recorded
   const now = Date.now();
   const workedMs = performance.now() - c.get("arrivedAt");
   const events = [recorded].flat().filter((event) => !isRepeated(event, now, workedMs));
-  if (events.length > 0) leaveTo(c)(keep(c, events, now));
+  if (events.length > 0) inBackground(c)(keep(c, events, now));
 }
 
 /** The fencing token is approximately the time of the grant in microseconds, by the database's clock. */
@@ -43,17 +46,17 @@ function isRepeated({ type, fence, waitedMs = 0 }: Recorded, now: number, worked
 }
 
 async function keep(c: ServiceContext, recorded: readonly Recorded[], now: number): Promise<void> {
-  const realm = realmOf(c);
-  const actor = actorOf(c.get("principal"));
+  const context = tenantContext(c);
+  const actor = toActor(c.get("principal"));
   const events = await Promise.all(recorded.map((event) => complete(event, actor, now)));
-  await writeDown(realm, events, { together: true });
+  await writeEvents(context, events, { together: true });
 }
 
 async function complete(
   { attempt, ...event }: Recorded,
-  actor: ReturnType<typeof actorOf>,
+  actor: ReturnType<typeof toActor>,
   now: number,
-): Promise<Happened> {
+): Promise<NewEvent> {
   const { type, fence, expiresAt, holder } = event;
   return {
     ...event,
@@ -69,7 +72,7 @@ const ENDS: ReadonlySet<Recorded["type"]> = new Set(["released", "expired", "los
 
 function heldFor(fence: number, expiresAt = Number.POSITIVE_INFINITY, now: number): number | undefined {
   const heldMs = Math.max(0, Math.min(now, expiresAt) - grantedAt(fence));
-  return heldMs <= LONGEST_HOLD_MS ? heldMs : undefined;
+  return heldMs <= MAX_HOLD_MS ? heldMs : undefined;
 }
 
 /** How often the TTL of a history is renewed, unless it is shorter. */
@@ -77,45 +80,48 @@ const RENEWED_MS = 3_600_000;
 /** How long repeated reports of the same loss are ignored. */
 const LOSS_KNOWN_MS = 86_400_000;
 
-const LOSSES: ReadonlySet<Happened["type"]> = new Set(["expired", "lost", "broken"]);
-const MOST_LOSSES = 200;
+const LOSSES: ReadonlySet<NewEvent["type"]> = new Set(["expired", "lost", "broken"]);
+const MAX_LOSSES = 200;
 
 const renewals = /* @__PURE__ */ mapPerService<number>(1000);
 
 /** @param together - Whether they can be combined with events of other requests, and be written after this resolves. */
-export async function writeDown(
-  realm: Realm,
-  happened: readonly Happened[],
+export async function writeEvents(
+  context: TenantContext,
+  happened: readonly NewEvent[],
   { together = false }: { readonly together?: boolean } = {},
 ): Promise<void> {
-  const events = await withoutKnownLosses(realm, happened);
+  const events = await withoutKnownLosses(context, happened);
   for (const event of events)
-    notify(realm.onEvent, { type: "lock", at: event.at, tenant: realm.tenant, event });
-  if (events.length === 0 || !realm.service.options.hasHistory) return;
-  await (together ? writeTogether : write)(realm, events);
+    notify(context.onEvent, { type: "lock", at: event.at, tenant: context.tenant, event });
+  if (events.length === 0 || !context.service.options.hasHistory) return;
+  await (together ? writeTogether : write)(context, events);
 }
 
-async function write(realm: Realm, events: readonly Happened[]): Promise<void> {
-  const { tenant, onEvent } = realm;
+async function write(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
+  const { tenant, onEvent } = context;
   const at = Date.now();
   try {
-    await send(realm, events, at);
+    await send(context, events, at);
   } catch (error) {
-    renewals(realm.service).delete(realm.keys.events);
+    renewals(context.service).delete(context.keys.events);
     const reason = databaseProblem(error).message;
     notify(onEvent, { type: "trouble", at, during: "recording", reason, tenant });
   }
 }
 
 /** An expiry can be reported twice: by a check of the history, and by its holder, if that was only frozen. */
-async function withoutKnownLosses(realm: Realm, events: readonly Happened[]): Promise<readonly Happened[]> {
-  const { service } = realm;
+async function withoutKnownLosses(
+  context: TenantContext,
+  events: readonly NewEvent[],
+): Promise<readonly NewEvent[]> {
+  const { service } = context;
   const losses = events.filter(
     ({ type, holder }) => holder !== undefined && (type === "expired" || type === "lost"),
   );
   if (losses.length === 0 || !service.options.hasHistory) return events;
-  const { losses: prefix } = realm.keys;
-  const pipeline = service.redis.pipeline();
+  const { losses: prefix } = context.keys;
+  const pipeline = context.db.redis.pipeline();
   for (const { holder, name } of losses)
     pipeline.set(`${prefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_KNOWN_MS });
   // If the database does not answer, `onEvent` still gets the event.
@@ -125,11 +131,11 @@ async function withoutKnownLosses(realm: Realm, events: readonly Happened[]): Pr
 }
 
 /** Uses a pipeline, which is billed one command less than a script. */
-async function send(realm: Realm, events: readonly Happened[], now: number): Promise<void> {
-  const { service, keys, tenant } = realm;
+async function send(context: TenantContext, events: readonly NewEvent[], now: number): Promise<void> {
+  const { service, keys } = context;
   const history = service.options.history;
-  const pipeline = service.redis.pipeline();
-  const add = (key: string, event: Happened, threshold: number) =>
+  const pipeline = context.db.redis.pipeline();
+  const add = (key: string, event: NewEvent, threshold: number) =>
     pipeline.xadd(
       key,
       "*",
@@ -138,23 +144,20 @@ async function send(realm: Realm, events: readonly Happened[], now: number): Pro
     );
   for (const event of events) add(keys.events, event, history.events);
   const losses = events.filter(({ type }) => LOSSES.has(type));
-  for (const event of losses) add(keys.latestLosses, event, MOST_LOSSES);
+  for (const event of losses) add(keys.latestLosses, event, MAX_LOSSES);
   if (losses.length > 0) pipeline.pexpire(keys.latestLosses, history.keepMs);
   // Only a notification. Followers read the stream, so that no event is missed or repeated.
   pipeline.publish(keys.events, "1");
   for (const [field, by] of increments(events)) pipeline.hincrby(keys.counters, field, by);
-  if (renewalIsDue(realm, keys.events, history.keepMs, now)) {
+  if (renewalIsDue(context, keys.events, history.keepMs, now)) {
     pipeline.xtrim(keys.events, { strategy: "MINID", exactness: "~", threshold: now - history.keepMs });
     for (const key of [keys.events, keys.counters]) pipeline.pexpire(key, history.keepMs);
-    if (tenant !== undefined) {
-      pipeline.zadd(tenantsKey(service), { score: now, member: tenant });
-      pipeline.pexpire(tenantsKey(service), history.keepMs);
-    }
   }
-  await pipeline.exec();
+  const inUse = events.filter(({ type }) => type === "acquired" || type === "queued").map(({ name }) => name);
+  await Promise.all([pipeline.exec(), noteUsage(context, inUse)]);
 }
 
-function renewalIsDue({ service }: Realm, key: string, keepMs: number, now: number) {
+function renewalIsDue({ service }: TenantContext, key: string, keepMs: number, now: number) {
   const known = renewals(service);
   const last = known.get(key);
   if (last !== undefined && now - last < Math.min(RENEWED_MS, keepMs / 10)) return false;
@@ -162,44 +165,45 @@ function renewalIsDue({ service }: Realm, key: string, keepMs: number, now: numb
   return true;
 }
 
-interface Batch {
-  events: Happened[];
+interface Unwritten {
+  events: NewEvent[];
   /** When the current writer began its latest write; 0 without a writer. */
   writingSince: number;
 }
 
 const PAUSE_MS = 50;
-const MOST_AT_ONCE = 200;
+const MAX_AT_ONCE = 200;
 /** The most events to keep while the database is unavailable. The oldest are dropped first. */
-const MOST_KEPT = 10_000;
-/** How long one request writes for the others. Edge runtimes end background work 30 s after a response. */
+const MAX_KEPT = 10_000;
+/** How many times one request writes for the others. Edge runtimes limit its requests and its time. */
+const WRITES_PER_TURN = 20;
 const TURN_MS = 5000;
 /** A writer that takes longer was ended by its runtime. */
-const LONGEST_WRITE_MS = 15_000;
+const MAX_WRITE_MS = 15_000;
 
-const batches = /* @__PURE__ */ mapPerService<Batch>(1000);
+const unwrittenEvents = /* @__PURE__ */ mapPerService<Unwritten>(1000);
 
 /**
  * The first event is written at once; those that arrive meanwhile follow in the next write. So a busy service sends
  * some writes per second. Requests share only the events, not the I/O, which edge runtimes do not allow: one writes for all.
  */
-async function writeTogether(realm: Realm, events: readonly Happened[]): Promise<void> {
-  const { service, tenant = "" } = realm;
-  const all = batches(service);
-  const batch: Batch = all.get(tenant) ?? { events: [], writingSince: 0 };
-  all.set(tenant, batch);
-  batch.events.push(...events);
-  if (batch.events.length > MOST_KEPT) batch.events.splice(0, batch.events.length - MOST_KEPT);
+async function writeTogether(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
+  const { service, tenant = "" } = context;
+  const all = unwrittenEvents(service);
+  const unwritten: Unwritten = all.get(tenant) ?? { events: [], writingSince: 0 };
+  all.set(tenant, unwritten);
+  unwritten.events.push(...events);
+  if (unwritten.events.length > MAX_KEPT) unwritten.events.splice(0, unwritten.events.length - MAX_KEPT);
   const began = Date.now();
-  if (began - batch.writingSince < LONGEST_WRITE_MS) return;
+  if (began - unwritten.writingSince < MAX_WRITE_MS) return;
 
-  while (batch.events.length > 0 && Date.now() - began < TURN_MS) {
-    batch.writingSince = Date.now();
-    await write(realm, batch.events.splice(0, MOST_AT_ONCE));
-    if (batch.events.length > 0 && batch.events.length < MOST_AT_ONCE)
+  for (let i = 0; i < WRITES_PER_TURN && unwritten.events.length > 0 && Date.now() - began < TURN_MS; i++) {
+    unwritten.writingSince = Date.now();
+    await write(context, unwritten.events.splice(0, MAX_AT_ONCE));
+    if (unwritten.events.length > 0 && unwritten.events.length < MAX_AT_ONCE)
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
-  batch.writingSince = 0;
+  unwritten.writingSince = 0;
   // Otherwise these events would wait for the next request, which may be a long time away.
-  while (batch.events.length > 0) await write(realm, batch.events.splice(0, MOST_AT_ONCE));
+  await Promise.all(inParts(unwritten.events.splice(0), MAX_AT_ONCE).map((rest) => write(context, rest)));
 }

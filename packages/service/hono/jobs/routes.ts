@@ -1,3 +1,4 @@
+import type { Store } from "../../../sdk/core/index.ts";
 import {
   type CronCommands,
   jobStatus,
@@ -9,20 +10,29 @@ import {
 import type { JobHistoryBody, JobPageBody, RunManyAgainAnswer } from "../../protocol/index.ts";
 import { audit } from "../accounts/audit.ts";
 import { checkName, mayName } from "../accounts/rights.ts";
-import type { ServiceContext } from "../context.ts";
-import { within } from "../locks/connection.ts";
-import type { Handlers } from "../mount.ts";
+import type { Handlers, ServiceContext } from "../instance/context.ts";
+import { timeLimits } from "../instance/limits.ts";
+import { tenantContext } from "../instance/tenant.ts";
+import { noteInUse } from "../locks/usage.ts";
 import { unprocessable } from "../problem.ts";
 
 /** A key can use a task if its prefixes allow the name of the task's lock (`cron:<job>…`, `once:<key>`). */
 export const jobHandlers = {
   beginTask: async (c, { body }) => {
     checkName(c, taskLock(body.task));
-    return c.json(await commandsOf(c).begin(body as Parameters<CronCommands["begin"]>[0], within()), 200);
+    return c.json(
+      await cronCommands(c).begin(body as Parameters<CronCommands["begin"]>[0], timeLimits()),
+      200,
+    );
   },
   finishTask: async (c, { body }) => {
     checkName(c, taskLock(body.task));
-    return c.json(await commandsOf(c).finish(body as Parameters<CronCommands["finish"]>[0], within()), 200);
+    // Metrics and alerts cover the tenants that are known.
+    if ("job" in body.task && c.var.principal.tenant !== undefined) noteInUse(c, []);
+    return c.json(
+      await cronCommands(c).finish(body as Parameters<CronCommands["finish"]>[0], timeLimits()),
+      200,
+    );
   },
   lookAtTasks: async (c, { body: { tasks, results } }) => {
     for (const task of tasks) checkName(c, taskLock(task));
@@ -30,19 +40,22 @@ export const jobHandlers = {
     const jobs = tasks.map((task) => JSON.stringify("once" in task ? [task.once] : task.job));
     if (new Set(jobs).size > 1)
       throw unprocessable([{ field: "tasks", detail: "must all belong to one job." }]);
-    return c.json(await commandsOf(c).look({ tasks, results }, within()), 200);
+    return c.json(await cronCommands(c).look({ tasks, results }, timeLimits()), 200);
   },
   job: async (c, { params: { job }, query: { limit } }) => {
-    checkName(c, lockOf(job));
-    const history = await commandsOf(c).history({ job, limit }, within());
+    checkName(c, jobPrefix(job));
+    const history = await cronCommands(c).history({ job, limit }, timeLimits());
     const missed = missedTimes(history).map(Number);
-    return c.json({ ...history, ...dueOf({ job, ...history }), missed } as JobHistoryBody, 200);
+    return c.json({ ...history, ...describeStatus({ job, ...history }), missed } as JobHistoryBody, 200);
   },
   jobs: async (c, { query: { prefix = "", cursor = "0", limit } }) => {
-    const page = await commandsOf(c).jobs({ prefix, cursor, limit }, within());
-    const jobs = page.jobs.filter(({ job }) => mayName(c.get("principal"), lockOf(job)));
+    const page = await cronCommands(c, tenantContext(c).db.store).jobs(
+      { prefix, cursor, limit },
+      timeLimits(),
+    );
+    const jobs = page.jobs.filter(({ job }) => mayName(c.get("principal"), jobPrefix(job)));
     const answer = {
-      jobs: jobs.map((job) => ({ ...job, ...dueOf(job) })),
+      jobs: jobs.map((job) => ({ ...job, ...describeStatus(job) })),
       ...(page.cursor !== "0" && { cursor: page.cursor }),
     };
     return c.json(answer as JobPageBody, 200);
@@ -60,17 +73,17 @@ export const jobHandlers = {
   },
 } satisfies Partial<Handlers>;
 
-function commandsOf({ var: { service, principal } }: ServiceContext): CronCommands {
-  return storeCommands(service.store, service.namespaceOf(principal));
+function cronCommands(c: ServiceContext, store: Store = c.var.service.store): CronCommands {
+  return storeCommands(store, c.var.service.namespaceOf(c.var.principal));
 }
 
-function dueOf(history: Parameters<typeof jobStatus>[0]) {
+function describeStatus(history: Parameters<typeof jobStatus>[0]) {
   const { nextAt, overdue, state, error } = jobStatus(history);
   return { nextAt: nextAt?.getTime() ?? null, overdue, state, error };
 }
 
 /** Returns the prefix of the names of all the job's locks. */
-function lockOf(job: string): string {
+function jobPrefix(job: string): string {
   return taskLock({ job, occurrence: "" });
 }
 
@@ -80,7 +93,12 @@ async function reopen(
   reason: string | undefined,
 ): Promise<RunManyAgainAnswer["runs"][number]["state"]> {
   const { service, principal } = c.var;
-  const state = await reopenTask(service.store, service.namespaceOf(principal), task, within());
+  const state = await reopenTask(
+    tenantContext(c).db.store,
+    service.namespaceOf(principal),
+    task,
+    timeLimits(),
+  );
   if (state === "reopened") audit(c, { action: "job-reopened", target: taskLock(task), reason });
   return state;
 }

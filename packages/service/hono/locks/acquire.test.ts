@@ -55,7 +55,7 @@ test("a repeated request that finds a grant from the queue gets the full lease t
   expect(lease).toMatchObject({ owner: ask.owner, remainingMs: 20_000 });
 });
 
-test("a repeated request that may wait gets the rest of its lease, which the service does not renew by itself", async () => {
+test("a repeated request that may wait gets the whole lease again, which the service does not renew by itself", async () => {
   const { path } = newLock();
   const body = { attemptId: newToken(), waitMs: 1000, ttlMs: 1500 };
   const first = (await post(`${path}/acquire`, body)).json.lease;
@@ -63,9 +63,9 @@ test("a repeated request that may wait gets the rest of its lease, which the ser
   // Waits for all background work of the request.
   const { lease } = (await complete(service.app, "POST", `${path}/acquire`, { body })).json;
   expect(lease).toMatchObject({ owner: first.owner, fence: first.fence });
-  expect(lease.remainingMs).toBeLessThan(1250);
+  expect(lease.remainingMs).toBeGreaterThan(1250);
   const { holders } = (await look(path)).json;
-  expect(holders[0].expiresAt).toBeLessThan(first.expiresAt + 200);
+  expect(holders[0].expiresAt).toBeLessThan(lease.expiresAt + 200);
 });
 
 test("wake-ups fail with a problem if the database is down or the latch is not allowed", async () => {
@@ -116,9 +116,9 @@ test("inQueue and withdraw need both attemptId and owner, and the header must ag
 test("after waitMs a waiter gets its position, and a long queue refuses it", async () => {
   const { path } = newLock();
   await post(`${path}/acquire`, { waitMs: 0 });
-  const gaveUp = await post(`${path}/acquire`, { waitMs: 100 });
-  expectProblem(gaveUp, 409, "held");
-  expect(gaveUp.json.position).toBe(1);
+  const recordEnd = await post(`${path}/acquire`, { waitMs: 100 });
+  expectProblem(recordEnd, 409, "held");
+  expect(recordEnd.json.position).toBe(1);
   await post(`${path}/acquire`, own());
   for (const more of [{ waitMs: 3000 }, own()])
     expectProblem(await post(`${path}/acquire`, { ...more, maxWaiters: 1 }), 409, "queue-full");

@@ -11,13 +11,14 @@ import type { QueuedAnswer } from "../../protocol/index.ts";
 import { nameInMetadata } from "../../protocol/plain.ts";
 import { audit } from "../accounts/audit.ts";
 import { checkName, checkTtl, needScope } from "../accounts/rights.ts";
-import { leaveTo, type ServiceContext } from "../context.ts";
+import { inBackground } from "../context.ts";
 import { attemptHash } from "../digest.ts";
 import { type Recorded, record } from "../history/record.ts";
-import type { Handler } from "../mount.ts";
+import type { Handler, ServiceContext } from "../instance/context.ts";
+import { MAX_CANCEL_MS, timeLimits } from "../instance/limits.ts";
 import { Problem } from "../problem.ts";
 import { completeClaim, isNamed, newClaim } from "./claim.ts";
-import { connectionOf, holdersOf, LONGEST_UNDO_MS, locksOwnedBy, outageOf, within } from "./connection.ts";
+import { connect, locksOwnedBy, readHolders } from "./connection.ts";
 import { clientGone, deliver, unlessStopping } from "./delivery.ts";
 import {
   type AcquireAllBody,
@@ -32,6 +33,8 @@ import {
   severalLocks,
   tooLong,
 } from "./lock-request.ts";
+import { getOutage } from "./outage.ts";
+import { noteGrant } from "./usage.ts";
 
 export const acquire: Handler<"acquire"> = async (c, { params: { name }, body }) => {
   checkTimes(c, body);
@@ -64,13 +67,13 @@ async function take(c: ServiceContext, request: LockRequest, claim: Claim, waits
 
   const { ttlMs, claimMs } = body;
   const { rows, claim: owned, contendedMs: waitedMs, before = [] } = granted;
-  const { commands } = connectionOf(c);
+  const { commands } = connect(c);
   let { remainingMs } = granted;
   // A grant from the queue lasts one claim window until it is confirmed. Confirm it here, unless the client waits by
   // itself and does that.
   if (!inQueue && remainingMs <= claimMs && ttlMs > claimMs) {
     const leases = rows.map((row) => ({ ...owned, name: row.name, ttlMs }));
-    remainingMs = Math.min(...(await commands.extend(leases, within(ttlMs))));
+    remainingMs = Math.min(...(await commands.extend(leases, timeLimits(ttlMs))));
   }
   if (remainingMs <= 0) throw ended(name, named);
   if (before.length > 0) audit(c, { action: "lock-stolen", target: name });
@@ -82,12 +85,17 @@ async function take(c: ServiceContext, request: LockRequest, claim: Claim, waits
   const events = (type: "acquired" | "withdrawn") =>
     rows.map((row) => ({ ...row, type, kind, mode, attempt, holderName, expiresAt, waitedMs }));
   record(c, [...before, ...events("acquired")]);
+  noteGrant(
+    c,
+    rows.map((row) => row.name),
+    ttlMs,
+  );
   // If the client knows the attempt's id, it can retry after a broken connection and get its lease. Otherwise nobody
   // can.
   if (named) return c.json({ lease }, 200);
   return deliver(c, lease, async () => {
     record(c, events("withdrawn"));
-    await commands.release(rows, owned, within());
+    await commands.release(rows, owned, timeLimits());
   });
 }
 
@@ -102,7 +110,7 @@ export const withdrawAll: Handler<"withdrawAll"> = async (c, { body }) => {
 
 async function undo(c: ServiceContext, { body, targets }: LockRequest): Promise<Response> {
   const claim = await completeClaim(c, body);
-  await connectionOf(c).commands.takeBack(targets, claim, acquireFields(body), within());
+  await connect(c).commands.takeBack(targets, claim, acquireFields(body), timeLimits());
   record(
     c,
     targets.map(({ name, kind, mode }) => ({ type: "withdrawn", name, attempt: claim.attempt, kind, mode })),
@@ -132,19 +140,19 @@ async function acquireAtOnce(
   const [{ name, kind, mode }] = targets;
   const { ttlMs } = body;
   const { attempt } = claim;
-  const { commands } = connectionOf(c);
+  const { commands } = connect(c);
   const stolenFrom = steals ? await othersHolding(c, name, attempt) : [];
 
   let tries = 0;
   // A request without a reply may still be executed later. Its effects are undone after the response.
   const undo = () =>
-    createCleanUp({ clock: systemClock, background: leaveTo(c) }).add(
-      Math.min(ttlMs, LONGEST_UNDO_MS),
+    createCleanUp({ clock: systemClock, background: inBackground(c) }).add(
+      Math.min(ttlMs, MAX_CANCEL_MS),
       [],
       (run) => commands.takeBack(targets, claim, acquireFields(body), run),
     );
-  const run = { ...within(ttlMs), onSend: () => tries++ };
-  const reply = await outageOf(c.get("service"))
+  const run = { ...timeLimits(ttlMs), onSend: () => tries++ };
+  const reply = await getOutage(c.get("service"))
     .watch(() => request.tryOnce(commands, claim, run))
     .catch((error) => {
       if (tries > 0) void undo();
@@ -180,7 +188,7 @@ async function acquireAtOnce(
 /** The store does not return whose leases a steal has ended, so this is the state just before. */
 async function othersHolding(c: ServiceContext, name: string, attempt: string) {
   const own = await attemptHash(attempt);
-  return (await holdersOf(c, name))
+  return (await readHolders(c, name))
     .filter(({ hash }) => hash !== own)
     .map(({ hash: holder, fence, mode }) => ({
       holder,
@@ -211,7 +219,7 @@ async function acquireInTurn(
   });
   const workedMs = () => Math.floor(performance.now() - c.get("arrivedAt"));
   const contendedMs = () => (contended ? workedMs() : 0);
-  const gaveUp = (type: "timed-out" | "withdrawn") =>
+  const recordEnd = (type: "timed-out" | "withdrawn") =>
     record(
       c,
       targets.map(({ name, kind, mode }) => ({ type, name, kind, mode, attempt, waitedMs: contendedMs() })),
@@ -228,7 +236,7 @@ async function acquireInTurn(
     renew: false,
   });
   // After a disconnect the runtime may end the request, but the clean-up must finish.
-  leaveTo(c)(acquiring);
+  inBackground(c)(acquiring);
   try {
     const lease = (await unlessStopping(c, acquiring)) as HeldLease;
     const remainingMs = lease.remainingMs();
@@ -248,11 +256,11 @@ async function acquireInTurn(
       throw error;
     }
     if (client?.aborted) {
-      gaveUp("withdrawn");
+      recordEnd("withdrawn");
       return clientGone();
     }
     if (error instanceof LockTimeoutError) {
-      gaveUp("timed-out");
+      recordEnd("timed-out");
       throw tooLong(request, error, storeTime());
     }
     const hasEnded = error instanceof HoldfastError && error.code === "attempt-ended";

@@ -1,10 +1,11 @@
 import { base64url } from "jose";
 import type { Claim } from "../../../sdk/core/commands/index.ts";
 import { token } from "../../protocol/index.ts";
-import type { ServiceContext } from "../context.ts";
 import { digest, randomToken } from "../digest.ts";
-import { clientOwner } from "../nodes.ts";
-import type { Principal } from "../options.ts";
+import type { ServiceContext } from "../instance/context.ts";
+import { clientOwner } from "../instance/nodes.ts";
+import { isElection } from "../inventory/seen-lock.ts";
+import type { Principal } from "../options/options.ts";
 import { unprocessable } from "../problem.ts";
 import { check } from "../validate.ts";
 
@@ -72,11 +73,6 @@ function agree(inBody: string | undefined, inHeader: string | undefined): string
  * operator's ids are stored unchanged.
  */
 const BOUND = /^hf\.[\w-]{16}\.[\w-]{22}$/;
-
-/** Whether it is a candidacy: its lock is held for as long as the leader lives, while candidates wait. */
-export function isElection(attempt: string | undefined): boolean {
-  return /^(hf\.[\w-]{16}\.election-|election:)/.test(attempt ?? "");
-}
 
 /** For requests that need no owner token: acquire, withdraw, count down. */
 async function boundAttempt({ via, tenant, id }: Principal, attemptId: string): Promise<string> {

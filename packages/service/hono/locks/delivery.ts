@@ -1,8 +1,9 @@
-import { sleep, systemClock } from "../../../sdk/core/clock.ts";
 import { onAbort } from "../../../sdk/core/commands/index.ts";
 import type { LeaseBody } from "../../protocol/index.ts";
-import { leaveTo, type ServiceContext } from "../context.ts";
+import { inBackground } from "../context.ts";
+import type { ServiceContext } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
+import { pause } from "../timing.ts";
 
 /** The status for a client that has disconnected, as in nginx. It appears only in logs. */
 const CLIENT_GONE = 499;
@@ -18,13 +19,13 @@ const NOTICED_MS = 40;
 export function deliver(c: ServiceContext, lease: LeaseBody, release: () => Promise<unknown>): Response {
   const { signal } = c.req.raw;
   if (signal.aborted) {
-    leaveTo(c)(release());
+    inBackground(c)(release());
     return clientGone();
   }
   const answer = { lease };
   if (performance.now() - c.get("arrivedAt") < YOUNG_MS) return c.json(answer, 200);
   const bytes = new TextEncoder().encode(JSON.stringify(answer));
-  return c.body(lastByteLater(bytes, signal, leaveTo(c), release), 200, {
+  return c.body(lastByteLater(bytes, signal, inBackground(c), release), 200, {
     "content-type": "application/json",
   });
 }
@@ -56,11 +57,6 @@ function lastByteLater(
     },
     cancel: () => disconnected.abort(),
   });
-}
-
-/** Ends early if the signal aborts. */
-export function pause(ms: number, signal: AbortSignal): Promise<void> {
-  return sleep(systemClock, ms, signal).catch(() => {});
 }
 
 export function stopping(): Problem {

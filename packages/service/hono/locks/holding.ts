@@ -1,28 +1,29 @@
-import { streamSSE } from "hono/streaming";
-import { type Claim, latchNameOf, READ_WRITE_CAPACITY } from "../../../sdk/core/commands/index.ts";
+import { type Claim, READ_WRITE_CAPACITY } from "../../../sdk/core/commands/index.ts";
 import { LockLostError } from "../../../sdk/core/index.ts";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/rights.ts";
-import type { ServiceContext } from "../context.ts";
 import { attemptHash } from "../digest.ts";
 import { type Recorded, record } from "../history/record.ts";
-import type { Handler } from "../mount.ts";
+import type { Handler, ServiceContext } from "../instance/context.ts";
+import { timeLimits } from "../instance/limits.ts";
 import { Problem } from "../problem.ts";
 import { callName, heldClaim } from "./claim.ts";
-import { connectionOf, holdersOf, within } from "./connection.ts";
+import { connect, readHolders } from "./connection.ts";
 import { leaseBody } from "./lock-request.ts";
+import { noteInUse } from "./usage.ts";
 
 export const extend: Handler<"extend"> = async (c, { params: { name }, body }) => {
   const { ttlMs, waitedMs } = body;
   checkTtl(c, ttlMs);
-  const { commands } = connectionOf(c);
+  const { commands } = connect(c);
   const claim = await heldClaim(c, body);
-  const [remainingMs = 0] = await commands.extend([{ ...claim, name, ttlMs }], within(ttlMs));
+  const [remainingMs = 0] = await commands.extend([{ ...claim, name, ttlMs }], timeLimits(ttlMs));
   const held = remainingMs > 0 ? await known(c, name, claim, body.fence, body.mode) : undefined;
   if (!held) {
     record(c, { type: "lost", name, attempt: claim.attempt, fence: body.fence });
     throw new LockLostError(name, body.fence ?? 0, "taken");
   }
+  noteInUse(c, [name]);
   const lease = leaseBody({
     rows: [{ name, fence: held.fence }],
     claim,
@@ -49,7 +50,7 @@ async function known(
 ): Promise<{ fence: number; mode: LeaseBody["mode"] } | undefined> {
   if (fence !== undefined) return { fence, mode };
   const hash = await attemptHash(claim.attempt);
-  return (await holdersOf(c, name)).find((holder) => holder.hash === hash);
+  return (await readHolders(c, name)).find((holder) => holder.hash === hash);
 }
 
 export const release: Handler<"release"> = (c, { params: { name }, body }) =>
@@ -71,7 +72,7 @@ async function releaseLeases(
   const wasExpired = hasExpired();
   const claim = await heldClaim(c, body);
   const rows = leases.map(({ name, fence = 0 }) => ({ name, fence }));
-  const released = await connectionOf(c).commands.release(rows, claim, within());
+  const released = await connect(c).commands.release(rows, claim, timeLimits());
   const outcome = wasExpired || (!released && hasExpired()) ? "expired" : released ? "released" : "lost";
   record(
     c,
@@ -94,7 +95,7 @@ export const convert: Handler<"convert"> = async (c, { params: { name }, body })
   const { fence, mode } = body;
   const claim = await heldClaim(c, body);
   const weight = mode === "exclusive" ? READ_WRITE_CAPACITY : 1;
-  const reply = await connectionOf(c).commands.convert(name, claim, fence, mode, weight, within());
+  const reply = await connect(c).commands.convert(name, claim, fence, mode, weight, timeLimits());
   const event = { name, attempt: claim.attempt, kind: "readwrite", mode } as const;
   if (reply.status === "converted") {
     record(c, { ...event, type: "converted", fence: reply.fence });
@@ -115,7 +116,11 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
     leases.map(async ({ name, ttlMs, ...held }) => ({ ...(await heldClaim(c, held)), name, ttlMs })),
   );
   const soonest = Math.min(...leases.map(({ ttlMs }) => ttlMs));
-  const remainingMs = await connectionOf(c).commands.extend(rows, within(soonest));
+  const remainingMs = await connect(c).commands.extend(rows, timeLimits(soonest));
+  noteInUse(
+    c,
+    leases.filter((_, i) => remainingMs[i]).map(({ name }) => name),
+  );
   const now = Date.now();
   record(
     c,
@@ -136,45 +141,6 @@ export const countDown: Handler<"countDown"> = async (
 ) => {
   // Without an attempt id, the store only reads the latch.
   const attempt = n === 0 ? "" : await callName(c, attemptId);
-  const remaining = await connectionOf(c).commands.latch(name, { count, keepMs, attempt, n }, within());
+  const remaining = await connect(c).commands.latch(name, { count, keepMs, attempt, n }, timeLimits());
   return c.json({ remaining } satisfies CountDownAnswer, 200);
-};
-
-/** Proxies close streams that are silent for too long. */
-const ALIVE_EVERY_MS = 15_000;
-/** The most messages to buffer for a client that does not read. */
-const MOST_UNSENT = 1000;
-
-/** `POST /v1/wake-ups`: forwards the messages of a channel in the store, while both connections last. */
-export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
-  // The name of a waiter's channel is secret. That of a latch's channel contains the latch's name, which needs a check.
-  const latch = latchNameOf(channel);
-  if (latch !== undefined) checkName(c, latch);
-  const { subscribe } = connectionOf(c);
-  if (!subscribe)
-    throw new Problem(
-      "invalid-argument",
-      "These locks are on several nodes, which have no channels. Repeat the acquire after retryInMs.",
-    );
-  const end = new AbortController();
-  const stop = () => end.abort();
-  const ending = AbortSignal.any([c.req.raw.signal, end.signal]);
-  // Buffer messages until the stream has begun.
-  const bufferedMessages: string[] = [];
-  let forward = (message: string): void => void bufferedMessages.push(message);
-  const { closed } = await subscribe(channel, (message) => forward(message), ending);
-  return streamSSE(c, async (stream) => {
-    stream.onAbort(stop);
-    let unsent = 0;
-    const send = (event: string, data: string) => {
-      if (++unsent > MOST_UNSENT) stop();
-      void stream.writeSSE({ event, data }).then(() => unsent--, stop);
-    };
-    forward = (message) => send("wake-up", message);
-    send("open", "");
-    for (const message of bufferedMessages.splice(0)) forward(message);
-    const alive = setInterval(() => void stream.write(": alive\n\n").catch(stop), ALIVE_EVERY_MS);
-    await closed;
-    clearInterval(alive);
-  });
 };

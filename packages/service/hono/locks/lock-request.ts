@@ -18,8 +18,8 @@ import {
   type LockTimeoutError,
 } from "../../../sdk/core/index.ts";
 import type { LeaseBody, routes } from "../../protocol/index.ts";
-import { held } from "../errors.ts";
-import type { Input } from "../mount.ts";
+import type { Input } from "../instance/context.ts";
+import { held } from "../instance/errors.ts";
 import type { Problem } from "../problem.ts";
 
 export type AcquireBody = Input<typeof routes.acquire>["body"];

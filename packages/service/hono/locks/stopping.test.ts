@@ -1,7 +1,7 @@
 import type { Hono } from "hono";
 import { expect, test, vi } from "vitest";
-import type { ServiceEvent } from "../history/event.ts";
-import { lockService } from "../service.ts";
+import { lockService } from "../app/lock-service.ts";
+import type { ServiceEvent } from "../options/events.ts";
 import { expectProblem, OPERATOR, send, testService, waitingFor } from "../test-service.ts";
 
 const service = testService();

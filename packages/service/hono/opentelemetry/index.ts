@@ -8,7 +8,7 @@ import {
   type Tracer,
   trace,
 } from "@opentelemetry/api";
-import type { RequestEvent, ServiceEvent } from "../history/event.ts";
+import type { RequestEvent, ServiceEvent } from "../options/events.ts";
 
 /** The meter and the tracer of a service. Both are optional. */
 export interface OpenTelemetryOptions {

@@ -71,7 +71,7 @@ test("waiters that are gone are not counted: their client has no subscription, o
   const waiting = alive.acquire("stuck", { waitMs: 3_600_000, signal: leaving.signal }).catch(() => {});
   const queue = async () => (await list(app, "sort=waiting")).locks[0];
   await vi.waitFor(async () => expect((await queue())?.waiting).toBe(3), SOON);
-  expect(await queue()).not.toHaveProperty("gone");
+  expect((await queue())?.gone).toBe(0);
 
   await queuedEarlier(`${options.namespace}:{stuck}`, 120_000);
   const { waiters } = await app.call<InspectionBody>("GET", "/v1/locks/stuck");
@@ -176,7 +176,12 @@ test("lists are sorted across pages by name, queue, hold or expiry, and can be f
   const plain = (await list(app, "prefix=b")).locks[0];
   expect(row).toMatchObject({
     ...plain,
-    holder: { ...plain?.holder, since: expect.any(Number), expiresAt: expect.any(Number) },
+    holder: {
+      ...plain?.holder,
+      since: expect.any(Number),
+      renewedAt: expect.any(Number),
+      expiresAt: expect.any(Number),
+    },
   });
 });
 

@@ -1,6 +1,6 @@
-import type { JwtIssuer } from "../accounts/jwt-options.ts";
-import { jsonLogs } from "../history/event.ts";
-import type { LockServiceOptions } from "../options.ts";
+import { jsonLogs } from "../options/events.ts";
+import type { JwtIssuer } from "../options/jwt.ts";
+import type { LockServiceOptions } from "../options/options.ts";
 import { misconfigured } from "../problem.ts";
 
 /**

@@ -1,0 +1,44 @@
+import type { RunOptions, Store } from "../../core/index.ts";
+import { TASK_LIMITS } from "../check.ts";
+import type { RunRecord } from "../commands.ts";
+import { createReader, type RunScript } from "./job-histories.ts";
+import { createJobList } from "./job-list.ts";
+import type { FoundJob } from "./replies.ts";
+
+/** The list of jobs and a way to read them by name, for the lock service, which decides itself when to scan. */
+export function createJobOverview(store: Store, namespace: string) {
+  const run: RunScript = (script, keys, args, options) => store.run(script, keys, args.map(String), options);
+  const reader = createReader(store, namespace, undefined, run);
+  return {
+    list: createJobList(store, namespace, run),
+    read: (names: readonly string[], limit: number, options: RunOptions) =>
+      readJobs(reader, names, limit, options),
+  };
+}
+
+/** Returns each job with its latest `limit` runs, and with its latest run that was not skipped. */
+export async function readJobs(
+  reader: ReturnType<typeof createReader>,
+  names: readonly string[],
+  limit: number,
+  options: RunOptions,
+): Promise<FoundJob[]> {
+  const latest = await reader.jobs(names, limit, options);
+  // While a long run is busy, many deliveries are skipped. The run still shows how the job is.
+  const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(hasBegun));
+  const hiddenNames = hidden.map(({ job }) => job);
+  const whole = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);
+  return latest.map((job) => {
+    const begun = whole[hidden.indexOf(job)]?.runs.find(hasBegun);
+    return begun ? { ...job, runs: [...job.runs, begun] } : job;
+  });
+}
+
+/** Whether the job has any data. Of a job in a later format, only the name is known. */
+export function isThere(job: FoundJob): boolean {
+  return job.unknown || job.schedule !== null || job.runs.length > 0;
+}
+
+function hasBegun({ state }: RunRecord): boolean {
+  return state !== "skipped";
+}

@@ -1,0 +1,109 @@
+import type { LockEventBody } from "../../protocol/index.ts";
+import { latestEvents } from "../history/entries.ts";
+import { readNextExpiry } from "../history/position.ts";
+import { processHistory } from "../history/processing.ts";
+import { databaseProblem } from "../instance/database.ts";
+import type { TenantContext } from "../instance/tenant.ts";
+import { type AllJobs, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
+import { type AllLocks, readLocks } from "../inventory/locks.ts";
+import type { Scan } from "../inventory/scan.ts";
+import type { AlertsOptions } from "../options/alerts.ts";
+import { MAX_LOSSES, RECENT_MS } from "./changes.ts";
+import { type Check, HELD_MS, WAITED_MS } from "./problems.ts";
+import { latestFailure, type Plan } from "./schedule.ts";
+import { reportTrouble } from "./send.ts";
+
+/** The longest time between two checks of a tenant with locks in use. Without any, it is twice that. */
+const MAX_PAUSE_MS = 300_000;
+
+interface Task {
+  readonly scan: Scan;
+  readonly before: Plan | undefined;
+  readonly readsHistory: boolean;
+  readonly readsAllJobs: boolean;
+}
+
+/** Reads a tenant's locks, jobs and losses, and plans its next check. If one cannot be read, the others still count. */
+export async function checkTenant(
+  context: TenantContext,
+  alerts: AlertsOptions,
+  { scan, before, readsHistory, readsAllJobs }: Task,
+): Promise<{ readonly check: Check; readonly plan: Plan }> {
+  const { tenant } = context;
+  const checkedAt = Date.now();
+  const report = (error: unknown) => void reportTrouble(context, databaseProblem(error).message);
+  const [locks, jobs, history] = await Promise.all([
+    readLocks(context, scan).catch(report),
+    readJobs(context, scan, readsAllJobs ? JOBS_PACE.now : JOBS_PACE.alerts).catch(report),
+    readsHistory ? readLosses(context).catch(report) : { losses: [], nextAt: before?.historyAt },
+  ]);
+  if (locks?.allRead === false || jobs?.complete === false)
+    reportTrouble(context, "There are too many locks or jobs to check them all.");
+
+  const complete = { locks: locks?.allRead ?? false, jobs: jobs?.complete ?? false };
+  const losses = history?.losses ?? [];
+  const check = {
+    now: Date.now(),
+    tenant,
+    losses,
+    locks: locks?.locks ?? [],
+    jobs: jobs?.jobs ?? [],
+    complete,
+  };
+  const historyAt = history ? history.nextAt : 0;
+  const nextAt = Math.min(
+    locks ? nextCheckOfLocks(locks, alerts) : 0,
+    jobs ? nextCheckOfJobs(jobs) : 0,
+    historyAt ?? Infinity,
+    scan.complete ? Infinity : scan.nextAt,
+  );
+  return {
+    check,
+    plan: { tenant, checkedAt, nextAt, historyAt, failure: latestFailure(jobs?.failures ?? "") },
+  };
+}
+
+async function readLosses(
+  context: TenantContext,
+): Promise<{ losses: LockEventBody[]; nextAt: number | undefined }> {
+  if (!context.service.options.hasHistory) return { losses: [], nextAt: undefined };
+  const isBehind = await processHistory(context);
+  const [losses, expiresAt] = await Promise.all([
+    latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES),
+    readNextExpiry(context),
+  ]);
+  // Recent losses may be held back, to be reported together.
+  const hasRecent = losses.some(({ at }) => Date.now() - at < RECENT_MS);
+  return { losses, nextAt: isBehind || hasRecent ? 0 : expiresAt };
+}
+
+/** Returns when a hold or a wait becomes too long. One that begins after this check needs the same time to get there. */
+function nextCheckOfLocks(
+  { locks, readAt }: AllLocks,
+  { heldMs = HELD_MS, waitedMs = WAITED_MS }: AlertsOptions,
+): number {
+  const maxHeldMs = heldMs || Infinity;
+  const maxWaitedMs = waitedMs || Infinity;
+  const pauseMs = Math.min(maxHeldMs, maxWaitedMs, MAX_PAUSE_MS);
+  const limits = locks.flatMap(({ holder, waitingSince = Infinity }) => [
+    (holder?.since ?? Infinity) + maxHeldMs,
+    waitingSince + maxWaitedMs,
+  ]);
+  return earliest(
+    limits.filter((at) => at > readAt),
+    readAt + (locks.length > 0 ? pauseMs : 2 * pauseMs),
+  );
+}
+
+function nextCheckOfJobs({ jobs, readAt }: AllJobs): number {
+  // Without jobs, the checks of locks are frequent enough.
+  const allAt = jobs.length > 0 ? readAt + JOBS_PACE.alerts() : Infinity;
+  return earliest(
+    jobs.flatMap(({ checkAt }) => checkAt ?? []),
+    allAt,
+  );
+}
+
+function earliest(times: readonly number[], latest: number): number {
+  return times.reduce((first, at) => Math.min(first, at), latest);
+}

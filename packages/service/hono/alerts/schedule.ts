@@ -1,0 +1,85 @@
+import { failuresKey } from "../../../sdk/cron/store/keys.ts";
+import { awaitReply, readStored } from "../instance/database.ts";
+import { perService } from "../instance/service.ts";
+import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
+import { NOTE_EVERY_MS } from "../inventory/lock-index.ts";
+
+/**
+ * Decides which tenants need a check, with one command. A check stores when the next one is due. Before that time, only
+ * activity through the service or a failed job causes one. So all instances together do the work once.
+ */
+
+/** What a tenant's latest check has stored. Later versions may add fields. */
+export interface Plan {
+  /** Missing for the operator's own names. */
+  readonly tenant?: string | undefined;
+  readonly checkedAt: number;
+  readonly nextAt: number;
+  /** When the history may have a new loss without further activity. */
+  readonly historyAt?: number | undefined;
+  /** The latest noted failure of a job. */
+  readonly failure: string;
+}
+
+export interface Signals {
+  readonly readAt: number;
+  readonly plans: readonly Plan[];
+  /** The time of the latest activity through the service. */
+  readonly activeAt: number;
+  /** The tenants with a failure that their latest check did not know. */
+  readonly failed: ReadonlySet<string | undefined>;
+}
+
+const TTL_MS = 86_400_000;
+const REUSED_MS = 1000;
+/** Activity is noted only once a minute, and clocks differ a little. */
+const ACTIVE_MS = NOTE_EVERY_MS + 10_000;
+
+const latest = /* @__PURE__ */ perService((): { signals?: Signals } => ({}));
+
+/** `/healthz` calls this as its probe, so the check that follows it needs no command of its own. */
+export async function readSignals({ service, db }: TenantContext): Promise<Signals> {
+  const known = latest(service);
+  if (known.signals && Math.abs(Date.now() - known.signals.readAt) < REUSED_MS) return known.signals;
+  // An instance that does not know a tenant yet sees its failures from the next minute on.
+  const tenants = known.signals?.plans.map(({ tenant }) => tenant) ?? [undefined];
+  const { checks, activity } = sharedKeys(service);
+  const keys = tenants.map((tenant) => failuresKey(service.namespaceOf({ tenant })));
+  const [text, activeAt, ...failures] = await awaitReply(
+    db.redis.mget<(string | null)[]>(checks, activity, ...keys),
+  );
+  const plans = readStored<{ plans: Plan[] }>(text)?.plans ?? [];
+  const noted = new Map(tenants.map((tenant, i) => [tenant, latestFailure(failures[i] ?? "")]));
+  const failed = plans.filter(({ tenant, failure }) => (noted.get(tenant) ?? failure) !== failure);
+  known.signals = {
+    readAt: Date.now(),
+    plans,
+    activeAt: Number(activeAt ?? 0),
+    failed: new Set(failed.map(({ tenant }) => tenant)),
+  };
+  return known.signals;
+}
+
+export function latestFailure(failures: string): string {
+  return failures.split("\n", 1)[0] ?? "";
+}
+
+/** Whether there may have been activity since the check. */
+export function wasActive(plan: Plan | undefined, activeAt: number): boolean {
+  return plan === undefined || activeAt + ACTIVE_MS > plan.checkedAt;
+}
+
+export function isDue(plan: Plan | undefined, activeAt: number, { failed }: Signals): boolean {
+  return (
+    plan === undefined || plan.nextAt <= Date.now() || failed.has(plan.tenant) || wasActive(plan, activeAt)
+  );
+}
+
+export async function storePlans(
+  { service, db }: TenantContext,
+  signals: Signals,
+  plans: readonly Plan[],
+): Promise<void> {
+  latest(service).signals = { ...signals, plans, readAt: 0 };
+  await awaitReply(db.redis.set(sharedKeys(service).checks, JSON.stringify({ plans }), { px: TTL_MS }));
+}

@@ -1,0 +1,127 @@
+import { notify } from "../../../sdk/core/commands/index.ts";
+import { attemptHash } from "../digest.ts";
+import { awaitReply, readStored } from "../instance/database.ts";
+import { forTenant, type TenantContext } from "../instance/tenant.ts";
+import { isInside } from "../options/addresses.ts";
+import type { AlertsOptions, AlertWebhook } from "../options/alerts.ts";
+import { type Changes, findChanges, NOTHING, type Reported } from "./changes.ts";
+import { messageFor } from "./message.ts";
+import type { Check } from "./problems.ts";
+
+/** The requests to the database for sending, and for storing the plans. */
+export const SEND_REQUESTS = 4;
+/** How long an instance may take to send. If it crashes, another one sends the same afterwards. */
+const CLAIMED_MS = 30_000;
+const REPORTED_MS = 30 * 86_400_000;
+const TIMEOUT_MS = 10_000;
+/** Once a message has this many alerts, further tenants wait for the next one. */
+const FULL_MESSAGE = 100;
+
+type Sent = Pick<Changes, "alerts" | "resolved">;
+
+/** A tenant's check, and the key with what one webhook knows about that tenant. */
+interface Subject {
+  readonly check: Check;
+  readonly key: string;
+}
+
+export function reportTrouble({ onEvent, tenant }: TenantContext, reason: string): void {
+  notify(onEvent, { type: "trouble", at: Date.now(), during: "alerting", reason, tenant });
+}
+
+/** Sends each webhook one message with what it does not know yet. Returns the tenants with changes that are left. */
+export async function sendChanges(
+  own: TenantContext,
+  alerts: AlertsOptions,
+  checks: readonly Check[],
+): Promise<Set<string | undefined>> {
+  if (checks.length === 0) return new Set();
+  const ids = await Promise.all(
+    alerts.webhooks.map(async ({ url }) => (await attemptHash(url)).slice(0, 12)),
+  );
+  const left = alerts.webhooks.map((webhook, i) => {
+    const subjects = checks.map((check) => ({
+      check,
+      key: `${forTenant(own, check.tenant).keys.alerts}:${ids[i]}`,
+    }));
+    return sendTo(own, alerts, webhook, subjects);
+  });
+  return new Set((await Promise.all(left)).flat().map(({ check }) => check.tenant));
+}
+
+/** The first instance that claims a subject sends it. Returns the subjects that were not sent. */
+async function sendTo(
+  own: TenantContext,
+  alerts: AlertsOptions,
+  webhook: AlertWebhook,
+  subjects: readonly Subject[],
+) {
+  const { redis } = own.db;
+  const compare = ({ check }: Subject, text: unknown) =>
+    findChanges({ ...NOTHING, ...readStored<Reported>(text) }, check, alerts);
+  const stored = await awaitReply(redis.mget<unknown[]>(...subjects.map(({ key }) => key)));
+  const changed: Subject[] = [];
+  const chosen: Subject[] = [];
+  let count = 0;
+  for (const [i, subject] of subjects.entries()) {
+    const added = countChanges(compare(subject, stored[i]));
+    if (added === 0) continue;
+    changed.push(subject);
+    if (count < FULL_MESSAGE) chosen.push(subject);
+    count += added;
+  }
+
+  const claims = chosen.map(async (subject) => {
+    const claiming = redis
+      .pipeline()
+      .set(`${subject.key}:claim`, "1", { nx: true, px: CLAIMED_MS })
+      .get(subject.key);
+    const [claim, text] = await awaitReply(claiming.exec<[string | null, string | null]>());
+    // Another instance may have sent in the meantime.
+    return claim === null ? [] : [{ subject, ...compare(subject, text) }];
+  });
+  const claimed = (await Promise.all(claims)).flat();
+  if (claimed.length === 0) return changed;
+
+  const message = {
+    alerts: claimed.flatMap((one) => one.alerts),
+    resolved: claimed.flatMap((one) => one.resolved),
+  };
+  const failure =
+    countChanges(message) === 0
+      ? undefined
+      : await post(alerts, webhook, message).catch(({ name }: Error) => `did not answer (${name})`);
+  // Its URL is secret.
+  if (failure !== undefined)
+    reportTrouble(own, `Webhook ${alerts.webhooks.indexOf(webhook) + 1} ${failure}.`);
+  const sent = failure === undefined ? claimed : [];
+  const done = redis.pipeline();
+  for (const { subject, reported } of sent)
+    done.set(subject.key, JSON.stringify(reported), { px: REPORTED_MS });
+  await awaitReply(done.del(...claimed.map(({ subject }) => `${subject.key}:claim`)).exec());
+  return changed.filter((subject) => !sent.some((one) => one.subject === subject));
+}
+
+function countChanges({ alerts, resolved }: Sent): number {
+  return alerts.length + resolved.length;
+}
+
+/** Returns why the webhook has not accepted the message, if so. */
+async function post({ allowInside = false, resolve }: AlertsOptions, webhook: AlertWebhook, changes: Sent) {
+  const { hostname } = new URL(webhook.url);
+  if (!allowInside && resolve && (await resolve(hostname)).some(isInside))
+    return "leads into the network; set allowInside to allow that";
+  const sent = [...changes.alerts, ...changes.resolved.map(({ id }) => ({ id: `${id} resolved` }))];
+  const id = await attemptHash(sent.map((alert) => alert.id).join("\n"));
+  const { headers, body } = await messageFor(webhook, changes, id, Date.now());
+  const answer = await fetch(webhook.url, {
+    method: "POST",
+    headers,
+    body,
+    // A redirect could lead to any address.
+    redirect: "manual",
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  await answer.body?.cancel();
+  return answer.ok ? undefined : `answered HTTP ${answer.status}`;
+}

@@ -1,0 +1,61 @@
+import { PROBLEMS } from "../../protocol/index.ts";
+import type { ServiceApp } from "../instance/context.ts";
+
+const PATH = "/openapi.json";
+
+const INFO = {
+  title: "Holdfast",
+  version: "1",
+  description:
+    "Locks over HTTP. A lease lasts for a limited time. Its fencing token `fence` increases with each grant of a name, so that " +
+    "resources can refuse late writes. Errors are `application/problem+json` with a stable `code`. " +
+    "Names in paths are percent-encoded UTF-8, as encodeURIComponent returns them. Behind a proxy that changes paths, put " +
+    "`-` in the name's place, and the name into the query: `/v1/locks/-/acquire?name=a%2Fb`.",
+  license: { name: "MIT", identifier: "MIT" },
+};
+
+export function mountDocument(app: ServiceApp): void {
+  const registry = app.openAPIRegistry;
+  registry.registerComponent("securitySchemes", "key", {
+    type: "http",
+    scheme: "bearer",
+    description: "An API key, or the operator's key.",
+  });
+  registry.registerComponent("securitySchemes", "jwt", {
+    type: "http",
+    scheme: "bearer",
+    bearerFormat: "JWT",
+    description: "A token of one of the configured issuers.",
+  });
+  for (const [code, { status, title }] of Object.entries(PROBLEMS))
+    registry.registerComponent("examples", code, {
+      summary: title,
+      value: { type: `urn:holdfast:problem:${code}`, title, status, code, detail: `${title}.` },
+    });
+  let document: ReturnType<ServiceApp["getOpenAPI31Document"]> | undefined;
+  app.get(PATH, (c) => {
+    if (document === undefined) {
+      document = app.getOpenAPI31Document({ openapi: "3.1.0", info: INFO });
+      describeDefaults(document);
+    }
+    // The app may be mounted at a path of another app.
+    const base = c.req.path.slice(0, -PATH.length);
+    return c.json({ ...document, servers: [{ url: base || "/" }] });
+  });
+}
+
+/** Client generators treat fields with a `default` as required, so the defaults move to the descriptions. */
+function describeDefaults(schema: unknown): void {
+  if (typeof schema !== "object" || schema === null) return;
+  for (const [key, value] of Object.entries(schema)) {
+    const fields =
+      key === "properties" ? Object.values<{ default?: unknown; description?: string }>(value) : [];
+    for (const field of fields) {
+      if (field.default === undefined) continue;
+      const { description, default: usual } = field;
+      field.description = `${description ? `${description} ` : ""}Default: ${JSON.stringify(usual)}.`;
+      delete field.default;
+    }
+    describeDefaults(value);
+  }
+}

@@ -1,0 +1,142 @@
+import { OpenAPIHono } from "@hono/zod-openapi";
+import type { Context, Env, Hono, MiddlewareHandler } from "hono";
+import { cors } from "hono/cors";
+import { secureHeaders } from "hono/secure-headers";
+import { signedIn } from "../accounts/authenticate.ts";
+import type { ServiceApp, ServiceContext, ServiceEnv } from "../instance/context.ts";
+import { toProblem, unexpected } from "../instance/errors.ts";
+import { getService } from "../instance/service.ts";
+import { clientGone } from "../locks/delivery.ts";
+import type { LockServiceOptions } from "../options/options.ts";
+import { Problem } from "../problem.ts";
+import { drainRefusedBody, limitedBody } from "../validate.ts";
+import { mountDocument } from "./document.ts";
+import { answerUnknown, mountRoutes, refuseUnknown } from "./mount.ts";
+import { observed } from "./observe.ts";
+
+/** The paths of the service. Other paths belong to the app that it is mounted in. */
+const PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];
+const SIGNED_PATHS = ["/v1/*", "/metrics"];
+
+/**
+ * Creates the lock service as a Hono app, with all routes of the API. Serve it alone, or mount it:
+ * `app.route("/", lockService(options))`.
+ *
+ * @param options - The options, or a function that returns them for a request's context. Workers need that, since their
+ * bindings come with each request. Requests with equal options share what is created from them.
+ * @throws Problem `misconfigured` for invalid options. With a function, each request returns that error as a 503.
+ */
+export function lockService<E extends Env = Env>(
+  options: LockServiceOptions | ((c: Context<E>) => LockServiceOptions),
+): Hono<E> {
+  const optionsOf = typeof options === "function" ? options : () => options;
+  if (typeof options !== "function") getService(options);
+
+  const app = new OpenAPIHono<ServiceEnv>();
+  app.onError((error, c) => {
+    const problem = toProblem(error);
+    if (problem.code === "internal" && c.req.raw.signal.aborted) {
+      // The client has disconnected while it sent its body, which is no failure of the service.
+      c.error = undefined;
+      return clientGone();
+    }
+    // Otherwise the event has the reason.
+    if (problem.code === "internal" && !c.get("options")?.onEvent)
+      console.error(`${new Date().toISOString()} ${unexpected(error)}`);
+    return problem.toResponse();
+  });
+  app.notFound(refuseUnknown);
+  const prepare: MiddlewareHandler<ServiceEnv> = async (c, next) => {
+    c.set("arrivedAt", performance.now());
+    const serviceOptions = optionsOf(c as unknown as Context<E>);
+    c.set("options", serviceOptions);
+    c.set("service", getService(serviceOptions));
+    await next();
+  };
+  for (const path of PATHS)
+    app.use(
+      path,
+      drainRefusedBody,
+      securityHeaders(),
+      uncached,
+      prepare,
+      observed,
+      allowListedOrigins(),
+      wellFormedPath,
+    );
+  app.use("/livez", securityHeaders(), uncached);
+  for (const path of SIGNED_PATHS) app.use(path, signedIn, limitedBody);
+
+  mountRoutes(app);
+  mountDocument(app);
+
+  offerMethods(app);
+  for (const path of PATHS) app.all(path, answerUnknown);
+  return app as unknown as Hono<E>;
+}
+
+const uncached: MiddlewareHandler = async (c, next) => {
+  await next();
+  c.res.headers.set("cache-control", "no-store");
+};
+
+/** Refuses paths that are not UTF-8. Decoding them would map several URLs to the same name. */
+const wellFormedPath: MiddlewareHandler = async (c, next) => {
+  try {
+    if (c.req.url.includes("%")) decodeURIComponent(new URL(c.req.url).pathname);
+  } catch {
+    throw new Problem("malformed-path", "Percent-encode the name as UTF-8, as encodeURIComponent does.");
+  }
+  await next();
+};
+
+const YEAR_S = 31_536_000;
+
+/** API responses are data. If a browser displays one, it must not load, run or embed anything. */
+const always = {
+  contentSecurityPolicy: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] },
+  xFrameOptions: "DENY",
+  overwrite: false,
+};
+
+function securityHeaders(): MiddlewareHandler {
+  // Applies to this host only, without subdomains.
+  const https = secureHeaders({ ...always, strictTransportSecurity: `max-age=${YEAR_S}` });
+  const http = secureHeaders({ ...always, strictTransportSecurity: false });
+  return (c, next) => (c.req.url.startsWith("https:") ? https : http)(c, next);
+}
+
+/** Adds a 405 response for all other methods, to every path that the app has so far. */
+function offerMethods(app: ServiceApp): void {
+  const methods = new Map<string, Set<string>>();
+  for (const { method, path } of app.routes) {
+    if (method === "ALL") continue;
+    const known = methods.get(path) ?? new Set();
+    methods.set(path, known.add(method));
+    if (method === "GET") known.add("HEAD");
+  }
+  for (const [path, known] of methods) {
+    const allow = [...known].join(", ");
+    app.all(path, () => {
+      throw new Problem("method-not-allowed", `This path supports ${allow}.`, { headers: { allow } });
+    });
+  }
+}
+
+const DAY_S = 86_400;
+
+function allowListedOrigins(): MiddlewareHandler<ServiceEnv> {
+  const originsOf = (c: Context) => (c as ServiceContext).get("service").options.allowedOrigins ?? [];
+  // Any header may be sent. Tracing adds headers with many names, and none of them gives rights.
+  const listed = cors({
+    origin: (origin, c) =>
+      [origin, `${origin.replace(/:\d+$/, "")}:*`].some((one) => originsOf(c).includes(one))
+        ? origin
+        : undefined,
+    allowMethods: ["GET", "HEAD", "POST", "DELETE"],
+    // The pauses before a retry, and the reason for a refused key. Everything else is in the bodies.
+    exposeHeaders: ["Retry-After", "WWW-Authenticate", "RateLimit", "RateLimit-Policy"],
+    maxAge: DAY_S,
+  });
+  return (c, next) => (originsOf(c).length > 0 ? listed(c, next) : next());
+}

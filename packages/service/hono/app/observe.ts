@@ -1,0 +1,80 @@
+import type { MiddlewareHandler } from "hono";
+import { notify } from "../../../sdk/core/commands/index.ts";
+import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
+import { auditRefusal } from "../accounts/audit.ts";
+import { noteUse } from "../accounts/key-uses.ts";
+import { checkSometimes } from "../alerts/check.ts";
+import { matchedRoutes } from "../context.ts";
+import { processSometimes } from "../history/processing.ts";
+import type { ServiceContext, ServiceEnv } from "../instance/context.ts";
+import { toProblem, unexpected } from "../instance/errors.ts";
+import { tenantContext } from "../instance/tenant.ts";
+
+const MAX_NAME_LENGTH = 512;
+
+export const observed: MiddlewareHandler<ServiceEnv> = async (c, next) => {
+  await next();
+  if (c.get("service") !== undefined) auditRefusal(c);
+  // An instance that stops leaves this to the others, since it waits for its background work.
+  const isStopping = c.get("options")?.stopping?.aborted === true;
+  const { alerts } = c.get("options") ?? {};
+  if (c.get("service") !== undefined && alerts && !isStopping) checkSometimes(tenantContext(c), alerts);
+  if (c.get("principal") !== undefined && !isStopping) {
+    processSometimes(c);
+    noteUse(c);
+  }
+  const { onEvent } = c.get("options") ?? {};
+  if (onEvent === undefined) return;
+  const { code, message: reason } = describeFailure(c.error);
+  const requestInfo = {
+    at: Date.now(),
+    method: c.req.method,
+    route: findRoute(c),
+    principal: c.get("principal")?.id,
+    tenant: c.get("principal")?.tenant,
+  };
+  const answer = {
+    status: c.res.status,
+    durationMs: Math.round(performance.now() - c.get("arrivedAt")),
+    name: (c.get("name") ?? c.req.param("name"))?.slice(0, MAX_NAME_LENGTH),
+  };
+  notify(onEvent, {
+    type: "request",
+    ...requestInfo,
+    ...answer,
+    scheme: c.req.url.startsWith("https:") ? "https" : "http",
+    code,
+    traceparent: parseTraceparent(c.req.header("traceparent")),
+  });
+  if (code === "unauthorized" || code === "forbidden" || code === "rate-limited")
+    notify(onEvent, { type: "refused", ...requestInfo, ...answer, code, reason });
+  // Each waiter is refused when an instance stops, as intended.
+  if (code !== undefined && code !== "stopping" && PROBLEMS[code].status >= 500)
+    notify(onEvent, { type: "trouble", during: "request", ...requestInfo, ...answer, code, reason });
+};
+
+function describeFailure(error: Error | undefined): {
+  readonly code?: ProblemCode;
+  readonly message?: string;
+} {
+  if (error === undefined) return {};
+  const { code, message } = toProblem(error);
+  return { code, message: code === "internal" ? unexpected(error) : message };
+}
+
+/** Returns the route's pattern as in the API's description. It ends with `*` if no route matched. */
+function findRoute(c: ServiceContext): string {
+  const paths = matchedRoutes(c).map(({ path }) => path);
+  const exact = paths.find((candidate) => !candidate.endsWith("*"));
+  const path = exact ?? (paths[0] ?? "*").replace(/\/v1\/\*$/, (rest) => c.get("route") ?? rest);
+  return path.replace(/:(\w+)(?:\{[^}]*\})?/g, "{$1}");
+}
+
+/** Version, trace id, span id and flags, optionally with fields of later versions. Ids of zeros are invalid. */
+const TRACEPARENT = /^(?!ff)([\da-f]{2})-(?!0{32})[\da-f]{32}-(?!0{16})[\da-f]{16}-[\da-f]{2}(?=(-.*)?$)/;
+
+/** Reduced to the fields of version 00 (W3C Trace Context, "Versioning of traceparent"); undefined if malformed. */
+export function parseTraceparent(header = ""): string | undefined {
+  const [known, version, more] = TRACEPARENT.exec(header) ?? [];
+  return version === "00" && more !== undefined ? undefined : known;
+}

@@ -1,0 +1,50 @@
+import { storeConnection } from "../../../sdk/core/commands/index.ts";
+import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
+import type { TenantContext } from "../instance/tenant.ts";
+import { batchedLockStore } from "../instance/tenant.ts";
+import type { Hold, Holds } from "./holds.ts";
+import type { NewEvent } from "./record.ts";
+
+/** How many names one step checks for expired leases. The next step continues. */
+export const MAX_DUE = 50;
+
+/** Leases of crashed holders, whose end nobody reports. One that is still held was extended, which the history lacks. */
+export async function findExpired(
+  context: TenantContext,
+  open: ReadonlyMap<string, Holds>,
+  expiredBefore: number,
+) {
+  const isOver = ({ expiresAt }: Hold) => expiresAt <= expiredBefore;
+  const overdue = [...open].filter(([, holds]) => [...holds.values()].some(isOver));
+  const holds = new Map(open);
+  const expired: NewEvent[] = [];
+  await Promise.all(
+    overdue.slice(0, MAX_DUE).map(async ([name, before]) => {
+      const ends = await currentEnds(context, name);
+      const after = new Map<string, Hold>();
+      for (const [hash, hold] of before) {
+        const expiresAt = ends.get(hash);
+        if (expiresAt !== undefined) after.set(hash, { ...hold, expiresAt });
+        else if (isOver(hold) && ends.size < MAX_HOLDERS) expired.push(expiredEvent(name, hash, hold));
+        else after.set(hash, hold);
+      }
+      holds.set(name, after);
+    }),
+  );
+  return { holds, expired, more: overdue.length > MAX_DUE };
+}
+
+async function currentEnds(context: TenantContext, name: string): Promise<Map<string, number>> {
+  const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
+  const { holders, serverNow } = await commands.inspect(name, MAX_HOLDERS, timeLimits());
+  const ahead = Date.now() - serverNow;
+  return new Map(holders.map(({ hash, expiry }) => [hash, Math.floor(expiry + ahead)]));
+}
+
+function expiredEvent(name: string, holder: string, hold: Hold): NewEvent {
+  const { ttlMs: _, overAt = Number.POSITIVE_INFINITY, ...lease } = hold;
+  const { fence, expiresAt } = lease;
+  const at = Math.min(expiresAt, overAt);
+  const heldMs = fence === undefined ? undefined : Math.max(0, at - Math.floor(fence / 1000));
+  return { ...lease, type: "expired", name, holder, at, expiresAt: at, heldMs };
+}

@@ -1,0 +1,51 @@
+import type { LockEventBody } from "../../protocol/index.ts";
+import { awaitReply, readStored } from "../instance/database.ts";
+import type { TenantContext } from "../instance/tenant.ts";
+import { grouped, inParts } from "../lists.ts";
+import { isAfter } from "./entries.ts";
+
+/**
+ * The latest events of each name. The history holds the latest events of all names together, so busy locks would push out
+ * those of a lock that is used once a day. A hash has the events as JSON, a sorted set the names by their last use.
+ */
+
+const MAX_EVENTS = 10;
+const AT_ONCE = 200;
+
+export async function keepLatest(context: TenantContext, events: readonly LockEventBody[]): Promise<void> {
+  const { service, db, keys } = context;
+  const { events: maxNames, keepMs } = service.options.history;
+  const byName = [...grouped(events, ({ name }) => name)];
+  const writes = inParts(byName, AT_ONCE).map(async (some) => {
+    const names = some.map(([name]) => name);
+    const before = await readEvents(context, names);
+    const rows = some.map(([name, added], n) => [name, encode([...(before[n] ?? []), ...added])]);
+    const scores = some.map(([name, added]) => ({ score: added.at(-1)?.at ?? 0, member: name }));
+    const pipeline = db.redis.pipeline();
+    pipeline.hset(keys.latest, Object.fromEntries(rows));
+    pipeline.zadd(keys.names, ...(scores as [(typeof scores)[number]]));
+    for (const key of [keys.latest, keys.names]) pipeline.pexpire(key, keepMs);
+    pipeline.zrange(keys.names, 0, -maxNames - 1);
+    const surplus = (await awaitReply(pipeline.exec<unknown[]>())).at(-1) as string[];
+    if (surplus.length === 0) return;
+    const dropping = db.redis.pipeline().hdel(keys.latest, ...surplus);
+    await awaitReply(dropping.zrem(keys.names, ...surplus).exec());
+  });
+  await Promise.all(writes);
+}
+
+export async function readLatest(context: TenantContext, name: string): Promise<LockEventBody[]> {
+  const [events = []] = await readEvents(context, [name]);
+  return [...events].reverse();
+}
+
+async function readEvents({ db: { redis }, keys }: TenantContext, names: readonly string[]) {
+  const texts = (await awaitReply(redis.hmget(keys.latest, ...names))) as unknown as (string | null)[];
+  return texts.map((text) => readStored<{ events: LockEventBody[] }>(text)?.events ?? []);
+}
+
+function encode(events: readonly LockEventBody[]): string {
+  const byId = new Map(events.map((event) => [event.id, event]));
+  const sorted = [...byId.values()].sort((a, b) => (isAfter(a.id, b.id) ? 1 : -1));
+  return JSON.stringify({ events: sorted.slice(-MAX_EVENTS) });
+}

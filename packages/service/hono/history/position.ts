@@ -1,0 +1,79 @@
+import type { Command } from "../instance/database.ts";
+import { awaitReply } from "../instance/database.ts";
+import type { TenantContext } from "../instance/tenant.ts";
+import type { Ended } from "./holds.ts";
+
+/** Stores the position in the history with the results of that step, in one script, so that every event counts once. */
+
+/**
+ * KEYS 1 the position, 2.. keys of the commands
+ * ARGV 1 the position at the start of the step 2 the commands, as JSON
+ * reply 1: stored | 0: another instance was faster
+ */
+const STORE = `
+if (redis.call('HGET', KEYS[1], 'at') or '0-0') ~= ARGV[1] then return 0 end
+for _, command in ipairs(cjson.decode(ARGV[2])) do redis.call(unpack(command)) end
+return 1`;
+
+export interface Position {
+  readonly at: string;
+  /** Events before this time were dropped unprocessed; 0 if there were none. */
+  readonly since: number;
+  readonly read: number;
+  /** The time of the first event, while the history is processed for the first time; otherwise 0. */
+  readonly firstAt: number;
+  /** Ends of leases whose grants have not been read. */
+  readonly early: readonly Ended[];
+}
+
+export async function readPosition({ db: { redis }, keys }: TenantContext): Promise<Position> {
+  return positionIn(await awaitReply(redis.hmget(keys.reader, ...FIELDS) as Promise<unknown>));
+}
+
+const FIELDS = ["at", "since", "read", "first", "early"] as const;
+
+function positionIn(answer: unknown): Position {
+  const [at, since, read, first, early] = answer as (string | null)[];
+  return {
+    at: at ?? "0-0",
+    since: Number(since ?? 0),
+    read: Number(read ?? 0),
+    firstAt: Number(first ?? 0),
+    early: early ? (JSON.parse(early) as Ended[]) : [],
+  };
+}
+
+/** Returns the position, and the names with leases that should have expired by then. */
+export async function positionAndDue({ db: { redis }, keys }: TenantContext, over: number, max: number) {
+  const pipeline = redis.pipeline();
+  pipeline.hmget(keys.reader, ...FIELDS);
+  pipeline.zrange(keys.due, 0, over, { byScore: true, offset: 0, count: max });
+  const [position, due] = await awaitReply(pipeline.exec<[unknown, string[]]>());
+  return { position: positionIn(position), due };
+}
+
+/** Stores the results of a step. Returns false if another instance was faster; discard the results then. */
+export async function storeStep(
+  { db: { redis }, keys }: TenantContext,
+  from: Position,
+  to: Position,
+  keepMs: number,
+  learned: readonly Command[],
+): Promise<boolean> {
+  const { firstAt: first, early, ...others } = to;
+  const fields = { ...others, first, early: JSON.stringify(early) };
+  const commands: Command[] = [
+    ...learned,
+    ["HSET", keys.reader, ...Object.entries(fields).flat()],
+    ["PEXPIRE", keys.reader, keepMs],
+  ];
+  const named = [...new Set([keys.reader, ...commands.map(([, key]) => String(key))])];
+  const args = [from.at, JSON.stringify(commands.map((command) => command.map(String)))];
+  return Number(await awaitReply(redis.eval(STORE, named, args))) === 1;
+}
+
+/** Returns when the first open lease ends, unless it is extended. */
+export async function readNextExpiry({ db, keys }: TenantContext): Promise<number | undefined> {
+  const [, at] = await awaitReply(db.redis.zrange<string[]>(keys.due, 0, 0, { withScores: true }));
+  return at === undefined ? undefined : Number(at);
+}

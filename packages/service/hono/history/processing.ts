@@ -1,0 +1,132 @@
+import type { LockEventBody } from "../../protocol/index.ts";
+import { inBackground } from "../context.ts";
+import type { ServiceContext } from "../instance/context.ts";
+import { mapPerService } from "../instance/service.ts";
+import type { TenantContext } from "../instance/tenant.ts";
+import { tenantContext } from "../instance/tenant.ts";
+import { grouped } from "../lists.ts";
+import { eventsAfter, isForgotten } from "./entries.ts";
+import { findExpired, MAX_DUE } from "./expiries.ts";
+import { earlyEnds, heldAfter, holdsCommands, readHolds } from "./holds.ts";
+import { keepLatest } from "./latest-events.ts";
+import { minutesCommands } from "./minutes.ts";
+import { indexCommands } from "./name-index.ts";
+import { type Position, positionAndDue, storeStep } from "./position.ts";
+import { type NewEvent, writeEvents } from "./record.ts";
+
+/** How many steps a request for the history waits for. The rest is processed afterwards. */
+const STEPS_WAITED_FOR = 2;
+const MAX_MS = 5000;
+/** The requests of a step, and of what follows the last one. */
+const STEP_REQUESTS = 18;
+/** It also determines how accurately the expiry of extended leases is known. */
+const EVERY_MS = 15_000;
+/** A release just before the expiry is recorded after its response, and later if the database is slow. */
+const GRACE_MS = 3000;
+
+/** Never throws; the next call continues. Returns whether there is more to process. */
+async function processSteps(context: TenantContext, steps: number): Promise<boolean> {
+  if (!context.service.options.hasHistory) return false;
+  const until = Date.now() + MAX_MS;
+  const events: LockEventBody[] = [];
+  let more = true;
+  try {
+    for (let i = 0; more && i < steps && Date.now() < until && context.db.hasRequests(STEP_REQUESTS); i++) {
+      const found = await processStep(context);
+      if (found.expired.length > 0) await writeEvents(context, found.expired);
+      events.push(...found.events);
+      more = found.more;
+    }
+  } catch {
+    more = false; // The next request will report the failure.
+  }
+  await keepLatest(context, events).catch(() => {});
+  return more;
+}
+
+/** Processes as many new events as the request allows. Returns whether there are more. */
+export async function processHistory(context: TenantContext): Promise<boolean> {
+  const more = await processSteps(context, Number.POSITIVE_INFINITY);
+  // The next request continues, so that a busy history is not left behind.
+  if (more) lastChecks(context.service).set(context.tenant ?? "", 0);
+  return more;
+}
+
+/** Processes new events before the history is shown, without a long delay. */
+export async function catchUp(context: TenantContext): Promise<void> {
+  if (await processSteps(context, STEPS_WAITED_FOR)) context.waitUntil(processHistory(context));
+}
+
+const lastChecks = /* @__PURE__ */ mapPerService<number>(1000);
+
+export function processSometimes(c: ServiceContext): void {
+  const known = lastChecks(c.var.service);
+  const tenant = c.var.principal.tenant ?? "";
+  const last = known.get(tenant);
+  const now = Date.now();
+  if (last !== undefined && now - last < EVERY_MS) return;
+  known.set(tenant, now);
+  // The first request of an instance only starts the timer, so that short-lived instances do no extra work.
+  if (last !== undefined) inBackground(c)(processHistory(tenantContext(c)));
+}
+
+const EVENTS_PER_STEP = 1000;
+
+interface Step {
+  readonly events: readonly LockEventBody[];
+  readonly expired: readonly NewEvent[];
+  readonly more: boolean;
+}
+
+const NOTHING: Step = { events: [], expired: [], more: false };
+
+/** The caller must record the events for expired leases. `more`: there are further events to process. */
+async function processStep(context: TenantContext): Promise<Step> {
+  const { service, db, keys } = context;
+  const bounds = service.options.history;
+  const expiredBefore = Date.now() - GRACE_MS;
+  const { position, due } = await positionAndDue(context, expiredBefore, MAX_DUE);
+  const step = await eventsAfter(db, keys.events, position.at, EVENTS_PER_STEP);
+  const { events, last, full } = step;
+  if (due.length === 0 && last === position.at) return NOTHING;
+
+  const byName = grouped(events, ({ name }) => name);
+  const before = await readHolds(context, [...new Set([...due, ...byName.keys()])]);
+  const ended = new Map(position.early.map((end) => [end.holder, end]));
+  const after = [...before].map(
+    ([name, holds]) => [name, heldAfter(holds, byName.get(name) ?? [], ended)] as const,
+  );
+  // The end of a lease may be among the events that are still to be read.
+  const endings = await findExpired(context, new Map(after), full ? 0 : expiredBefore);
+  const to = {
+    at: last,
+    read: position.read + events.length,
+    early: earlyEnds(ended),
+    ...(await completeness(context, position, step, bounds.events)),
+  };
+  const stored = await storeStep(context, position, to, bounds.keepMs, [
+    ...holdsCommands(context, before, endings.holds, bounds.keepMs),
+    ...(await minutesCommands(context, events)),
+    ...indexCommands(context, events, position.read, bounds),
+  ]);
+  if (!stored) return NOTHING;
+  return { events, expired: endings.expired, more: full || endings.more || due.length === MAX_DUE };
+}
+
+/** The statistics are complete since this time. Earlier events were dropped before they could be processed. */
+async function completeness(
+  { db, keys }: TenantContext,
+  { at, since, read, firstAt }: Position,
+  { events, full }: Awaited<ReturnType<typeof eventsAfter>>,
+  max: number,
+): Promise<Pick<Position, "since" | "firstAt">> {
+  const [first] = events;
+  const isFirstTime = read === 0 || firstAt > 0;
+  if (isFirstTime) {
+    const begun = firstAt || (first?.at ?? 0);
+    if (full) return { since, firstAt: begun };
+    return { since: read + events.length >= max ? begun : since, firstAt: 0 };
+  }
+  const isCut = full && first !== undefined && (await isForgotten(db, keys.events, at));
+  return { since: isCut ? first.at : since, firstAt };
+}

@@ -1,0 +1,15 @@
+/** A map that removes its oldest entries, so that callers cannot make it grow without limit. */
+export class BoundedMap<K, V> extends Map<K, V> {
+  readonly #max: number;
+
+  constructor(max: number) {
+    super();
+    this.#max = max;
+  }
+
+  override set(key: K, value: V): this {
+    this.delete(key);
+    if (this.size >= this.#max) this.delete(this.keys().next().value as K);
+    return super.set(key, value);
+  }
+}

@@ -1,0 +1,57 @@
+import { UnacknowledgedError } from "../../../sdk/core/commands/index.ts";
+import { HoldfastError, LockLostError, LockTimeoutError, type WaitState } from "../../../sdk/core/index.ts";
+import { WAIT_FIELDS } from "../../protocol/plain.ts";
+import { OPTION_NAMES } from "../options/options.ts";
+import { misconfigured, Problem, type ProblemExtras } from "../problem.ts";
+
+export function toProblem(error: unknown): Problem {
+  if (error instanceof Problem) return error;
+  if (error instanceof LockTimeoutError) return held("held", error.message, error);
+  if (error instanceof LockLostError) return lost(error);
+  if (error instanceof UnacknowledgedError && error.code === "unavailable")
+    return new Problem("under-replicated", error.message);
+  if (error instanceof HoldfastError) return fromCode(error);
+  return new Problem("internal", "Unexpected error. See the log of this service.");
+}
+
+/** @param others - Members that the state does not have. */
+export function held(
+  code: "held" | "queue-full",
+  message: string,
+  state: Partial<WaitState>,
+  others: ProblemExtras["members"] = {},
+): Problem {
+  const fields = Object.keys(WAIT_FIELDS) as (keyof typeof WAIT_FIELDS)[];
+  return new Problem(code, message, {
+    headers: { "retry-after": String(Math.max(1, Math.ceil((state.freeInMs ?? 0) / 1000))) },
+    members: { ...Object.fromEntries(fields.map((field) => [field, state[field]])), ...others },
+  });
+}
+
+function lost({ message, fence, reason }: LockLostError): Problem {
+  return new Problem("lost", message, { members: { reason, ...(fence > 0 && { fence }) } });
+}
+
+function fromCode({ code, message }: HoldfastError): Problem {
+  switch (code) {
+    case "invalid-argument":
+    case "lost":
+    case "attempt-ended":
+    case "kind-mismatch":
+    case "refused":
+      return new Problem(code, message);
+    case "unauthorized":
+      return misconfigured(
+        `the lock store refused ${OPTION_NAMES.token}, or a node refused its token in ${OPTION_NAMES.nodes}.`,
+      );
+    default:
+      return new Problem("unavailable", message);
+  }
+}
+
+/** Says in one line where the error occurred, without its message, which could repeat a caller's data. */
+export function unexpected(error: unknown): string {
+  const { name, stack = "" } = error instanceof Error ? error : new Error("not an Error");
+  const frames = stack.split("\n").filter((line) => /^\s+at /.test(line));
+  return [name, ...frames.map((frame) => frame.trim())].join(" ");
+}

@@ -1,0 +1,88 @@
+import { type Claim, checkKnown, type LockCommands } from "../../../sdk/core/commands/index.ts";
+import {
+  HoldfastError,
+  type QuorumStore,
+  quorumStore,
+  restStore,
+  type Store,
+} from "../../../sdk/core/index.ts";
+import { type CheckedOptions, type LockNode, OPTION_NAMES } from "../options/options.ts";
+import { misconfigured, unprocessable } from "../problem.ts";
+import { RedisClient } from "./client.ts";
+
+export interface Nodes {
+  readonly labels: readonly string[];
+  readonly clients: readonly RedisClient[];
+  /**
+   * Returns the store for one request. Clean-up on slow nodes continues after the response.
+   *
+   * @param stores - Replaces the stores of the nodes.
+   */
+  storeFor(waitUntil: (work: Promise<unknown>) => void, stores?: readonly Store[]): QuorumStore;
+}
+
+const KNOWN = ["maxTtlMs", "nodeTimeoutMs", "driftFactor", "writeBack", "restarts"];
+
+export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes | undefined {
+  const names = OPTION_NAMES;
+  if (nodes === undefined) {
+    if (quorum !== undefined) throw misconfigured(`${names.quorum} needs ${names.nodes}.`);
+    return undefined;
+  }
+  checkNodes(nodes);
+  try {
+    const options = checkKnown(quorum ?? {}, KNOWN, "option");
+    const labels = nodes.map(({ label }, i) => label ?? `node-${i + 1}`);
+    const stores = nodes.map(({ url, token }) => restStore({ url, token }));
+    // All tenants share one membership, so that new tenants need not wait until the nodes vote.
+    const shared = { ...options, labels, membership: namespace };
+    const storeFor: Nodes["storeFor"] = (waitUntil, given = stores) =>
+      quorumStore(given, { ...shared, waitUntil });
+    storeFor(() => {}); // checks the options
+    return { labels, clients: nodes.map((node) => new RedisClient(node)), storeFor };
+  } catch (error) {
+    if (!(error instanceof HoldfastError)) throw error;
+    throw misconfigured(`${names.nodes} or ${names.quorum} is invalid: ${error.message}`);
+  }
+}
+
+function checkNodes(nodes: readonly LockNode[]): void {
+  const name = OPTION_NAMES.nodes;
+  if (!Array.isArray(nodes) || nodes.length < 3 || nodes.length > 9)
+    throw misconfigured(`${name} must be a list of 3 to 9 databases, each with its url and token.`);
+  const urls = new Set<string>();
+  for (const [i, node] of nodes.entries()) {
+    const { url, token } = (node ?? {}) as Partial<LockNode>;
+    if (!url || !token) throw misconfigured(`${name}: the url and the token of node ${i + 1} must be set.`);
+    if (urls.has(url))
+      throw misconfigured(`${name}: node ${i + 1} is listed twice, but each database has one vote.`);
+    urls.add(url);
+  }
+}
+
+/**
+ * In a quorum, each retry of an acquire has its own owner, `<owner>.<retry>`, so that a failed one can be withdrawn
+ * without affecting the next. The client's owner token covers all of them. It is also the attempt's id if the client
+ * did not choose one.
+ */
+const RETRY_OWNER = /^(.+)\.[\w-]{8}$/;
+/** Tokens have at most 128 characters. */
+const MAX_OWNER_LENGTH = 128 - ".12345678".length;
+
+export function withOwnerLimit(commands: LockCommands): LockCommands {
+  return {
+    ...commands,
+    acquire: async (target, claim, ...rest) => commands.acquire(target, fitting(claim), ...rest),
+    acquireAll: async (names, claim, ...rest) => commands.acquireAll(names, fitting(claim), ...rest),
+  };
+}
+
+function fitting(claim: Claim): Claim {
+  if (claim.owner.length <= MAX_OWNER_LENGTH) return claim;
+  const detail = `must have at most ${MAX_OWNER_LENGTH} characters if locks are on several nodes.`;
+  throw unprocessable([{ field: "owner", detail }]);
+}
+
+export function clientOwner(owner: string): string {
+  return RETRY_OWNER.exec(owner)?.[1] ?? owner;
+}

@@ -1,0 +1,34 @@
+import type { LockEvent, NodeVote } from "../../../sdk/core/index.ts";
+import { family, sample } from "../prometheus.ts";
+import type { Service } from "./service.ts";
+import { perService } from "./service.ts";
+
+/** Per isolate: each request to a quorum causes as many votes as there are nodes, too many to store in the database. */
+const noticesOf = /* @__PURE__ */ perService(({ nodes }) => ({
+  votes: new Map<string, Map<NodeVote, number>>(nodes?.labels.map((label) => [label, new Map()])),
+  underReplicated: 0,
+}));
+
+export function countNotice(service: Service, event: LockEvent): void {
+  const notices = noticesOf(service);
+  if (event.type === "under-replicated") notices.underReplicated++;
+  if (event.type !== "voted") return;
+  const votes = notices.votes.get(event.node);
+  votes?.set(event.vote, (votes.get(event.vote) ?? 0) + 1);
+}
+
+const VOTES = ["yes", "no", "barred", "silent", "refused"] as const;
+
+export function notices(service: Service): string {
+  const { votes, underReplicated } = noticesOf(service);
+  const [node, replicas] = ["holdfast_node_votes_total", "holdfast_under_replicated_total"] as const;
+  const counts = [...votes].flatMap(([label, of]) =>
+    VOTES.map((vote) => sample(node, { node: label, vote }, of.get(vote) ?? 0)),
+  );
+  return (
+    family(node, "counter", "Replies of the nodes to requests of this isolate.", counts) +
+    family(replicas, "counter", "Requests of this isolate that too few replicas acknowledged.", [
+      `${replicas} ${underReplicated}`,
+    ])
+  );
+}

@@ -1,0 +1,79 @@
+import { createLocks, HoldfastError, restStore, type Store } from "../../../sdk/core/index.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { checkOptions, type LockServiceOptions, OPTION_NAMES } from "../options/options.ts";
+import { misconfigured } from "../problem.ts";
+import { BoundedMap } from "./bounded-map.ts";
+import { RedisClient } from "./client.ts";
+import type { Nodes } from "./nodes.ts";
+import { createNodes } from "./nodes.ts";
+
+/** The shared state for one set of options. It has no connections or timers, so requests can share it. */
+export interface Service {
+  readonly options: CheckedOptions;
+  /** The database. Each request opens its own connections. */
+  readonly store: Store & Required<Pick<Store, "subscribe">>;
+  readonly nodes: Nodes | undefined;
+  readonly redis: RedisClient;
+  /** Returns the store for locks. On several nodes, its clean-up continues after the response. */
+  lockStore(waitUntil: (work: Promise<unknown>) => void): Store;
+  /** The namespace of a tenant's locks. Other keys have this prefix and `:svc:`. */
+  namespaceOf(owner: { readonly tenant?: string | undefined }): string;
+}
+
+/** More services than a program normally has. Older ones are created again when needed. */
+const MAX_KEPT = 32;
+
+/** By the content of their options. Stores open connections only for a request, since edge runtimes cannot share them. */
+const services = /* @__PURE__ */ new BoundedMap<string, Service>(MAX_KEPT);
+/** The same by the options object, since serializing the options for each request takes time. */
+const known = /* @__PURE__ */ new WeakMap<LockServiceOptions, Service>();
+
+export function getService(options: LockServiceOptions): Service {
+  const seen = known.get(options);
+  if (seen) return seen;
+  const key = JSON.stringify(options);
+  const service = services.get(key) ?? createService(options);
+  services.set(key, service);
+  known.set(options, service);
+  return service;
+}
+
+/** Creates state for a part of the service: once per service, when it is first needed. */
+export function perService<T>(make: (service: Service) => T): (service: Service) => T {
+  const valueByService = new WeakMap<Service, T>();
+  return (service) => {
+    const value = valueByService.get(service) ?? make(service);
+    valueByService.set(service, value);
+    return value;
+  };
+}
+
+/** The same for a map, such as by tenant. */
+export function mapPerService<V>(max: number): (service: Service) => Map<string, V> {
+  return perService(() => new BoundedMap<string, V>(max));
+}
+
+function createService(given: LockServiceOptions): Service {
+  const options = checkOptions(given);
+  const { redis, acks, namespace } = options;
+  const nodes = createNodes(options);
+  try {
+    const store = restStore({ ...redis, ...(acks !== undefined && { acks }) }) as Service["store"];
+    createLocks({ store, namespace }); // checks the namespace
+    return {
+      options,
+      store,
+      nodes,
+      lockStore: (waitUntil) => nodes?.storeFor(waitUntil) ?? store,
+      redis: new RedisClient(redis),
+      namespaceOf: ({ tenant }) => (tenant === undefined ? namespace : `${namespace}.${tenant}`),
+    };
+  } catch (error) {
+    // An error of the SDK for invalid settings is the operator's mistake, not the caller's.
+    if (!(error instanceof HoldfastError)) throw error;
+    const names = OPTION_NAMES;
+    throw misconfigured(
+      `${names.url}, ${names.token}, ${names.acks} or ${names.namespace} is invalid: ${error.message}`,
+    );
+  }
+}

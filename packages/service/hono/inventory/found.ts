@@ -1,0 +1,55 @@
+import { decodeName, encodeName } from "../../../sdk/core/commands/index.ts";
+import { TASK_LIMITS } from "../../../sdk/cron/index.ts";
+import { createJobOverview } from "../../../sdk/cron/store/job-overview.ts";
+import { tenant as tenantName } from "../../protocol/index.ts";
+import { awaitReply } from "../instance/database.ts";
+import { timeLimits } from "../instance/limits.ts";
+import type { Service } from "../instance/service.ts";
+import { forTenant, type TenantContext } from "../instance/tenant.ts";
+import { inParts } from "../lists.ts";
+import { addFoundNames, addTenants } from "./lock-index.ts";
+
+/** The names that a scan has found, by tenant. The operator's own are under `undefined`. */
+export type Found = ReadonlyMap<
+  string | undefined,
+  { readonly locks: Set<string>; readonly jobs: Set<string> }
+>;
+
+/** A key after the service's namespace: a lock's record, or a job's. */
+const KEY = /^(?:\.(?<tenant>[^:]+))?:\{(?:(?<lock>[^{}]+)\}|cron:(?<job>[^{}]+)\}:job)$/;
+/** A tenant that only the scan has found counts as active this long ago, which is not recent. */
+const FOUND_AGO_MS = 3_600_000;
+const JOBS_PER_COMMAND = 100;
+
+/** Ignores other keys that look like ours. */
+export function sortKeys({ options }: Service, keys: readonly string[]): Found {
+  const found = new Map<string | undefined, { locks: Set<string>; jobs: Set<string> }>();
+  for (const key of keys) {
+    const { tenant, lock, job } = KEY.exec(key.slice(options.namespace.length))?.groups ?? {};
+    const encoded = lock ?? job;
+    if (encoded === undefined || encodeName(decodeName(encoded)) !== encoded) continue;
+    if (tenant !== undefined && !found.has(tenant) && !tenantName.safeParse(tenant).success) continue;
+    const names = found.get(tenant) ?? { locks: new Set(), jobs: new Set() };
+    found.set(tenant, names);
+    (lock === undefined ? names.jobs : names.locks).add(decodeName(encoded));
+  }
+  return found;
+}
+
+/** Adds the names to the index of locks and the list of jobs of each tenant. */
+export async function storeFound(context: TenantContext, found: Found): Promise<void> {
+  const tenants = [...found.keys()].filter((tenant) => tenant !== undefined);
+  const ofTenants = [...found].flatMap(([tenant, { locks, jobs }]) => {
+    const own = forTenant(context, tenant);
+    return [addFoundNames(own, [...locks]), listJobs(own, [...jobs])];
+  });
+  const listed = tenants.length > 0 && awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
+  await Promise.all([listed, ...ofTenants]);
+}
+
+/** Jobs list themselves, except those that only the first release has run. */
+async function listJobs(context: TenantContext, jobs: readonly string[]): Promise<void> {
+  const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
+  const parts = inParts(jobs, JOBS_PER_COMMAND);
+  await Promise.all(parts.map((part) => list.add(part, TASK_LIMITS.keepForMs.max, timeLimits())));
+}

@@ -1,0 +1,130 @@
+import { jobStatus } from "../../../sdk/cron/index.ts";
+import { findNewFailures } from "../../../sdk/cron/store/job-list.ts";
+import { createJobOverview, isThere } from "../../../sdk/cron/store/job-overview.ts";
+import { failuresKey } from "../../../sdk/cron/store/keys.ts";
+import type { FoundJob } from "../../../sdk/cron/store/replies.ts";
+import type { StuckBody } from "../../protocol/index.ts";
+import { awaitReply, readStored } from "../instance/database.ts";
+import { timeLimits } from "../instance/limits.ts";
+import type { TenantContext } from "../instance/tenant.ts";
+import { inParts } from "../lists.ts";
+import type { Scan } from "./scan.ts";
+
+/**
+ * The state of a tenant's jobs. Reading a job costs three commands, so the result is stored for all instances. Between
+ * two readings of all jobs, only those are read that have noted a failure, or that run rarely and are due.
+ */
+
+/** What is stored. Later versions may add fields. */
+export interface AllJobs {
+  readonly jobs: readonly SeenJob[];
+  /** When all jobs were last read. */
+  readonly readAt: number;
+  readonly complete: boolean;
+  /** The noted failures that `jobs` includes. */
+  readonly failures: string;
+}
+
+export type SeenJob = StuckBody["jobs"]["worst"][number] & {
+  /** When to read it again, since it is overdue by then unless it has run. Only for jobs that run rarely. */
+  readonly checkAt?: number | undefined;
+};
+
+/** After how long all jobs are read again, by their number. */
+export const JOBS_PACE = {
+  viewer: (count: number) => Math.min(1000 + count * 3000, 300_000),
+  metrics: (count: number) => (count === 0 ? 60_000 : 300_000),
+  alerts: () => 900_000,
+  now: () => 0,
+} as const;
+
+const MAX_JOBS = 10_000;
+const JOBS_PER_REQUEST = 1000;
+/** Running jobs need further reads. */
+const REQUESTS_PER_PART = 4;
+/** Skipped deliveries do not show the job's state, so more than one run is read. */
+const RUNS = 12;
+/** A job is overdue a minute after its time. */
+const OVERDUE_MS = 61_000;
+const RARE_MS = 7_200_000;
+const TTL_MS = 86_400_000;
+
+export async function readJobs(
+  context: TenantContext,
+  scan: Scan,
+  maxAgeMs: (count: number) => number,
+): Promise<AllJobs> {
+  const { db, keys, service } = context;
+  const reading = db.redis.mget<(string | null)[]>(keys.jobs, failuresKey(service.namespaceOf(context)));
+  const [text, noted] = await awaitReply(reading);
+  const stored = readStored<AllJobs>(text) as AllJobs | undefined;
+  const failures = noted ?? "";
+  const isFresh = stored !== undefined && Date.now() - stored.readAt < maxAgeMs(stored.jobs.length);
+  const all = isFresh ? await readChanged(context, stored, failures) : await readAll(context, scan, failures);
+  // Without it, the next request reads the jobs again.
+  if (all !== stored)
+    await awaitReply(db.redis.set(keys.jobs, JSON.stringify(all), { px: TTL_MS })).catch(() => {});
+  return all;
+}
+
+async function readAll(context: TenantContext, scan: Scan, failures: string): Promise<AllJobs> {
+  const readAt = Date.now();
+  const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
+  const listed = await list.names(MAX_JOBS, timeLimits());
+  const names = [...new Set([...listed, ...(scan.exact?.get(context.tenant)?.jobs ?? [])])];
+  const jobs: SeenJob[] = [];
+  const gone: string[] = [];
+  let complete = listed.length < MAX_JOBS;
+  for (const [i, part] of inParts(names, JOBS_PER_REQUEST).entries()) {
+    if (i > 0 && !context.db.hasRequests(REQUESTS_PER_PART)) {
+      complete = false;
+      break;
+    }
+    const found = await readByName(context, part);
+    const there = new Set(found.map(({ job }) => job));
+    jobs.push(...found);
+    gone.push(...part.filter((name) => !there.has(name)));
+  }
+  await list.remove(gone.slice(0, JOBS_PER_REQUEST), "0", timeLimits());
+  return { jobs, readAt, complete, failures };
+}
+
+async function readChanged(context: TenantContext, stored: AllJobs, failures: string): Promise<AllJobs> {
+  const due = stored.jobs.filter(({ checkAt }) => checkAt !== undefined && checkAt <= Date.now());
+  const changed = [...findNewFailures(stored.failures, failures), ...due.map(({ job }) => job)];
+  const names = new Set(changed.slice(0, JOBS_PER_REQUEST));
+  if (names.size === 0 && failures === stored.failures) return stored;
+  const unchanged = stored.jobs.filter(({ job }) => !names.has(job));
+  return { ...stored, failures, jobs: [...unchanged, ...(await readByName(context, [...names]))] };
+}
+
+async function readByName(context: TenantContext, names: readonly string[]): Promise<SeenJob[]> {
+  const { read } = createJobOverview(context.db.store, context.service.namespaceOf(context));
+  return (await read(names, RUNS, timeLimits())).filter(isThere).map(summarize);
+}
+
+function summarize(found: FoundJob): SeenJob {
+  const { job, overdue, lastSucceededAt, nextAt, state, error } = jobStatus(found);
+  const latest = found.runs.find((run) => run.state !== "skipped") ?? found.runs[0];
+  const isRare = nextAt !== null && nextAt.getTime() - (latest?.startedAt ?? 0) > RARE_MS;
+  // The time that has just passed may not count as overdue yet.
+  const dueAt = jobStatus({ ...found, now: found.now - OVERDUE_MS }).nextAt?.getTime();
+  return {
+    job,
+    state,
+    overdue,
+    occurrence: latest?.occurrence ?? null,
+    startedAt: latest?.startedAt ?? null,
+    lastSucceededAt: lastSucceededAt?.getTime() ?? null,
+    error,
+    checkAt:
+      isRare && !overdue && state !== "running" && dueAt
+        ? dueAt + OVERDUE_MS + Date.now() - found.now
+        : undefined,
+  };
+}
+
+/** A job has failed until it succeeds, also while its next attempt runs. */
+export function hasFailed({ state, error }: SeenJob): boolean {
+  return state === "failed" || state === "abandoned" || (state === "running" && error !== null);
+}

@@ -1,0 +1,126 @@
+import { type RecordedLock, readRecord } from "../../../sdk/core/commands/index.ts";
+import { surveyNames } from "../../../sdk/core/commands/survey.ts";
+import { keysOf } from "../../../sdk/core/names.ts";
+import { cached } from "../instance/cached.ts";
+import { awaitReply } from "../instance/database.ts";
+import { timeLimits } from "../instance/limits.ts";
+import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
+import { inParts } from "../lists.ts";
+import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
+import { withoutGoneWaiters } from "./queues.ts";
+import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
+import type { SeenLock } from "./seen-lock.ts";
+
+/** All locks of a tenant, since the longest queue is not on the first page that the database returns. */
+export interface AllLocks {
+  readonly locks: readonly SeenLock[];
+  readonly readAt: number;
+  /** See {@link Scan}. */
+  readonly scannedAt: number | undefined;
+  /** Whether all known names were read. */
+  readonly allRead: boolean;
+  /** Whether the scan is complete as well. */
+  readonly complete: boolean;
+}
+
+/** The requests for reading locks and jobs after the scan. */
+export const READ_REQUESTS = 16;
+const NAMES_PER_REQUEST = 10_000;
+/** An MGET is billed as one command, but blocks the server while it runs. */
+const NAMES_PER_MGET = 1000;
+/** A script reads the locks of a node, and scripts must be short. */
+const NAMES_PER_SCRIPT = 50;
+/** Results for many locks are reused for longer. With few locks, a new one appears at once. */
+const FRESH_PER_LOCK_MS = 0.5;
+const FEW_LOCKS = 200;
+
+/** The locks for somebody who looks at them, with the scan that was used. */
+export const viewLocks = /* @__PURE__ */ cached(
+  async (context) => {
+    const scan = await advanceScan(context, SCAN_PACE.viewer, READ_REQUESTS);
+    return { ...(await readLocks(context, scan)), scan };
+  },
+  ({ locks }) => (locks.length > FEW_LOCKS ? locks.length * FRESH_PER_LOCK_MS : 0),
+);
+
+/** Reads the locks in use among the names that are known. */
+export async function readLocks(context: TenantContext, scan: Scan): Promise<AllLocks> {
+  const readAt = Date.now();
+  const index = scan.exact ? undefined : await readIndex(context);
+  const names = [...(index?.keys() ?? scan.exact?.get(context.tenant)?.locks ?? [])];
+  const read = context.service.nodes ? surveyNodes : readRecords;
+  let known: SeenLock[] = [];
+  let readCount = 0;
+  for (const part of inParts(names, NAMES_PER_REQUEST)) {
+    if (readCount > 0 && !context.db.hasRequests(1)) break;
+    known = known.concat(await read(context, part));
+    readCount += part.length;
+  }
+  const inUse = known.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
+  const isPrunable = index !== undefined && readCount === names.length;
+  const [locks] = await Promise.all([
+    withoutGoneWaiters(context, inUse),
+    // A record stays for a minute after its lock was released. The next reader can prune as well.
+    isPrunable && pruneIndex(context, index, new Set(known.map(({ name }) => name))).catch(() => {}),
+  ]);
+  const allRead = readCount === names.length && names.length < MAX_LOCKS;
+  return { locks, readAt, scannedAt: scan.scannedAt, allRead, complete: allRead && scan.complete };
+}
+
+async function readRecords(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
+  const namespace = context.service.namespaceOf(context);
+  const keys = names.map((name) => keysOf(namespace, name)[0] ?? "");
+  const pipeline = context.db.redis.pipeline().time();
+  for (const part of inParts(keys, NAMES_PER_MGET)) pipeline.mget(...part);
+  const [[seconds, micros], ...parts] = await awaitReply(
+    pipeline.exec<[[string, string], ...(string | null)[][]]>(),
+  );
+  const serverNow = Number(seconds) * 1000 + Math.floor(Number(micros) / 1000);
+  const ahead = Date.now() - serverNow;
+  return parts.flat().flatMap((text, i) => {
+    try {
+      const lock = readRecord(namespace, keys[i] ?? "", text ?? "", serverNow);
+      return lock ? [toLocalTime(lock, ahead)] : [];
+    } catch {
+      return []; // It only looks like a record, and must not hide the others.
+    }
+  });
+}
+
+function toLocalTime({ holder, waitingSince, ...lock }: RecordedLock, ahead: number): SeenLock {
+  const local = (at: number | undefined) => (at === undefined ? undefined : at + ahead);
+  return {
+    ...lock,
+    waitingSince: local(waitingSince),
+    holder: holder && {
+      ...holder,
+      hash: undefined,
+      since: Math.floor(holder.fence / 1000) + ahead,
+      renewedAt: local(holder.renewedAt),
+      expiresAt: holder.expiresAt + ahead,
+    },
+  };
+}
+
+/** On several nodes, a lock has no single record. */
+async function surveyNodes(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
+  const store = batchedLockStore(context);
+  const namespace = context.service.namespaceOf(context);
+  const parts = inParts(names, NAMES_PER_SCRIPT).map((part) =>
+    surveyNames(store, namespace, part, timeLimits()),
+  );
+  return (await Promise.all(parts)).flat().map(({ serverNow, holder, ...lock }) => {
+    const local = (at: number) => Math.floor(at + Date.now() - serverNow);
+    return {
+      ...lock,
+      waitingSince: undefined,
+      holder: holder && {
+        ...holder,
+        attempt: undefined,
+        since: local(holder.since),
+        renewedAt: holder.renewedAt && local(holder.renewedAt),
+        expiresAt: local(holder.expiresAt),
+      },
+    };
+  });
+}

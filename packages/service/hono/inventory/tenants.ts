@@ -1,0 +1,27 @@
+import { awaitReply } from "../instance/database.ts";
+import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
+import type { Scan } from "./scan.ts";
+
+/** The most tenants in the metrics and alerts, since Prometheus cannot handle unlimited series. */
+export const MAX_TENANTS = 1000;
+/** The scan finds a tenant again for as long as it has locks or jobs. */
+const MIN_KNOWN_MS = 7 * 86_400_000;
+
+export interface Tenants {
+  /** The time of each tenant's latest activity, or 0. The latest come first. */
+  readonly activeAt: ReadonlyMap<string, number>;
+  /** False if there are more tenants. */
+  readonly complete: boolean;
+}
+
+/** Returns the tenants that have used the service lately, or whose locks or jobs the scan has found. */
+export async function readTenants({ service, db }: TenantContext, { exact }: Scan): Promise<Tenants> {
+  const since = Date.now() - Math.max(MIN_KNOWN_MS, service.options.history.keepMs);
+  const range = { byScore: true, rev: true, withScores: true, offset: 0, count: MAX_TENANTS + 1 } as const;
+  const flat = await awaitReply(db.redis.zrange<string[]>(sharedKeys(service).tenants, "+inf", since, range));
+  const activeAt = new Map<string, number>();
+  for (let i = 0; i < flat.length; i += 2) activeAt.set(String(flat[i]), Number(flat[i + 1]));
+  for (const tenant of exact?.keys() ?? [])
+    if (tenant !== undefined && !activeAt.has(tenant)) activeAt.set(tenant, 0);
+  return { activeAt: new Map([...activeAt].slice(0, MAX_TENANTS)), complete: activeAt.size <= MAX_TENANTS };
+}

@@ -1,0 +1,47 @@
+import type { Inspection } from "../../../sdk/core/index.ts";
+import type { InspectionBody, NodesBody } from "../../protocol/index.ts";
+import { inBackground } from "../context.ts";
+import { readActors } from "../history/holds.ts";
+import type { Handler, ServiceContext } from "../instance/context.ts";
+import type { TenantContext } from "../instance/tenant.ts";
+import { tenantContext } from "../instance/tenant.ts";
+import { goneWaiters } from "../inventory/gone-waiters.ts";
+import { createRequestLocks } from "./connection.ts";
+
+/** Reads the state of locks. Times are by this service's clock. */
+
+/** `GET /v1/locks/{name}`. Holders are identified by the hash of their attempt. */
+export const inspect: Handler<"inspect"> = async (c, { params: { name } }) => {
+  const context = tenantContext(c);
+  const seen = await createRequestLocks(c).inspect(name);
+  const gone = seen.waiting > 0 ? await goneWaiters(context, name) : new Set<string>();
+  const waiters = seen.waiters.map((waiter) => (gone.has(waiter.hash) ? { ...waiter, gone: true } : waiter));
+  const [body] = await toInspectionBodies(context, [{ ...seen, waiters }]);
+  return c.json(body, 200);
+};
+
+export async function toInspectionBodies(
+  context: TenantContext,
+  locks: readonly Inspection[],
+): Promise<InspectionBody[]> {
+  const asOf = Date.now();
+  const held = locks.filter((lock) => lock.held).map(({ name }) => name);
+  const findActor = await readActors(context, held);
+  return locks.map((lock) => {
+    const holders = lock.holders.map((holder) => {
+      return {
+        ...holder,
+        actor: findActor(lock.name, holder.hash),
+        renewedAt: holder.renewedAt ?? holder.since,
+      };
+    });
+    return { ...lock, holders, asOf } as InspectionBody;
+  });
+}
+
+export async function nodes(c: ServiceContext): Promise<Response> {
+  const { service, principal } = c.var;
+  const health = await service.nodes?.storeFor(inBackground(c)).health(service.namespaceOf(principal));
+  const answers = (health ?? []).map((node) => ({ ...node, latencyMs: Math.round(node.latencyMs) }));
+  return c.json({ nodes: answers } satisfies NodesBody, 200);
+}

@@ -1,0 +1,115 @@
+import { storeConnection } from "../../../sdk/core/commands/index.ts";
+import { listNames } from "../../../sdk/core/commands/lock-commands.ts";
+import { type SurveyedLock, surveyNames } from "../../../sdk/core/commands/survey.ts";
+import type { Inspection } from "../../../sdk/core/index.ts";
+import { inspection, SHOWN } from "../../../sdk/core/kinds/inspection.ts";
+import type { LockPageBody, LockRow } from "../../protocol/index.ts";
+import { mayName } from "../accounts/rights.ts";
+import type { Handler } from "../instance/context.ts";
+import { timeLimits } from "../instance/limits.ts";
+import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant.ts";
+import { inParts } from "../lists.ts";
+import { unprocessable } from "../problem.ts";
+import { toInspectionBodies } from "./inspecting.ts";
+import { isSorted, sortedLocks } from "./sorted-list.ts";
+
+const MAX_SCANS = 8;
+const MAX_KEYS_PER_SCAN = 10_000;
+/** How much further each scan looks than the one before, at most. */
+const MAX_GROWTH = 8;
+/** Scripts must be short. */
+const NAMES_PER_SCRIPT = 20;
+
+/** `GET /v1/locks`. Names without one of the principal's prefixes are omitted. */
+export const list: Handler<"list"> = async (c, { query }) => {
+  const { prefix = "", cursor = "0", limit, details } = query;
+  if (isSorted(query)) {
+    if (details) throw unprocessable([{ field: "details", detail: "cannot be used with sort or a filter." }]);
+    return c.json(await sortedLocks(c, query), 200);
+  }
+  const { service, principal } = c.var;
+  const allowed = narrowest(principal.prefixes, prefix);
+  if (allowed === undefined) return c.json({ locks: [], asOf: Date.now() } satisfies LockPageBody, 200);
+  // Only cursors for several nodes have a dot. A single database must not receive them.
+  if (cursor.includes(".") && !service.nodes)
+    throw unprocessable([{ field: "cursor", detail: "must be the cursor of the previous page." }]);
+  const context = tenantContext(c);
+  const page = await scanPage(context, allowed, cursor, limit);
+  const names = page.names.filter((name) => mayName(principal, name));
+  const found = details ? await readInspections(context, names) : { locks: await readRows(context, names) };
+  const next = page.cursor === "0" ? undefined : page.cursor;
+  return c.json({ ...found, asOf: Date.now(), cursor: next } satisfies LockPageBody, 200);
+};
+
+/** Returns the longest prefix of all names that are requested and allowed, or nothing. */
+function narrowest(allowed: readonly string[], wanted: string): string | undefined {
+  if (allowed.some((prefix) => wanted.startsWith(prefix))) return wanted;
+  const inside = allowed.filter((prefix) => prefix.startsWith(wanted));
+  return inside.length > 1 ? wanted : inside[0];
+}
+
+/** Scans until about `limit` names are found. Where locks are rare among other keys, each scan looks further. */
+async function scanPage(context: TenantContext, prefix: string, from: string, limit: number) {
+  const store = batchedLockStore(context);
+  const namespace = context.service.namespaceOf(context);
+  const names = new Set<string>();
+  let cursor = from;
+  let count = limit;
+  let scanned = 0;
+  // A quorum's scan asks several nodes each time.
+  for (let scans = context.service.nodes ? 1 : MAX_SCANS; scans > 0; scans--) {
+    const page = await listNames(store, namespace, { prefix, cursor, limit: count }, timeLimits());
+    for (const name of page.names) names.add(name);
+    cursor = page.cursor;
+    scanned += count;
+    if (cursor === "0" || names.size >= limit) break;
+    const needed = Math.ceil(((limit - names.size) * scanned) / names.size);
+    count = Math.min(needed, count * MAX_GROWTH, MAX_KEYS_PER_SCAN);
+  }
+  return { names: [...names], cursor };
+}
+
+async function readRows(context: TenantContext, names: readonly string[]): Promise<LockRow[]> {
+  const store = batchedLockStore(context);
+  const namespace = context.service.namespaceOf(context);
+  const parts = inParts(names, NAMES_PER_SCRIPT).map((part) =>
+    surveyNames(store, namespace, part, timeLimits()),
+  );
+  return (await Promise.all(parts)).flat().map(toRow);
+}
+
+function toRow({ serverNow, holder, ...lock }: SurveyedLock): LockRow {
+  const local = (moment: number) => Math.max(0, Math.floor(Date.now() + moment - serverNow));
+  if (!holder) return lock;
+  const { since, renewedAt = since, expiresAt } = holder;
+  return {
+    ...lock,
+    holder: { ...holder, since: local(since), renewedAt: local(renewedAt), expiresAt: local(expiresAt) },
+  };
+}
+
+/** The rows are derived from the inspections, so that both show the same moment. */
+async function readInspections(context: TenantContext, names: readonly string[]) {
+  const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
+  const parts = inParts(names, NAMES_PER_SCRIPT).map(async (part) => {
+    const replies = await commands.inspectAll?.(part, SHOWN, timeLimits());
+    return part.flatMap((name, i) => {
+      const reply = replies?.[i];
+      return reply && reply.kind !== "unused" ? [inspection(name, reply, Date.now())] : [];
+    });
+  });
+  const found = (await Promise.all(parts)).flat();
+  return { locks: found.map(summarize), inspections: await toInspectionBodies(context, found) };
+}
+
+function summarize({
+  name,
+  kind = "mutex",
+  capacity,
+  used,
+  holders,
+  waiting,
+  lastFence,
+}: Inspection): LockRow {
+  return { name, kind, capacity, used, holders: holders.length, waiting, lastFence };
+}

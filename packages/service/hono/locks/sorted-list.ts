@@ -1,0 +1,61 @@
+import type { LockPageBody, routes } from "../../protocol/index.ts";
+import { nameInMetadata } from "../../protocol/plain.ts";
+import { mayName } from "../accounts/rights.ts";
+import { holderFilter } from "../history/find-events.ts";
+import type { Input, ServiceContext } from "../instance/context.ts";
+import { type TenantContext, tenantContext } from "../instance/tenant.ts";
+import { viewLocks } from "../inventory/locks.ts";
+import type { SeenLock } from "../inventory/seen-lock.ts";
+import { unprocessable } from "../problem.ts";
+import { ORDERS, toRows } from "./rows.ts";
+
+/** The cursor is the number of locks on previous pages. */
+type SortedPage = Input<typeof routes.list>["query"];
+
+export function isSorted({ sort, kind, contains, holder, queue }: SortedPage): boolean {
+  return [sort, kind, contains, holder, queue].some((given) => given !== undefined);
+}
+
+export async function sortedLocks(c: ServiceContext, page: SortedPage): Promise<LockPageBody> {
+  const { sort = "name", kind, contains = "", holder, queue, prefix = "", cursor = "0", limit } = page;
+  const from = Number(cursor);
+  if (!Number.isSafeInteger(from))
+    throw unprocessable([{ field: "cursor", detail: "must be the cursor of the previous page." }]);
+  const context = tenantContext(c);
+  const all = await viewLocks(context);
+  const text = contains.toLowerCase();
+  const named = all.locks.filter(
+    (lock) =>
+      lock.name.startsWith(prefix) &&
+      lock.name.toLowerCase().includes(text) &&
+      (kind === undefined || lock.kind === kind) &&
+      (queue === undefined || lock.waiting > 0) &&
+      mayName(c.get("principal"), lock.name),
+  );
+  const found = holder === undefined ? named : await heldBy(context, named, holder);
+  found.sort(ORDERS[sort]);
+  const rows = await toRows(context, found.slice(from, from + limit));
+  return {
+    locks: rows,
+    asOf: Date.now(),
+    total: found.length,
+    complete: all.complete,
+    readAt: all.readAt,
+    scannedAt: all.scannedAt,
+    ...(from + limit < found.length && { cursor: String(from + limit) }),
+  };
+}
+
+async function heldBy(context: TenantContext, locks: readonly SeenLock[], text: string): Promise<SeenLock[]> {
+  const isHolder = holderFilter(text);
+  const rows = await toRows(
+    context,
+    locks.filter(({ holder }) => holder !== undefined),
+  );
+  const names = new Set(
+    rows.flatMap(({ name, holder }) =>
+      isHolder(holder?.hash, [nameInMetadata(holder?.metadata), holder?.actor]) ? [name] : [],
+    ),
+  );
+  return locks.filter(({ name }) => names.has(name));
+}

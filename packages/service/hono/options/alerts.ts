@@ -1,0 +1,111 @@
+import { misconfigured } from "../problem.ts";
+import { urlOf } from "../validate.ts";
+import { isInside } from "./addresses.ts";
+
+/**
+ * Which problems are reported, and where to. These settings exist only in the deployment; no request can change them.
+ */
+export interface AlertsOptions {
+  readonly webhooks: readonly AlertWebhook[];
+  /** The dashboard's URL, such as `https://locks.example.com`, for links in alerts. */
+  readonly dashboardUrl: string;
+  /** Report a lock that is held for this long, in ms: a minute to 30 days. Default an hour; `false`: never. */
+  readonly heldMs?: number | false;
+  /** Report a lock whose first waiter has waited for this long. Default 5 minutes; `false`: never. */
+  readonly waitedMs?: number | false;
+  /** Report leases that expired or were lost, and locks that were broken. Default true. */
+  readonly losses?: boolean;
+  /** Report overdue jobs. Default true. */
+  readonly overdue?: boolean;
+  /** Report jobs whose latest run has failed. Default true. */
+  readonly failed?: boolean;
+  /** Allows webhooks inside the network, and without TLS. Default false. */
+  readonly allowInside?: boolean;
+  /**
+   * Looks up a host's addresses, if the platform can. Hosts with an address inside the network are then refused, too.
+   * Default: only names are checked.
+   */
+  readonly resolve?: (host: string) => Promise<readonly string[]>;
+}
+
+export interface AlertWebhook {
+  readonly url: string;
+  /**
+   * `slack`: an incoming webhook of Slack, or a compatible service. `signed`: JSON, signed according to Standard
+   * Webhooks. Default `signed`.
+   */
+  readonly kind?: "slack" | "signed";
+  /**
+   * The secret for `signed`: `whsec_` and the base64 of 24 to 64 random bytes, as Standard Webhooks specifies. Another
+   * text of at least 24 characters works too; receivers that decode each secret then need its base64.
+   */
+  readonly secret?: string;
+}
+
+const OPTION = "alerts (HOLDFAST_ALERTS)";
+const MIN_MS = 60_000;
+const MAX_MS = 30 * 86_400_000;
+const KNOWN = [
+  "webhooks",
+  "dashboardUrl",
+  "heldMs",
+  "waitedMs",
+  "losses",
+  "overdue",
+  "failed",
+  "allowInside",
+  "resolve",
+];
+
+/** @throws Problem `misconfigured`. It contains no URL, since webhook URLs are secret. */
+export function checkAlerts(alerts: AlertsOptions | undefined): void {
+  if (alerts === undefined) return;
+  const unknown = Object.keys(alerts).find((name) => !KNOWN.includes(name));
+  if (unknown !== undefined) throw misconfigured(`${OPTION} has no setting ${JSON.stringify(unknown)}.`);
+  const { webhooks, dashboardUrl, allowInside = false } = alerts;
+  if (!Array.isArray(webhooks) || webhooks.length === 0 || webhooks.length > 10)
+    throw misconfigured(`${OPTION}: webhooks must be a list of 1 to 10.`);
+  if (!/^https?:$/.test(urlOf(dashboardUrl)?.protocol ?? ""))
+    throw misconfigured(
+      `${OPTION}: dashboardUrl must be the dashboard's URL, such as https://locks.example.com.`,
+    );
+  for (const name of ["heldMs", "waitedMs"] as const) {
+    const ms = alerts[name] ?? MIN_MS;
+    if (ms !== false && !(Number.isInteger(ms) && ms >= MIN_MS && ms <= MAX_MS))
+      throw misconfigured(`${OPTION}: ${name} must be a whole number from ${MIN_MS} to ${MAX_MS}, or false.`);
+  }
+  for (const [i, webhook] of webhooks.entries()) {
+    const wrong = wrongWith(webhook, allowInside);
+    if (wrong !== undefined) throw misconfigured(`${OPTION}: webhook ${i + 1} ${wrong}.`);
+  }
+}
+
+function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowInside: boolean) {
+  const url = urlOf(text);
+  if (url === undefined || !/^https?:$/.test(url.protocol)) return "must have an https URL";
+  if (url.username !== "" || url.password !== "") return "must have no user or password in its URL";
+  if (!allowInside && isInside(url.hostname)) return "is inside the network; set allowInside to allow it";
+  if (!allowInside && url.protocol !== "https:") return "must have an https URL";
+  if (kind !== "slack" && kind !== "signed") return 'must have the kind "slack" or "signed"';
+  if (kind === "signed" && (secret ?? "").length < 24) return "needs a secret of at least 24 characters";
+  if (kind === "signed" && signingKeys(secret ?? "").length === 0)
+    return "has a secret whose part after whsec_ is not base64";
+  return undefined;
+}
+
+const PREFIX = "whsec_";
+
+/** Standard Webhooks decodes each secret. One without `whsec_` was once taken as it is, so it can have two meanings. */
+export function signingKeys(secret: string): Uint8Array<ArrayBuffer>[] {
+  const encoded = secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;
+  const decoded = fromBase64(encoded);
+  return secret.startsWith(PREFIX) ? decoded : [new TextEncoder().encode(secret), ...decoded];
+}
+
+function fromBase64(text: string): Uint8Array<ArrayBuffer>[] {
+  try {
+    return [Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0))];
+  } catch {
+    return [];
+  }
+}

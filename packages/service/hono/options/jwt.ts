@@ -1,0 +1,153 @@
+import { z } from "@hono/zod-openapi";
+import { keyInfo, LIMITS, type Scope, scope, tenant } from "../../protocol/index.ts";
+import { checkOption, urlOf } from "../validate.ts";
+
+const ASYMMETRIC = ["ES256", "RS256"];
+
+const publicKey = z
+  .looseObject({ kty: z.enum(["EC", "RSA"]) })
+  .refine((jwk) => !("d" in jwk) && !("k" in jwk), "must be a public key");
+
+const prefixTemplate = z
+  .string()
+  .max(LIMITS.nameLength.max)
+  .refine(
+    (text) => text.replaceAll(/\{sub\}(?=[^\w.!~*'()%{-])/g, "").search(/[{}]/) === -1,
+    "can contain {sub}, followed by a character such as : or /, but no other braces",
+  );
+
+const issuer = z
+  .strictObject({
+    issuer: z.string().min(1).max(512),
+    name: z
+      .string()
+      .regex(/^[\w.-]{1,64}$/)
+      .optional(),
+    audience: z.union([z.string().min(1), z.array(z.string().min(1)).min(1)]),
+    algorithms: z.array(z.enum(["HS256", "ES256", "RS256"])).min(1),
+    secret: z
+      .string()
+      .refine((text) => new TextEncoder().encode(text).length >= 32, "must have at least 32 bytes")
+      .optional(),
+    jwksUrl: z.string().refine(isSafeUrl, "must be an https URL").optional(),
+    jwks: z.looseObject({ keys: z.array(publicKey).min(1) }).optional(),
+    scopes: z.array(scope).min(1).default(["locks:acquire", "locks:read"]),
+    prefixes: z.array(prefixTemplate).min(1).max(20).optional(),
+    tenant: tenant.optional(),
+    tenantClaim: z.string().min(1).optional(),
+    tenants: z.array(tenant).min(1).optional(),
+    maxTtlMs: keyInfo.shape.maxTtlMs,
+    rateLimit: keyInfo.shape.rateLimit,
+    clockToleranceS: z.int().min(0).max(300).default(5),
+  })
+  .refine((it) => [it.secret, it.jwksUrl, it.jwks].filter((keys) => keys !== undefined).length === 1, {
+    path: ["secret"],
+    message: "exactly one of secret, jwksUrl and jwks must be set",
+  })
+  // Public keys and shared secrets cannot be combined, so that a public key is never used as a shared secret.
+  .refine(
+    (it) =>
+      it.secret !== undefined
+        ? it.algorithms.every((name) => name === "HS256")
+        : it.algorithms.every((name) => ASYMMETRIC.includes(name)),
+    { path: ["algorithms"], message: "must be HS256 with a secret, and ES256 or RS256 with public keys" },
+  )
+  .refine((it) => (it.tenantClaim === undefined) === (it.tenants === undefined), {
+    path: ["tenants"],
+    message: "must be set with tenantClaim, and only then",
+  })
+  .refine((it) => it.tenant === undefined || it.tenantClaim === undefined, {
+    path: ["tenant"],
+    message: "must not be set with tenantClaim",
+  })
+  .transform((it) => ({ ...it, name: it.name ?? hostOf(it.issuer) }));
+
+const issuers = z
+  .array(issuer)
+  .refine((list) => differ(list.map((it) => it.issuer)), "must have different issuers")
+  .refine((list) => differ(list.map((it) => it.name)), "must have different names");
+
+/** @throws Problem `misconfigured`. It names the invalid option, but no value. */
+export function checkIssuers(given: unknown, option: string, namespace: string): readonly CheckedIssuer[] {
+  const max = maxTenantLength(namespace);
+  const fits = ({ tenant = "", tenants = [] }: z.output<typeof issuer>) =>
+    [tenant, ...tenants].every((text) => text.length <= max);
+  const fitting = issuers.refine((list) => list.every(fits), {
+    message: `must have tenants of at most ${max} characters with this namespace`,
+  });
+  return checkOption(fitting, given, option) as readonly CheckedIssuer[];
+}
+
+/** Keys must come over a secure connection, or anybody could replace them. */
+function isSafeUrl(text: string): boolean {
+  const { protocol, hostname = "", username, password } = urlOf(text) ?? {};
+  const local = ["localhost", "127.0.0.1", "[::1]"].includes(hostname);
+  return (protocol === "https:" || (protocol === "http:" && local)) && username === "" && password === "";
+}
+
+/** Otherwise the text, without the character that separates the issuer's name from the user's id, and others. */
+function hostOf(text: string): string {
+  return urlOf(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
+}
+
+function differ(texts: readonly string[]): boolean {
+  return new Set(texts).size === texts.length;
+}
+
+/** An issuer of tokens for users of this service, and the rights that its tokens give. */
+export interface JwtIssuer {
+  /** The exact claim `iss` of its tokens. */
+  readonly issuer: string;
+  /**
+   * The issuer's name in events and the audit, where a user is `<name>|<sub>`. Letters, digits, `.` `_` `-`. Default:
+   * the host of `issuer`.
+   */
+  readonly name?: string;
+  /** The claim `aud` must contain this, or one of these. */
+  readonly audience: string | readonly string[];
+  /** `["HS256"]` with `secret`, otherwise `ES256`, `RS256` or both. Tokens with other algorithms are refused. */
+  readonly algorithms: readonly ("HS256" | "ES256" | "RS256")[];
+  /** The shared secret for HS256, at least 32 bytes. */
+  readonly secret?: string;
+  /** The URL of the public keys for ES256 and RS256. https, or http on this machine. */
+  readonly jwksUrl?: string;
+  /** The public keys for ES256 and RS256. */
+  readonly jwks?: { readonly keys: readonly Readonly<Record<string, unknown>>[] };
+  /** The scopes that its tokens can have; others are ignored. Default: `locks:acquire` and `locks:read`. */
+  readonly scopes?: readonly Scope[];
+  /**
+   * The prefixes of the names that its users can use. The claim `holdfast_prefixes` can restrict them further. `{sub}`
+   * stands for the claim `sub`, percent-encoded, and must be followed by a character such as `:`, so that no user's
+   * prefix is a prefix of another's. `[""]` allows all names. Default: only the claim counts, and tokens without it are
+   * refused.
+   */
+  readonly prefixes?: readonly string[];
+  /** The tenant of its tokens. Default: none. */
+  readonly tenant?: string;
+  /** The claim that contains the tenant, which must be in `tenants`. */
+  readonly tenantClaim?: string;
+  /** The tenants that `tenantClaim` can contain. */
+  readonly tenants?: readonly string[];
+  /** The longest lease that its users can acquire, in milliseconds. Default: no limit for them. */
+  readonly maxTtlMs?: number;
+  /** A rate limit per user, with a sliding window. Default: no limit. */
+  readonly rateLimit?: { readonly requests: number; readonly windowMs: number };
+  /**
+   * The allowed difference between the clocks, in whole seconds. Tokens are accepted for that much longer. 0 to 300.
+   * Default 5.
+   */
+  readonly clockToleranceS?: number;
+}
+
+export interface CheckedIssuer extends JwtIssuer {
+  readonly name: string;
+  readonly scopes: readonly Scope[];
+  readonly clockToleranceS: number;
+}
+
+const MAX_NAMESPACE_LENGTH = 64;
+
+/** A tenant's namespace is `<namespace of the service>.<tenant>`, which must fit the limit for namespaces. */
+export function maxTenantLength(namespace: string): number {
+  return MAX_NAMESPACE_LENGTH - namespace.length - 1;
+}

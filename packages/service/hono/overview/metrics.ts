@@ -1,0 +1,49 @@
+import { exposition, type TenantCounters } from "../history/counters.ts";
+import { catchUp } from "../history/processing.ts";
+import type { ServiceContext } from "../instance/context.ts";
+import { awaitReply } from "../instance/database.ts";
+import { notices } from "../instance/notices.ts";
+import { forTenant, type TenantContext, tenantContext } from "../instance/tenant.ts";
+import { READ_REQUESTS } from "../inventory/locks.ts";
+import { advanceScan, SCAN_PACE } from "../inventory/scan.ts";
+import { readTenants } from "../inventory/tenants.ts";
+import type { Principal } from "../options/options.ts";
+import { CONTENT_TYPE, family } from "../prometheus.ts";
+import { formatGauges, readGauges } from "./gauges.ts";
+
+/** `GET /metrics`: those of the principal's tenant, or for the operator those of all tenants. */
+export async function metrics(c: ServiceContext): Promise<Response> {
+  const { principal, service } = c.var;
+  const own = tenantContext(c);
+  // Several tenants, and the history's writes, need more requests than one list.
+  const [scan] = await Promise.all([advanceScan(own, SCAN_PACE.monitor, READ_REQUESTS + 4), catchUp(own)]);
+  const tenants = seesAllTenants(principal) ? await readTenants(own, scan) : undefined;
+  const others = [...(tenants?.activeAt.keys() ?? [])].sort().map((tenant) => forTenant(own, tenant));
+  const all = [own, ...others];
+  const [counters, gauges] = await Promise.all([
+    // Counters are kept for all names together, so a key with prefixes cannot have its part of them.
+    principal.prefixes.includes("") ? Promise.all(all.map(readCounters)) : [],
+    Promise.all(all.map((context) => readGauges(context, principal, scan))),
+  ]);
+  // The nodes are shared by all tenants, so only the operator sees their counters.
+  const shared = tenants ? notices(service) + formatTenantsComplete(tenants.complete) : "";
+  return c.body(exposition(counters) + formatGauges(gauges) + shared, 200, { "content-type": CONTENT_TYPE });
+}
+
+function seesAllTenants({ via, tenant }: Principal): boolean {
+  return via === "operator" && tenant === undefined;
+}
+
+async function readCounters({ db, keys, tenant = "" }: TenantContext): Promise<TenantCounters> {
+  const flat = ((await awaitReply(db.redis.hgetall(keys.counters))) ?? []) as readonly string[];
+  const fields = new Map<string, number>();
+  for (let i = 0; i + 1 < flat.length; i += 2) fields.set(String(flat[i]), Number(flat[i + 1]));
+  return { tenant, fields };
+}
+
+function formatTenantsComplete(complete: boolean): string {
+  const name = "holdfast_tenants_complete";
+  return family(name, "gauge", "0 if there are more tenants than the metrics and alerts cover.", [
+    `${name} ${Number(complete)}`,
+  ]);
+}

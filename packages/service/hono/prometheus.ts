@@ -1,0 +1,20 @@
+/** The text format of Prometheus, version 0.0.4. */
+export const CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+export function family(
+  metric: string,
+  type: "counter" | "gauge" | "histogram",
+  help: string,
+  samples: readonly string[],
+): string {
+  const lines = [`# HELP ${metric} ${help}`, `# TYPE ${metric} ${type}`, ...samples, ""];
+  return samples.length === 0 ? "" : lines.join("\n");
+}
+
+export type Labels = Readonly<Record<string, string>>;
+
+/** Nothing needs escaping: tenants use `a-z 0-9 -`, nodes `A-Z a-z 0-9 _ . : -`, and the other values are fixed. */
+export function sample(metric: string, labels: Labels, value: number): string {
+  const pairs = Object.entries(labels).map(([label, text]) => `${label}="${text}"`);
+  return `${metric}{${pairs.join(",")}} ${value}`;
+}
