@@ -66,7 +66,7 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
   { name: "finish", args: "1 1 withdrawn", not: [["recorded", 1]] },
 ];
 const NO_PROMISE =
-  "force-release history inspect list look membership read-list release reopen survey take-back unvote update-list".split(
+  "force-release history inspect list look membership note-failure read-list release reopen survey take-back unvote update-list".split(
     " ",
   );
 
