@@ -296,7 +296,7 @@ importers:
         version: 19.3.0(@types/react@19.3.0)
       '@upstash/lock':
         specifier: 0.2.1
-        version: 0.2.1(typescript@7.0.2)
+        version: 0.2.1(typescript@5.9.3)
       '@upstash/redis':
         specifier: 1.39.0
         version: 1.39.0
@@ -351,6 +351,9 @@ importers:
       rolldown:
         specifier: 1.2.19
         version: 1.2.19
+      typescript-api:
+        specifier: npm:typescript@5.9.3
+        version: typescript@5.9.3
 
   test/runtimes:
     dependencies:
@@ -2314,6 +2317,11 @@ packages:
     resolution: {integrity: sha512-faYHw0anBbc/kWF3zFTEnxSFOAGUX9GFbOBthvDdLsIlEoWOFOtS0zgCiQYwIskL9iGXZL3kAXD8OoZ4GmMATA==}
     engines: {node: '>= 18'}
 
+  typescript@5.9.3:
+    resolution: {integrity: sha512-jl1vZzPDinLr9eUt3J/t7V6FgNEw9QjvBPdysz9KfQDD41fQrC2Y4vKQdiaUpFT4bXlb1RHhLpp8wtm6M5TgSw==}
+    engines: {node: '>=14.17'}
+    hasBin: true
+
   typescript@7.0.2:
     resolution: {integrity: sha512-8FYau96o3NKOhbjKi/qNvG/W5jhzxkbdm5sj9AbZ/5T5sWqn3hJgLfGx27sRKZWTvyzCP8dLRBTf5tBTSRVUNA==}
     engines: {node: '>=16.20.0'}
@@ -3071,6 +3079,10 @@ snapshots:
   '@upstash/core-analytics@0.0.10':
     dependencies:
       '@upstash/redis': 1.39.0
+
+  '@upstash/lock@0.2.1(typescript@5.9.3)':
+    dependencies:
+      typescript: 5.9.3
 
   '@upstash/lock@0.2.1(typescript@7.0.2)':
     dependencies:
@@ -4117,6 +4129,8 @@ snapshots:
       content-type: 2.1.0
       media-typer: 1.1.1
       mime-types: 3.0.2
+
+  typescript@5.9.3: {}
 
   typescript@7.0.2:
     optionalDependencies:

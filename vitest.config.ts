@@ -63,6 +63,8 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "tools/{bench,costs,load}/**/*.test.ts",
     ],
   },
+  /** The packed package against each release: names, types, flags, routes, and the examples of its pages. */
+  compatibility: { files: ["test/compatibility/*.test.ts"] },
   /** The built package in every runtime. */
   runtimes: { files: ["test/runtimes/*.test.ts"] },
   /** The package as users install it, from the registry and in typical projects. */

@@ -12,7 +12,7 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const REVIEWED = join(ROOT, "test/public-surface/holdfast.txt");
 
 /** The reviewed list of public names. */
-export function reviewedSurface(): string {
+function reviewedSurface(): string {
   return readFileSync(REVIEWED, "utf8");
 }
 

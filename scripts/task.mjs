@@ -40,6 +40,7 @@ const TESTS = {
   simulation: tests("simulation"),
   apps: tests("apps", { needs: ALL, built: "apps" }),
   tools: tests("tools", { needs: ALL, built: "worker" }),
+  compatibility: tests("compatibility", { needs: REDIS, built: "worker" }),
   versions: { run: ["node", "test/versions/run.ts"] },
   runtimes: tests("runtimes", { needs: ALL, built: "worker" }),
   install: tests("install", { needs: REDIS, built: "package" }),
@@ -85,6 +86,8 @@ if (kind === "test") {
   );
   if (failed.length > 0) console.error(`FAILED: ${failed.join(", ")}`);
   exit(failed.length === 0 ? 0 : 1);
+} else if (kind === "setup") {
+  exit(0);
 } else if (kind in TOOLS) {
   exit(perform(TOOLS[kind], given));
 } else {

@@ -1,12 +1,12 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ENTRIES, ESM_ONLY, fileOf } from "./entries.ts";
 
 // `npm run tool -- aliases FOLDER` packs `@holdfast/core`, `@holdfast/cron` and the others into a folder, for programs
-// that import these names of the first versions. Each contains nothing but the exports of `holdfast`.
+// that import these names of the first versions. Each passes on the exports of `holdfast`.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const { version, license, engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
@@ -49,6 +49,11 @@ async function pack(name: string): Promise<void> {
     exports[path.length === 0 ? "." : `./${file}`] = ESM_ONLY.has(subpath)
       ? `./${file}.js`
       : { import: `./${file}.js`, require: `./${file}.cjs` };
+  }
+  // Its page showed both `@holdfast/dashboard/site/…` and the folder `dist/site`. Exports cannot lead to another package.
+  if (name === "dashboard") {
+    cpSync(join(ROOT, "dist/site"), join(folder, "dist/site"), { recursive: true });
+    exports["./site/*"] = "./dist/site/*";
   }
   const [command, file] = COMMANDS[name] ?? [];
   if (command)

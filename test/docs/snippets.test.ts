@@ -1,23 +1,19 @@
-import { execFile } from "node:child_process";
 import { globSync } from "node:fs";
 import { cp, mkdir, mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { startLocalServer } from "../../packages/dev/gateway/engine/local-server.ts";
-import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { installedPath, installPackage, userEnvironment } from "../support/installed.ts";
-import { startWorker } from "../support/worker.ts";
+import { installedPath, installPackage } from "../support/installed.ts";
 import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown.ts";
+import { fileOf, useReader } from "./reader.ts";
 import { RUNNERS } from "./test-runners.ts";
 
 // Compiles the code of each page and the examples that it links, and runs its snippets, in an empty folder with the packed
 // package and what the page tells readers to install.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-const TOKEN = "local-token";
+const reader = useReader();
 
 const documents = await Promise.all(
   ["README.md", ...globSync("docs/**/*.md", { cwd: ROOT }).sort()].map(async (document) => {
@@ -29,33 +25,7 @@ const documents = await Promise.all(
 );
 const marked = documents.filter(({ snippets, files }) => snippets.length + files.size > 0);
 
-/** Where the servers run that documents show at their standard ports, which may be in use on this machine. */
-const servers: Record<string, string> = {};
-
 describe("snippets", { timeout: 60_000 }, () => {
-  const stack = new AsyncDisposableStack();
-  let gateway: Gateway;
-
-  beforeAll(async () => {
-    gateway = await startGateway({ port: 0, tokens: TOKEN });
-    stack.defer(() => gateway.close());
-    const worker = await startWorker({
-      UPSTASH_REDIS_REST_URL: gateway.url,
-      UPSTASH_REDIS_REST_TOKEN: TOKEN,
-      HOLDFAST_API_KEY: TOKEN,
-    });
-    stack.defer(() => worker.stop());
-    const redis = await startLocalServer();
-    stack.defer(() => redis.stop());
-    for (const [port, { url }] of [
-      ["8079", gateway],
-      ["8787", worker],
-      ["6379", redis],
-    ] as const)
-      servers[port] = new URL(url).host;
-  }, 90_000);
-  afterAll(() => stack.disposeAsync());
-
   it("exist", () => {
     expect(marked.map(({ document }) => document)).toContain("README.md");
   });
@@ -65,24 +35,19 @@ describe("snippets", { timeout: 60_000 }, () => {
     beforeAll(async () => {
       folder = await folderOf(snippets, files, libraries);
       // Within a page, a snippet may use data of earlier ones, as for a reader.
-      await gateway.command("FLUSHALL");
+      await reader.command("FLUSHALL");
     });
     afterAll(() => rm(folder, { recursive: true, force: true }));
 
     it.runIf(files.size > 0 || snippets.some(({ language }) => language === "ts"))(
       "passes the type check",
       async () => {
-        await execute(process.execPath, [join(await installedPath("typescript"), "bin/tsc")], folder);
+        await reader.execute(process.execPath, [join(await installedPath("typescript"), "bin/tsc")], folder);
       },
     );
 
     it.each(snippets)("line $line ($language) runs", async (snippet) => {
-      const path = join(folder, fileOf(snippet));
-      const output =
-        snippet.language === "sh"
-          ? await execute("bash", ["-euo", "pipefail", "-c", IN_ONE_SHELL, path], folder)
-          : await execute(process.execPath, ["--no-warnings", path], folder);
-      expect(output).toContain(snippet.note);
+      expect(await reader.run(snippet, folder)).toContain(snippet.note);
     });
 
     const apps = new Set([...files.keys()].map((path) => path.split("/")[0]));
@@ -91,8 +56,8 @@ describe("snippets", { timeout: 60_000 }, () => {
       { timeout: 120_000 },
       async (name, prepare) => {
         const app = join(folder, name);
-        await execute(process.execPath, await prepare(app, databaseVariables()), app);
-        expect(await gateway.command("DBSIZE")).toBe(0);
+        await reader.execute(process.execPath, await prepare(app, reader.variables()), app);
+        expect(await reader.command("DBSIZE")).toBe(0);
       },
     );
   });
@@ -115,12 +80,6 @@ const OPTIONS = {
   "@cloudflare/workers-types": { ...BUNDLED, types: ["@cloudflare/workers-types"] },
   next: { ...BUNDLED, types: ["node"], lib: [...LIB, "DOM"], skipLibCheck: true },
 };
-/** A reader's shell keeps the variables that an earlier block exported. */
-const IN_ONE_SHELL = 'touch exports; . ./exports; . "$0"; export -p > exports';
-const LIMIT_MS = 30_000;
-
-/** The name of a snippet's file. */
-const fileOf = ({ line, language }: Block) => `line-${line}.${language === "js" ? "mjs" : language}`;
 
 /** A project with the snippets and files of a page, and the packages that the page installs. */
 async function folderOf(
@@ -142,38 +101,10 @@ async function folderOf(
     ],
     ...files,
   ]);
-  for (const snippet of snippets) {
-    // Blank lines, so that errors have the line numbers of the document.
-    const lead = snippet.language === "sh" ? "" : "\n".repeat(snippet.line - 1);
-    const code = snippet.code.replaceAll(
-      /\b(?:127\.0\.0\.1|localhost):(\d+)\b/g,
-      (host, port) => servers[port] ?? host,
-    );
-    all.set(fileOf(snippet), lead + code);
-  }
+  for (const snippet of snippets) all.set(fileOf(snippet), reader.textOf(snippet));
   for (const [path, text] of all) {
     await mkdir(dirname(join(folder, path)), { recursive: true });
     await writeFile(join(folder, path), text);
   }
   return folder;
-}
-
-function databaseVariables(): Record<string, string> {
-  return { UPSTASH_REDIS_REST_URL: `http://${servers[8079]}`, UPSTASH_REDIS_REST_TOKEN: TOKEN };
-}
-
-/** Runs a program as a reader would. @returns its output. @throws Error with its output if it fails. */
-async function execute(file: string, args: readonly string[], cwd: string): Promise<string> {
-  const env = {
-    ...userEnvironment(),
-    PATH: `${join(cwd, "node_modules/.bin")}:${process.env.PATH}`,
-    NO_COLOR: "1",
-    ...databaseVariables(),
-  };
-  const running = promisify(execFile)(file, args, { cwd, env, timeout: LIMIT_MS });
-  const { stdout, stderr } = await running.catch(({ killed, code, stdout, stderr }) => {
-    const why = killed ? `did not end within ${LIMIT_MS / 1000} s` : `ended with ${code}`;
-    throw new Error(`${why}\n${stdout}${stderr}`);
-  });
-  return stdout + stderr;
 }

@@ -1,6 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
@@ -10,17 +9,24 @@ import { rolldown } from "rolldown";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** Below `packages`, so that their libraries are found. */
 const CACHE = join(ROOT, "packages/node_modules/.released");
+const SOURCES = join(ROOT, "node_modules/.released");
 
 /** The commits of all releases, the oldest first. Add each new one, and never remove one that people may still run. */
-const COMMITS = ["b1fa972", "7429ad0"];
+const COMMITS = ["b1fa972", "7429ad0", "9f9c896a"];
 
-/** What a program imports from one release: a module for each part, with all of its entries. */
+/** What a program imports from one release: a module for each part, with the folders of its entries. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
-  core: ["core/src/index.ts", "core/src/commands/index.ts"],
-  cron: ["cron/src/index.ts"],
-  client: ["client/src/index.ts", "client/src/cron/index.ts"],
-  hono: ["hono/src/index.ts", "hono/src/middleware/index.ts"],
+  core: ["sdk/core", "sdk/core/commands"],
+  cron: ["sdk/cron"],
+  client: ["sdk/client", "sdk/client/cron"],
+  hono: ["service/hono", "service/hono/middleware"],
 };
+
+/** In the first releases, each part was a package: `sdk/core/commands` was `core/src/commands`. */
+function entryIn(packages: string, folder: string): string {
+  const isOnePackage = existsSync(join(packages, "sdk"));
+  return join(packages, isOnePackage ? folder : folder.replace(/^\w+\/(\w+)/, "$1/src"), "index.ts");
+}
 
 /** The releases that can be tested here: all, or none in a clone without history. */
 export const RELEASES: readonly string[] = COMMITS.filter(isKnown);
@@ -38,24 +44,37 @@ function isKnown(commit: string): boolean {
   }
 }
 
+/** The files of a release. Its code finds the libraries of this workspace. */
+export function releaseSources(commit: string): string {
+  const folder = join(SOURCES, commit);
+  if (existsSync(folder)) return folder;
+  mkdirSync(SOURCES, { recursive: true });
+  const unfinished = mkdtempSync(join(SOURCES, "."));
+  const archive = execFileSync("git", ["archive", commit], { cwd: ROOT, maxBuffer: 1 << 30 });
+  execFileSync("tar", ["-x", "-C", unfinished], { input: archive });
+  symlinkSync(join(ROOT, "packages/node_modules"), join(unfinished, "node_modules"));
+  return publish(unfinished, folder);
+}
+
 /** The folder with a module for each part of a release. It is built once, in a few seconds. */
 export async function releaseFolder(commit: string): Promise<string> {
   const folder = join(CACHE, commit);
   if (existsSync(folder)) return folder;
-  const sources = mkdtempSync(join(tmpdir(), "holdfast-release-"));
+  mkdirSync(CACHE, { recursive: true });
+  const unfinished = mkdtempSync(join(CACHE, "."));
+  await build(join(releaseSources(commit), "packages"), unfinished);
+  return publish(unfinished, folder);
+}
+
+function publish(unfinished: string, folder: string): string {
   try {
-    const archive = execFileSync("git", ["archive", commit, "packages"], { cwd: ROOT, maxBuffer: 1 << 30 });
-    execFileSync("tar", ["-x", "-C", sources], { input: archive });
-    mkdirSync(CACHE, { recursive: true });
-    const unfinished = mkdtempSync(join(CACHE, "."));
-    await build(join(sources, "packages"), unfinished);
+    renameSync(unfinished, folder);
+  } catch (error) {
     // Another process may have been faster.
-    if (existsSync(folder)) rmSync(unfinished, { recursive: true });
-    else renameSync(unfinished, folder);
-    return folder;
-  } finally {
-    rmSync(sources, { recursive: true });
+    if (!existsSync(folder)) throw error;
+    rmSync(unfinished, { recursive: true });
   }
+  return folder;
 }
 
 async function build(packages: string, folder: string): Promise<void> {
@@ -76,7 +95,7 @@ async function build(packages: string, folder: string): Promise<void> {
         load: (id) =>
           id.startsWith("\0")
             ? PARTS[id.slice(1)]
-                ?.map((file) => `export * from ${JSON.stringify(join(packages, file))};`)
+                ?.map((folder) => `export * from ${JSON.stringify(entryIn(packages, folder))};`)
                 .join("\n")
             : null,
       },
@@ -85,13 +104,4 @@ async function build(packages: string, folder: string): Promise<void> {
   await bundle.write({ dir: folder, format: "esm" });
   await bundle.close();
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-}
-
-/** The reviewed lists of a release's public names, one text for each file. */
-export function releasedNames(commit: string): { file: string; text: string }[] {
-  const git = (...args: string[]) => execFileSync("git", args, { cwd: ROOT, encoding: "utf8" });
-  return git("ls-tree", "--name-only", commit, "test/public-surface/")
-    .split("\n")
-    .filter((file) => file.endsWith(".txt"))
-    .map((file) => ({ file: file.split("/").at(-1) ?? "", text: git("show", `${commit}:${file}`) }));
 }

@@ -83,7 +83,7 @@ async function answer(server: SimulatedServer, faults: Faults, request: ReadRequ
   const wire = { ...fetching, flushScripts: async () => server.command("SCRIPT", "FLUSH") };
   const execute = async () => {
     if (channel === undefined) {
-      const answered = await server.carryOut(request, faults.inScripts(path));
+      const answered = await server.execute(request, faults.inScripts(path));
       return new Response(answered?.body ?? "", { status: answered?.status ?? 503, headers: JSON_TYPE });
     }
     await fetching.pause(OPENING_MS);

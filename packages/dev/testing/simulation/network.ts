@@ -90,10 +90,10 @@ export function createNetwork(ends: Ends): Network {
         );
 
       if (lost === "request") return cut(cutAfterMs);
-      const carryOut = async () => {
-        const answered = await server.carryOut(request, inScripts);
+      const execute = async () => {
+        const answered = await server.execute(request, inScripts);
         if (repeatAfterMs !== undefined)
-          time.at(time.nowMs + repeatAfterMs, () => void server.carryOut(request));
+          time.at(time.nowMs + repeatAfterMs, () => void server.execute(request));
         // The server is down and refuses the connection.
         if (!answered) return cut(backMs);
         if (lost === "reply") return cut(cutAfterMs);
@@ -104,8 +104,8 @@ export function createNetwork(ends: Ends): Network {
         if (!reachable()) return;
         if (proxy && !proxy.acted) return answer(backMs, proxy, proxy.retryAfter);
         const waitMs = server.waitMs();
-        if (waitMs > 0) time.at(time.nowMs + waitMs, carryOut);
-        else carryOut();
+        if (waitMs > 0) time.at(time.nowMs + waitMs, execute);
+        else execute();
       });
     });
   }

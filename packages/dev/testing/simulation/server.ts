@@ -5,6 +5,7 @@ import { RequestProblem } from "../../gateway/http/context.ts";
 import { answerOf, errorBody, plainValue, type Reply } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/disturber.ts";
 import type { ReadRequest } from "../fetch-request.ts";
+import { createCarryOut } from "./deprecated.ts";
 import { bootValkey, type ServerReply, type Valkey, type ValkeyConnection } from "./valkey.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
@@ -18,7 +19,12 @@ export interface SimulatedServer {
    *
    * @param inScripts - The faults of its scripts.
    */
-  carryOut(request: ReadRequest, inScripts?: FindScriptFault): Promise<ServerAnswer | undefined>;
+  execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<ServerAnswer | undefined>;
+  /**
+   * @deprecated Use `execute`. This returns the answer at once, and has no transactions.
+   * @param stopAfter - Stops its scripts after that many commands.
+   */
+  carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault): ServerAnswer | undefined;
   /** Stops the next matching script after `after` commands. */
   stopNext(after: number, fits: (command: readonly string[]) => boolean): PlannedStop;
   /** Subscribes until the returned function is called or the server ends it. `undefined` while the server is down. */
@@ -135,20 +141,33 @@ export async function startServer(
     }));
   }
 
+  /** The faults of a script: a planned stop comes first. */
+  const withStops =
+    (inScripts: FindScriptFault | undefined): FindScriptFault =>
+    (script) => {
+      const planned = stops.find(({ fits }) => fits(script));
+      if (!planned) return inScripts?.(script);
+      const ended = (outcome: { readonly stopped: boolean } | undefined) => {
+        if (!outcome) return;
+        planned.stopped = outcome.stopped;
+        stops.splice(stops.indexOf(planned), 1);
+      };
+      return { afterCalls: planned.after, refusesPublish: false, ended };
+    };
+
+  const carryOut = createCarryOut((await facts).commands, withStops, (sent, args, replyTo) => {
+    const reply = replyTo(main.send(sent));
+    subscribers.deliver();
+    tell(args, reply);
+    return reply;
+  });
+
   return {
-    async carryOut({ url, method, body, resend }, inScripts) {
+    carryOut: (request, stopAfter) => (time.nowMs < upAgainAt ? undefined : carryOut(request, stopAfter)),
+    async execute({ url, method, body, resend }, inScripts) {
       time.entered();
       if (time.nowMs < upAgainAt) return undefined;
-      const find: FindScriptFault = (script) => {
-        const planned = stops.find(({ fits }) => fits(script));
-        if (!planned) return inScripts?.(script);
-        const ended = (outcome: { readonly stopped: boolean } | undefined) => {
-          if (!outcome) return;
-          planned.stopped = outcome.stopped;
-          stops.splice(stops.indexOf(planned), 1);
-        };
-        return { afterCalls: planned.after, refusesPublish: false, ended };
-      };
+      const find = withStops(inScripts);
       try {
         const target = readTarget(url.replace(ORIGIN, ""));
         const { kind, commands } = readCommands(target, method === "GET" ? undefined : body);

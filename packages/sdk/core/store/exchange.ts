@@ -15,7 +15,7 @@ export interface Answer {
 /**
  * Sends one POST and reads the whole response, within `limitMs`. Network failures are returned, other errors thrown.
  */
-export function exchange(
+export async function exchange(
   clock: Clock,
   fetch: typeof globalThis.fetch,
   url: string,
@@ -23,10 +23,11 @@ export function exchange(
   body: string,
   limitMs: number,
   options: RunOptions,
-): Promise<Answer | TryFailure> {
-  return withTimeLimit(clock, limitMs, options, (signal) =>
+): Promise<Answer | (TryFailure & { readonly text: string })> {
+  const outcome = await withTimeLimit(clock, limitMs, options, (signal) =>
     fetchText(fetch, url, postRequest(headers, body, signal())),
   );
+  return "retry" in outcome ? { ...outcome, text: outcome.text ?? outcome.retry } : outcome;
 }
 
 /** Sends a request and reads the whole response. */

@@ -1,0 +1,74 @@
+import { execFile } from "node:child_process";
+import { globSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { rolldown } from "rolldown";
+import { userEnvironment } from "../support/installed.ts";
+import { releaseSources } from "../support/released.ts";
+import { entriesOf } from "./release.ts";
+
+/** The programs, by their file in the package, with their source in the layouts of all releases. */
+export const PROGRAMS = {
+  "cli.js": "packages/cli/{,src/}cli.ts",
+  "gateway-cli.js": "packages/{dev/gateway,gateway/src}/cli.ts",
+} as const;
+
+/** Builds a program of a release, and returns its file. */
+export async function buildProgram(commit: string, program: keyof typeof PROGRAMS): Promise<string> {
+  const sources = releaseSources(commit);
+  const entries = await entriesOf(commit);
+  const [input = ""] = globSync(join(sources, PROGRAMS[program]));
+  const file = join(sources, "built", program);
+  await using build = await rolldown({
+    input,
+    platform: "node",
+    logLevel: "silent",
+    tsconfig: false,
+    shimMissingExports: true,
+    plugins: [
+      {
+        name: "released",
+        // A library that only the release had is replaced by an empty module. Printing the help needs none of them.
+        async resolveId(id, importer) {
+          return (
+            entries[id] ??
+            (await this.resolve(id === "@redis/client" ? "redis" : id, importer)) ??
+            "\0retired"
+          );
+        },
+        load: (id) => (id === "\0retired" ? "export default {};" : null),
+      },
+    ],
+  });
+  await build.write({ file, format: "esm", codeSplitting: false });
+  return file;
+}
+
+/** Every way to call a program that its help names: `lock`, `lock --ttl`, `lock -n`. */
+export async function callsInHelp(file: string, command: readonly string[] = []): Promise<string[]> {
+  const help = await output(file, [...command, "--help"]);
+  const flags = [...help.matchAll(/^ {2}(?:(-\w), )?(--[\w-]+)/gm)].flatMap(([, short, long]) => [
+    short,
+    long,
+  ]);
+  const calls = flags.flatMap((flag) => (flag ? [[...command, flag].join(" ")] : []));
+  const [, listed = ""] = /^Commands:\n([\s\S]*?)(?:\n\n|$(?![\s\S]))/m.exec(help) ?? [];
+  for (const [, name = ""] of listed.matchAll(/^ {2}(\w+)/gm))
+    if (name !== "help")
+      calls.push([...command, name].join(" "), ...(await callsInHelp(file, [...command, name])));
+  return calls;
+}
+
+/** Whether a program knows a call that its help no longer names. It is given a wrong option, so that it does nothing. */
+export async function accepts(file: string, call: string): Promise<boolean> {
+  const complaint = await output(file, [...call.split(" "), "1", "--no-such-option"]);
+  return !/unknown (command|option '(?!--no-such-option))/.test(complaint);
+}
+
+async function output(file: string, args: readonly string[]): Promise<string> {
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, [file, ...args], {
+    env: userEnvironment(),
+    timeout: 30_000,
+  }).catch((failure) => failure);
+  return `${stdout}${stderr}`;
+}

@@ -1,0 +1,36 @@
+import type { Exceptions } from "./compare-types.ts";
+
+export const EXCEPTIONS: Exceptions = {
+  madeByPackage: [
+    ...["Locks", "Mutexes", "Lease", "Client", "Cron", "Leadership", "Redlock"],
+    ...["Gateway", "History", "RedisServer"],
+  ],
+  opaque: ["Acks", "Holding"],
+};
+
+/** The differences from a release that are meant, each with its reason. Those that users notice are in docs/upgrading.md. */
+const KNOWN_CHANGES: readonly (readonly [difference: RegExp, reason: string])[] = [
+  [
+    /^SimulatedServer\.carryOut\(\)/,
+    "It returned its answer at first, and a promise in 9f9c896a. `await` takes both.",
+  ],
+  [
+    /^(AcquireReply\.open|(Lease|Lock)Commands\.(acquire\(\)\.open|release\(open\))): is gone$/,
+    "An optional hint for time slices, which a transport could always ignore.",
+  ],
+  [/^Ask(\(send\))?\(\)\.behind: is gone$/, "The reply to a second command, which `Ask` never sent."],
+  [
+    /^(RestEndpoint|LockServiceOptions\.redis)\.(url|token): may now be missing$/,
+    "Programs write these options. They accept `undefined`, as `process.env` has it.",
+  ],
+  [/^GET \/v1\/stuck 200\.jobs\.worst\[\]\.state = skipped$/, "A skipped delivery is not a stuck job."],
+];
+
+/** Messages for people that a release's page expects, and their words today. */
+export const REWORDED: Readonly<Record<string, string>> = {
+  "skipped: it has succeeded at": "skipped: it succeeded at",
+};
+
+export function isUnexplained(difference: string): boolean {
+  return !KNOWN_CHANGES.some(([known]) => known.test(difference));
+}

@@ -1,0 +1,95 @@
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import ts from "typescript-api";
+import { TypeComparison } from "./compare-types.ts";
+import { EXCEPTIONS } from "./known-changes.ts";
+import { entriesOf } from "./release.ts";
+
+/** Programs write these types, and read all others. Each is also compared wherever a function takes or returns it. */
+const WRITTEN = /(Options|Config|Endpoint|Source)$/;
+
+/** Compares what a program could import from a release with what it gets in the upgraded project. */
+export async function compareImports(commit: string, project: string) {
+  const entries = await entriesOf(commit);
+  const paths = Object.keys(entries);
+  const program = join(project, `imports-${commit}.mts`);
+  writeFileSync(program, paths.map((path) => `import "${path}";\n`).join(""));
+  const { checker, exportsOf, installedFile } = compile(program, entries);
+  const types = new TypeComparison(checker, EXCEPTIONS);
+  const missing: string[] = [];
+  const changed: string[] = [];
+  let compared = 0;
+
+  const loaded = valuesAtRunTime(paths, project);
+  for (const [path, source] of Object.entries(entries)) {
+    const today = exportsOf(installedFile(path));
+    for (const [name, before] of exportsOf(source)) {
+      compared++;
+      const now = today.get(name);
+      const isValue = (before.flags & ts.SymbolFlags.Value) !== 0 && !isTypeOnly(source, name);
+      if (!now || (isValue && !loaded[path]?.includes(name))) missing.push(`${name} from ${path}`);
+      // The types of schemas are those of their library. The routes that they describe are compared instead.
+      if (!now || path.endsWith("/protocol")) continue;
+      if (isValue)
+        changed.push(
+          ...types.compare(checker.getTypeOfSymbol(before), checker.getTypeOfSymbol(now), "reads", name),
+        );
+      if (before.flags & ts.SymbolFlags.Type) {
+        const [was, is] = [checker.getDeclaredTypeOfSymbol(before), checker.getDeclaredTypeOfSymbol(now)];
+        changed.push(...types.compare(was, is, WRITTEN.test(name) ? "writes" : "reads", name));
+      }
+    }
+  }
+  return { compared, missing, changed: [...new Set(changed)].sort() };
+
+  /** A class may be exported as a type alone. */
+  function isTypeOnly(source: string, name: string): boolean {
+    const [declaration] = exportsOf(source, false).get(name)?.declarations ?? [];
+    return declaration !== undefined && ts.isTypeOnlyImportOrExportDeclaration(declaration);
+  }
+}
+
+/** One compilation of the release's sources and the installed declarations, so that they share the libraries' types. */
+function compile(program: string, entries: Readonly<Record<string, string>>) {
+  const options: ts.CompilerOptions = {
+    strict: true,
+    noEmit: true,
+    allowImportingTsExtensions: true,
+    target: ts.ScriptTarget.ESNext,
+    module: ts.ModuleKind.Preserve,
+    typeRoots: [join(program, "../node_modules/@types")],
+    types: ["node"],
+  };
+  const host = ts.createCompilerHost(options, true);
+  const resolve = (path: string, from: string) => ts.resolveModuleName(path, from, options, host);
+  // In the release, the names of its packages mean its own sources.
+  host.resolveModuleNameLiterals = (literals, from) =>
+    literals.map(({ text }) =>
+      resolve((!from.startsWith(join(program, "..")) && entries[text]) || text, from),
+    );
+  const compiled = ts.createProgram([program, ...Object.values(entries)], options, host);
+  const checker = compiled.getTypeChecker();
+  return {
+    checker,
+    installedFile: (path: string) => resolve(path, program).resolvedModule?.resolvedFileName ?? "",
+    exportsOf(file: string, followAliases = true): Map<string, ts.Symbol> {
+      const source = compiled.getSourceFile(file);
+      const module = source && checker.getSymbolAtLocation(source);
+      const target = (symbol: ts.Symbol) =>
+        followAliases && symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+      return new Map((module ? checker.getExportsOfModule(module) : []).map((it) => [it.name, target(it)]));
+    },
+  };
+}
+
+/** The names that Node really imports from each path. */
+function valuesAtRunTime(paths: readonly string[], project: string): Record<string, string[]> {
+  const code = `
+    const names = {};
+    for (const path of ${JSON.stringify(paths)}) names[path] = Object.keys(await import(path));
+    console.log(JSON.stringify(names));`;
+  return JSON.parse(
+    execFileSync(process.execPath, ["--input-type=module", "-e", code], { cwd: project, encoding: "utf8" }),
+  );
+}

@@ -1,0 +1,76 @@
+import { globSync, readFileSync } from "node:fs";
+import { cp, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { blocksOf } from "../docs/markdown.ts";
+import { fileOf, useReader } from "../docs/reader.ts";
+import { installedPath } from "../support/installed.ts";
+import { RELEASES, releaseSources } from "../support/released.ts";
+import { REWORDED } from "./known-changes.ts";
+import { upgradedProject } from "./release.ts";
+
+// People copied the examples of each release's pages. Unchanged, they must compile and run with the packed package.
+
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const COMPILER_OPTIONS = {
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  skipLibCheck: true,
+  noEmit: true,
+  target: "ES2022",
+  module: "NodeNext",
+  lib: ["ES2024", "ESNext.Disposable", "DOM"],
+  types: ["node"],
+};
+
+/** The pages of a release that have examples to run. Those for maintainers use the repository, not the package. */
+function pagesOf(commit: string) {
+  const cwd = releaseSources(commit);
+  return globSync(["README.md", "docs/**/*.md", "packages/*/README.md"], {
+    cwd,
+    exclude: ["docs/maintainers/*"],
+  })
+    .map((page) => ({
+      page,
+      snippets: blocksOf("test", `${commit}/${page}`, readFileSync(join(cwd, page), "utf8")),
+    }))
+    .filter(({ snippets }) => snippets.length > 0);
+}
+
+const reader = useReader();
+const releases = RELEASES.map((commit) => ({ commit, pages: pagesOf(commit) }));
+let project: Awaited<ReturnType<typeof upgradedProject>>;
+
+beforeAll(async () => {
+  project = await upgradedProject();
+  const write = (file: string, text: string) => writeFile(join(project.folder, file), text);
+  await write("package.json", '{ "private": true, "type": "module" }');
+  await write("tsconfig.json", JSON.stringify({ compilerOptions: COMPILER_OPTIONS, include: ["*.ts"] }));
+  // A program that pages use from a clone.
+  await cp(join(ROOT, "scripts/keys.ts"), join(project.folder, "scripts/keys.ts"));
+  for (const { snippets } of releases.flatMap(({ pages }) => pages))
+    for (const snippet of snippets) await write(fileOf(snippet), reader.textOf(snippet));
+});
+afterAll(() => project[Symbol.asyncDispose]());
+
+it("the examples of all releases pass the type check", async () => {
+  await reader.execute(
+    process.execPath,
+    [join(await installedPath("typescript"), "bin/tsc")],
+    project.folder,
+  );
+});
+
+describe.each(releases)("release $commit", ({ pages }) => {
+  describe.each(pages)("$page", ({ snippets }) => {
+    beforeAll(async () => {
+      await reader.command("FLUSHALL");
+      await rm(join(project.folder, "exports"), { force: true });
+    });
+
+    it.each(snippets)("line $line runs", async (snippet) => {
+      expect(await reader.run(snippet, project.folder)).toContain(REWORDED[snippet.note] ?? snippet.note);
+    });
+  });
+});

@@ -1,0 +1,58 @@
+/** A part of an OpenAPI document. */
+type Part = { readonly [key: string]: Part } | undefined;
+
+/**
+ * What a client may rely on, a line for each fact: routes, their parameters, the fields of requests and of answers, and
+ * the values of enumerations.
+ */
+export function factsOf(document: Part): Set<string> {
+  const facts = new Set<string>();
+
+  function addSchema(schema: Part, path: string, seen: readonly string[] = []): void {
+    const reference = schema?.$ref as string | undefined;
+    if (reference !== undefined) {
+      const named = document?.components?.schemas?.[reference.split("/").at(-1) ?? ""];
+      if (!seen.includes(reference)) addSchema(named, path, [...seen, reference]);
+      return;
+    }
+    for (const value of Object.values(schema?.enum ?? {})) facts.add(`${path} = ${value}`);
+    for (const [name, field] of Object.entries(schema?.properties ?? {})) {
+      facts.add(`${path}.${name}`);
+      addSchema(field, `${path}.${name}`, seen);
+    }
+    const parts = ["anyOf", "oneOf", "allOf"].flatMap((kind) => Object.values(schema?.[kind] ?? {}));
+    for (const part of parts) addSchema(part, path, seen);
+    if (schema?.items) addSchema(schema.items, `${path}[]`, seen);
+  }
+
+  function addBodies(holder: Part, path: string): void {
+    for (const body of Object.values(holder?.content ?? {})) addSchema(body?.schema, path);
+  }
+
+  for (const [path, methods] of Object.entries(document?.paths ?? {}))
+    for (const [method, operation] of Object.entries(methods ?? {})) {
+      const route = `${method.toUpperCase()} ${path}`;
+      facts.add(route);
+      for (const parameter of Object.values(operation?.parameters ?? {})) {
+        facts.add(`${route} ${parameter?.in} ${parameter?.name}`);
+        addSchema(parameter?.schema, `${route} ${parameter?.in} ${parameter?.name}`);
+      }
+      addBodies(operation?.requestBody, `${route} request`);
+      for (const [status, answer] of Object.entries(operation?.responses ?? {}))
+        if (status.startsWith("2")) addBodies(answer, `${route} ${status}`);
+    }
+  return facts;
+}
+
+/** The fields that a request must have, such as `POST /v1/keys label`. */
+export function requiredOf(document: Part): Set<string> {
+  const required = new Set<string>();
+  for (const [path, methods] of Object.entries(document?.paths ?? {}))
+    for (const [method, operation] of Object.entries(methods ?? {})) {
+      const schema = operation?.requestBody?.content?.["application/json"]?.schema;
+      const named = document?.components?.schemas?.[String(schema?.$ref).split("/").at(-1) ?? ""];
+      for (const field of Object.values((named ?? schema)?.required ?? {}))
+        required.add(`${method.toUpperCase()} ${path} ${field}`);
+    }
+  return required;
+}

@@ -1,0 +1,88 @@
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { RELEASES, releaseFolder, releaseSources } from "../support/released.ts";
+import { accepts, buildProgram, callsInHelp, PROGRAMS } from "./command-line.ts";
+import { isUnexplained } from "./known-changes.ts";
+import { compareImports } from "./names-and-types.ts";
+import { upgradedProject } from "./release.ts";
+import { factsOf, requiredOf } from "./routes.ts";
+
+// Compares the packed package with each release, as it is in git. Whatever a release offered must still be there.
+
+let project: Awaited<ReturnType<typeof upgradedProject>>;
+beforeAll(async () => {
+  project = await upgradedProject();
+});
+afterAll(() => project[Symbol.asyncDispose]());
+
+const installed = (file: string) => join(project.folder, "node_modules/holdfast/dist", file);
+const readAll = (pattern: string | string[], cwd: string) =>
+  globSync(pattern, { cwd })
+    .map((file) => readFileSync(join(cwd, file), "utf8"))
+    .join("\n");
+
+const without = (all: Set<string>, others: Set<string>) => [...all].filter((line) => !others.has(line));
+
+async function openApiOf(module: string) {
+  const { lockService } = await import(pathToFileURL(module).href);
+  const service = lockService({ redis: { url: "http://127.0.0.1", token: "t" }, operatorKey: "t" });
+  return (await service.request("/openapi.json")).json();
+}
+
+describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit) => {
+  describe("imports", () => {
+    let imports: Awaited<ReturnType<typeof compareImports>>;
+    beforeAll(async () => {
+      imports = await compareImports(commit, project.folder);
+    });
+
+    it("every name is still there", () => {
+      expect(imports.compared).toBeGreaterThan(400);
+      expect(imports.missing).toEqual([]);
+    });
+
+    it("no type has changed so that a program stops compiling", () => {
+      expect(imports.changed.filter(isUnexplained)).toEqual([]);
+    });
+  });
+
+  it.each(Object.keys(PROGRAMS) as (keyof typeof PROGRAMS)[])(
+    "%s has every command and flag",
+    async (file) => {
+      const before = await callsInHelp(await buildProgram(commit, file));
+      const today = await callsInHelp(installed(file));
+      const gone: string[] = [];
+      for (const call of before)
+        if (!today.includes(call) && !(await accepts(installed(file), call))) gone.push(call);
+      expect(before.length).toBeGreaterThan(5);
+      expect(gone).toEqual([]);
+    },
+  );
+
+  it("the service has every route and field, and requires no new one", async () => {
+    const before = await openApiOf(join(await releaseFolder(commit), "hono.js"));
+    const today = await openApiOf(installed("hono.js"));
+    expect(factsOf(before)).toContain("POST /v1/locks/{name}/acquire request.ttlMs");
+    expect(without(factsOf(before), factsOf(today)).filter(isUnexplained)).toEqual([]);
+    const isOldRoute = (field: string) => factsOf(before).has(field.replace(/ \S+$/, ""));
+    expect(without(requiredOf(today), requiredOf(before)).filter(isOldRoute)).toEqual([]);
+  });
+
+  it("every setting of the service and the command line is still read", () => {
+    const pages = readAll(["docs/service/*.md", "docs/cli.md"], releaseSources(commit));
+    const code = readAll("*.js", installed(""));
+    const settings = [...new Set(pages.match(/(?<=^\| `)HOLDFAST_[A-Z_]+/gm))];
+    expect(settings).toContain("HOLDFAST_API_KEY");
+    expect(settings.filter((name) => !code.includes(name))).toEqual([]);
+  });
+
+  it("every npm script that its pages told operators to run is still there", () => {
+    const pages = readAll("docs/service/{README,deploy,operations}.md", releaseSources(commit));
+    const { scripts } = JSON.parse(readFileSync(installed("../package.json"), "utf8"));
+    const named = [...pages.matchAll(/\bnpm run (?:-s )?([\w:]+)/g)].map(([, name = ""]) => name);
+    expect(named).toContain("build");
+    expect(named.filter((name) => !(name in scripts))).toEqual([]);
+  });
+});

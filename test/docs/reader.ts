@@ -1,0 +1,83 @@
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll } from "vitest";
+import { startLocalServer } from "../../packages/dev/gateway/engine/local-server.ts";
+import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { userEnvironment } from "../support/installed.ts";
+import { startWorker } from "../support/worker.ts";
+import type { Block } from "./markdown.ts";
+
+const TOKEN = "local-token";
+const LIMIT_MS = 30_000;
+/** A reader's shell keeps the variables that an earlier block exported. */
+const IN_ONE_SHELL = 'touch exports; . ./exports; . "$0"; export -p > exports';
+
+/** A reader's machine for the tests of a file: the gateway, the lock service and a Redis server that pages assume. */
+export function useReader() {
+  const stack = new AsyncDisposableStack();
+  /** Where the servers run that documents show at their standard ports, which may be in use on this machine. */
+  const hosts: Record<string, string> = {};
+  let gateway: Gateway;
+
+  beforeAll(async () => {
+    gateway = await startGateway({ port: 0, tokens: TOKEN });
+    stack.defer(() => gateway.close());
+    const worker = await startWorker({
+      UPSTASH_REDIS_REST_URL: gateway.url,
+      UPSTASH_REDIS_REST_TOKEN: TOKEN,
+      HOLDFAST_API_KEY: TOKEN,
+    });
+    stack.defer(() => worker.stop());
+    const redis = await startLocalServer();
+    stack.defer(() => redis.stop());
+    hosts[8079] = new URL(gateway.url).host;
+    hosts[8787] = new URL(worker.url).host;
+    hosts[6379] = new URL(redis.url).host;
+  }, 90_000);
+  afterAll(() => stack.disposeAsync());
+
+  const variables = () => ({ UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
+
+  /** Runs a program as a reader would. @returns its output. @throws Error with its output if it fails. */
+  async function execute(file: string, args: readonly string[], cwd: string): Promise<string> {
+    const env = {
+      ...userEnvironment(),
+      PATH: `${join(cwd, "node_modules/.bin")}:${process.env.PATH}`,
+      NO_COLOR: "1",
+      ...variables(),
+    };
+    const running = promisify(execFile)(file, args, { cwd, env, timeout: LIMIT_MS });
+    const { stdout, stderr } = await running.catch(({ killed, code, stdout, stderr }) => {
+      const why = killed ? `did not end within ${LIMIT_MS / 1000} s` : `ended with ${code}`;
+      throw new Error(`${why}\n${stdout}${stderr}`);
+    });
+    return stdout + stderr;
+  }
+
+  return {
+    execute,
+    /** The variables of the reader's database. */
+    variables,
+    /** Sends a command to the reader's database. */
+    command: (name: string) => gateway.command(name),
+    /** The text of a snippet's file. */
+    textOf({ language, line, code }: Block): string {
+      // Blank lines, so that errors have the line numbers of the document.
+      const lead = language === "sh" ? "" : "\n".repeat(line - 1);
+      return (
+        lead + code.replaceAll(/\b(?:127\.0\.0\.1|localhost):(\d+)\b/g, (host, port) => hosts[port] ?? host)
+      );
+    },
+    /** Runs the file of a snippet in its folder. */
+    run: (snippet: Block, folder: string): Promise<string> =>
+      snippet.language === "sh"
+        ? execute("bash", ["-euo", "pipefail", "-c", IN_ONE_SHELL, join(folder, fileOf(snippet))], folder)
+        : execute(process.execPath, ["--no-warnings", join(folder, fileOf(snippet))], folder),
+  };
+}
+
+/** The name of a snippet's file. */
+export function fileOf({ document, line, language }: Block): string {
+  return `${document.replaceAll("/", "-")}-${line}.${language === "js" ? "mjs" : language}`;
+}
