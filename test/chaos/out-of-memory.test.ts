@@ -1,0 +1,81 @@
+import { describe, expect, it, vi } from "vitest";
+import { realRedis } from "../../packages/dev/testing/node/index.ts";
+import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
+import { type Scene, startScene } from "./support/scene.ts";
+
+const PATIENCE = { timeout: 15_000, interval: 20 };
+const OUT_OF_MEMORY = { code: "refused", message: expect.stringContaining("out of memory") };
+
+/** Lowers the server's limit below what it uses, so that it refuses writes. Returns a function that lifts the limit. */
+async function fill({ redis }: Scene): Promise<() => Promise<unknown>> {
+  await redis.config("SET", "maxmemory", 1);
+  return () => redis.config("SET", "maxmemory", 0);
+}
+
+const KINDS: [string, (locks: Locks) => Promise<Lease>][] = [
+  ["a mutex", (locks) => locks.acquire("full")],
+  ["a permit", (locks) => locks.semaphore("full", { permits: 2 }).acquire()],
+  ["several names", (locks) => locks.acquireAll(["full", "other"])],
+];
+
+describe.skipIf(!realRedis())("redis-server is out of memory", () => {
+  it.each(KINDS)("refuses %s with a clear error, and grants it when there is room", async (_, take) => {
+    await using scene = await startScene();
+    const { locks } = scene.client();
+    const makeRoom = await fill(scene);
+    await expect(take(locks)).rejects.toMatchObject(OUT_OF_MEMORY);
+    await makeRoom();
+    expect(await (await take(locks)).release()).toBe("released");
+  });
+
+  it.each(KINDS)(
+    "refuses the release of %s, which the client completes when there is room",
+    async (_, take) => {
+      await using scene = await startScene();
+      const { locks } = scene.client();
+      const lease = await take(locks);
+      const makeRoom = await fill(scene);
+      await expect(lease.release()).rejects.toMatchObject(OUT_OF_MEMORY);
+      await makeRoom();
+      await vi.waitFor(async () => expect((await locks.inspect("full")).held).toBe(false), PATIENCE);
+    },
+  );
+
+  it("P5 a holder whose renewals are refused loses its lease, and nobody has it at the same time", async () => {
+    await using scene = await startScene();
+    const lease = await scene.client().locks.acquire("renewed", { ttlMs: 2000, renew: true });
+    const makeRoom = await fill(scene);
+    const [holder] = (await scene.client().locks.inspect("renewed")).holders;
+    expect(lease.expiresAt).toBeLessThanOrEqual(holder?.expiresAt ?? 0);
+
+    await vi.waitFor(() => expect(lease.signal.reason).toMatchObject({ reason: "expired" }), PATIENCE);
+    await makeRoom();
+    expect((await scene.client().locks.acquire("renewed")).fence).toBeGreaterThan(lease.fence);
+  });
+
+  it("a holder keeps its lease if there is room again before it ends", async () => {
+    await using scene = await startScene();
+    const { locks, events } = scene.client();
+    const lease = await locks.acquire("renewed", { ttlMs: 6000, renew: true });
+    const { expiresAt } = lease;
+    const makeRoom = await fill(scene);
+    const refusal = expect.objectContaining({ type: "unknown", during: "extend" });
+    await vi.waitFor(() => expect(events).toContainEqual(refusal), PATIENCE);
+    await makeRoom();
+
+    await vi.waitFor(() => expect(lease.expiresAt).toBeGreaterThan(expiresAt + 1000), PATIENCE);
+    expect(await lease.release()).toBe("released");
+  });
+
+  it("a waiter is served after a refused release, when there is room", async () => {
+    await using scene = await startScene();
+    const { locks } = scene.client();
+    const lease = await locks.acquire("waited-for", { ttlMs: 600_000 });
+    const turn = scene.client().locks.acquire("waited-for", { waitMs: 30_000 });
+    await vi.waitFor(async () => expect((await locks.inspect("waited-for")).waiting).toBe(1), PATIENCE);
+    const makeRoom = await fill(scene);
+    await expect(lease.release()).rejects.toMatchObject(OUT_OF_MEMORY);
+    await makeRoom();
+    expect((await turn).fence).toBeGreaterThan(lease.fence);
+  });
+});
