@@ -19,11 +19,11 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllEnvs());
 
-async function read(bytes: string | Uint8Array) {
+async function read(bytes: string | Uint8Array, names: readonly string[] = [URL, TOKEN]) {
   const file = join(folder, "connection.env");
   await writeFile(file, bytes);
   const env = environment(file);
-  return [env[URL], env[TOKEN]];
+  return names.map((name) => env[name]);
 }
 
 const utf16 = (text: string) => Buffer.from(text, "utf16le");
@@ -57,6 +57,15 @@ it.each([
   expect([env[URL], env[TOKEN]]).toEqual([url, "s3cret"]);
 });
 
+it.each([
+  ["an indented comment", "  # shared with the blog"],
+  ["a line of blanks", "   "],
+  ["a bare word", "production"],
+  ["an empty setting", "OTHER="],
+])("the line after %s is read", async (_what, line) => {
+  expect(await read(`${LINES}${line}\nHOLDFAST_NAMESPACE=shop\n`, ["HOLDFAST_NAMESPACE"])).toEqual(["shop"]);
+});
+
 it("a variable is recognized after the byte-order mark of its file", () => {
   vi.stubEnv(`\u{feff}${URL}`, url);
   vi.stubEnv(TOKEN, "s3cret");
@@ -67,7 +76,9 @@ it.each([
   ["no setting of Holdfast", "DATABASE_URL=x\n", /contains no connection.* UPSTASH_REDIS_REST_URL=https/],
   ["a line of a batch file", `set ${URL}=${url}\n`, /line 1 of .* Write it as UPSTASH_REDIS_REST_URL=…/],
   ["a line of PowerShell", `\n$env:${TOKEN} = "s3cret"\n`, /line 2 of .* UPSTASH_REDIS_REST_TOKEN=…/],
-  ["an unclosed quote", `${URL}="${url}\n${TOKEN}="s3cret\n`, /line 2 of /],
+  ["an unclosed quote", `${URL}="${url}\n${TOKEN}="s3cret\n`, /line 1 of /],
+  ["a namespace without =", `${LINES}HOLDFAST_NAMESPACE shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
+  ["a namespace inside an open quote", `${LINES}NOTE="a\nHOLDFAST_NAMESPACE=shop\nB=b"\n`, /line 5 of /],
   [
     "an invisible character in the middle",
     `${URL}=${url}\n${TOKEN}=s3c\u{ad}ret\n`,

@@ -1,5 +1,4 @@
-import { readFileSync } from "node:fs";
-import { parseEnv } from "node:util";
+import { readConnectionFile } from "./connection-file.ts";
 import { EXIT, Failure } from "./failure.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -16,7 +15,7 @@ const OURS = /^(?:HOLDFAST|UPSTASH_REDIS_REST|KV_REST_API)_[A-Z_]+$/;
 export function environment(file: string | undefined): Environment {
   const set = settings(process.env);
   if (file === undefined) return set;
-  const env = { ...settings(fromFile(file)), ...set };
+  const env = { ...settings(readConnectionFile(file)), ...set };
   if (CONNECTION.some((name) => env[name])) return env;
   throw new Failure(
     EXIT.config,
@@ -32,26 +31,6 @@ function settings(env: Environment): Record<string, string> {
       .map(([name, value]) => [name, OURS.test(name) ? setting(name, value) : value] as const)
       .filter(([, value]) => value !== ""),
   );
-}
-
-function fromFile(file: string): Environment {
-  let text: string;
-  try {
-    text = readText(file);
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw new Failure(EXIT.config, `--connection: ${JSON.stringify(file)} cannot be read (${code}).`);
-  }
-  const env = parseEnv(text);
-  for (const [i, line] of text.split("\n").entries()) {
-    const name = CONNECTION.find((one) => new RegExp(`^[^#=]*\\b${one}\\b`, "i").test(line));
-    if (name !== undefined && env[name] === undefined)
-      throw new Failure(
-        EXIT.config,
-        `--connection: line ${i + 1} of ${JSON.stringify(file)} is invalid. Write it as ${name}=…`,
-      );
-  }
-  return env;
 }
 
 const CONNECTION = [
@@ -89,7 +68,10 @@ function setting(name: string, value: string): string {
   const url = name.endsWith("_URL");
   const odd = (url ? /[\s\p{C}\uFFFD]/u : /[^!-~]/u).exec(text)?.[0] ?? /[;,]$/.exec(text)?.[0];
   if (odd !== undefined)
-    throw new Failure(EXIT.config, `${name} contains ${called(odd)}, which is not allowed.`);
+    throw new Failure(
+      EXIT.config,
+      `${name} contains ${describeCharacter(odd)}, which is not allowed. Copy the value again.`,
+    );
   const [, plain] = /^(http|redis):\/\/[^/]*\.upstash\.io\b/i.exec(text) ?? [];
   if (url && plain)
     throw new Failure(
@@ -99,25 +81,9 @@ function setting(name: string, value: string): string {
   return url ? text.replace(/\/+$/, "") : text;
 }
 
-function called(character: string): string {
+function describeCharacter(character: string): string {
   if (character === " ") return "a blank";
   if (character === "\uFFFD") return "a character that is not UTF-8";
   const code = `\\u{${character.codePointAt(0)?.toString(16)}}`;
   return /[\p{Z}\p{C}]/u.test(character) ? `an invisible character (${code})` : `"${character}"`;
-}
-
-/** Reads a text file in UTF-8 or UTF-16, with or without a byte-order mark, and with any line ends. */
-function readText(file: string): string {
-  const bytes = readFileSync(file);
-  // The decoder removes the byte-order mark. Invalid UTF-8 becomes U+FFFD, which settings refuse.
-  return new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll(/\r\n?/g, "\n");
-}
-
-function encodingOf(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  if (first === 0xfe && second === 0xff) return "utf-16be";
-  // Without a byte-order mark: in UTF-16, one byte of each plain character is NUL.
-  if (first !== 0 && second === 0) return "utf-16le";
-  return first === 0 && second !== 0 ? "utf-16be" : "utf-8";
 }

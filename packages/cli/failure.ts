@@ -10,6 +10,8 @@ import { proxyHint } from "./proxy.ts";
 export const EXIT = {
   conflict: 1,
   usage: 64,
+  /** The start fits no time of its schedule, and the latest one has succeeded. */
+  offSchedule: 65,
   /** The store or the service did not answer. */
   unavailable: 69,
   internal: 70,
@@ -80,6 +82,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   lockAtMostForMs: "--at-most",
   lockAtLeastForMs: "--at-least",
   skewMs: "--skew",
+  missedAfterMs: "--missed-after",
   keepForMs: "--keep-for",
   "backoff.firstMs": "--backoff",
   timeZone: "--time-zone",

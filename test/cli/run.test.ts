@@ -54,7 +54,9 @@ onRealEngine("holdfast run", (fixture) => {
     expect((await start()).code).toBe(3);
     const third = await start();
     expect(third).toMatchObject({ code: GAVE_UP, out: "" });
-    expect(third.err).toContain("the 2 attempts are used up; a start with more --attempts tries it again");
+    expect(third.err).toContain(
+      "the 2 attempts are used up; a start with --force or more --attempts tries it again",
+    );
     expect(await cli.run([...run(job), "--attempts", "3", "--", "echo", "again"])).toMatchObject({
       code: 0,
       out: "again\n",
@@ -94,8 +96,17 @@ onRealEngine("holdfast run", (fixture) => {
       cli.run([...run(job, occurrence), "--at-least", "1h", "--", "true"]);
     expect(await start("1")).toMatchObject({ code: 0, err: "" });
     expect(await start("2")).toMatchObject({ code: NOT_DONE, out: "", err: "" });
-    expect(await start("1")).toMatchObject({ code: 0, err: "" });
   });
+
+  it("a start by hand after a success says why it does nothing, and --force runs it", async () => {
+    const job = fixture.name();
+    const start = (...flags: string[]) => cli.run([...run(job), ...flags, "--", "echo", "ran"]);
+    await start();
+    const err = expect.stringMatching(/skipped: it succeeded at .* To run it again, add --force\./);
+    expect(await start()).toMatchObject({ code: 0, out: "", err });
+    expect(await start("--quiet")).toMatchObject({ code: 0, out: "", err: "" });
+    expect(await start("--force")).toMatchObject({ code: 0, out: "ran\n", err: "" });
+  }, 60_000);
 
   it("other starts follow their policies while it runs", async () => {
     const job = fixture.name();

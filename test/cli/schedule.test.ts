@@ -45,14 +45,28 @@ onRealEngine("a line of a crontab", (fixture) => {
       const { out, err } = await start(job, "0 2 * * *", time, tokyo);
       expect(out).toBe("ran\n");
       expect(err).toMatch(
-        /^holdfast: this start came 9h after its scheduled time, .*17:00.* pass that one with --time-zone/,
+        /^holdfast: this start fits no time of the schedule: it came 9h after .* pass that one with --time-zone/,
       );
     }
     // Skipped work is never silent if it may not be a repetition.
     const { code, out, err } = await start(job, "0 2 * * *", "2026-11-24T14:00:00Z", tokyo);
-    expect({ code, out }).toEqual({ code: 0, out: "" });
-    expect(err).toMatch(/skipped: it succeeded at .*\n.*this start came 21h/);
+    expect({ code, out }).toEqual({ code: 65, out: "" });
+    expect(err).toMatch(/skipped: it succeeded at .*\n.*it came 21h/);
   }, 60_000);
+
+  it("prints nothing on the second of two machines, so that cron sends no mail", async () => {
+    const job = fixture.name();
+    const fire = () => start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" });
+    expect(await fire()).toMatchObject({ code: 0, out: "ran\n", err: "" });
+    expect(await fire()).toMatchObject({ code: 0, out: "", err: "" });
+  }, 60_000);
+
+  it("on GitHub Actions may be an hour late before the job counts as missed", async () => {
+    const job = fixture.name();
+    await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC", GITHUB_ACTIONS: "true" });
+    const stored = await fixture.gateway.command("HGET", `holdfast:{cron:${job}}:job`, "missed_after");
+    expect(stored).toBe("3600000");
+  });
 
   it("is read in the dialect of its scheduler", async () => {
     const job = fixture.name();

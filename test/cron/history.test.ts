@@ -41,7 +41,7 @@ onEveryEngine("cron history", (f) => {
     const before = Date.now();
     await cron.run({ job: `${prefix}fine`, ...daily }, () => 1);
     await cron.run({ job: `${prefix}plain`, occurrence: "x" }, () => 1);
-    const late = cron.run({ job: `${prefix}late`, schedule: "0 0 1 1 *" }, fails("down"));
+    const late = cron.run({ job: `${prefix}late`, schedule: "0 0 2 1 *" }, fails("down"));
     await expect(late).rejects.toThrow();
     const { jobs } = await allJobs(cron, prefix);
     expect(jobs).toMatchObject([

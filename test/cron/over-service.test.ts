@@ -49,6 +49,20 @@ describe("jobs over the lock service", () => {
     expect(jobs).toMatchObject([{ job, schedule: "0 2 * * *", latest: { why: "succeeded" } }]);
   });
 
+  it("force runs an occurrence again, with a key that may administer", async () => {
+    const options = {
+      job: service.name(),
+      occurrence: AT,
+      force: true,
+      schedule: "0 2 * * *",
+      missedAfterMs: 5000,
+    };
+    for (const result of [1, 2])
+      expect(await cronOf().cron.run(options, () => result)).toMatchObject({ outcome: "ran", result });
+    const { cron } = cronOf(await keyFor("cron:"));
+    await expect(cron.run(options, () => 3)).rejects.toMatchObject({ code: "unauthorized" });
+  });
+
   it("once runs once per key, and later calls return its result", async () => {
     const key = service.name();
     const { once } = cronOf();

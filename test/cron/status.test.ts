@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { jobStatus } from "../../packages/sdk/cron/history.ts";
-import { type JobStatus, missedTimes, type RunRecord } from "../../packages/sdk/cron/index.ts";
+import { type JobStatus, jobStatus, missedTimes, type RunRecord } from "../../packages/sdk/cron/index.ts";
 import { storeCommands } from "../../packages/sdk/cron/store/store-commands.ts";
 import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { cronClient, fails, startRun } from "./client.ts";
@@ -60,6 +59,19 @@ onEveryEngine("the status of a job", (f) => {
     const run = await startRun(cron, { job, occurrence: hour(1), schedule: HOURLY });
     for (let i = 0; i < 13; i++) await cron.run({ job, occurrence: hour(0) }, () => 1);
     expect(await statusOf(job)).toMatchObject({ state: "running", overdue: false });
+    run.end();
+    await run.outcome;
+  });
+
+  it("is that of its latest run, although more deliveries were skipped than the history holds", async () => {
+    const job = f.name();
+    const { cron } = cronClient(f);
+    const run = await startRun(cron, { job, occurrence: "long" });
+    for (let i = 0; i < 203; i++) await cron.run({ job, occurrence: "long" }, () => 1);
+    expect(await statusOf(job)).toMatchObject({ state: "running" });
+    expect(jobStatus({ job, ...(await historyOf(job)) })).toMatchObject({ state: "running" });
+    expect(await cron.history(job, { limit: 3 })).toHaveLength(3);
+    expect(await f.gateway.command("ZCARD", `holdfast:{cron:${job}}:order`)).toBe(200);
     run.end();
     await run.outcome;
   });

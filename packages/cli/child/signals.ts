@@ -1,5 +1,5 @@
 import { exitCodeOfSignal } from "../failure.ts";
-import { ignoredSignals } from "./inherited.ts";
+import { ignoredSignals } from "./ignored-signals.ts";
 
 /** The signals that are forwarded to the command. */
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2"] as const;

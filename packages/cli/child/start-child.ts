@@ -1,8 +1,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { isatty } from "node:tty";
 import { EXIT, exitCodeOfSignal } from "../failure.ts";
+import { type ChildCommand, notStarted, withInheritedSettings } from "./command.ts";
+import { inheritedDescriptors } from "./descriptors.ts";
 import { familyOf, type Member, type Scope } from "./family.ts";
-import { asStarted, type ChildCommand, inheritedDescriptors, notStarted } from "./inherited.ts";
 
 /** The end of a command. */
 interface ChildExit {
@@ -39,7 +40,7 @@ export function atTerminal(): boolean {
  * @throws Failure 127 if the command does not exist, 126 if it cannot be run.
  */
 export async function startChild(command: ChildCommand, onTarget: (target: number) => void): Promise<Child> {
-  const [file = "", ...args] = asStarted(command);
+  const [file = "", ...args] = withInheritedSettings(command);
   const grouped = process.platform !== "win32" && !atTerminal();
   const child = spawn(file, args, {
     stdio: streams(),

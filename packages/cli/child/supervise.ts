@@ -2,9 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Lease } from "../../sdk/core/index.ts";
 import { EXIT, Failure } from "../failure.ts";
 import { printMessage } from "../output/text.ts";
+import type { ChildCommand } from "./command.ts";
 import type { Scope } from "./family.ts";
 import { startGuard } from "./guard.ts";
-import type { ChildCommand } from "./inherited.ts";
 import { Signalled, type Signals } from "./signals.ts";
 import { atTerminal, type Child, sendTo, startChild } from "./start-child.ts";
 

@@ -1,5 +1,7 @@
 import { invalid } from "../core/errors.ts";
 
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 3_600_000;
 export const DAY_MS = 86_400_000;
 
 /**
@@ -16,6 +18,7 @@ export const TASK_LIMITS = {
   lockAtMostForMs: { min: 1000, max: 86_400_000 },
   /** At most 366 days. */
   keepForMs: { min: 1000, max: 31_622_400_000 },
+  missedAfterMs: { min: 1000, max: 86_400_000 },
   attempts: { min: 1, max: 1000 },
   /** How many runs the history of a job keeps. */
   runs: { min: 1, max: 200 },

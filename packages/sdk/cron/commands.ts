@@ -33,6 +33,8 @@ export interface BeginAsk {
   readonly scheduledAt: number | null;
   readonly schedule: string | null;
   readonly timeZone: string | null;
+  /** Stored with the schedule. Missing: the job has no such setting. */
+  readonly missedAfterMs?: number;
   readonly host: string | null;
   readonly metadata: Json | null;
   /** The task is refused if it was started with another fingerprint. Empty: no check. */
@@ -137,11 +139,13 @@ export interface JobHistory {
   readonly timeZone: string | null;
   /** When a run first had this schedule. `null` if unknown. */
   readonly scheduledSince?: number | null;
+  /** How long after a scheduled time the job counts as missed. `null` if it has no such setting. */
+  readonly missedAfterMs?: number | null;
   readonly lastSucceededAt: number | null;
   readonly lastFailedAt?: number | null;
   /** The error of that failure. */
   readonly lastError?: string | null;
-  /** Newest first. */
+  /** Newest first. If all that were asked for are skipped deliveries, the latest run that started follows them. */
   readonly runs: readonly RunRecord[];
 }
 
@@ -150,6 +154,9 @@ export interface JobPage {
   /** "0" after the last page. */
   readonly cursor: string;
 }
+
+/** Only a task that was `reopened` runs again. The other values say why nothing changed. */
+export type Reopened = "reopened" | "succeeded" | "running" | "unknown";
 
 /** Commands on the state of jobs and tasks. */
 export interface CronCommands {
@@ -166,4 +173,9 @@ export interface CronCommands {
     ask: { readonly prefix: string; readonly cursor: string; readonly limit: number },
     options: RunOptions,
   ): Promise<JobPage>;
+  /** Lets the next delivery run an occurrence that failed or was abandoned; with `force`, also one that succeeded. */
+  reopen?(
+    ask: { readonly job: string; readonly occurrence: string; readonly force: boolean },
+    options: RunOptions,
+  ): Promise<Reopened>;
 }

@@ -8,6 +8,7 @@ export type {
   FinishReply,
   JobHistory,
   JobPage,
+  Reopened,
   RunRecord,
   SkipReason,
   Task,
@@ -22,16 +23,10 @@ export type {
   CronOptions,
   RunEvent,
 } from "./context.ts";
-export { type Cron, createCron, createCronOver, type Outcome, type Run } from "./cron.ts";
-export {
-  type JobStatus,
-  jobStatus,
-  type Missed,
-  type MissedOptions,
-  missedTimes,
-  type StatusOptions,
-  type StatusPage,
-} from "./history.ts";
+export { type Cron, createCron, createCronOver } from "./cron.ts";
+export type { Run } from "./job/deliver.ts";
+export type { CronRunOptions } from "./job/options.ts";
+export type { Outcome } from "./job/outcome.ts";
 export {
   createOnce,
   createOnceOver,
@@ -40,8 +35,10 @@ export {
   type OnceOutcome,
   type OnceRun,
 } from "./once.ts";
-export type { CronRunOptions } from "./run/options.ts";
 export type { Attempt, Backoff } from "./run/plan.ts";
 export type { ScheduleDialect } from "./schedule/expression.ts";
+export type { StatusOptions, StatusPage } from "./status/list.ts";
+export { type Missed, type MissedOptions, missedTimes } from "./status/missed.ts";
+export { type JobStatus, jobStatus } from "./status/status.ts";
 export { taskLock } from "./store/keys.ts";
-export { type Reopened, reopenTask, storeCommands } from "./store/store-commands.ts";
+export { reopenTask, storeCommands } from "./store/store-commands.ts";

@@ -43,6 +43,9 @@ export const beginBody = z
     scheduledAt: moment.nullable(),
     schedule: z.string().max(256).nullable(),
     timeZone: z.string().max(64).nullable(),
+    missedAfterMs: within(LIMITS.missedAfterMs)
+      .optional()
+      .describe("How long after a scheduled time the job counts as missed."),
     fingerprint: z.string().max(LIMITS.fingerprintLength),
     id: token.describe("The id under which the history lists this call if it is skipped."),
     held: z.boolean(),
@@ -147,6 +150,10 @@ const known = {
     .nullable()
     .optional()
     .describe("When a run first had this schedule; null if unknown."),
+  missedAfterMs: duration
+    .nullable()
+    .optional()
+    .describe("How long after a scheduled time the job counts as missed; null if it has no such setting."),
   lastSucceededAt: moment.nullable(),
   lastFailedAt: moment.nullable().optional(),
   lastError: z.string().nullable().optional().describe("The error of that failure."),
@@ -170,7 +177,9 @@ const due = {
   nextAt: moment.nullable(),
   overdue: z
     .boolean()
-    .describe("True if a run was due more than a minute ago, none has succeeded since, and none is running."),
+    .describe(
+      "True if a run is later than the job's usual delay, none has succeeded since, and none is running.",
+    ),
 };
 
 export const jobHistory = z
@@ -213,6 +222,7 @@ const againBody = z
       description: "The occurrence as the job's history shows it.",
       example: "2026-11-21T02:00:00.000Z",
     }),
+    force: z.boolean().optional().describe("Also if the occurrence has succeeded. Default false."),
     reason: z.string().trim().min(1).max(200).optional(),
   })
   .openapi("RunAgain");
@@ -223,11 +233,12 @@ const state = z
 
 export const againAnswer = z.object({ state }).openapi("RanAgain");
 
-const failedRun = { job: z.string().min(1).max(256), occurrence: againBody.shape.occurrence };
+const namedRun = { job: z.string().min(1).max(256), occurrence: againBody.shape.occurrence };
 
 export const manyAgainBody = z
   .strictObject({
-    runs: z.array(z.strictObject(failedRun)).min(1).max(100),
+    runs: z.array(z.strictObject(namedRun)).min(1).max(100),
+    force: againBody.shape.force,
     reason: againBody.shape.reason,
   })
   .openapi("RunManyAgain", {
@@ -236,7 +247,7 @@ export const manyAgainBody = z
 
 export const manyAgainAnswer = z
   .object({
-    runs: z.array(z.object({ ...failedRun, state })).describe("In the order of the request."),
+    runs: z.array(z.object({ ...namedRun, state })).describe("In the order of the request."),
   })
   .openapi("RanManyAgain");
 
@@ -275,14 +286,14 @@ export const jobRoutes = {
     request: { params: jobPath, query: jobQuery },
     responses: { 200: json(jobHistory, "The latest runs. None for an unknown job.") },
   }),
-  runAgain: route("post", "/v1/jobs/{job}/again", "runJobAgain", "Run a failed occurrence again", {
+  runAgain: route("post", "/v1/jobs/{job}/again", "runJobAgain", "Run an occurrence again", {
     description:
       "Resets the occurrence's attempts, so that its next delivery runs it. The service does not deliver it. The scheduler does, or `holdfast run --occurrence`.",
     ...needs("locks:admin", "Jobs"),
     request: { params: jobPath, body: body(againBody) },
     responses: { 200: json(againAnswer, "The occurrence's state.") },
   }),
-  runManyAgain: route("post", "/v1/tasks/again", "runJobsAgain", "Run many failed occurrences again", {
+  runManyAgain: route("post", "/v1/tasks/again", "runJobsAgain", "Run many occurrences again", {
     description: "The same for up to 100 occurrences of any jobs.",
     ...needs("locks:admin", "Jobs"),
     request: { body: body(manyAgainBody) },

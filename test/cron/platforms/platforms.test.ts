@@ -121,7 +121,12 @@ describe("a cron job", { timeout: 60_000 }, () => {
     const app = await startApp("next", "next", ["start", "-H", "127.0.0.1"], { ...env, CRON_SECRET });
     try {
       const get = (authorization?: string) =>
-        fetch(`${app.url}/cron/report`, { headers: authorization === undefined ? {} : { authorization } });
+        fetch(`${app.url}/cron/report`, {
+          headers: {
+            "x-vercel-cron-schedule": "0 3 * * *",
+            ...(authorization !== undefined && { authorization }),
+          },
+        });
       const almost = "Bearer 0123456789abcdeF";
       for (const wrong of [undefined, "", "Bearer", "Bearer undefined", almost, CRON_SECRET])
         expect((await get(wrong)).status).toBe(401);

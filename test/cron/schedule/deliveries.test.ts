@@ -162,6 +162,31 @@ onEveryEngine("starts that cron fires by another time zone than the schedule's",
     }
   });
 
+  it("a start that the schedule does not have says so, and has no scheduled time", async () => {
+    const { cron } = cronClient(f, { clock: clockAt("2026-11-24T18:00:01Z") });
+    const outcome = await cron.run({ job: f.name(), schedule: "0 9-17 * * *" }, (run) => run.scheduledAt);
+    expect(outcome).toMatchObject({ outcome: "ran", result: undefined, lateMs: expect.closeTo(HOUR_MS, -4) });
+  });
+
+  it.each([
+    ["0 0 1 * *", "2026-01-01T00:00:01+01:00", "2026-01-30T12:00:00Z"],
+    ["0 9 * * MON-FRI", "2026-01-09T09:00:01+01:00", "2026-01-10T09:00:00+01:00"],
+    ["0 9-17 * * *", "2026-01-09T17:00:01+01:00", "2026-01-09T20:23:00+01:00"],
+  ])(
+    "%s: a start at no time of any zone runs nothing, and is not answered as a success",
+    async (schedule, first, later) => {
+      const job = f.name();
+      await start(job, schedule, first);
+      const outcome = await start(job, schedule, later);
+      expect(outcome).toMatchObject({
+        outcome: "skipped",
+        occurrence: new Date(Date.parse(first) - 1000).toISOString(),
+      });
+      expect(answerFor(outcome).status).toBe(409);
+      expect(() => requireDone(outcome)).toThrow(/fits no time of the schedule.* pass force/);
+    },
+  );
+
   it("a start long after a daily run is skipped, and the outcome says how late it came", async () => {
     const job = f.name();
     await start(job, "0 2 * * *", "2026-11-24T01:00:01Z");

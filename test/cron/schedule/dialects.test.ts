@@ -18,6 +18,9 @@ const SERVICES: Readonly<Record<string, readonly [ScheduleDialect, readonly Row[
       ["0 18 * * 6L", "12-25T18:00 01-29T18:00 02-26T18:00"],
       ["0 18 * * friL", "12-25T18:00 01-29T18:00 02-26T18:00"],
       ["59 23 LW * *", "12-31T23:59 01-29T23:59 02-26T23:59"],
+      ["0 0 L-1 * *", "12-30T00:00 01-30T00:00 02-27T00:00 03-30T00:00 04-29T00:00"],
+      ["0 0 L-1W * *", "12-30T00:00 01-29T00:00 02-26T00:00 03-30T00:00"],
+      ["0 0 L-30 * *", "12-01T00:00 01-01T00:00 03-01T00:00 05-01T00:00"],
     ],
   ],
   // docs.deno.com/deploy/cron, whose parser is that of Cloudflare
@@ -60,8 +63,21 @@ const SERVICES: Readonly<Record<string, readonly [ScheduleDialect, readonly Row[
       ["0 15 10 ? * 2-6", "12-01T10:15 12-02T10:15 12-03T10:15 12-04T10:15 12-07T10:15"],
       ["0 15 10 ? * 6L", "12-25T10:15 01-29T10:15"],
       ["0 15 10 ? * 6#3", "12-18T10:15 01-15T10:15"],
+      ["0 15 10 L-2 * ?", "12-29T09:15 01-29T09:15 02-26T09:15 03-29T08:15", "Europe/Berlin"],
       ["0 11 11 11 11 ?", "11-11T11:11"],
       ["30 15 10 ? * 6 2027", "01-01T10:15 01-08T10:15"],
+    ],
+  ],
+  "Kubernetes, Spring and node-cron": [
+    "cron",
+    [
+      ["5/15 * * * *", "12-01T00:05 12-01T00:20 12-01T00:35 12-01T00:50 12-01T01:05"],
+      ["0 8/6 * * *", "12-01T08:00 12-01T14:00 12-01T20:00 12-02T08:00"],
+      ["0 0 1 feb/6 *", "02-01T00:00 08-01T00:00"],
+      ["0 0 * * 1/2", "12-02T00:00 12-04T00:00 12-07T00:00"],
+      ["*/90 * * * *", "12-01T00:00 12-01T01:00"],
+      ["0 0 0 L-3 * *", "12-28T00:00 01-28T00:00 02-25T00:00"],
+      ["0 0 * January Sunday", "01-03T00:00 01-10T00:00"],
     ],
   ],
   // crontab(5), vercel.com/docs/schedules, upstash.com/docs/qstash/features/schedules, GitHub Actions: 0 and 7 are Sunday
@@ -94,6 +110,9 @@ describe.each(Object.entries(SERVICES))("a schedule of %s", (_, [dialect, rows])
   it.each(rows)("%s is due as documented", (expression = "", expected = "", timeZone = undefined) => {
     const count = expected.split(" ").length;
     expect(due(expression, { dialect, timeZone }, count)).toBe(expected);
+    const schedule = parseSchedule(expression, { dialect, timeZone });
+    const times = timesBetween(schedule, FIRST - 1, Number.POSITIVE_INFINITY, count);
+    expect(times.slice(1).map((at) => schedule.atOrBefore(at - 1))).toEqual(times.slice(0, -1));
     // The stored text has the same meaning without a dialect.
     const { text, timeZone: zone } = parseSchedule(expression, { dialect, timeZone });
     expect(due(text, { timeZone: zone }, count)).toBe(expected);
@@ -118,8 +137,9 @@ describe("without a dialect", () => {
     ],
     ["0 0 12 ? * 6L", /6L means SATL in cron, but FRIL for Cloudflare/],
     ["rate(5 minutes)", /rate\(5 minutes\) has no fixed times: omit schedule/],
-    ["5/15 * * * *", /"5\/15", has a step without a range, which is ambiguous: write 5,20,35,50/],
-    ["0 8/4 * * *", /"8\/4", has a step .*: write 8,12,16,20/],
+    ["@every 90s", /@every 90s has no fixed times: omit schedule/],
+    ["0 0 L-31 * *", /day of month, "L-31", is invalid/],
+    ["75/15 * * * *", /minute, "75\/15", is invalid/],
     ["0 12 * * * 2027", /its field for the day of week, "2027", is invalid or out of range/],
   ])("%s is refused with a suggestion", (expression, text) => {
     expect(() => parseSchedule(expression)).toThrow(text);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { derivedOccurrence } from "../../../packages/sdk/cron/schedule/occurrence.ts";
+import { deriveTime } from "../../../packages/sdk/cron/schedule/occurrence.ts";
 import { parseSchedule } from "../../../packages/sdk/cron/schedule/schedule.ts";
 
 const DAY_MS = 86_400_000;
@@ -80,10 +80,7 @@ describe.each(CHANGES)("a schedule in %s around %s", (timeZone, date) => {
         // The allowed clock error, and a delay of up to half the interval.
         const skew = Math.min(skewMs, (at - previous) / 4, (next - at) / 4);
         const delivered = at + wrong * skew + late * ((next - at) / 4);
-        expect(derivedOccurrence(schedule, Math.ceil(delivered), skewMs)).toEqual({
-          id: new Date(at).toISOString(),
-          scheduledAt: at,
-        });
+        expect(deriveTime(schedule, Math.ceil(delivered), skewMs)).toBe(at);
       }),
       { numRuns: 30 },
     );
@@ -94,8 +91,8 @@ it("accepts seconds and nicknames", () => {
   const at = Date.UTC(2026, 0, 1, 12);
   expect(parseSchedule("*/10 * * * * *").after(at)).toBe(at + 10_000);
   expect(parseSchedule("@daily", { timeZone: "Europe/Berlin" }).after(at)).toBe(Date.UTC(2026, 0, 1, 23));
-  expect(derivedOccurrence(parseSchedule("* * * * *"), at + 31_000, 60_000).scheduledAt).toBe(at);
-  expect(derivedOccurrence(parseSchedule("* * * * *"), at + 45_000, 60_000).scheduledAt).toBe(at + 60_000);
+  expect(deriveTime(parseSchedule("* * * * *"), at + 31_000, 60_000)).toBe(at);
+  expect(deriveTime(parseSchedule("* * * * *"), at + 45_000, 60_000)).toBe(at + 60_000);
 });
 
 /** The wall-clock time for every minute in a zone, as the platform reports it. */

@@ -125,6 +125,17 @@ test("the search by holder shows what it has, and what it had", async ({ scene, 
   expect(new URL(page.url()).hash).toBe("#/?holder=build-9");
 });
 
+test("a job that has succeeded can run again from its page", async ({ scene, visit, page }) => {
+  const deliver = () => scene.cron("worker-1").run({ job: "bad-data", occurrence: "1" }, () => {});
+  await deliver();
+  await visit.signIn({ at: "/#/jobs/bad-data" });
+  await page.getByRole("button", { name: "Run again" }).click();
+  await page.getByText("its work will be done a second time").waitFor();
+  await page.getByRole("button", { name: "Allow it to run" }).click();
+  await page.getByText("can run again: its next delivery runs it").waitFor();
+  expect((await deliver()).outcome).toBe("ran");
+});
+
 test("failed jobs can run again, many at once or one from its page", async ({ scene, visit, page }) => {
   const cron = scene.cron("worker-1");
   const names = ["many:a", "many:b", "many:c"];

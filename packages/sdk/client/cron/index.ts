@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import type { BeginReply, CronCommands, FinishReply } from "../../cron/index.ts";
+import type { BeginReply, CronCommands, FinishReply, Reopened } from "../../cron/index.ts";
 import type { Client } from "../create-client.ts";
 import { internalsOf } from "../internals.ts";
 import { fits, pagePath, segment } from "../requests.ts";
@@ -10,8 +10,8 @@ import type { Answer } from "../transport.ts";
  * `holdfast/cron`. Cron handlers then need no database token. Does no I/O.
  *
  * A result must fit into a request of 16 KiB. A longer one is not stored, and later deliveries only learn of the
- * success. The key needs `locks:acquire` for names with the prefix `cron:<job>` (for `once`: `once:<key>`), and
- * `locks:read` for histories.
+ * success. The key needs `locks:acquire` for names with the prefix `cron:<job>` (for `once`: `once:<key>`),
+ * `locks:read` for histories, and `locks:admin` for `force`.
  *
  * @throws HoldfastError `invalid-argument` for a client that `createClient` did not create.
  * @example
@@ -46,8 +46,16 @@ export function cronCommands(client: Client): CronCommands {
       transport.call({ method: "GET", path: pagePath("v1/jobs", query) }, options, ({ body }) =>
         Array.isArray(body.jobs) ? { jobs: body.jobs, cursor: String(body.cursor ?? "0") } : undefined,
       ),
+    reopen: ({ job, occurrence, force }, options) =>
+      transport.call(
+        { path: `v1/jobs/${segment("job", job)}/again`, body: { occurrence, ...(force && { force }) } },
+        options,
+        ({ body }) => REOPENED.find((state) => state === body.state),
+      ),
   };
 }
+
+const REOPENED: readonly Reopened[] = ["reopened", "succeeded", "running", "unknown"];
 
 const BEGUN: ReadonlySet<BeginReply["state"]> = new Set([
   "began",

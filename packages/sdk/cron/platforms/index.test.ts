@@ -5,11 +5,12 @@ afterEach(() => void vi.unstubAllGlobals());
 
 const request = (headers: Record<string, string>) => new Request("https://app.example/report", { headers });
 
-it("fromCloudflare returns the time and the schedule, with weekdays from 1", () => {
+it("fromCloudflare returns the minute and the schedule, with weekdays from 1", () => {
   const scheduledTime = Date.UTC(2026, 10, 23, 9);
-  expect(fromCloudflare({ scheduledTime, cron: "0 9 * * 2-6" })).toEqual({
+  expect(fromCloudflare({ scheduledTime: scheduledTime + 37_000, cron: "0 9 * * 2-6" })).toEqual({
     occurrence: new Date(scheduledTime),
     schedule: "0 9 * * 2-6",
+    firedBy: "0 9 * * 2-6",
     dialect: "cloudflare",
   });
   expect(fromCloudflare({ scheduledTime, cron: "" })).toEqual({ occurrence: new Date(scheduledTime) });
@@ -26,6 +27,7 @@ describe("fromVercel", () => {
   const run = {
     job: "report",
     occurrence: new Date("2026-11-16T18:00:00Z"),
+    missedAfterMs: 960_000,
     metadata: { execution: "exec_1" },
   };
 
@@ -38,7 +40,11 @@ describe("fromVercel", () => {
   });
 
   it("returns the expression of an older cron job, and nothing for a manual request", () => {
-    expect(fromVercel(request({ "x-vercel-cron-schedule": "0 3 * * *" }))).toEqual({ schedule: "0 3 * * *" });
+    expect(fromVercel(request({ "x-vercel-cron-schedule": "0 3 * * *" }))).toEqual({
+      schedule: "0 3 * * *",
+      firedBy: "0 3 * * *",
+      missedAfterMs: 3_660_000,
+    });
     expect(fromVercel(request({}))).toEqual({});
     expect(() => fromVercel({ name: "report", executionId: "1", scheduledAt: "soon" })).toThrow(
       /scheduled time/,

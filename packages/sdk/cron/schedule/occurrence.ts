@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
-import { TASK_LIMITS } from "../check.ts";
-import { tidy } from "./expression.ts";
-import type { Schedule } from "./schedule.ts";
+import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
+import { parseTime } from "./iso-time.ts";
+import { type Schedule, timesBetween } from "./schedule.ts";
 
 /** Identifies a run of a job. All deliveries of the run have the same occurrence. */
 export interface Occurrence {
@@ -15,7 +15,7 @@ export interface Occurrence {
  * @throws HoldfastError `invalid-argument` if it is invalid, or a time in the future.
  */
 export function namedOccurrence(given: Date | string, latestMs: number): Occurrence {
-  const scheduledAt = timeOf(given);
+  const scheduledAt = readTime(given);
   if (scheduledAt === undefined) return { id: checkId(given as string), scheduledAt };
   const id = new Date(scheduledAt).toISOString();
   if (scheduledAt > latestMs)
@@ -26,14 +26,14 @@ export function namedOccurrence(given: Date | string, latestMs: number): Occurre
 }
 
 /** Returns `undefined` for an id. */
-function timeOf(given: unknown): number | undefined {
+function readTime(given: unknown): number | undefined {
   if (given instanceof Date) {
     const ms = given.getTime();
     if (!Number.isSafeInteger(ms) || ms < 0) throw invalid("occurrence must be a valid Date after 1970.");
     return ms;
   }
   if (typeof given !== "string" || given.length > TASK_LIMITS.occurrenceLength) throw noOccurrence();
-  return isoTime(given);
+  return parseTime(given);
 }
 
 /** Returns the id in one form: without surrounding blanks, and in Unicode's normal form NFC. */
@@ -49,127 +49,66 @@ function noOccurrence(): Error {
   );
 }
 
+export function occurrenceAt(scheduledAt: number): Occurrence {
+  return { id: new Date(scheduledAt).toISOString(), scheduledAt };
+}
+
+/**
+ * Returns the time of the schedule that a named time stands for, or `undefined` if it has none. Schedulers may add the
+ * seconds that they took to fire.
+ */
+export function matchTime(schedule: Schedule, namedMs: number): number | undefined {
+  const latest = schedule.atOrBefore(namedMs);
+  return latest !== undefined && namedMs - latest < MINUTE_MS ? latest : undefined;
+}
+
+/** The default of `skewMs` for schedules of an hour or more. */
+export const MAX_DEFAULT_SKEW_MS = MINUTE_MS;
+const MIN_DEFAULT_SKEW_MS = 5000;
+
 /**
  * Returns the scheduled time that a delivery at `nowMs` belongs to: the latest one, or the next one if this machine's
  * clock may be slow. For that, the next time must be at most `skewMs` away, and at most a quarter of the interval.
  * Otherwise, with short intervals, a late delivery would count for the next time.
  *
+ * @param skewMs - Default: a second for each minute of the interval, from 5 to 60.
  * @throws HoldfastError `invalid-argument` if the schedule has no time in the past.
  */
-export function derivedOccurrence(schedule: Schedule, nowMs: number, skewMs: number): Occurrence {
+export function deriveTime(schedule: Schedule, nowMs: number, skewMs?: number): number {
   const latest = schedule.atOrBefore(nowMs);
   const next = schedule.after(nowMs);
-  const gap = latest === undefined || next === undefined ? Number.POSITIVE_INFINITY : next - latest;
-  const early = next !== undefined && next - nowMs <= Math.min(skewMs, gap / 4);
-  const at = early ? next : latest;
-  if (at === undefined) throw invalid("schedule has no time in the past; is this machine's clock right?");
-  return { id: new Date(at).toISOString(), scheduledAt: at };
+  const intervalMs = latest === undefined || next === undefined ? Number.POSITIVE_INFINITY : next - latest;
+  const defaultSkewMs = Math.min(Math.max(intervalMs / 60, MIN_DEFAULT_SKEW_MS), MAX_DEFAULT_SKEW_MS);
+  if (next !== undefined && next - nowMs <= Math.min(skewMs ?? defaultSkewMs, intervalMs / 4)) return next;
+  if (latest === undefined)
+    throw invalid("schedule has no time in the past: check its year, and this machine's clock.");
+  return latest;
 }
 
-/** Time zones differ by at least this much. */
-const ZONE_STEP_MS = 900_000;
+/** Time zones differ by multiples of this. */
+const ZONE_STEP_MS = 15 * MINUTE_MS;
+/** Two days of a schedule that has every minute. */
+const MAX_NEARBY_TIMES = 2 * 24 * 60;
 
 /**
- * Returns the occurrence of a delivery that has nothing but its schedule: the scheduled time that it belongs to, unless it
- * is too late for that.
+ * Returns the occurrence of a delivery that is a firing of the same expression in another time zone, if counting it for
+ * the scheduled time `latest` would lose a run. Debian's cron, for one, ignores `CRON_TZ`.
  *
- * A schedule such as `0 9-17 * * *` has a long gap, in which all deliveries would count for 17:00, and only the first
- * would run. They come from a scheduler with another time zone: Debian's cron ignores `CRON_TZ`. So there the schedule
- * goes on with its shortest interval, and the delivery at 20:00 has an occurrence of its own.
+ * With `0 9-17 * * *` fired an hour late, the deliveries of 17:00 and of 18:00 would both count for 17:00. So the second
+ * is named after its own minute. It has no scheduled time, since the schedule has none for it.
  */
-export function occurrenceAt(schedule: Schedule, nowMs: number, skewMs: number): Occurrence {
-  const latest = derivedOccurrence(schedule, nowMs, skewMs);
-  const { scheduledAt = nowMs } = latest;
-  if (nowMs + skewMs - scheduledAt < ZONE_STEP_MS) return latest;
-  const interval = schedule.shortestMs(); // takes milliseconds, so not for punctual deliveries
-  const intervals = Math.floor((nowMs + Math.min(skewMs, interval / 4) - scheduledAt) / interval);
-  if (intervals === 0) return latest;
-  const at = scheduledAt + intervals * interval;
-  return { id: new Date(at).toISOString(), scheduledAt: at };
-}
-
-/** An occurrence of a job, with the names used in the database. */
-export interface JobTask {
-  readonly job: string;
-  readonly occurrence: string;
-}
-
-/** The only notation that the first release recognized as a time. It treated all others as ids. */
-const FORMER_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
-
-/**
- * Returns the name under which the first release stored this occurrence, if it differs. For that release, `nightly `
- * and `nightly` were two jobs, and `+0100` and `+01:00` two occurrences. A success under the former name still counts.
- */
-export function formerName(
-  job: string,
-  given: Date | string | undefined,
-  task: JobTask,
-): JobTask | undefined {
-  const occurrence = typeof given === "string" && !FORMER_TIME.test(given) ? given : task.occurrence;
-  return job === task.job && occurrence === task.occurrence ? undefined : { job, occurrence };
-}
-
-const DATE = /^\d{4}-\d\d-\d\d$/;
-/**
- * ISO 8601 in the variants that programs write: with or without separators, with `T` or a blank, any precision, any
- * notation of the zone, optionally followed by the zone's name.
- */
-const TIME =
-  /^(\d{4})(-?)(\d\d)\2(\d\d)([T ]) ?(\d\d)(?::?(\d\d)(?::?(\d\d)(?:[.,](\d+))?)?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?(?: UTC)?(?:\[[^\]]*\])*$/i;
-/** The formats of `date -R`, `date -u`, HTTP and JavaScript's `String(date)`. */
-const NAMED =
-  /^[a-z]{3},? (\d{1,2} [a-z]{3}|[a-z]{3} \d{1,2}) (\d{4} \d\d:\d\d(:\d\d)? (GMT|UTC|Z|GMT[+-]\d{4}|[+-]\d{4})( \(.*\))?|\d\d:\d\d:\d\d (GMT|UTC) \d{4})$/i;
-/**
- * A text of only a date, a time and perhaps a zone is meant as a time, such as the output of `date`. A text with more
- * behind it, such as `2026-11-21T02:00:00Z/eu`, is an id.
- */
-const TIMELIKE =
-  /^([a-z]{2,9},? )?(\d{4}-[w\d]\d{0,2}(-\d{1,2})?|\d{1,2} [a-z]{3,9} \d{4}|[a-z]{3,9} \d{1,2}(,? \d{4})?),?[t ] ?\d{1,2}:\d\d(:\d\d([.,]\d+)?)?( ?[ap]\.?m\.?)?( ?([a-z]{1,5}|[+-]\d{1,2}(:?\d\d)?( [a-z]{1,5})?))?( \d{4})?[;,.]?$/i;
-/** The format of people and spreadsheets. It is ambiguous: 1/2/2026 is in January or in February. */
-const LOCAL = /^\d{1,4}[./]\d{1,2}[./]\d{1,4},? \d{1,2}:\d\d/;
-
-/**
- * Parses a time, in milliseconds since the epoch. Returns `undefined` if the text is not a time, but an id.
- *
- * @throws HoldfastError `invalid-argument` for a date that does not exist, a time without a zone, and an ambiguous
- * time.
- */
-function isoTime(given: string): number | undefined {
-  const text = tidy(given);
-  // A date without a time is an id, but it still has to exist.
-  if (DATE.test(text) && !isDay(text)) throw noSuchTime(text);
-  if (NAMED.test(text)) return checked(Date.parse(text), text);
-  const parts = TIME.exec(text);
-  if (!parts) {
-    if (LOCAL.test(text)) throw invalid(`occurrence ${text} is ambiguous: write it as 2026-11-21T02:00:00Z.`);
-    if (TIMELIKE.test(text))
-      throw invalid(`occurrence ${text} is a time in an unknown format: write it as 2026-11-21T02:00:00Z.`);
-    return undefined;
-  }
-  const [, year, dash, month, day, between, hour, minute = "00", second = "00", fraction = "", zone] = parts;
-  // "20261121 02" is an id.
-  if (!dash && between === " ") return undefined;
-  if (zone === undefined)
-    throw invalid(`occurrence ${text} has no time zone: add Z for UTC, or an offset such as +01:00.`);
-  const date = `${year}-${month}-${day}`;
-  if (!isDay(date)) throw noSuchTime(text);
-  const ms = fraction.slice(0, 3).padEnd(3, "0");
-  const [, hours, minutes = "00"] = /^([+-]\d\d):?(\d\d)?$/.exec(zone) ?? [];
-  const offset = hours === undefined ? "Z" : `${hours}:${minutes}`;
-  return checked(Date.parse(`${date}T${hour}:${minute}:${second}.${ms}${offset}`), text);
-}
-
-function checked(ms: number, text: string): number {
-  if (Number.isNaN(ms) || ms < 0) throw noSuchTime(text);
-  return ms;
-}
-
-function noSuchTime(text: string): Error {
-  return invalid(`occurrence ${text} looks like a time, but there is no such date or time after 1970.`);
-}
-
-/** Whether this day exists. For some that do not, `Date` continues in the next month. */
-function isDay(date: string): boolean {
-  return new Date(date).toJSON()?.startsWith(date) ?? false;
+export function occurrenceInOtherZone(
+  schedule: Schedule,
+  nowMs: number,
+  latest: number,
+): Occurrence | undefined {
+  const minute = Math.floor((nowMs + MIN_DEFAULT_SKEW_MS) / MINUTE_MS) * MINUTE_MS;
+  if (minute - latest < ZONE_STEP_MS) return undefined;
+  const nearby = timesBetween(schedule, minute - DAY_MS, minute + DAY_MS, MAX_NEARBY_TIMES);
+  const wouldBeLost = nearby.some((time, i) => {
+    const previous = nearby[i - 1];
+    const offsetMs = minute - time;
+    return previous !== undefined && offsetMs % ZONE_STEP_MS === 0 && previous + offsetMs >= latest;
+  });
+  return wouldBeLost ? { id: new Date(minute).toISOString(), scheduledAt: undefined } : undefined;
 }

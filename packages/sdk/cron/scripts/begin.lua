@@ -41,12 +41,21 @@ local args = {
   final_if_running = ARGV[15] == '1',
   final_if_busy = ARGV[16] == '1',
   occurrence = ARGV[17],
+  -- How long the job is listed after this run, at least.
+  job_keep_ms = tonumber(ARGV[18]),
+  -- 0 if the job has no such setting.
+  missed_after_ms = tonumber(ARGV[19]),
 }
 
 -- How long the client need not add the job to the job list again: LISTED_FOR_MS in job-list.ts.
 local LISTED_FOR_MS = 1800000
 
+-- The record of a job with a schedule outlives its history, so that a run after a long pause finds the times
+-- that were missed. 400 days.
+local SCHEDULED_JOB_TTL_MS = 34560000000
+
 local ttl_ms = running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
+local history_ttl_ms = math.max(ttl_ms, args.job_keep_ms)
 local now = server_time()
 local task = read_task(KEYS[1])
 if not task then
@@ -192,12 +201,16 @@ local function start_attempt()
   return attempt
 end
 
-local function update_job(must_be_listed)
-  local changes = {}
+local function update_job(attempt, must_be_listed)
+  local changes = { latest_run = run_id(attempt) }
+  local job_ttl_ms = history_ttl_ms
   if args.schedule ~= '' then
     changes.schedule = args.schedule
     changes.time_zone = args.time_zone
-    changes.scheduled_until = now + ttl_ms
+    changes.missed_after_ms = args.missed_after_ms
+    -- Not before the history expires: without its schedule, a job that has stopped would look healthy.
+    changes.scheduled_until = now + history_ttl_ms + SPARE_TTL_MS
+    job_ttl_ms = math.max(history_ttl_ms + SPARE_TTL_MS, SCHEDULED_JOB_TTL_MS)
   end
   if has_new_schedule() then
     changes.scheduled_since = now
@@ -211,7 +224,7 @@ local function update_job(must_be_listed)
   if args.scheduled_at and args.scheduled_at > (job.latest_time or 0) then
     changes.latest_time = args.scheduled_at
   end
-  write_job(job, changes, ttl_ms)
+  write_job(job, changes, job_ttl_ms)
 end
 
 -- Does the writes that follow the start of an attempt, and returns the reply.
@@ -219,7 +232,7 @@ local function report_start(attempt, must_be_listed)
   if not job then
     return { 'began', now, attempt.attempts, attempt.previous_time, 0 }
   end
-  update_job(must_be_listed)
+  update_job(attempt, must_be_listed)
   local run = {
     state = 'running',
     attempt = attempt.attempts,
@@ -228,7 +241,7 @@ local function report_start(attempt, must_be_listed)
     scheduled_at = args.scheduled_at,
     details = args.details,
   }
-  add_run(job, run_id(attempt), run, ttl_ms)
+  add_run(job, run_id(attempt), run, history_ttl_ms)
   return { 'began', now, attempt.attempts, attempt.previous_time, must_be_listed and 1 or 0 }
 end
 

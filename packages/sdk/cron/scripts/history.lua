@@ -4,7 +4,8 @@
 -- ARGV  1 the number of runs for each job
 -- reply {now, job, ...}, where a job is
 --       {schedule, time zone, time of the latest success, since when it has this schedule, until when it has
---       it without another run, time of the latest failure, its error, id of a run, its line, ...}
+--       it without another run, time of the latest failure, its error, missedAfterMs or 0,
+--       id of a run, its line, ...}
 --       | {"newer"}: the job's record has a later version's format
 --
 -- One step, since a run could be dropped between two.
@@ -24,6 +25,7 @@ local function describe_job(job)
     job.scheduled_until or '',
     job.failed_at or '',
     job.error or '',
+    job.missed_after_ms,
   }
   local ids, lines = read_latest_runs(job, run_count)
   for i = #ids, 1, -1 do

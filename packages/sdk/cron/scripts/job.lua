@@ -2,10 +2,12 @@
 -- functions that record something for a job then do nothing.
 
 local JOB_FIELDS = {
-  -- A run without a schedule leaves these four as they are.
+  -- A run without a schedule leaves these five as they are.
   text_field('schedule', 'cron'),
   text_field('time_zone', 'zone'),
   number_field('scheduled_since', 'since'),
+  -- 0 if the job has no such setting.
+  number_field('missed_after_ms', 'missed_after', 0),
   -- Until when the schedule counts, unless a run uses it again.
   number_field('scheduled_until', 'kept_until'),
   -- The latest scheduled time that was started.
@@ -15,6 +17,8 @@ local JOB_FIELDS = {
   text_field('reserved_for', 'holder'),
   -- The fencing token of the latest run under the job's lock.
   number_field('fence', 'fence', 0),
+  -- The id of the latest run that started. Skipped deliveries do not push it out of the history.
+  text_field('latest_run', 'run'),
   number_field('succeeded_at', 'success'),
   number_field('failed_at', 'failure'),
   text_field('error', 'fault'),

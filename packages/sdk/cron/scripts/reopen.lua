@@ -1,12 +1,16 @@
--- Allows a failed task to run again, with all of its attempts.
+-- Allows a task to run again, with all of its attempts.
 --
 -- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
+-- ARGV  1 "1" to reopen a success too  2 the id of an attempt whose lease is known to have ended, or ""
 -- reply {"reopened" | "succeeded" | "running" | "unknown", now}
 --       | {"newer", now}: the record has a later version's format
 --
 -- One step, since an attempt could start between two. Token and round stay, so that delayed requests are
 -- still refused.
 --@include values, ttl, hash, task, job, runs
+local force = ARGV[1] == '1'
+local abandoned_id = ARGV[2]
+
 local now = server_time()
 local task = read_task(KEYS[1])
 if not task then
@@ -15,15 +19,15 @@ end
 if not task.state then
   return { 'unknown', now }
 end
-if task.state == 'succeeded' then
+if task.state == 'succeeded' and not force then
   return { 'succeeded', now }
 end
 if task.state == 'running' then
-  if now < task.deadline then
+  if now < task.deadline and run_id(task) ~= abandoned_id then
     return { 'running', now }
   end
   local job = read_job(KEYS[2], KEYS[3], KEYS[4])
   end_run(job, run_id(task), { state = 'abandoned', ended_at = now })
 end
-write_task(task, { state = 'idle', attempts = 0 })
+write_task(task, { state = 'idle', attempts = 0, result = '' })
 return { 'reopened', now }

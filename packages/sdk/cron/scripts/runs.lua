@@ -59,6 +59,18 @@ local function drop_runs(job, ids)
   redis.call('ZREM', job.order_key, unpack(ids))
 end
 
+-- Keeps the latest run that started, since it shows the state of the job.
+local function drop_oldest_runs(job, count)
+  local dropped = {}
+  -- One more than needed, in case that run is among them.
+  for _, id in ipairs(redis.call('ZRANGE', job.order_key, 0, count)) do
+    if id ~= job.latest_run and #dropped < count then
+      table.insert(dropped, id)
+    end
+  end
+  drop_runs(job, dropped)
+end
+
 -- Adds a run unless it is there, and drops the oldest ones. The order is written first, because a run that is
 -- missing from the order would never be dropped.
 local function add_run(job, id, run, ttl_ms)
@@ -71,7 +83,7 @@ local function add_run(job, id, run, ttl_ms)
   redis.call('HSETNX', job.runs_key, id, encode_run(run))
   local excess = math.min(redis.call('ZCARD', job.order_key) - MAX_RUNS, MAX_RUNS_DROPPED)
   if excess > 0 then
-    drop_runs(job, redis.call('ZRANGE', job.order_key, 0, excess - 1))
+    drop_oldest_runs(job, excess)
   end
 end
 

@@ -30,7 +30,7 @@ export interface InspectsLocks {
 }
 
 /** Reads records in as many scripts as needed. */
-interface Reader {
+export interface Reader {
   tasks(tasks: readonly Task[], results: boolean, options: RunOptions): Promise<FoundTasks>;
   jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
 }

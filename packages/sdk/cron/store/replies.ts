@@ -4,6 +4,7 @@ import type {
   BeginReply,
   FinishReply,
   JobHistory,
+  Reopened,
   RunRecord,
   SkipReason,
   TaskLock,
@@ -49,6 +50,13 @@ export function decodeFinish(reply: Reply): FinishReply {
   if (state === "newer") throw newerFormat();
   if (state !== "recorded" && state !== "stale") throw garbage();
   return { state, now: whole(now) };
+}
+
+export function decodeReopen(reply: Reply): Reopened {
+  const [state] = list(reply);
+  if (state === "reopened" || state === "succeeded" || state === "running" || state === "unknown")
+    return state;
+  throw state === "newer" ? newerFormat() : garbage();
 }
 
 const TASK_STATES = ["running", "succeeded", "failed", "abandoned", "idle"] as const;
@@ -101,7 +109,7 @@ export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob
   const now = whole(at);
   if (rows.length !== jobs.length) throw garbage();
   return jobs.map((job, i) => {
-    const [cron, zone, success, since, keptUntil, failure, fault, ...pairs] = list(rows[i]);
+    const [cron, zone, success, since, keptUntil, failure, fault, missedAfter, ...pairs] = list(rows[i]);
     const unknown = cron === "newer" && zone === undefined;
     const isScheduled = !unknown && now < (maybeWhole(keptUntil) ?? Number.POSITIVE_INFINITY);
     const runs: RunRecord[] = [];
@@ -116,6 +124,7 @@ export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob
       schedule: isScheduled ? maybeText(cron) : null,
       timeZone: isScheduled ? maybeText(zone) : null,
       scheduledSince: isScheduled ? maybeWhole(since) : null,
+      missedAfterMs: (isScheduled && maybeWhole(missedAfter)) || null,
       lastSucceededAt: maybeWhole(success),
       lastFailedAt: maybeWhole(failure),
       lastError: maybeText(fault),

@@ -1,14 +1,16 @@
 import { checkKeepsValues, checkNamespace } from "../../core/commands/index.ts";
-import type { RunOptions, Script, Store } from "../../core/index.ts";
-import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Task } from "../commands.ts";
+import type { RunOptions, Store } from "../../core/index.ts";
+import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
+import { listedForMs } from "../schedule/retention.ts";
 import { beginScript, finishScript, reopenScript } from "../scripts.generated.ts";
-import { createReader, type InspectsLocks } from "./job-histories.ts";
+import { createReader, type InspectsLocks, type Reader, type RunScript } from "./job-histories.ts";
 import { createJobList } from "./job-list.ts";
 import { isThere, readJobs } from "./job-overview.ts";
 import { taskKeys } from "./keys.ts";
 import {
   decodeBegin,
   decodeFinish,
+  decodeReopen,
   type FoundJob,
   isUnlisted,
   newerFormat,
@@ -26,20 +28,23 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
   checkKeepsValues("storeCommands", store);
   checkNamespace(namespace);
 
-  const run = (script: Script, keys: readonly string[], args: readonly unknown[], options: RunOptions) =>
-    store.run(script, keys, args.map(String), options);
-
+  const run = scriptRunner(store);
   const reader = createReader(store, namespace, locks, run);
-
   const list = createJobList(store, namespace, run);
 
   return {
     async begin(ask, options) {
-      const reply = await run(beginScript, taskKeys(namespace, ask.task), beginArguments(ask), options);
+      const listedMs = listedForMs(ask);
+      const reply = await run(
+        beginScript,
+        taskKeys(namespace, ask.task),
+        beginArguments(ask, listedMs),
+        options,
+      );
       const begun = decodeBegin(reply);
       const { task, keepForMs, lockAtMostForMs } = ask;
       if ("job" in task && isUnlisted(reply))
-        await list.add([task.job], Math.max(keepForMs, lockAtMostForMs), options);
+        await list.add([task.job], Math.max(keepForMs, lockAtMostForMs, listedMs), options);
       return begun;
     },
     async finish(ask, options) {
@@ -55,7 +60,7 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
       return { now, records: found.map((task) => task?.record ?? null) };
     },
     async history({ job, limit }, options) {
-      const [found] = await reader.jobs([job], limit, options);
+      const [found] = await readJobs(reader, [job], limit, options);
       if (!found || found.unknown) throw newerFormat();
       return historyOf(found);
     },
@@ -69,6 +74,7 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
         cursor: await list.remove(removedJobs, next, options),
       };
     },
+    reopen: async ({ force, ...task }, options) => reopen(reader, run, namespace, { task, force }, options),
   };
 }
 
@@ -76,7 +82,7 @@ function historyOf({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
   return history;
 }
 
-function beginArguments(ask: BeginAsk): unknown[] {
+function beginArguments(ask: BeginAsk, listedMs: number): unknown[] {
   return [
     ask.fence,
     ask.round,
@@ -93,6 +99,8 @@ function beginArguments(ask: BeginAsk): unknown[] {
     ask.id,
     ...[ask.held, ask.ends.running, ask.ends.busy].map(Number),
     occurrenceOf(ask.task),
+    listedMs,
+    ask.missedAfterMs ?? 0,
   ];
 }
 
@@ -128,11 +136,9 @@ function detailsOf(
   });
 }
 
-/** The outcome. Only a task that was `reopened` runs again. */
-export type Reopened = "reopened" | "succeeded" | "running" | "unknown";
-
 /**
- * Allows a failed occurrence to run again, with all of its attempts. It starts with the next delivery.
+ * Allows an occurrence that failed or was abandoned to run again, with all of its attempts. It starts with the next
+ * delivery. With `force`, so does one that succeeded.
  *
  * @throws HoldfastError `refused` for a record of a later version, and the errors of the store's `run`.
  */
@@ -140,12 +146,28 @@ export async function reopenTask(
   store: Store,
   namespace: string,
   task: Task,
-  options: RunOptions = {},
+  { force = false, ...options }: RunOptions & { readonly force?: boolean } = {},
 ): Promise<Reopened> {
   checkNamespace(namespace);
-  const reply = await store.run(reopenScript, taskKeys(namespace, task), [], options);
-  const [state] = Array.isArray(reply) ? reply : [];
-  if (state === "reopened" || state === "succeeded" || state === "running" || state === "unknown")
-    return state;
-  throw newerFormat();
+  const run = scriptRunner(store);
+  return reopen(createReader(store, namespace, undefined, run), run, namespace, { task, force }, options);
+}
+
+async function reopen(
+  reader: Reader,
+  run: RunScript,
+  namespace: string,
+  { task, force }: { readonly task: Task; readonly force: boolean },
+  options: RunOptions,
+): Promise<Reopened> {
+  // A killed run is recorded as running until its deadline. Only its lock shows that it has ended.
+  const [found] = (await reader.tasks([task], false, options)).found;
+  const abandonedId = found?.record.state === "abandoned" ? found.runId : "";
+  return decodeReopen(
+    await run(reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
+  );
+}
+
+function scriptRunner(store: Store): RunScript {
+  return (script, keys, args, options) => store.run(script, keys, args.map(String), options);
 }

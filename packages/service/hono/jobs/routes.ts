@@ -46,7 +46,11 @@ export const jobHandlers = {
     checkName(c, jobPrefix(job));
     const history = await cronCommands(c).history({ job, limit }, timeLimits());
     const missed = missedTimes(history).map(Number);
-    return c.json({ ...history, ...describeStatus({ job, ...history }), missed } as JobHistoryBody, 200);
+    const runs = history.runs.slice(0, limit);
+    return c.json(
+      { ...history, ...describeStatus({ job, ...history }), missed, runs } as JobHistoryBody,
+      200,
+    );
   },
   jobs: async (c, { query: { prefix = "", cursor = "0", limit } }) => {
     const page = await cronCommands(c, tenantContext(c).db.store).jobs(
@@ -60,15 +64,14 @@ export const jobHandlers = {
     };
     return c.json(answer as JobPageBody, 200);
   },
-  runAgain: async (c, { params: { job }, body: { occurrence, reason } }) => {
+  runAgain: async (c, { params: { job }, body: { occurrence, ...request } }) => {
     const task = { job, occurrence };
     checkName(c, taskLock(task));
-    return c.json({ state: await reopen(c, task, reason) }, 200);
+    return c.json({ state: await reopen(c, task, request) }, 200);
   },
-  // A repeated request changes nothing more.
-  runManyAgain: async (c, { body: { runs, reason } }) => {
+  runManyAgain: async (c, { body: { runs, ...request } }) => {
     for (const task of runs) checkName(c, taskLock(task));
-    const answers = runs.map(async (task) => ({ ...task, state: await reopen(c, task, reason) }));
+    const answers = runs.map(async (task) => ({ ...task, state: await reopen(c, task, request) }));
     return c.json({ runs: await Promise.all(answers) } satisfies RunManyAgainAnswer, 200);
   },
 } satisfies Partial<Handlers>;
@@ -90,14 +93,14 @@ function jobPrefix(job: string): string {
 async function reopen(
   c: ServiceContext,
   task: { readonly job: string; readonly occurrence: string },
-  reason: string | undefined,
+  { force = false, reason }: { readonly force?: boolean | undefined; readonly reason?: string | undefined },
 ): Promise<RunManyAgainAnswer["runs"][number]["state"]> {
   const { service, principal } = c.var;
   const state = await reopenTask(
     tenantContext(c).db.store,
     service.namespaceOf(principal),
     task,
-    timeLimits(),
+    { ...timeLimits(), force },
   );
   if (state === "reopened") audit(c, { action: "job-reopened", target: taskLock(task), reason });
   return state;

@@ -2,11 +2,11 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in jobs, and in functions that run once. */
 export const JOBS: Mistakes = {
-  "../cron/run/options.ts": {
+  "../cron/job/parse-run.ts": {
     "lock-of-its-own": {
       what: "Each occurrence has its own lock, although occurrences must not overlap.",
-      find: 'lockName: lock === "job" ? jobLock(job) : taskLock(task)',
-      replace: "lockName: jobLock(job) && taskLock(task)",
+      find: 'lockName: lock === "job" ? jobLock(task.job) : taskLock(task)',
+      replace: "lockName: jobLock(task.job) && taskLock(task)",
       primitive: "cron",
       seed: 2,
     },

@@ -73,7 +73,7 @@ export function Latest({ job }: { job: Job }) {
         {latest.state === "running" ? `for ${since(latest.startedAt)}` : <FromNow at={latest.startedAt} />}
       </span>{" "}
       {job.overdue && (
-        <span class="flag" title="It was due again more than a minute ago">
+        <span class="flag" title="It is later than its scheduler usually is">
           Overdue
         </span>
       )}

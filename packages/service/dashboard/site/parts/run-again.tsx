@@ -19,7 +19,7 @@ const MOST = 100;
 
 interface Props {
   readonly session: Session;
-  /** The failed runs whose occurrences can run again. */
+  /** The runs whose occurrences can run again: failed ones, or one that succeeded. */
   readonly runs: readonly Run[];
   readonly onClose: () => void;
 }
@@ -29,9 +29,13 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
   const { current: runs } = useRef(given.slice(0, MOST));
   const left = useSignal<ReadonlySet<Run>>(new Set(runs));
   const results = useSignal<RunManyAgainAnswer["runs"] | null>(null);
+  const force = runs.some(({ state }) => state === "succeeded");
   const again = async () => {
     const asked = [...left.value].map(({ job, occurrence }) => ({ job, occurrence }));
-    const answer = await session.api.send<RunManyAgainAnswer>("POST", "/v1/tasks/again", { runs: asked });
+    const answer = await session.api.send<RunManyAgainAnswer>("POST", "/v1/tasks/again", {
+      runs: asked,
+      ...(force && { force }),
+    });
     results.value = answer.runs;
   };
   const isDone = results.value !== null;
@@ -79,6 +83,7 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
           </li>
         ))}
       </ul>
+      {force && !isDone && <p>It has succeeded, so its work will be done a second time.</p>}
       <p>
         {isDone
           ? "To run it now:"

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { now } from "../state/clock.ts";
-import { failuresOf, type Run, tookMs } from "../state/runs.ts";
+import { failuresOf, isLatestRun, type Run, tookMs } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { age, count, duration } from "./format.ts";
 import { RUN_MARKS, State } from "./marks.tsx";
@@ -16,6 +16,8 @@ const SHORT = 140;
 export function RunTable({ runs, session }: { runs: readonly Run[]; session: Session }) {
   const again = useSignal<readonly Run[] | null>(null);
   const failures = session.mayAdminister ? failuresOf(runs) : [];
+  const mayRunAgain = (run: Run) =>
+    failures.includes(run) || (session.mayAdminister && run.state === "succeeded" && isLatestRun(run, runs));
   const { shown, more } = useFolded(runs, FIRST, `Show all ${count(runs.length)}`);
   return (
     <>
@@ -37,11 +39,7 @@ export function RunTable({ runs, session }: { runs: readonly Run[]; session: Ses
         ]}
       >
         {shown.map((run) => (
-          <Row
-            run={run}
-            key={run.id}
-            onAgain={failures.includes(run) ? () => (again.value = [run]) : undefined}
-          />
+          <Row run={run} key={run.id} onAgain={mayRunAgain(run) ? () => (again.value = [run]) : undefined} />
         ))}
       </Table>
       {again.value !== null && (

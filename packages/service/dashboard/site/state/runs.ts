@@ -72,16 +72,12 @@ export function problemOf(job: Job, ago: (at: number) => string): string | undef
     : `nothing has run for ${ago(lastSucceededAt)}: check the scheduler`;
 }
 
-/** The latest failed run of each occurrence that has not succeeded since and is not running. Latest first. */
+/** Whether no later run of its occurrence has started. Runs are sorted latest first. */
+export function isLatestRun(run: Run, runs: readonly Run[]): boolean {
+  return run === runs.find(({ occurrence, state }) => occurrence === run.occurrence && state !== "skipped");
+}
+
+/** The latest run of each occurrence, if it failed. Latest first. */
 export function failuresOf(runs: readonly Run[]): Run[] {
-  const settled = new Set(
-    runs.flatMap(({ state, occurrence }) =>
-      state === "succeeded" || state === "running" ? [occurrence] : [],
-    ),
-  );
-  return runs.filter(({ state, occurrence }) => {
-    if (!hasFailed(state) || settled.has(occurrence)) return false;
-    settled.add(occurrence);
-    return true;
-  });
+  return runs.filter((run) => hasFailed(run.state) && isLatestRun(run, runs));
 }

@@ -1,0 +1,59 @@
+import { accessSync, constants, existsSync, statSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { EXIT, Failure } from "../failure.ts";
+import { inheritedFileLimit } from "./file-limit.ts";
+import { ignoredSignals } from "./ignored-signals.ts";
+
+export interface ChildCommand {
+  readonly words: readonly string[];
+  /** The command is a single word for the shell to interpret. */
+  readonly shell: boolean;
+  /** Additional environment variables. */
+  readonly env: Readonly<Record<string, string>>;
+}
+
+/** Read at startup, since our parent may end before the command begins. */
+const maxOpenFiles = inheritedFileLimit();
+
+/**
+ * Restores what Node changes for child processes. Node resets signals that were ignored when we started, and raises the
+ * limit of open files. A shell sets both again and then executes the command.
+ *
+ * @throws Failure if the command does not exist or cannot be run. Otherwise the shell would print its own error.
+ */
+export function withInheritedSettings({ words, shell }: ChildCommand): readonly string[] {
+  const command = shell && process.platform !== "win32" ? ["/bin/sh", "-c", ...words] : words;
+  const names = ignoredSignals()
+    .map((signal) => signal.slice("SIG".length))
+    .join(" ");
+  const settings = [
+    ...(names ? [`trap '' ${names}`] : []),
+    ...(maxOpenFiles === undefined ? [] : [`ulimit -S -n ${maxOpenFiles}`]),
+  ];
+  if (settings.length === 0) return command;
+  checkRunnable(command[0] ?? "");
+  return ["/bin/sh", "-c", `${settings.join("; ")}; exec "$@"`, "holdfast", ...command];
+}
+
+function checkRunnable(file: string): void {
+  const folders = file.includes("/") ? [""] : (process.env.PATH ?? "").split(delimiter);
+  const found = folders.map((folder) => join(folder, file)).filter((path) => existsSync(path));
+  if (found.length === 0) throw notStarted(file, "ENOENT");
+  if (!found.some(isRunnable)) throw notStarted(file, "EACCES");
+}
+
+function isRunnable(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
+
+/** The error if a command cannot start: 127 if it does not exist, 126 if it cannot be run. */
+export function notStarted(file: string, code: string | undefined): Failure {
+  const missing = code === "ENOENT";
+  const why = missing ? "there is no such command" : `it cannot be run (${code})`;
+  return new Failure(missing ? EXIT.notFound : EXIT.cannotRun, `${JSON.stringify(file)}: ${why}.`);
+}

@@ -1,0 +1,21 @@
+import { readFileSync } from "node:fs";
+
+/**
+ * Returns the limit of open files for the command (`ulimit -n`), if it is lower than ours. Node raises its own limit at
+ * startup, and child processes would inherit that. Our parent still has the original limit, which is readable on Linux
+ * only.
+ */
+export function inheritedFileLimit(): number | undefined {
+  const given = readLimit(process.ppid);
+  const own = readLimit(process.pid);
+  return given !== undefined && own !== undefined && given < own ? given : undefined;
+}
+
+function readLimit(pid: number): number | undefined {
+  try {
+    const soft = /^Max open files\s+(\d+|unlimited)/m.exec(readFileSync(`/proc/${pid}/limits`, "utf8"))?.[1];
+    return soft === "unlimited" ? Number.POSITIVE_INFINITY : Number(soft);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,71 @@
+import { constants, readFileSync, readlinkSync } from "node:fs";
+import { constants as os } from "node:os";
+
+/** Signals that `trap ''`, `nohup` and similar commands may have ignored. */
+const SIGNALS = [
+  "SIGHUP",
+  "SIGINT",
+  "SIGQUIT",
+  "SIGUSR1",
+  "SIGUSR2",
+  "SIGPIPE",
+  "SIGALRM",
+  "SIGTERM",
+] as const;
+/**
+ * Signals of job control. A shell that ignores them is interactive, and does not pass its ignored signals on to
+ * commands.
+ */
+const JOB_CONTROL = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
+const SHELLS = /^-?(?:ba|da|z|k|mk|a)?sh$|^busybox$/;
+
+/**
+ * Returns the signals that our parent wants to be ignored, by us and by the command. Node resets them at startup, so
+ * they are derived from our parent shell, which ignores them too, and from the name of `nohup`, which executed us.
+ */
+export function ignoredSignals(): readonly NodeJS.Signals[] {
+  ignored ??= process.platform === "win32" ? [] : findIgnored();
+  return ignored;
+}
+
+/** Determined once, since our parent shell may end before the command begins. */
+let ignored: readonly NodeJS.Signals[] | undefined;
+
+function findIgnored(): readonly NodeJS.Signals[] {
+  const { ignores, shell } = readParent();
+  const isInteractive = JOB_CONTROL.every(ignores);
+  return SIGNALS.filter((signal) => {
+    if (signal === "SIGHUP" && isNohup()) return true;
+    // Other programs ignore some signals only for themselves, such as Ctrl-C while they wait for a command.
+    if (!ignores(signal) || !(shell || signal === "SIGHUP")) return false;
+    // bash and zsh always ignore SIGQUIT themselves. Users ignore it only together with SIGINT.
+    if (signal === "SIGQUIT") return !isInteractive && ignores("SIGINT");
+    return !(isInteractive && signal === "SIGTERM");
+  });
+}
+
+/** Most shells put the started program into `_`. In a terminal, GNU's nohup makes standard input unreadable. */
+function isNohup(): boolean {
+  if (/(^|[/*])nohup$/.test(process.env._ ?? "")) return true;
+  try {
+    const flags = /^flags:\s*([0-7]+)$/m.exec(readFileSync("/proc/self/fdinfo/0", "utf8"))?.[1] ?? "0";
+    const mode = Number.parseInt(flags, 8) & (constants.O_WRONLY | constants.O_RDWR);
+    return mode === constants.O_WRONLY && readlinkSync("/proc/self/fd/0") === "/dev/null";
+  } catch {
+    return false;
+  }
+}
+
+/** Works on Linux only. */
+function readParent() {
+  try {
+    const status = readFileSync(`/proc/${process.ppid}/status`, "utf8");
+    const mask = BigInt(`0x${/^SigIgn:\s*([0-9a-f]+)$/m.exec(status)?.[1] ?? "0"}`);
+    return {
+      ignores: (signal: NodeJS.Signals) => ((mask >> BigInt(os.signals[signal] - 1)) & 1n) === 1n,
+      shell: SHELLS.test(/^Name:\s*(.*)$/m.exec(status)?.[1] ?? ""),
+    };
+  } catch {
+    return { ignores: () => false, shell: false };
+  }
+}

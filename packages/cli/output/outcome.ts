@@ -1,0 +1,58 @@
+import type { Outcome } from "../../sdk/cron/index.ts";
+import { moment, span } from "./text.ts";
+
+const MINUTE_MS = 60_000;
+
+interface Start {
+  readonly startedMs: number;
+  readonly verbose: boolean;
+  readonly quiet: boolean;
+}
+
+/** Returns what `holdfast run` says about its outcome. cron(8) mails all output, so a routine start says nothing. */
+export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] {
+  const messages: string[] = [];
+  const lateMs = "lateMs" in outcome ? outcome.lateMs : undefined;
+  if (outcome.outcome === "skipped" && outcome.why === "succeeded") {
+    if (start.verbose || lateMs !== undefined || (!start.quiet && mayBeByHand(outcome.occurrence, start)))
+      messages.push(`${describeOutcome(outcome)} To run it again, add --force.`);
+  } else if (start.verbose) messages.push(describeOutcome(outcome));
+  if (lateMs !== undefined)
+    messages.push(
+      `this start fits no time of the schedule: it came ${span(lateMs - (lateMs % MINUTE_MS))} after the latest one. ` +
+        "If the scheduler was on time, it uses another time zone: pass that one with --time-zone.",
+    );
+  if (outcome.outcome === "ran" && !outcome.recorded)
+    messages.push(
+      "the command succeeded, but that could not be recorded; another delivery may run it again.",
+    );
+  return messages;
+}
+
+/** Only a start without a terminal, in the minute of its scheduled time, is taken for that of a crontab. */
+function mayBeByHand(occurrence: string, { startedMs }: Start): boolean {
+  const isPunctual = Math.abs(startedMs - Date.parse(occurrence)) < MINUTE_MS;
+  return !isPunctual || process.stderr.isTTY === true;
+}
+
+/** Describes the outcome of a delivery in a sentence. */
+function describeOutcome(outcome: Outcome<void>): string {
+  const which = `${outcome.job} ${outcome.occurrence}`;
+  switch (outcome.outcome) {
+    case "ran":
+      return `${which}: succeeded after ${span(outcome.durationMs)}, attempt ${outcome.attempt}.`;
+    case "waited":
+      return `${which}: succeeded elsewhere in the meantime.`;
+    case "skipped":
+      return `${which}: skipped: ${describeSkip(outcome)}.`;
+    default:
+      return `${which}: its attempts are used up.`;
+  }
+}
+
+function describeSkip(outcome: Extract<Outcome<void>, { outcome: "skipped" }>): string {
+  if (outcome.why === "succeeded") return `it succeeded at ${moment(outcome.endedAt.getTime())}`;
+  if (outcome.why === "running") return "it is running elsewhere";
+  if (outcome.why === "overlap") return "another occurrence is running";
+  return `another occurrence started recently; it can start in ${span(outcome.retryAfterMs ?? 0)}`;
+}

@@ -1,0 +1,91 @@
+import { invalid } from "../../core/errors.ts";
+import { HoldfastError } from "../../core/index.ts";
+import type { Context } from "../context.ts";
+import { lookUp } from "../history.ts";
+import { perform } from "../run/perform.ts";
+import type { Attempt, Ending } from "../run/plan.ts";
+import { missedBetween } from "../status/missed.ts";
+import type { CronRunOptions } from "./options.ts";
+import { type Outcome, toOutcome } from "./outcome.ts";
+import { type ParsedRun, parseRun, parseRunBeside } from "./parse-run.ts";
+
+/** The argument of a run's function. */
+export interface Run extends Attempt {
+  readonly job: string;
+  /** The occurrence: an ISO time, or the platform's id. */
+  readonly occurrence: string;
+  /** The scheduled time, if the occurrence is a time. */
+  readonly scheduledAt: Date | undefined;
+}
+
+type Work<T> = (run: Run) => T | Promise<T>;
+
+/** `cron.run`. */
+export async function deliver<T>(
+  context: Context,
+  options: CronRunOptions,
+  fn: Work<T>,
+): Promise<Outcome<T>> {
+  if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
+  const wallMs = context.clock.wall();
+  let run = parseRun(options, wallMs);
+  let ending: Ending<T>;
+  try {
+    ending = await runOccurrence(context, run, fn);
+  } catch (error) {
+    // The expression that fired is the occurrence's fingerprint. Errors of the function are endings, not thrown.
+    const isTaken = run.fired && error instanceof HoldfastError && error.code === "kind-mismatch";
+    if (!isTaken) throw error;
+    run = parseRunBeside(options, run, wallMs);
+    ending = await runOccurrence(context, run, fn);
+  }
+  const { task } = run;
+  const outcome = { ...task, ...toOutcome(ending, run, wallMs) };
+  if (outcome.outcome === "skipped") context.emit({ type: "run-skipped", task, why: outcome.why });
+  if (ending.state === "exhausted") context.emit({ type: "run-skipped", task, why: "exhausted" });
+  return outcome;
+}
+
+async function runOccurrence<T>(context: Context, run: ParsedRun, fn: Work<T>): Promise<Ending<T>> {
+  if (run.force) await reopen(context, run);
+  const known = await knownFromFormerName(context, run);
+  if (known && !(run.force && known.state === "succeeded")) return known;
+  const at = run.occurrence.scheduledAt;
+  const scheduledAt = at === undefined ? undefined : new Date(at);
+  const onPrevious = (previousAt: number) => reportMissed(context, run, previousAt);
+  return perform(context, { ...run.plan, onPrevious }, (attempt) =>
+    fn({ ...run.task, scheduledAt, ...attempt }),
+  );
+}
+
+/** A run that is going on is not reopened, so the start that follows finds it. */
+async function reopen({ commands }: Context, { task, plan }: ParsedRun): Promise<void> {
+  if (!commands.reopen)
+    throw invalid("force needs a backend with the command reopen: add it, or pass a new occurrence.");
+  await commands.reopen({ ...task, force: true }, { signal: plan.signal });
+}
+
+/**
+ * Returns the outcome if this occurrence has succeeded, or is running, under the name that the first release gave it.
+ */
+async function knownFromFormerName(
+  context: Context,
+  { former }: ParsedRun,
+): Promise<Ending<never> | undefined> {
+  const record = await lookUp(context, former);
+  if (record?.state === "running") return { state: "running" };
+  if (record?.state !== "succeeded") return undefined;
+  const { attempt, endedAt, result, remembered } = record;
+  return { state: "succeeded", now: 0, attempt, endedAt: endedAt ?? 0, result, remembered, waited: false };
+}
+
+function reportMissed(context: Context, run: ParsedRun, previousAt: number): void {
+  const { task, schedule, onMissed } = run;
+  const { scheduledAt } = run.occurrence;
+  if (!schedule || !onMissed || scheduledAt === undefined) return;
+  const report = async () => {
+    const missed = await missedBetween(context, task.job, schedule, [previousAt, scheduledAt]);
+    if (missed.length > 0) await onMissed(missed);
+  };
+  context.background(report());
+}

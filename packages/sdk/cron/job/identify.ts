@@ -1,0 +1,73 @@
+import { checkMs } from "../../core/commands/index.ts";
+import { invalid } from "../../core/errors.ts";
+import { DAY_MS, HOUR_MS } from "../check.ts";
+import {
+  deriveTime,
+  MAX_DEFAULT_SKEW_MS,
+  matchTime,
+  namedOccurrence,
+  type Occurrence,
+  occurrenceAt,
+  occurrenceInOtherZone,
+} from "../schedule/occurrence.ts";
+import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
+import type { CronRunOptions } from "./options.ts";
+
+/** What a call says about the run that it delivers. */
+export interface Delivery {
+  readonly occurrence: Occurrence;
+  readonly schedule: Schedule | undefined;
+  /** The schedule of `firedBy`. */
+  readonly fired: Schedule | undefined;
+  /** Set if the call fits no time of its schedule: how long after the latest one it came. */
+  readonly lateMs?: number;
+}
+
+/** A delivery that is this late fits no scheduled time, unless `missedAfterMs` allows more. */
+const MAX_USUAL_DELAY_MS = HOUR_MS;
+
+/**
+ * Finds the occurrence of a call: the one that it names, or else a time of its schedule.
+ *
+ * @throws HoldfastError `invalid-argument` if it has neither, or one is invalid.
+ */
+export function identify(options: CronRunOptions, wallMs: number): Delivery {
+  const { skewMs, missedAfterMs = 0 } = options;
+  if (skewMs !== undefined) checkMs("skewMs", skewMs, 0, DAY_MS);
+  if (options.occurrence !== undefined)
+    return identifyNamed(
+      options,
+      namedOccurrence(options.occurrence, wallMs + (skewMs ?? MAX_DEFAULT_SKEW_MS)),
+    );
+
+  const { declared, fired } = parseSchedules(options, undefined);
+  const schedule = fired ?? declared;
+  if (!schedule) throw invalid("cron.run needs an occurrence, or a schedule to derive it from.");
+  const time = deriveTime(schedule, wallMs, skewMs);
+  const lateMs = wallMs - time;
+  // A scheduler that is known to be this late has not fired in another zone.
+  const inOtherZone = lateMs > missedAfterMs ? occurrenceInOtherZone(schedule, wallMs, time) : undefined;
+  const fitsNone = inOtherZone !== undefined || lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
+  return { occurrence: inOtherZone ?? occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
+}
+
+function identifyNamed(options: CronRunOptions, named: Occurrence): Delivery {
+  const { scheduledAt } = named;
+  const { declared, fired } = parseSchedules(options, scheduledAt === undefined ? "id" : "time");
+  if (scheduledAt === undefined) return { occurrence: named, schedule: fired ?? declared, fired };
+  // An expression that does not have this time fired in a zone that the call does not name. The status must not use it.
+  const schedule = fired && matchTime(fired, scheduledAt) !== undefined ? fired : declared;
+  const time = schedule && matchTime(schedule, scheduledAt);
+  return { occurrence: occurrenceAt(time ?? scheduledAt), schedule, fired };
+}
+
+function parseSchedules(options: CronRunOptions, knownBy: "time" | "id" | undefined) {
+  const { schedule, firedBy, timeZone, dialect } = options;
+  if (schedule === undefined && firedBy === undefined)
+    for (const name of ["timeZone", "dialect", "onMissed"] as const)
+      if (options[name] !== undefined)
+        throw invalid(`${name} needs a schedule: pass one, such as 0 2 * * *.`);
+  const parse = (text: string | undefined) =>
+    text === undefined ? undefined : parseSchedule(text, { timeZone, dialect, knownBy });
+  return { declared: parse(schedule), fired: parse(firedBy) };
+}

@@ -1,0 +1,99 @@
+import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/commands/index.ts";
+import { invalid } from "../../core/errors.ts";
+import { checkFunction, checkJob, checkOneOf, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
+import { COMMON, planOf } from "../run/options.ts";
+import type { Backoff, Plan } from "../run/plan.ts";
+import { formerName, type JobTask } from "../schedule/former-name.ts";
+import { defaultKeepMs } from "../schedule/retention.ts";
+import { jobLock, taskLock } from "../store/keys.ts";
+import { type Delivery, identify } from "./identify.ts";
+import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
+
+const MIN_KEEP_MS = MINUTE_MS;
+const DEFAULT_ROUNDS = 3;
+
+/** Checked options of a call. */
+export interface ParsedRun extends Delivery {
+  readonly plan: Plan;
+  readonly task: JobTask;
+  readonly former: JobTask | undefined;
+  readonly force: boolean;
+  readonly throwOnFailure: boolean;
+  readonly onMissed: CronRunOptions["onMissed"];
+}
+
+/** @throws HoldfastError `invalid-argument` before any request. */
+export function parseRun(options: CronRunOptions, wallMs: number): ParsedRun {
+  const given = checkKnown(options, [...JOB_OPTIONS, ...COMMON], "cron.run option");
+  const job = checkJob(given.job);
+  const { onMissed, missedAfterMs } = given;
+  checkFunction("onMissed", onMissed);
+  if (missedAfterMs !== undefined)
+    checkMs("missedAfterMs", missedAfterMs, TASK_LIMITS.missedAfterMs.min, TASK_LIMITS.missedAfterMs.max);
+  const delivery = identify(given, wallMs);
+  const task = { job, occurrence: delivery.occurrence.id };
+  return {
+    ...delivery,
+    plan: createPlan(given, task, delivery, wallMs),
+    task,
+    former: formerName(given.job, given.occurrence, task),
+    force: checkFlag("force", given.force ?? false),
+    throwOnFailure: checkFlag("throwOnFailure", given.throwOnFailure ?? true),
+    onMissed,
+  };
+}
+
+/**
+ * Returns the same call for an occurrence whose time another expression of the job has taken. It is named after the
+ * time and its own expression.
+ */
+export function parseRunBeside(options: CronRunOptions, first: ParsedRun, wallMs: number): ParsedRun {
+  const id = `${first.task.occurrence} (${first.plan.ask.fingerprint})`.slice(
+    0,
+    TASK_LIMITS.occurrenceLength,
+  );
+  const task = { ...first.task, occurrence: id };
+  return { ...first, task, former: undefined, plan: createPlan(options, task, first, wallMs) };
+}
+
+function createPlan(given: CronRunOptions, task: JobTask, delivery: Delivery, wallMs: number): Plan {
+  const { occurrence, schedule, fired } = delivery;
+  const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = given;
+  const lock = checkOneOf("overlap", overlap, ["skip", "queue", "allow"]) === "allow" ? "task" : "job";
+  checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
+  checkMetadata(given.metadata);
+  const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = given;
+  const plan = planOf(task, { ...given, keepForMs }, MIN_KEEP_MS);
+  return {
+    ...plan,
+    ask: {
+      ...plan.ask,
+      lock,
+      attempts: attempts === undefined ? 0 : checkWhole("attempts", attempts, 1, TASK_LIMITS.attempts.max),
+      scheduledAt: occurrence.scheduledAt ?? null,
+      schedule: schedule?.text ?? null,
+      timeZone: schedule?.timeZone ?? null,
+      // Earlier services refuse fields that they do not know.
+      ...(missedAfterMs !== undefined && { missedAfterMs }),
+      metadata: given.metadata ?? null,
+      fingerprint: fired?.text.slice(0, TASK_LIMITS.fingerprintLength) ?? "",
+    },
+    lockName: lock === "job" ? jobLock(task.job) : taskLock(task),
+    waits: { running: whenRunning === "wait", busy: overlap === "queue" },
+    rounds: attempts ?? DEFAULT_ROUNDS,
+    backoff: checkBackoff(given.backoff),
+  };
+}
+
+function checkBackoff(given: Backoff | undefined): Required<Backoff> | undefined {
+  if (given === undefined) return undefined;
+  const {
+    firstMs,
+    factor = 2,
+    maxMs = 60_000,
+  } = checkKnown(given, ["firstMs", "factor", "maxMs"], "backoff option");
+  checkMs("backoff.firstMs", firstMs, 0, DAY_MS);
+  if (typeof factor !== "number" || !(factor >= 1 && factor <= 10))
+    throw invalid("backoff.factor must be a number from 1 to 10.");
+  return { firstMs, factor, maxMs: checkMs("backoff.maxMs", maxMs, 0, DAY_MS) };
+}

@@ -1,0 +1,88 @@
+import { checkKnown } from "../../core/commands/index.ts";
+import { invalid } from "../../core/errors.ts";
+import { checkJob } from "../check.ts";
+import { type CronOptions, storeContext } from "../context.ts";
+import { deliver, type Run } from "../job/deliver.ts";
+import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
+import type { Outcome } from "../job/outcome.ts";
+import { COMMON } from "../run/options.ts";
+
+// What `cloudflareCron` and `vercelCron` share.
+
+const CLIENT_OPTIONS = ["store", "namespace", "host", "onEvent"] as const;
+/** The platform or the handler decides these. */
+const NOT_OFFERED = ["job", "occurrence", "firedBy", "dialect", "force", "throwOnFailure"] as const;
+
+/** Options of `createCron` and of `cron.run`. They replace the platform's defaults. */
+export type CronHandlerOptions = Pick<CronOptions, (typeof CLIENT_OPTIONS)[number]> &
+  Omit<CronRunOptions, (typeof NOT_OFFERED)[number]>;
+
+/** The argument of a handler's function. */
+export interface ScheduledRun extends Run {
+  /** The expression that fired, as the platform wrote it. `undefined` if it named none. */
+  readonly firedBy: string | undefined;
+}
+
+/** What a platform contributes to each delivery. */
+interface Platform {
+  /** The public function that was called. */
+  readonly maker: string;
+  readonly defaults: Pick<CronRunOptions, "waitMs" | "ttlMs"> & { readonly lockAtMostForMs: number };
+}
+
+/** One delivery, as the platform describes it. */
+interface Firing {
+  readonly client: CronOptions;
+  readonly run: Partial<CronRunOptions>;
+}
+
+/**
+ * Checks a handler's arguments, and returns the function that runs one delivery. Neither platform can be relied on to
+ * deliver again, so a delivery waits for other runs and retries by itself.
+ *
+ * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
+ */
+export function createHandler(
+  { maker, defaults }: Platform,
+  name: string,
+  fn: unknown,
+  options: CronHandlerOptions,
+) {
+  const job = checkJob(name);
+  if (typeof fn !== "function")
+    throw invalid(`${maker} needs a name and a function: ${maker}("report", fn).`);
+  const runOptions = [...JOB_OPTIONS, ...COMMON].filter((key) => !NOT_OFFERED.some((one) => one === key));
+  checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
+  const { store, namespace, host, onEvent, ...given } = options;
+  const { lockAtMostForMs = defaults.lockAtMostForMs } = given;
+  const settings = {
+    overlap: "queue",
+    whenRunning: "wait",
+    backoff: { firstMs: 1000 },
+    ...defaults,
+    ...(defaults.ttlMs !== undefined && { ttlMs: Math.min(defaults.ttlMs, lockAtMostForMs) }),
+  } as const;
+
+  return async (firing: Firing, work: (run: ScheduledRun) => unknown): Promise<Outcome<unknown>> => {
+    const { env, ...client } = firing.client;
+    const context = storeContext(maker, {
+      ...client,
+      // `store: undefined` is passed on, so that it is refused.
+      ...("store" in options ? { store: store as NonNullable<typeof store> } : env && { env }),
+      ...(namespace !== undefined && { namespace }),
+      ...(host !== undefined && { host }),
+      ...(onEvent !== undefined && { onEvent }),
+    });
+    const call: CronRunOptions = { job, ...settings, ...firing.run, ...given, throwOnFailure: false };
+    // A start by hand may have no schedule, which these need.
+    const { onMissed: _onMissed, timeZone: _timeZone, ...unscheduled } = call;
+    const { firedBy } = firing.run;
+    const outcome = await deliver(context, (call.schedule ?? firedBy) ? call : unscheduled, (run) =>
+      work({ ...run, firedBy }),
+    );
+    // The platform's log would show a duplicate like any other success.
+    if (outcome.outcome === "waited" || (outcome.outcome === "skipped" && outcome.why === "succeeded"))
+      console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: it has already succeeded.`);
+    return outcome;
+  };
+}

@@ -1,0 +1,21 @@
+import { invalid } from "../../core/errors.ts";
+
+/**
+ * Identifies the run of a QStash request. The job is the schedule, the occurrence is the message, whose id is the same
+ * in all its deliveries. Verify the signature first.
+ *
+ * @param job - The job's name for messages that were sent without a schedule.
+ * @throws HoldfastError `invalid-argument` for a request without QStash's headers.
+ */
+export function fromQStash(
+  { headers }: { readonly headers: Headers },
+  job?: string,
+): { readonly job: string; readonly occurrence: string } {
+  const occurrence = headers.get("upstash-message-id");
+  const schedule = headers.get("upstash-schedule-id") ?? job;
+  if (!occurrence || !schedule)
+    throw invalid(
+      `fromQStash found no ${occurrence ? "upstash-schedule-id: name the job" : "upstash-message-id: is this a request of QStash?"}`,
+    );
+  return { job: schedule, occurrence };
+}

@@ -1,0 +1,71 @@
+import { invalid } from "../../core/errors.ts";
+import { HOUR_MS, MINUTE_MS } from "../check.ts";
+import type { CronRunOptions } from "../job/options.ts";
+
+/** The argument of `handleSchedule` in `@vercel/schedules`, and the content of a schedule's queue message. */
+export interface VercelRun {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly executionId: string;
+  readonly scheduledAt: Date | string;
+}
+
+type Known = Pick<
+  CronRunOptions,
+  "occurrence" | "schedule" | "firedBy" | "skewMs" | "missedAfterMs" | "metadata"
+> & {
+  readonly job?: string;
+};
+
+/** Vercel Schedules start up to 15 minutes late. */
+const SCHEDULES_DELAY_MS = 16 * MINUTE_MS;
+/** On the free plan, which allows one run a day, the older cron jobs start at any time within their hour. */
+const DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
+const AT_MOST_DAILY = /^\d+ +\d+ /;
+
+/**
+ * Identifies the run of a Vercel schedule by its name and scheduled time, which does not include the start delay. The
+ * history shows the execution's id. Older cron jobs send only the expression that fired, so also pass `job`. A request
+ * by hand sends nothing, so also pass `schedule` or `occurrence` for it.
+ *
+ * @param run - The request, or the argument of `handleSchedule`.
+ * @throws HoldfastError `invalid-argument` for a schedule without a name or a time.
+ * @example
+ * ```ts
+ * const outcome = await cron.run({ ...fromVercel(request), job: "report", schedule: "0 3 * * *" }, work);
+ * return answerFor(outcome);
+ * ```
+ */
+export function fromVercel(run: { readonly headers: Headers } | VercelRun): Known {
+  if (!("headers" in run)) return fromSchedule(run);
+  const { headers } = run;
+  const firedBy = headers.get("x-vercel-cron-schedule");
+  const scheduled = readSchedule(headers);
+  if (scheduled) return { ...fromSchedule(scheduled), ...(firedBy && { firedBy }) };
+  return firedBy ? fromCronJob(firedBy) : {};
+}
+
+function readSchedule(headers: Headers): VercelRun | undefined {
+  const header = (what: string) => headers.get(`x-vercel-schedule-${what}`);
+  const [name, scheduledAt, namespace] = [header("name"), header("scheduled-at"), header("namespace")];
+  if (!name || !scheduledAt) return undefined;
+  return { name, scheduledAt, executionId: headers.get("ce-id") ?? "", ...(namespace && { namespace }) };
+}
+
+function fromSchedule({ name, namespace = "default", executionId, scheduledAt }: VercelRun): Known {
+  const occurrence = new Date(scheduledAt);
+  if (!name || Number.isNaN(occurrence.getTime()))
+    throw invalid(
+      "fromVercel needs the request, or the name and the scheduled time of a run of Vercel Schedules.",
+    );
+  const job = namespace === "default" ? name : `${namespace}/${name}`;
+  return { job, occurrence, missedAfterMs: SCHEDULES_DELAY_MS, metadata: { execution: executionId } };
+}
+
+function fromCronJob(firedBy: string): Known {
+  // The others start at any second of their minute, and the last seconds must not count for the next one.
+  const delay = AT_MOST_DAILY.test(firedBy)
+    ? { missedAfterMs: DAILY_DELAY_MS }
+    : { missedAfterMs: 2 * MINUTE_MS, skewMs: 0 };
+  return { schedule: firedBy, firedBy, ...delay };
+}

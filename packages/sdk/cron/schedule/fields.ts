@@ -1,0 +1,83 @@
+// The fields of all dialects, rewritten so that croner reads them as their scheduler does.
+
+/** The fields of a cron expression. */
+export type Field = "second" | "minute" | "hour" | "day of month" | "month" | "day of week" | "year";
+
+const LIMITS: Readonly<Record<Field, readonly [number, number]>> = {
+  second: [0, 59],
+  minute: [0, 59],
+  hour: [0, 23],
+  "day of month": [1, 31],
+  month: [1, 12],
+  "day of week": [1, 7],
+  year: [1970, 2199],
+};
+export const WEEKDAY = "day of week";
+const DAYS = ["SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT"];
+const MONTHS = ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
+const PART = /^(\*|[A-Z0-9]+)(?:-([A-Z0-9]+))?(?:\/(\d+))?$/;
+
+/**
+ * Translates a field of Quartz, Cloudflare, Deno or AWS for cron(8). Weekdays become names, since these services count
+ * them from 1. Ranges that wrap around, such as FRI-MON, become lists. An invalid field is returned unchanged, and the
+ * parser refuses it.
+ */
+export function translateQuartz(field: Field, text: string): string {
+  if (text === "?") return "*";
+  if (field === "day of week") {
+    // L: the last day of the week. 6L: the last Friday of the month. 2#1: its first Monday.
+    if (text === "L") return "SAT";
+    const special = /^([A-Z]{3}|[1-7])(L|#[1-5])$/.exec(text);
+    if (special) return `${DAYS[numberOf(WEEKDAY, special[1] ?? "") - 1] ?? special[1]}${special[2]}`;
+  }
+  return text
+    .split(",")
+    .map((part) => translatePart(field, part))
+    .join(",");
+}
+
+function translatePart(field: Field, part: string): string {
+  const [, from = "", to, every] = PART.exec(part) ?? [];
+  const [min, max] = LIMITS[field];
+  if (from === "*") return part;
+  const first = numberOf(field, from);
+  const last = to === undefined ? (every === undefined ? first : max) : numberOf(field, to);
+  // The parser would accept weekday 0, so an invalid one is made unreadable.
+  if (!(first >= min && first <= max && last >= min && last <= max))
+    return field === WEEKDAY ? `unknown_${part}` : part;
+  const step = Number(every ?? 1);
+  const write = (value: number) => (field === "day of week" ? (DAYS[value - 1] ?? "") : String(value));
+  if (first === last) return write(first);
+  if (first <= last && step === 1) return `${write(first)}-${write(last)}`;
+  if (first === min && last === max) return `*/${step}`;
+  const values: string[] = [];
+  const end = first <= last ? last : last + max - min + 1;
+  for (let value = first; step > 0 && value <= end; value += step)
+    values.push(write(value > max ? value - max + min - 1 : value));
+  return values.join(",") || part;
+}
+
+function numberOf(field: Field, text: string): number {
+  const names = field === WEEKDAY ? DAYS : field === "month" ? MONTHS : [];
+  const index = names.indexOf(text);
+  return index < 0 ? (/^\d+$/.test(text) ? Number(text) : Number.NaN) : index + 1;
+}
+
+const FULL_NAME =
+  /\b(?:(?:sun|mon|tues|wednes|thurs|fri|satur)day|january|february|march|april|june|july|august|september|october|november|december)\b/gi;
+
+/**
+ * Rewrites what some schedulers of the dialect `cron` accept and croner does not: names in full (node-cron), `5/15` for
+ * "from 5, every 15" (Kubernetes, Spring), and a step that is longer than its field, which matches once (cron(8)).
+ */
+export function translateCron(field: Field, text: string): string {
+  const [min, max] = field === WEEKDAY ? [0, 6] : LIMITS[field];
+  const translateStep = (part: string) => {
+    const [, from, to, step] = PART.exec(part.toUpperCase()) ?? [];
+    if (from === undefined || step === undefined) return part;
+    if (Number(step) > max - min + 1) return from === "*" ? String(min) : from;
+    return from === "*" || to !== undefined ? part : `${from}-${max}/${step}`;
+  };
+  const parts = text.replace(FULL_NAME, (name) => name.slice(0, 3)).split(",");
+  return parts.map(translateStep).join(",");
+}

@@ -1,0 +1,68 @@
+import { invalid } from "../../core/errors.ts";
+import { tidy } from "./tidy.ts";
+
+const DATE = /^\d{4}-\d\d-\d\d$/;
+/**
+ * ISO 8601 in the variants that programs write: with or without separators, with `T` or a blank, any precision, any
+ * notation of the zone, optionally followed by the zone's name.
+ */
+const TIME =
+  /^(\d{4})(-?)(\d\d)\2(\d\d)([T ]) ?(\d\d)(?::?(\d\d)(?::?(\d\d)(?:[.,](\d+))?)?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?(?: UTC)?(?:\[[^\]]*\])*$/i;
+/** The formats of `date -R`, `date -u`, HTTP and JavaScript's `String(date)`. */
+const NAMED =
+  /^[a-z]{3},? (\d{1,2} [a-z]{3}|[a-z]{3} \d{1,2}) (\d{4} \d\d:\d\d(:\d\d)? (GMT|UTC|Z|GMT[+-]\d{4}|[+-]\d{4})( \(.*\))?|\d\d:\d\d:\d\d (GMT|UTC) \d{4})$/i;
+/**
+ * A text of only a date, a time and perhaps a zone is meant as a time, such as the output of `date`. A text with more
+ * behind it, such as `2026-11-21T02:00:00Z/eu`, is an id.
+ */
+const TIMELIKE =
+  /^([a-z]{2,9},? )?(\d{4}-[w\d]\d{0,2}(-\d{1,2})?|\d{1,2} [a-z]{3,9} \d{4}|[a-z]{3,9} \d{1,2}(,? \d{4})?),?[t ] ?\d{1,2}:\d\d(:\d\d([.,]\d+)?)?( ?[ap]\.?m\.?)?( ?([a-z]{1,5}|[+-]\d{1,2}(:?\d\d)?( [a-z]{1,5})?))?( \d{4})?[;,.]?$/i;
+/** The format of people and spreadsheets. It is ambiguous: 1/2/2026 is in January or in February. */
+const LOCAL = /^\d{1,4}[./]\d{1,2}[./]\d{1,4},? \d{1,2}:\d\d/;
+
+/**
+ * Parses a time, in milliseconds since the epoch. Returns `undefined` if the text is not a time, but an id.
+ *
+ * @throws HoldfastError `invalid-argument` for a date that does not exist, a time without a zone, and an ambiguous
+ * time.
+ */
+export function parseTime(given: string): number | undefined {
+  const text = tidy(given);
+  // A date without a time is an id, but it still has to exist.
+  if (DATE.test(text) && !isDay(text)) throw noSuchTime(text);
+  if (NAMED.test(text)) return checked(Date.parse(text), text);
+  const parts = TIME.exec(text);
+  if (!parts) {
+    if (LOCAL.test(text)) throw invalid(`occurrence ${text} is ambiguous: write it as 2026-11-21T02:00:00Z.`);
+    if (TIMELIKE.test(text))
+      throw invalid(`occurrence ${text} is a time in an unknown format: write it as 2026-11-21T02:00:00Z.`);
+    return undefined;
+  }
+  const [, year, dash, month, day, between, hour, minute = "00", second = "00", fraction = "", zone] = parts;
+  // "20261121 02" is an id.
+  if (!dash && between === " ") return undefined;
+  if (zone === undefined)
+    throw invalid(`occurrence ${text} has no time zone: add Z for UTC, or an offset such as +01:00.`);
+  const date = `${year}-${month}-${day}`;
+  if (!isDay(date)) throw noSuchTime(text);
+  const ms = fraction.slice(0, 3).padEnd(3, "0");
+  const [, hours, minutes = "00"] = /^([+-]\d\d):?(\d\d)?$/.exec(zone) ?? [];
+  const offset = hours === undefined ? "Z" : `${hours}:${minutes}`;
+  return checked(Date.parse(`${date}T${hour}:${minute}:${second}.${ms}${offset}`), text);
+}
+
+function checked(ms: number, text: string): number {
+  if (Number.isNaN(ms) || ms < 0) throw noSuchTime(text);
+  return ms;
+}
+
+function noSuchTime(text: string): Error {
+  return invalid(
+    `occurrence ${text} looks like a time, but there is no such date or time after 1970: write it as 2026-11-21T02:00:00Z.`,
+  );
+}
+
+/** Whether this day exists. For some that do not, `Date` continues in the next month. */
+function isDay(date: string): boolean {
+  return new Date(date).toJSON()?.startsWith(date) ?? false;
+}

@@ -1,0 +1,15 @@
+const QUOTES = /^["'\u2018\u2019\u201C\u201D]+|["'\u2018\u2019\u201C\u201D]+$/g;
+
+/**
+ * Undoes what editors, shells and spreadsheets do to a text. Removes quotes, byte-order marks and line ends, and
+ * restores dashes, full-width letters and non-breaking spaces to plain characters.
+ */
+export function tidy(text: string): string {
+  return text
+    .normalize("NFKC")
+    .trim()
+    .replace(QUOTES, "")
+    .replace(/[\u2010-\u2015\u2212]/g, "-")
+    .replace(/\s+/g, " ")
+    .trim();
+}

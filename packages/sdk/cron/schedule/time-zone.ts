@@ -1,0 +1,45 @@
+import { invalid } from "../../core/errors.ts";
+import { tidy } from "./tidy.ts";
+
+/** IANA names that look like abbreviations but are unambiguous. */
+const SHORT_NAMES = /^(utc|gmt|uct|zulu|cet|eet|met|wet|hst|prc|roc|rok|gb|nz|eire|iran|cuba)$/i;
+
+/** Suggestions for abbreviations. Platforms read some of them differently: BST as Bangladesh, AST as Alaska. */
+const SUGGESTIONS: Readonly<Record<string, string>> = {
+  AEST: "Australia/Sydney or Australia/Brisbane",
+  AST: "America/Halifax or Asia/Riyadh",
+  BST: "Europe/London",
+  CDT: "America/Chicago",
+  CEST: "Europe/Berlin",
+  CST: "America/Chicago or Asia/Shanghai",
+  EDT: "America/New_York",
+  EST: "America/New_York, or Etc/GMT+5 for the same offset all year",
+  IST: "Asia/Kolkata, Europe/Dublin or Asia/Jerusalem",
+  JST: "Asia/Tokyo",
+  MDT: "America/Denver",
+  MST: "America/Denver or America/Phoenix",
+  PDT: "America/Los_Angeles",
+  PST: "America/Los_Angeles",
+};
+
+/**
+ * Checks a time zone and returns its name.
+ *
+ * @throws HoldfastError `invalid-argument` for unknown zones and for abbreviations, which are ambiguous.
+ */
+export function checkZone(timeZone: unknown): string {
+  if (timeZone === "UTC") return timeZone;
+  const zone = typeof timeZone === "string" ? tidy(timeZone) : "";
+  if (/^[a-z]{2,4}$/i.test(zone) && !SHORT_NAMES.test(zone)) {
+    const meant = SUGGESTIONS[zone.toUpperCase()] ?? "a name such as Europe/Berlin";
+    throw invalid(`timeZone ${zone} is an abbreviation, not a zone of the IANA database: write ${meant}.`);
+  }
+  try {
+    new Intl.DateTimeFormat("en", { timeZone: zone });
+  } catch {
+    throw invalid(
+      "timeZone must be a zone of the IANA database, such as Europe/Berlin, or Etc/GMT-1 for UTC+1.",
+    );
+  }
+  return zone;
+}

@@ -1,0 +1,36 @@
+import { HOUR_MS, MINUTE_MS } from "../check.ts";
+import type { JobHistory, RunRecord } from "../commands.ts";
+
+// The rules that the status, `cron.missed` and `onMissed` share, so that they agree.
+
+/** How many lines of the history the status needs. Skipped deliveries count. */
+export const RECENT_RUNS = 12;
+
+/** Longer delays are not a scheduler's: the run was started by hand, or repeated. */
+const MAX_USUAL_DELAY_MS = HOUR_MS;
+/** How far the scheduler's clock may be ahead of the server's. */
+const SKEW_MS = 5000;
+
+export function hasStarted(run: RunRecord): boolean {
+  return run.state !== "skipped";
+}
+
+/** Returns how long after a scheduled time the job counts as missed: its setting, or what its recent runs show. */
+export function allowedDelayMs({ missedAfterMs, runs }: JobHistory): number {
+  if (missedAfterMs) return missedAfterMs;
+  const latest = runs.find(hasStarted);
+  const recent = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
+  const delaysMs = recent.map(({ scheduledAt, startedAt }) => startedAt - (scheduledAt ?? startedAt));
+  const usualMs = Math.max(0, ...delaysMs.filter((ms) => ms <= MAX_USUAL_DELAY_MS));
+  return Math.max(2 * usualMs, MINUTE_MS);
+}
+
+/** A run counts for the latest scheduled time up to this moment. For a run with an id, that is when it started. */
+export function runTime({ scheduledAt, startedAt }: RunRecord): number {
+  return scheduledAt ?? startedAt + SKEW_MS;
+}
+
+/** Whether this line shows that its occurrence has succeeded. */
+export function showsSuccess({ state, why }: RunRecord): boolean {
+  return state === "succeeded" || why === "succeeded";
+}

@@ -1,0 +1,29 @@
+import { checkKnown } from "../../core/commands/index.ts";
+import { invalid } from "../../core/errors.ts";
+import { checkText, TASK_LIMITS } from "../check.ts";
+import type { Context } from "../context.ts";
+import { RECENT_RUNS } from "./due.ts";
+import { type JobStatus, jobStatus } from "./status.ts";
+
+export interface StatusPage {
+  readonly jobs: readonly JobStatus[];
+  /** For the next page; `null` after the last one. */
+  readonly cursor: string | null;
+}
+
+export interface StatusOptions {
+  /** Only jobs with this prefix. Default: all. */
+  readonly prefix?: string;
+  /** The cursor of the previous page. Default: the beginning. */
+  readonly cursor?: string | null;
+}
+
+export async function listJobs({ commands }: Context, options: StatusOptions = {}): Promise<StatusPage> {
+  const { prefix: given = "", cursor } = checkKnown(options, ["prefix", "cursor"], "status option");
+  const prefix = typeof given === "string" ? given.normalize("NFC") : given;
+  if (prefix !== "") checkText("prefix", prefix, TASK_LIMITS.jobLength);
+  if (cursor !== undefined && cursor !== null && !/^[\d.]{1,64}$/.test(cursor))
+    throw invalid("cursor must be the one returned with the previous page.");
+  const page = await commands.jobs({ prefix, cursor: cursor ?? "0", limit: RECENT_RUNS }, {});
+  return { jobs: page.jobs.map(jobStatus), cursor: page.cursor === "0" ? null : page.cursor };
+}

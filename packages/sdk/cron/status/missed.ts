@@ -1,0 +1,139 @@
+import { checkKnown, checkMs } from "../../core/commands/index.ts";
+import { invalid } from "../../core/errors.ts";
+import { checkJob, DAY_MS, TASK_LIMITS } from "../check.ts";
+import type { JobHistory, RunRecord, TaskRecord } from "../commands.ts";
+import type { Context } from "../context.ts";
+import type { ScheduleDialect } from "../schedule/expression.ts";
+import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
+import { inParts } from "../store/job-histories.ts";
+import { allowedDelayMs, runTime, showsSuccess } from "./due.ts";
+
+/** A scheduled time without a success. */
+export interface Missed {
+  readonly occurrence: string;
+  readonly scheduledAt: Date;
+  /** `never`: no run started. */
+  readonly state: "never" | "failed" | "abandoned";
+}
+
+export interface MissedOptions {
+  readonly schedule: string;
+  /** Default UTC. */
+  readonly timeZone?: string;
+  /** Same as in `cron.run`. */
+  readonly dialect?: ScheduleDialect;
+  /**
+   * Start of the period, at most 1,000 scheduled times ago. A success is listed as `never` once `keepForMs` is
+   * over and it is no longer among the job's latest 200 runs.
+   */
+  readonly since: Date;
+  /** How long after its scheduled time a run counts as missed. 0 to 86,400,000 ms; default: as in the status. */
+  readonly graceMs?: number;
+}
+
+const MAX_TIMES = 1000;
+/** The limit of the lock service. */
+const MAX_TASKS_PER_REQUEST = 100;
+/** The most times in a report of `onMissed`, and of `missedTimes`. */
+const MAX_REPORTED = 100;
+
+/** `cron.missed`. */
+export async function listMissed(
+  context: Context,
+  name: string,
+  options: MissedOptions,
+): Promise<readonly Missed[]> {
+  const job = checkJob(name);
+  const known = ["schedule", "timeZone", "dialect", "since", "graceMs"];
+  const { schedule: text, since, graceMs, ...reading } = checkKnown(options, known, "missed option");
+  if (!(since instanceof Date) || Number.isNaN(since.getTime())) throw invalid("since must be a valid Date.");
+  if (graceMs !== undefined) checkMs("graceMs", graceMs, 0, DAY_MS);
+  const schedule = parseSchedule(text, reading);
+  const now = context.clock.wall();
+  const times = timesBetween(schedule, since.getTime() - 1, now - (graceMs ?? 0), MAX_TIMES + 1);
+  if (times.length > MAX_TIMES)
+    throw invalid(
+      `since is too long ago: more than ${MAX_TIMES} times were scheduled since then. Pass a later one.`,
+    );
+  const history = await readWholeHistory(context, job);
+  const dueUntil = now - (graceMs ?? allowedDelayMs(history));
+  const due = times.filter((at) => at <= dueUntil);
+  return withoutSuccess(context, job, due, groupByTime(history.runs, schedule));
+}
+
+/** Returns what `onMissed` reports: the times without a success between two that were started. */
+export async function missedBetween(
+  context: Context,
+  job: string,
+  schedule: Schedule,
+  [previousAt, currentAt]: readonly [number, number],
+): Promise<readonly Missed[]> {
+  const times = timesBetween(schedule, previousAt, currentAt - 1, MAX_REPORTED);
+  if (times.length === 0) return [];
+  const { runs } = await readWholeHistory(context, job);
+  return withoutSuccess(context, job, times, groupByTime(runs, schedule));
+}
+
+function readWholeHistory({ commands }: Context, job: string): Promise<JobHistory> {
+  return commands.history({ job, limit: TASK_LIMITS.runs.max }, {});
+}
+
+type RunsByTime = ReadonlyMap<number | undefined, readonly RunRecord[]>;
+
+function groupByTime(runs: readonly RunRecord[], schedule: Schedule): RunsByTime {
+  const groups = new Map<number | undefined, RunRecord[]>();
+  for (const run of runs) {
+    const time = schedule.atOrBefore(runTime(run));
+    groups.set(time, [...(groups.get(time) ?? []), run]);
+  }
+  return groups;
+}
+
+async function withoutSuccess(
+  { commands }: Context,
+  job: string,
+  times: readonly number[],
+  runsByTime: RunsByTime,
+): Promise<readonly Missed[]> {
+  const tasks = times.map((at) => ({ job, occurrence: new Date(at).toISOString() }));
+  const records: (TaskRecord | null)[] = [];
+  for (const part of inParts(tasks, MAX_TASKS_PER_REQUEST))
+    records.push(...(await commands.look({ tasks: part, results: false }, {})).records);
+  return times.flatMap((at, i) => {
+    const state = missedState(records[i] ?? null, runsByTime.get(at) ?? []);
+    const scheduledAt = new Date(at);
+    return state ? [{ occurrence: scheduledAt.toISOString(), scheduledAt, state }] : [];
+  });
+}
+
+/**
+ * Returns how a time was missed, or `undefined` if it was not. Both sources are needed: the record expires after
+ * `keepForMs` and knows nothing of runs with an id, and the history has only the latest runs.
+ */
+function missedState(record: TaskRecord | null, runs: readonly RunRecord[]): Missed["state"] | undefined {
+  const states = [record?.state, ...runs.map((run) => (showsSuccess(run) ? "succeeded" : run.state))];
+  // For a record of a later version, it is unknown whether the run was missed.
+  if (states.some((state) => state === "succeeded" || state === "running" || state === "unknown"))
+    return undefined;
+  return states.find((state) => state === "failed" || state === "abandoned") ?? "never";
+}
+
+/**
+ * Returns the scheduled times, newest first and at most 100, at which no run was delivered: the gaps between the listed
+ * runs and after them. It goes back to the oldest of these runs, and to the job's latest change of schedule.
+ */
+export function missedTimes(history: JobHistory): readonly Date[] {
+  const { runs, now, scheduledSince } = history;
+  const schedule = parseStored(history);
+  const oldest = runs.at(-1);
+  if (!schedule || !oldest) return [];
+  const delivered = groupByTime(runs, schedule);
+  const from = Math.max(scheduledSince ?? 0, oldest.scheduledAt ?? oldest.startedAt);
+  const missed: Date[] = [];
+  let at = schedule.atOrBefore(now - allowedDelayMs(history));
+  while (at !== undefined && at > from && missed.length < MAX_REPORTED) {
+    if (!delivered.has(at)) missed.push(new Date(at));
+    at = schedule.atOrBefore(at - 1);
+  }
+  return missed;
+}

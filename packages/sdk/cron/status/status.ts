@@ -1,0 +1,95 @@
+import { DAY_MS } from "../check.ts";
+import type { JobHistory, RunRecord } from "../commands.ts";
+import { parseStored, type Schedule } from "../schedule/schedule.ts";
+import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
+
+/** The status of a job. Times are the server's. */
+export interface JobStatus {
+  readonly job: string;
+  readonly schedule: string | null;
+  readonly timeZone: string | null;
+  readonly latest: RunRecord | null;
+  readonly lastSucceededAt: Date | null;
+  /** The next scheduled time, if the schedule is known. */
+  readonly nextAt: Date | null;
+  /** True if a run is more than `missedAfterMs` late, none has succeeded since, and none is running. */
+  readonly overdue: boolean;
+  /** The first scheduled time without a success, if it is overdue. */
+  readonly overdueSince: Date | null;
+  /**
+   * How the job is now: the state of its latest run, or `missed` if no run started at its latest scheduled time. A run
+   * whose process was killed is `abandoned` once its lock has ended. `null` if nothing is known.
+   */
+  readonly state: "running" | "succeeded" | "failed" | "abandoned" | "missed" | null;
+  /** The latest error since the last success, also if later runs were missed or abandoned. */
+  readonly error: string | null;
+}
+
+/** Computes the status of a job from its history. */
+export function jobStatus(history: JobHistory & { readonly job: string }): JobStatus {
+  const { job, schedule, timeZone, lastSucceededAt, runs, now } = history;
+  const times = parseStored(history);
+  const latestRun = runs.find(hasStarted);
+  const runState = latestRun ? readState(latestRun, now) : stateWithoutRuns(history);
+  const dueAt = times?.atOrBefore(now - allowedDelayMs(history));
+  const unmetAt = times && runState !== "running" ? findUnmetTime(history, times, dueAt) : undefined;
+  const overdue = dueAt !== undefined && unmetAt !== undefined && unmetAt <= dueAt;
+  const wasTried = overdue && latestRun !== undefined && runTime(latestRun) >= dueAt;
+  return {
+    job,
+    schedule,
+    timeZone,
+    latest: runs[0] ?? null,
+    lastSucceededAt: toDate(lastSucceededAt),
+    nextAt: toDate(times?.after(now)),
+    overdue,
+    overdueSince: overdue ? toDate(unmetAt) : null,
+    state: overdue && !wasTried ? "missed" : runState,
+    error: findError(history),
+  };
+}
+
+function readState({ state, startedAt }: RunRecord, now: number): JobStatus["state"] {
+  if (state === "skipped") return null;
+  // A run lasts a day at most, so an older one has crashed.
+  return state === "running" && now - startedAt >= DAY_MS ? "abandoned" : state;
+}
+
+/** Earlier versions let skipped deliveries push the latest run out of the history. */
+function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: JobHistory): JobStatus["state"] {
+  // The job stopped so long ago that it is no longer listed.
+  if (runs.length === 0 && schedule === null) return null;
+  if ((lastFailedAt ?? 0) > (lastSucceededAt ?? 0)) return "failed";
+  return lastSucceededAt === null ? null : "succeeded";
+}
+
+/** Returns the first time of the job's current schedule that no success has met. It may be in the future. */
+function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | undefined): number | undefined {
+  const { scheduledSince = null } = history;
+  const first = scheduledSince === null ? undefined : times.atOrBefore(scheduledSince);
+  const metUntil = findMetUntil(history);
+  if (metUntil === undefined) return first ?? dueAt;
+  const next = times.after(metUntil);
+  return next === undefined ? undefined : Math.max(next, first ?? 0);
+}
+
+/** Returns the moment up to which successes have met the schedule, if there was one. */
+function findMetUntil({ runs, lastSucceededAt }: JobHistory): number | undefined {
+  if (lastSucceededAt === null) return undefined;
+  // A delivery that gave way to a run which then succeeded was left out on purpose.
+  const gaveWay = (run: RunRecord) => run.why === "overlap" && run.startedAt <= lastSucceededAt;
+  const met = runs.filter((run) => showsSuccess(run) || gaveWay(run)).map(runTime);
+  // Of what happened before the oldest of these runs, only the time of the latest success is known.
+  return Math.max(...met, Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt));
+}
+
+function findError({ runs, lastSucceededAt, lastFailedAt, lastError }: JobHistory): string | null {
+  // The first release keeps errors in the history only.
+  const failed = runs.find(({ state }) => state === "failed");
+  const failedAt = lastFailedAt ?? failed?.endedAt ?? 0;
+  return failedAt > (lastSucceededAt ?? 0) ? (lastError ?? failed?.error ?? null) : null;
+}
+
+function toDate(ms: number | null | undefined): Date | null {
+  return ms === null || ms === undefined ? null : new Date(ms);
+}

@@ -1,0 +1,167 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { restStore } from "../../../packages/sdk/core/index.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import {
+  answerFor,
+  cloudflareCron,
+  fromVercel,
+  vercelCron,
+} from "../../../packages/sdk/cron/platforms/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { cronClient, fails } from "../client.ts";
+import { goTo } from "./time.ts";
+
+const SECRET = "0123456789abcdef";
+const [FULL, SMALL] = ["0 6 * * *", "*/15 * * * *"];
+const ctx = { waitUntil: () => {} };
+
+const tomorrowAtSix = () => Math.ceil(Date.now() / DAY_MS) * DAY_MS + 6 * HOUR_MS;
+const work = (ms: number) => goTo(Date.now() + ms);
+
+function vercelRequest(schedule?: string, more: Record<string, string> = {}): Request {
+  const headers = {
+    authorization: `Bearer ${SECRET}`,
+    ...(schedule && { "x-vercel-cron-schedule": schedule }),
+    ...more,
+  };
+  return new Request("https://app.example/cron", { headers });
+}
+
+onEveryEngine("one call", (f) => {
+  const variables = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
+  const logged: string[] = [];
+  beforeEach(() => {
+    logged.length = 0;
+    for (const level of ["info", "error"] as const)
+      vi.spyOn(console, level).mockImplementation((...words) => void logged.push(words.join(" ")));
+  });
+  afterEach(() => {
+    vi.restoreAllMocks();
+    vi.unstubAllEnvs();
+  });
+
+  describe("cloudflareCron", () => {
+    const trigger = (cron: string, scheduledTime = Date.now()) => ({ cron, scheduledTime });
+
+    it("runs once for deliveries in one minute, and logs the duplicate", async () => {
+      const at = tomorrowAtSix();
+      await goTo(at + 55_000);
+      const fn = vi.fn();
+      const scheduled = cloudflareCron(f.name(), fn);
+      for (const seconds of [37, 52]) await scheduled(trigger(FULL, at + seconds * 1000), variables(), ctx);
+      const run = expect.objectContaining({ scheduledAt: new Date(at), firedBy: FULL });
+      expect(fn).toHaveBeenCalledExactlyOnceWith(run, variables(), ctx);
+      expect(logged).toEqual([expect.stringMatching(/skipped .* it has already succeeded/)]);
+    });
+
+    it("runs once for each of two triggers that fire together", async () => {
+      await goTo(tomorrowAtSix());
+      const fired: unknown[] = [];
+      const scheduled = cloudflareCron(f.name(), ({ firedBy }) => work(500).then(() => fired.push(firedBy)));
+      await Promise.all([FULL, SMALL, SMALL, FULL].map((cron) => scheduled(trigger(cron), variables(), ctx)));
+      expect(fired.sort()).toEqual([SMALL, FULL]);
+    });
+
+    it("tries three times, and then rejects with the error", async () => {
+      const fn = vi.fn(fails("down"));
+      await expect(cloudflareCron(f.name(), fn)(trigger(""), variables(), ctx)).rejects.toThrow("down");
+      expect(fn).toHaveBeenCalledTimes(3);
+    });
+
+    it("stays within the 50 subrequests of the free plan for the longest wait and the longest run", async () => {
+      const job = f.name();
+      const { network } = cronClient(f);
+      const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch });
+      const other = cronClient(f).cron.run({ job, occurrence: "other" }, () => work(58_000));
+      await work(100);
+      await cloudflareCron(job, () => work(14 * MINUTE_MS), { store })(trigger(""), {}, ctx);
+      await other;
+      expect(network.requests.length).toBeLessThanOrEqual(40);
+    });
+
+    it("refuses an unknown option at once, and a missing database at the first delivery", async () => {
+      expect(() => cloudflareCron("report", () => {}, { retries: 3 } as never)).toThrow(
+        /cloudflareCron option/,
+      );
+      await expect(cloudflareCron("report", () => {})(trigger(""), {}, ctx)).rejects.toThrow(
+        /UPSTASH_REDIS_REST_URL/,
+      );
+    });
+  });
+
+  describe("vercelCron", () => {
+    beforeEach(() => {
+      for (const [name, value] of Object.entries({ ...variables(), CRON_SECRET: SECRET }))
+        vi.stubEnv(name, value);
+    });
+
+    it("refuses everybody without CRON_SECRET, and logs why", async () => {
+      vi.stubEnv("CRON_SECRET", "");
+      expect((await vercelCron(f.name(), () => expect.unreachable())(vercelRequest(FULL))).status).toBe(401);
+      expect(logged).toEqual([expect.stringContaining("CRON_SECRET is not set")]);
+    });
+
+    it("answers a failure with 500, and logs its error", async () => {
+      const answer = await vercelCron(f.name(), fails("no rows"))(vercelRequest(FULL));
+      expect([answer.status, logged]).toEqual([500, [expect.stringContaining("no rows")]]);
+    });
+
+    it("runs a request by hand after a success, once", async () => {
+      await goTo(tomorrowAtSix());
+      const fn = vi.fn();
+      const route = vercelCron(f.name(), fn, { onMissed: () => {} });
+      for (const schedule of [FULL, undefined, undefined])
+        expect((await route(vercelRequest(schedule))).status).toBe(200);
+      expect(fn).toHaveBeenCalledTimes(2);
+    });
+
+    it("does not let a preview take the run of production", async () => {
+      const fn = vi.fn();
+      const route = vercelCron(f.name(), fn);
+      for (const environment of ["preview", "production"]) {
+        vi.stubEnv("VERCEL_ENV", environment);
+        await route(vercelRequest(FULL));
+      }
+      expect(fn).toHaveBeenCalledTimes(2);
+    });
+
+    it("does not read the expression of a schedule in another zone as UTC", async () => {
+      const [job, at] = [f.name(), tomorrowAtSix() + 5 * HOUR_MS];
+      await goTo(at);
+      const named = {
+        "x-vercel-schedule-name": "a",
+        "x-vercel-schedule-scheduled-at": new Date(at).toISOString(),
+      };
+      const statusWith = async (options: { timeZone?: string }) => {
+        await vercelCron(job, () => {}, options)(vercelRequest(FULL, named));
+        return (await cronClient(f).cron.status({ prefix: job })).jobs[0];
+      };
+      expect(await statusWith({})).toMatchObject({ state: "succeeded", schedule: null });
+      await f.gateway.command("FLUSHALL");
+      expect(await statusWith({ timeZone: "Etc/GMT+5" })).toMatchObject({ schedule: FULL });
+    });
+  });
+
+  it.each([{}, { schedule: FULL }])(
+    "fromVercel with %j runs each firing of a route with two schedules once",
+    async (more) => {
+      const [job, at] = [f.name(), tomorrowAtSix()];
+      const { cron } = cronClient(f);
+      const firings = [
+        [2, SMALL],
+        [3, FULL],
+        [902, SMALL],
+        [1802, SMALL],
+      ] as const;
+      for (const [seconds, schedule] of firings) {
+        await goTo(at + seconds * 1000);
+        const deliver = () => cron.run({ ...fromVercel(vercelRequest(schedule)), job, ...more }, () => {});
+        const outcomes = [await deliver(), await deliver()];
+        expect(outcomes.map((one) => [one.outcome, answerFor(one).status])).toEqual([
+          ["ran", 200],
+          ["skipped", 200],
+        ]);
+      }
+    },
+  );
+});

@@ -1,0 +1,156 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import type { Missed } from "../../../packages/sdk/cron/index.ts";
+import { answerFor } from "../../../packages/sdk/cron/platforms/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+import { cronClient } from "../client.ts";
+import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./schedulers.ts";
+import { goTo, nextMinute } from "./time.ts";
+
+const firing = fc.record({
+  /** How many scheduled times pass before it without a delivery. */
+  gap: fc.oneof(
+    { weight: 2, arbitrary: fc.constant(0) },
+    { weight: 1, arbitrary: fc.integer({ min: 1, max: 60 }) },
+  ),
+  /** Its place within the scheduler's delays. */
+  percentLate: fc.nat(100),
+  fails: fc.oneof({ weight: 3, arbitrary: fc.constant(false) }, { weight: 1, arbitrary: fc.constant(true) }),
+});
+type Firing = typeof firing extends fc.Arbitrary<infer T> ? T : never;
+
+/** Also a monthly job then resumes within the 90 days for which it is listed as missed. */
+const MAX_GAP_MS = 58 * DAY_MS;
+
+onEveryEngine("over months", (f) => {
+  /** A job, and what a person who watches its scheduler knows about it. */
+  function watch(schedule: KnownSchedule, scheduler: Scheduler, keep: { keepForMs?: number }) {
+    const job = f.name();
+    const background: Promise<unknown>[] = [];
+    const { cron } = cronClient(f, { waitUntil: (work) => void background.push(work) });
+    const next = (after: number) => nextMinute(after, schedule.isDue);
+    const status = async () => (await cron.status({ prefix: job })).jobs.find((one) => one.job === job);
+    const withoutSuccess: [number, Missed["state"]][] = [];
+    let first: number | undefined;
+    let latest = Date.now() + HOUR_MS;
+    let state: "succeeded" | "failed" | undefined;
+
+    async function expectMissedList() {
+      const listed = await cron.missed(job, {
+        schedule: schedule.expression,
+        since: new Date(first ?? latest),
+      });
+      expect(listed.map((one) => [one.scheduledAt.getTime(), one.state])).toEqual(withoutSuccess);
+    }
+
+    /** Lets scheduled times pass without a delivery, and returns them. */
+    async function pause(count: number): Promise<number[]> {
+      const times: number[] = [];
+      const until = next(latest) + MAX_GAP_MS;
+      while (times.length < count && next(latest) < until) {
+        latest = next(latest);
+        times.push(latest);
+        withoutSuccess.push([latest, "never"]);
+        // The alarm comes at the first time, and is still there at the last.
+        if (times.length > 1 && times.length < count && next(latest) < until) continue;
+        await goTo(latest + scheduler.missedAfterMs);
+        expect(await status()).toMatchObject({ state: "missed", overdue: true });
+        await expectMissedList();
+      }
+      return times;
+    }
+
+    async function fire({ gap, percentLate, fails }: Firing): Promise<void> {
+      const skipped = await pause(state === undefined ? 0 : gap);
+      latest = next(latest);
+      first ??= latest;
+      const [earliest, last] = scheduler.delayMs;
+      await goTo(latest + earliest + Math.round(((last - earliest) * percentLate) / 100));
+      // Until a run that is as late as usual, nothing is wrong.
+      if (state !== undefined && skipped.length === 0)
+        expect(await status()).toMatchObject({ state, overdue: state === "failed" });
+
+      let runs = 0;
+      const reported: number[] = [];
+      const onMissed = (missed: readonly Missed[]) => reported.push(...missed.map((one) => +one.scheduledAt));
+      const options = { ...scheduler.options(schedule.expression, latest), ...keep, job, onMissed };
+      const deliver = async () => {
+        const outcome = await cron.run({ ...options, throwOnFailure: false }, () => {
+          if (fails) throw new Error("down");
+          runs++;
+        });
+        return answerFor(outcome).status;
+      };
+      const answers = fails ? [await deliver()] : [await deliver(), await deliver()];
+      expect({ runs, answers }).toEqual(
+        fails ? { runs: 0, answers: [500] } : { runs: 1, answers: [200, 200] },
+      );
+      await Promise.all(background.splice(0));
+      if (typeof options.occurrence !== "string") expect(reported).toEqual(skipped);
+
+      state = fails ? "failed" : "succeeded";
+      if (fails) withoutSuccess.push([latest, "failed"]);
+      await goTo(latest + scheduler.missedAfterMs);
+      expect(await status()).toMatchObject({ state, overdue: fails });
+      await expectMissedList();
+    }
+    return fire;
+  }
+
+  it.each(Object.entries(SCHEDULERS))(
+    "each firing of %s runs once or gets an error, and status, missed and onMissed say what happened",
+    async (_, scheduler) => {
+      const schedules = SCHEDULES.filter(({ isAtMostDaily }) => isAtMostDaily || !scheduler.atMostDaily);
+      const keep = fc.record({ keepForMs: fc.constantFrom(MINUTE_MS, DAY_MS) }, { requiredKeys: [] });
+      const firings = fc.array(firing, { minLength: 3, maxLength: 8 });
+      await fc.assert(
+        fc.asyncProperty(fc.constantFrom(...schedules), keep, firings, async (schedule, kept, drawn) => {
+          const fire = watch(schedule, scheduler, kept);
+          for (const one of drawn) await fire(one);
+        }),
+        { numRuns: 6 },
+      );
+    },
+  );
+
+  it("a crontab in any other zone loses no run, and runs none twice on two machines", async () => {
+    const quarterHours = fc.integer({ min: -48, max: 56 });
+    await fc.assert(
+      fc.asyncProperty(fc.constantFrom(...SCHEDULES), quarterHours, async ({ expression, isDue }, offset) => {
+        const { cron } = cronClient(f);
+        const options = { job: f.name(), schedule: expression };
+        for (let i = 0; i < 9; i++) {
+          await goTo(
+            nextMinute(Date.now(), (time) => isDue(new Date(+time + offset * 15 * MINUTE_MS))) + 1000,
+          );
+          const outcomes = [await cron.run(options, () => {}), await cron.run(options, () => {})];
+          expect(outcomes.map((one) => [one.outcome, answerFor(one).status])).toEqual([
+            ["ran", 200],
+            ["skipped", 200],
+          ]);
+        }
+      }),
+      { numRuns: 25 },
+    );
+  });
+
+  it("a job that has stopped is missed until it is no longer listed, and reports its pause when it resumes", async () => {
+    const job = f.name();
+    const { cron } = cronClient(f);
+    const start = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
+    const reported = Promise.withResolvers<readonly Missed[]>();
+    const run = () => cron.run({ job, schedule: "0 0 * * 0-6", onMissed: reported.resolve }, () => {});
+    await goTo(start);
+    await run();
+    const states = new Set<unknown>();
+    for (let minutes = -5; minutes <= 20; minutes++) {
+      await goTo(start + 91 * DAY_MS + minutes * MINUTE_MS + 500);
+      states.add((await cron.status({ prefix: job })).jobs.find((one) => one.job === job)?.state);
+    }
+    expect([...states]).toEqual(["missed", undefined]);
+    await goTo(start + 300 * DAY_MS);
+    await run();
+    expect(await reported.promise).toHaveLength(100);
+  });
+});

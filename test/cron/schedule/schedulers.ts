@@ -1,0 +1,86 @@
+import { MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import type { CronRunOptions } from "../../../packages/sdk/cron/index.ts";
+import { fromCloudflare, fromVercel } from "../../../packages/sdk/cron/platforms/index.ts";
+
+// Schedules and the schedulers that fire them, described without the code under test.
+
+export interface KnownSchedule {
+  readonly expression: string;
+  /** Whether it is due in this minute, in UTC. */
+  isDue(time: Date): boolean;
+  readonly isAtMostDaily: boolean;
+}
+
+const at = (time: Date, hours: readonly number[], minute = 0) =>
+  hours.includes(time.getUTCHours()) && time.getUTCMinutes() === minute;
+const isWeekday = (time: Date) => time.getUTCDay() % 6 !== 0;
+
+export const SCHEDULES: readonly KnownSchedule[] = [
+  { expression: "*/5 * * * *", isDue: (time) => time.getUTCMinutes() % 5 === 0, isAtMostDaily: false },
+  { expression: "0 9-12 * * *", isDue: (time) => at(time, [9, 10, 11, 12]), isAtMostDaily: false },
+  { expression: "30 2,15 * * *", isDue: (time) => at(time, [2, 15], 30), isAtMostDaily: false },
+  { expression: "0 2 * * *", isDue: (time) => at(time, [2]), isAtMostDaily: true },
+  { expression: "0 9 * * MON-FRI", isDue: (time) => at(time, [9]) && isWeekday(time), isAtMostDaily: true },
+  {
+    expression: "0 0 * * SUN",
+    isDue: (time) => at(time, [0]) && time.getUTCDay() === 0,
+    isAtMostDaily: true,
+  },
+  { expression: "0 0 1 * *", isDue: (time) => at(time, [0]) && time.getUTCDate() === 1, isAtMostDaily: true },
+];
+
+export interface Scheduler {
+  /** The earliest and the latest start, relative to the scheduled time. */
+  readonly delayMs: readonly [number, number];
+  /** By then, a person would say that the run is missing. */
+  readonly missedAfterMs: number;
+  /** Whether it is only used with schedules that have at most one time a day. */
+  readonly atMostDaily?: true;
+  /** What a delivery for this time passes to `cron.run`. */
+  options(expression: string, scheduledAt: number): Partial<CronRunOptions>;
+}
+
+const vercel = (headers: Record<string, string>) => fromVercel({ headers: new Headers(headers) });
+
+export const SCHEDULERS: Readonly<Record<string, Scheduler>> = {
+  Cloudflare: {
+    delayMs: [0, 40_000],
+    missedAfterMs: 2 * MINUTE_MS,
+    options: (cron) => fromCloudflare({ cron, scheduledTime: Date.now() }),
+  },
+  "Vercel's cron jobs on the free plan": {
+    delayMs: [0, 59 * MINUTE_MS],
+    missedAfterMs: 62 * MINUTE_MS,
+    atMostDaily: true,
+    options: (expression) => vercel({ "x-vercel-cron-schedule": expression }),
+  },
+  "Vercel Schedules": {
+    delayMs: [0, 15 * MINUTE_MS],
+    missedAfterMs: 17 * MINUTE_MS,
+    atMostDaily: true,
+    options: (expression, scheduledAt) =>
+      vercel({
+        "x-vercel-cron-schedule": expression,
+        "x-vercel-schedule-name": "job",
+        "x-vercel-schedule-scheduled-at": new Date(scheduledAt).toISOString(),
+      }),
+  },
+  "GitHub Actions, without a setting": {
+    delayMs: [30 * MINUTE_MS, 50 * MINUTE_MS],
+    missedAfterMs: 101 * MINUTE_MS,
+    atMostDaily: true,
+    options: (schedule) => ({ schedule }),
+  },
+  "a scheduler whose clock is ahead": {
+    delayMs: [-20_000, 0],
+    missedAfterMs: 2 * MINUTE_MS,
+    atMostDaily: true,
+    options: (schedule) => ({ schedule }),
+  },
+  crontab: { delayMs: [0, 3000], missedAfterMs: 2 * MINUTE_MS, options: (schedule) => ({ schedule }) },
+  QStash: {
+    delayMs: [0, 3000],
+    missedAfterMs: 2 * MINUTE_MS,
+    options: (schedule, scheduledAt) => ({ schedule, occurrence: `msg_${scheduledAt}` }),
+  },
+};
