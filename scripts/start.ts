@@ -37,7 +37,8 @@ async function start({ gatewayPort, workerPort, once }: StartOptions, ending: Ab
   const gateway = await startGateway({ host: HOST, port: gatewayPort, tokens: TOKEN });
   await using _gateway = { [Symbol.asyncDispose]: () => gateway.close() };
   ending.throwIfAborted();
-  await using service = await startService(workerPort, gateway.url, TOKEN);
+  // It ends with this process. A graceful stop would wait for a database that Ctrl-C has ended already.
+  const service = await startService(workerPort, gateway.url, TOKEN);
   const addresses = { gatewayUrl: gateway.url, workerUrl: service.url, token: TOKEN };
   print(`
   gateway  ${gateway.url}  Upstash's REST protocol
@@ -57,14 +58,19 @@ ${GRANT_HEADER}`);
       httpClient(`http-${i}`, addresses.workerUrl, TOKEN),
       sdkClient(`sdk-${i}`, addresses.gatewayUrl, TOKEN),
     );
-  const result = await runContest(clients, gateway.meter, ending, (grant) => print(grantLine(grant)));
+  const ended = ending.aborted ? Promise.resolve() : firstEvent(ending, "abort");
+  const contest = runContest(clients, gateway.meter, ending, (grant) => print(grantLine(grant)));
+  // Nor is there a reason to wait while the clients try to release their locks.
+  await Promise.race([contest, ended]);
+  ending.throwIfAborted();
+  const result = await contest;
   print(`\n${resultTable(result)}\n`);
   const faults = faultsOf(result);
   if (faults.length > 0) return fail(`Unexpected result: ${faults.join("; ")}.`);
   if (once) return 0;
 
   print(nextSteps(addresses));
-  if (!ending.aborted) await firstEvent(ending, "abort");
+  await ended;
   print("Stopping …");
   return 0;
 }

@@ -1,20 +1,20 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isCi } from "../packages/dev/testing/node/engines.ts";
 import { findProgram, redisServerPath } from "../packages/dev/testing/node/redis-process.ts";
 
-// `node scripts/system-packages.ts redis-server chromium` checks for programs that tests need and npm cannot install. As
-// root on Debian, as in a container, it installs them. Elsewhere it installs a Redis server from conda-forge if it can,
-// and prints what will not run. In CI, a missing program is a failure.
+// `node scripts/system-packages.ts redis-server chromium` checks for programs that tests need and npm cannot install. A
+// Redis server goes into `node_modules`, never into the system. Chromium is installed only as root on Debian, as in a
+// container. It prints what will not run. In CI, a missing program is a failure.
 
 /** A program that tests need and npm cannot install. */
 interface SystemPackage {
   /** The path of the installed program, or `null`. */
   path(): string | null;
-  /** Installs it without rights on this machine. Returns the error; empty if there was none. */
-  bring?(): string;
+  /** Installs it. Returns the error; empty if there was none. */
+  bring(): string;
   /** What does not run without it. */
   readonly leftOut: string;
   /** The commands that install it, on Debian, Fedora and macOS. */
@@ -31,6 +31,7 @@ const KNOWN: Readonly<Record<string, SystemPackage>> = {
   },
   chromium: {
     path: chromiumPath,
+    bring: installChromium,
     leftOut: "no test runs in a browser.\nThe same scenarios run in every other runtime.",
     install: ["sudo apt-get install chromium", "sudo dnf install chromium", "brew install --cask chromium"],
   },
@@ -89,37 +90,15 @@ function isComplete(folder: string, server: string): boolean {
   }
 }
 
-const SERVICE_POLICY = "/usr/sbin/policy-rc.d";
-
-export function isRootOnDebian(): boolean {
-  return process.getuid?.() === 0 && existsSync("/usr/bin/apt-get");
-}
-
-/** Installs packages without starting their services. Answers the error; empty if there was none. */
-export function installOnDebian(packages: readonly string[]): string {
-  console.error(`${packages.join(" and ")} missing; installing with apt-get`);
-  // Debian starts the services of installed packages unless this file forbids it. Redis would take port 6379.
-  const ourPolicy = !existsSync(SERVICE_POLICY);
-  if (ourPolicy) writeFileSync(SERVICE_POLICY, "#!/bin/sh\nexit 101\n", { mode: 0o755 });
-  try {
-    return (
-      aptGet("update") ||
-      aptGet("install", "-y", "--no-install-recommends", ...packages) ||
-      keepServicesOff(packages)
-    );
-  } finally {
-    if (ourPolicy) rmSync(SERVICE_POLICY);
-  }
+function installChromium(): string {
+  if (process.getuid?.() !== 0 || !existsSync("/usr/bin/apt-get"))
+    return "this is not root on Debian, so nothing was installed";
+  console.error("chromium is missing; installing it with apt-get");
+  return aptGet("update") || aptGet("install", "-y", "--no-install-recommends", "chromium");
 }
 
 function aptGet(...args: string[]): string {
   return run("apt-get", ["-qq", ...args]);
-}
-
-/** With systemd, the service is also enabled and would start at the next boot. */
-function keepServicesOff(packages: readonly string[]): string {
-  const service = packages.includes("redis-server") && existsSync("/run/systemd/system");
-  return service ? run("systemctl", ["disable", "--quiet", "redis-server"]) : "";
 }
 
 function run(command: string, args: string[]): string {
@@ -157,21 +136,10 @@ To run them all, install it with your system's command, and start again:
   if (isCi()) process.exitCode = 1;
 }
 
-if (process.argv[1] === import.meta.filename) {
-  const path = (name: string) => {
+if (process.argv[1] === import.meta.filename)
+  for (const name of process.argv.slice(2)) {
     const known = KNOWN[name];
     if (!known) throw new Error(`${name} is none of ${Object.keys(KNOWN).join(", ")}`);
-    return known.path();
-  };
-  const missing = process.argv.slice(2).filter((name) => path(name) === null);
-  if (missing.length > 0) {
-    const problem = isRootOnDebian()
-      ? installOnDebian(missing)
-      : "this is not root on Debian, so nothing was installed";
-    for (const name of missing) {
-      if (path(name) !== null) continue;
-      const failure = KNOWN[name]?.bring?.() ?? problem;
-      if (failure !== "") reportMissing(name, failure);
-    }
+    const failure = known.path() === null ? known.bring() : "";
+    if (failure !== "") reportMissing(name, failure);
   }
-}

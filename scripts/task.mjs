@@ -1,5 +1,6 @@
-// `npm test`, `npm run check` and the programs that measure. Each task installs what it needs first, so that a fresh
-// clone with Node 20 and npm needs no other command. JavaScript, since Node 20 cannot load TypeScript.
+// `npm test`, `npm run check` and the programs that measure. This does what turbo cannot: it installs the workspace and
+// the programs that a task needs, so that a fresh clone with Node 20 and npm needs no other command, and it gives tests
+// and tools the terminal. turbo.json has the builds and the checks. JavaScript, since Node 20 cannot load TypeScript.
 import { spawnSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { argv, env, execPath, exit } from "node:process";
@@ -7,7 +8,9 @@ import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const PNPM = ["--yes", "pnpm@12.21.0", "--silent"];
-const BUILD = ["npx", ...PNPM, "--recursive"];
+/** Through pnpm, which turbo needs for running scripts. */
+const TURBO = ["npx", ...PNPM, "exec", "turbo", "run"];
+const BUILDS = { package: ["//#build"], worker: ["@holdfast/worker#build"], apps: ["build"] };
 
 /**
  * What `npm test -- timed` runs: every promise, waiting, and a file for each way to use locks. The project has more files,
@@ -21,7 +24,7 @@ const IN_REAL_TIME = [
 /**
  * `needs`: programs that npm cannot install; `built`: the package, also as the Worker, or in all example apps as well.
  *
- * @typedef {{ run: string[], needs?: string[], built?: "package" | "worker" | "apps" }} Task
+ * @typedef {{ run: string[], needs?: string[], built?: keyof typeof BUILDS }} Task
  */
 
 /** @type {(project: string, task?: Omit<Task, "run">, ...more: string[]) => Task} */
@@ -46,20 +49,13 @@ const TESTS = {
   install: tests("install", { needs: REDIS, built: "package" }),
 };
 
-/** @type {Record<string, Task>} */
-const CHECKS = {
-  lint: { run: ["biome", "ci", "--error-on-warnings", "--colors=off", "."] },
-  types: { run: ["node", "scripts/check-types.ts"], built: "package" },
-  package: { run: ["node", "scripts/check-package.ts"], built: "package" },
-  edge: { run: ["node", "scripts/check-edge-safe.ts"], built: "package" },
-  exports: { run: ["node", "scripts/check-exports.ts"], built: "package" },
-  size: { run: ["node", "scripts/check-size.ts"], built: "package" },
-  unused: { run: ["knip"] },
-};
+/** Each is a script `check:<name>` in package.json, and a task in turbo.json. */
+const CHECKS = ["lint", "types", "package", "edge", "exports", "size", "unused"];
 
 /** @type {Record<string, Task>} */
 const TOOLS = {
   aliases: { run: ["node", "scripts/package/aliases.ts"], built: "package" },
+  apps: { run: [...TURBO, ...BUILDS.apps] },
   bench: { run: ["node", "tools/bench/run.ts"], needs: REDIS, built: "package" },
   "bench-quorum": { run: ["node", "tools/bench/run.ts", "--only", "quorum"], needs: REDIS },
   change: { run: ["npx", ...PNPM, "change"] },
@@ -68,6 +64,8 @@ const TOOLS = {
   load: { run: ["node", "tools/load/run.ts"], needs: REDIS, built: "worker" },
   model: { run: ["node", "tools/quorum-model/run.ts"] },
   release: { run: ["npx", ...PNPM, "version", "--recursive"] },
+  // Every task installs first, so this one has nothing more to do.
+  setup: { run: ["node", "scripts/require-node.mjs"] },
   simulate: { run: ["node", "tools/simulation/run.ts"] },
   smoke: { run: ["node", "scripts/smoke.ts"] },
 };
@@ -79,15 +77,17 @@ if (kind === "test") {
   const [first = ""] = given;
   exit(first in TESTS ? perform(TESTS[first], given.slice(1)) : perform(TESTS.quick, given));
 } else if (kind === "check") {
-  const named = given.filter((name) => name in CHECKS);
-  const rest = given.filter((name) => !(name in CHECKS));
-  const failed = (named.length > 0 ? named : Object.keys(CHECKS)).filter(
-    (name) => perform(CHECKS[name], rest) !== 0,
+  const named = given.filter((name) => CHECKS.includes(name));
+  const rest = given.filter((name) => !CHECKS.includes(name));
+  const tasks = (named.length > 0 ? named : CHECKS).map((name) => `check:${name}`);
+  // With an argument such as --update, a check changes files: a cache cannot do that for it.
+  const uncached = rest.length > 0 ? ["--force", "--", ...rest] : [];
+  exit(
+    perform(
+      { run: [...TURBO, ...tasks, "--continue=dependencies-successful", "--output-logs=new-only"] },
+      uncached,
+    ),
   );
-  if (failed.length > 0) console.error(`FAILED: ${failed.join(", ")}`);
-  exit(failed.length === 0 ? 0 : 1);
-} else if (kind === "setup") {
-  exit(0);
 } else if (kind in TOOLS) {
   exit(perform(TOOLS[kind], given));
 } else {
@@ -118,9 +118,7 @@ function perform(task, rest) {
   const steps = [
     ["node", "scripts/require-node.mjs"],
     ...(needs.length > 0 ? [["node", "scripts/system-packages.ts", ...needs]] : []),
-    ...(built ? [["node", "scripts/package/build.ts", "--if-changed"]] : []),
-    ...(built === "worker" ? [[...BUILD, "--filter", "./apps/*", "run", "build"]] : []),
-    ...(built === "apps" ? [[...BUILD, "--filter", "./{apps,examples}/*", "run", "build"]] : []),
+    ...(built ? [[...TURBO, ...BUILDS[built], "--output-logs=errors-only"]] : []),
     [program, ...args, ...rest],
   ];
   for (const [command = "", ...parts] of steps) {
@@ -144,7 +142,13 @@ function run(command, args, variables = {}) {
     cwd: ROOT,
     stdio: "inherit",
     shell: process.platform === "win32",
-    env: { ...env, NODE_OPTIONS: "--disable-warning=ExperimentalWarning", ...variables, PATH },
+    env: {
+      TURBO_TELEMETRY_DISABLED: "1",
+      ...env,
+      NODE_OPTIONS: "--disable-warning=ExperimentalWarning",
+      ...variables,
+      PATH,
+    },
   });
   if (error) console.error(`${command} did not start: ${error.message}`);
   return status ?? 1;

@@ -1,11 +1,11 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { join, relative } from "node:path";
 import { argv, env, exit } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { type Plugin, rolldown } from "rolldown";
 import { minifySync } from "rolldown/utils";
 import { NO_TYPES } from "../start/libraries.mjs";
-import { writeDeclarations, writeEntryDeclarations, writeProtocolDeclarations } from "./declarations.ts";
+import { writeDeclarations } from "./declarations.ts";
 import {
   ENTRIES,
   ESM_ONLY,
@@ -16,7 +16,7 @@ import {
   USERS_OWN,
   USERS_OWN_WITH_PROGRAMS,
 } from "./entries.ts";
-import { findLibraries, type Libraries, licences } from "./libraries.ts";
+import { findLibraries, licences } from "./libraries.ts";
 
 // Builds the package at the repository's root: ES modules, CommonJS and types, the two programs, and the dashboard.
 // npm runs this as the script `prepare` when it installs from git, so it needs only npm and Node 20, not the
@@ -26,11 +26,9 @@ import { findLibraries, type Libraries, licences } from "./libraries.ts";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const PACKAGES = join(ROOT, "packages");
 const DIST = join(ROOT, "dist");
-/** Written last. */
-const COMPLETE = join(DIST, "LICENCES.txt");
 
-// The tasks of this repository build the package only when they need it: scripts/task.mjs.
-if (env.HOLDFAST_BUILD === "later" || (argv.includes("--if-changed") && isCurrent())) exit();
+// Installing the workspace leaves the build to turbo, which has a cache.
+if (env.HOLDFAST_BUILD === "later") exit();
 
 const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 if (JSON.stringify(manifest.exports) !== expectedExports())
@@ -70,45 +68,22 @@ const cjs = Object.keys(ENTRIES).filter((subpath) => !ESM_ONLY.has(subpath));
 const libraries = await findLibraries(PACKAGES);
 const notices = licences(PACKAGES);
 
+const withTypes = !argv.includes(NO_TYPES);
+if (withTypes) rmSync(DIST, { recursive: true, force: true });
 mkdirSync(DIST, { recursive: true });
-// What this build does not write anew stays: it is as old as its sources, or the next complete build replaces it.
-const kept = argv.includes(NO_TYPES) ? ["site", "types", "LICENCES.txt"] : ["site"];
-for (const entry of readdirSync(DIST))
-  if (!kept.includes(entry)) rmSync(join(DIST, entry), { recursive: true });
+// A build without types leaves those of an earlier one.
+for (const entry of readdirSync(DIST)) if (/\.c?js$|^node_modules$/.test(entry)) rmSync(join(DIST, entry));
 await Promise.all([
   bundle("esm", sourcesOf(everywhere), "neutral"),
   // Apart from the others, since bundled libraries for Node bring imports of its modules into shared files.
   bundle("esm", { ...sourcesOf([...FOR_NODE]), ...PROGRAMS }, "node"),
   bundle("cjs", sourcesOf(cjs), "node"),
-  buildSite(PACKAGES, join(DIST, "site"), libraries),
+  buildDashboard(),
 ]);
 // Programs of this repository import the built package, which finds the libraries of its users here. npm packs no links.
-symlinkSync(libraries.path(".", "."), join(DIST, "node_modules"), "junction");
-writeEntryDeclarations(PACKAGES, DIST);
-if (!argv.includes(NO_TYPES)) {
-  const types = join(DIST, "types");
-  writeDeclarations(Object.values(ENTRIES), PACKAGES, types);
-  writeProtocolDeclarations(PACKAGES, libraries, types);
-  writeFileSync(COMPLETE, notices.text());
-}
-
-/** Whether nothing was changed since the last complete build. */
-function isCurrent(): boolean {
-  const builtAt = statSync(COMPLETE, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const changed = ["package.json", "packages", "scripts/package", "pnpm-lock.yaml"].flatMap((path) => [
-    path,
-    ...(statSync(join(ROOT, path)).isDirectory() ? sourcesBelow(path) : []),
-  ]);
-  return changed.every((path) => statSync(join(ROOT, path)).mtimeMs < builtAt);
-}
-
-function sourcesBelow(folder: string): string[] {
-  return readdirSync(join(ROOT, folder), { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    if (entry.isDirectory()) return entry.name === "node_modules" ? [] : sourcesBelow(path);
-    return entry.isFile() && !entry.name.includes(".test.") ? [path] : [];
-  });
-}
+symlinkSync(relative(DIST, libraries.path(".", ".")), join(DIST, "node_modules"), "junction");
+if (withTypes) await writeDeclarations(PACKAGES, libraries, DIST);
+writeFileSync(join(DIST, "LICENCES.txt"), notices.text());
 
 function sourcesOf(subpaths: readonly string[]): Record<string, string> {
   return Object.fromEntries(subpaths.map((subpath) => [fileOf(subpath), ENTRIES[subpath] ?? ""]));
@@ -156,21 +131,13 @@ async function bundle(
   }
 }
 
-/** Builds the dashboard into a folder, unless it is already there and newer than its sources. */
-export async function buildSite(packages: string, folder: string, libraries: Libraries): Promise<void> {
-  const dashboard = join(packages, "service/dashboard");
-  const sources = readdirSync(join(dashboard, "site"), { recursive: true, encoding: "utf8" })
-    .map((file) => join("site", file))
-    .concat("vite.config.ts");
-  const changedAt = Math.max(...sources.map((file) => statSync(join(dashboard, file)).mtimeMs));
-  const builtAt = statSync(join(folder, "index.html"), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  if (builtAt > changedAt) return;
+async function buildDashboard(): Promise<void> {
   const vite = pathToFileURL(libraries.path("vite", "dist/node/index.js"));
   const { build }: { build(options: object): Promise<unknown> } = await import(vite.href);
   await build({
-    configFile: join(dashboard, "vite.config.ts"),
+    configFile: join(PACKAGES, "service/dashboard/vite.config.ts"),
     logLevel: "error",
-    build: { outDir: folder },
+    build: { outDir: join(DIST, "site") },
     plugins: [{ ...libraries.plugin, enforce: "pre" }],
   });
 }

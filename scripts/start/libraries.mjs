@@ -1,7 +1,8 @@
 // Installs the libraries of the gateway, the lock service and the dashboard. `npm start` needs them, and so does a build
 // of the package `holdfast` outside of the workspace. Their versions are those of pnpm-lock.yaml. JavaScript, since Node 20
 // cannot load TypeScript.
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,15 +12,18 @@ import { fileURLToPath } from "node:url";
 
 /** What builds the package and its dashboard, and what the dashboard contains. */
 const TOOLS = ["rolldown", "vite", "@preact/signals", "eventsource-parser", "preact"];
+/** What writes its type declarations. The compiler has 30 MB. */
+const TYPE_TOOLS = ["typescript", "rolldown-plugin-dts"];
+const YAML = "yaml@2.9.1";
 /** The dependencies of `packages` that no build bundles. */
 const NOT_BUNDLED = ["@opentelemetry/api", "ioredis", "react", "redis", "vitest"];
 
 /** Outside of the sources, so that tools ignore it. */
 export const HOME = fileURLToPath(new URL("../../node_modules/.start", import.meta.url));
-/** The lockfile of the libraries that are completely installed. */
-const INSTALLED = join(HOME, "node_modules/.installed.json");
+/** Written after a complete installation: a digest of what decides its content, and whether it has the compiler. */
+const INSTALLED = join(HOME, "node_modules/.installed");
 
-/** The argument of a build without type declarations, which `npm start` does not need. The compiler has 30 MB. */
+/** The argument of a build without type declarations, which `npm start` does not need. */
 export const NO_TYPES = "--no-types";
 
 /**
@@ -32,22 +36,24 @@ export const NO_TYPES = "--no-types";
  * @throws Error with npm's messages.
  */
 export async function installLibraries(title, { types = !argv.includes(NO_TYPES) } = {}) {
-  const { manifest, lock } = lockedLibraries(types);
-  const wanted = JSON.stringify(lock);
+  const yaml = readFileSync(new URL("../../pnpm-lock.yaml", import.meta.url), "utf8");
+  const digest = createHash("sha256")
+    .update(yaml)
+    .update(readFileSync(new URL(import.meta.url)))
+    .digest("hex");
   const installed = read(INSTALLED);
-  if (installed === wanted || (!types && installed === JSON.stringify(lockedLibraries(true).lock))) return;
-  mkdirSync(HOME, { recursive: true });
-  writeFileSync(join(HOME, "package.json"), JSON.stringify(manifest));
-  writeFileSync(join(HOME, "package-lock.json"), wanted);
-  const count = Object.keys(manifest.dependencies).length;
+  if (installed === `${digest} true` || installed === `${digest} ${types}`) return;
   stderr.write(`${title}${stderr.isTTY ? "" : "\n"}`);
-  // npm passes its settings to scripts as variables. Some must not apply here: --global, --dry-run, --omit.
-  const inherited = Object.entries(env).filter(([name]) => !/^npm_config_(?!cache|registry)/i.test(name));
+  mkdirSync(HOME, { recursive: true });
+  // Without it, npm would take this folder for a part of the project above it.
+  writeFileSync(join(HOME, "package.json"), "{}");
+  const { manifest, lock } = lockedLibraries(parseYaml(yaml), types);
+  writeFileSync(join(HOME, "package.json"), JSON.stringify(manifest));
+  writeFileSync(join(HOME, "package-lock.json"), JSON.stringify(lock));
+  const count = Object.keys(lock.packages).length - 1;
   const npm = spawn("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=http"], {
-    cwd: HOME,
-    env: Object.fromEntries(inherited),
+    ...inHome(),
     stdio: ["ignore", "ignore", "pipe"],
-    shell: platform === "win32",
   });
   /** @type {string[]} */
   const lines = [];
@@ -62,7 +68,7 @@ export async function installLibraries(title, { types = !argv.includes(NO_TYPES)
   if (stderr.isTTY) stderr.write("\n");
   if (code !== 0)
     throw new Error(`npm ci in ${HOME} failed:\n${lines.filter((line) => !/ http /.test(line)).join("\n")}`);
-  writeFileSync(INSTALLED, wanted);
+  writeFileSync(INSTALLED, `${digest} ${types}`);
 }
 
 /** @param {string} file */
@@ -74,71 +80,74 @@ function read(file) {
   }
 }
 
+/** The options for running npm in {@link HOME}. */
+function inHome() {
+  // npm passes its settings to scripts as variables. Some must not apply here: --global, --dry-run, --omit.
+  const inherited = Object.entries(env).filter(([name]) => !/^npm_config_(?!cache|registry)/i.test(name));
+  return { cwd: HOME, env: Object.fromEntries(inherited), shell: platform === "win32" };
+}
+
+/**
+ * Nothing is installed yet, so npx runs the parser.
+ *
+ * @param {string} input
+ */
+function parseYaml(input) {
+  const args = ["--yes", "--prefer-offline", YAML, "--json", "--single"];
+  return JSON.parse(execFileSync("npx", args, { ...inHome(), input, encoding: "utf8" }));
+}
+
 /**
  * Describes the libraries for this platform, with all that they need, as npm's `package.json` and `package-lock.json`.
  *
- * @param {boolean} types - Whether to include the compiler, which type declarations need. It has 30 MB.
+ * @param {any} lockfile - The content of pnpm-lock.yaml.
+ * @param {boolean} types - Whether to include what type declarations need.
  */
-function lockedLibraries(types) {
-  const yaml = readFileSync(new URL("../../pnpm-lock.yaml", import.meta.url), "utf8");
-  const { importers, packages, snapshots } = parse(yaml);
+function lockedLibraries({ importers, packages, snapshots }, types) {
   const { dependencies, devDependencies } = importers.packages;
-  /** @type {Record<string, { version: string, integrity: string, optional: boolean, libc?: string[] }>} */
+  /** @type {Record<string, { version: string } & Record<string, unknown>>} By their folder. */
   const locked = {};
-
-  /** @type {(name: string, reference: string, optional: boolean) => void} */
-  const add = (name, reference, optional) => {
-    // A reference ends with the versions of its peers: 8.3.8(@types/node@24.19.2).
-    const version = reference.replace(/\(.*/, "");
-    const { resolution, os, cpu, libc, peerDependencies = {} } = packages[`${name}@${version}`];
-    if ((os && !list(os).includes(platform)) || (cpu && !list(cpu).includes(arch))) return;
-    if (locked[name] && locked[name].version !== version)
-      throw new Error(`pnpm-lock.yaml has two versions of ${name}, and npm start can install only one`);
-    const integrity = resolution.slice("{integrity: ".length, -1);
-    locked[name] = { version, integrity, optional, ...(libc && { libc: list(libc) }) };
-    const needs = snapshots[`${name}@${reference}`];
-    for (const [needed, itsReference] of Object.entries({ ...needs.dependencies }))
-      if (!(needed in peerDependencies)) add(needed, itsReference, optional);
-    for (const [needed, itsReference] of Object.entries({ ...needs.optionalDependencies }))
-      if (!(needed in peerDependencies)) add(needed, itsReference, true);
+  /** @type {[name: string, reference: string, optional: boolean, parent: string][]} */
+  const waiting = [
+    ...Object.keys(dependencies).filter((name) => !NOT_BUNDLED.includes(name)),
+    ...TOOLS,
+    ...(types ? TYPE_TOOLS : []),
+  ].map((name) => [name, { ...devDependencies, ...dependencies }[name].version, false, ""]);
+  // A reference ends with the versions of its peers: 8.3.8(@types/node@24.19.2).
+  const versionOf = (/** @type {string} */ reference) => reference.replace(/\(.*/, "");
+  const manifest = {
+    private: true,
+    dependencies: Object.fromEntries(waiting.map(([name, reference]) => [name, versionOf(reference)])),
   };
-  const bundled = Object.keys(dependencies).filter((name) => !NOT_BUNDLED.includes(name));
-  for (const name of [...bundled, ...TOOLS, ...(types ? ["typescript"] : [])])
-    add(
-      name,
-      { ...importers["."].devDependencies, ...devDependencies, ...dependencies }[name].version,
-      false,
-    );
 
-  const versions = (/** @type {boolean} */ optional) =>
-    Object.fromEntries(
-      Object.entries(locked).flatMap(([name, it]) => (it.optional === optional ? [[name, it.version]] : [])),
-    );
-  const manifest = { private: true, dependencies: versions(false), optionalDependencies: versions(true) };
-  const entries = Object.entries(locked).map(([name, library]) => [`node_modules/${name}`, library]);
-  return {
-    manifest,
-    lock: { lockfileVersion: 3, packages: { "": manifest, ...Object.fromEntries(entries) } },
-  };
-}
-
-/**
- * Reads the part of YAML that pnpm writes: keys, nested by indentation, and texts.
- *
- * @param {string} yaml
- */
-function parse(yaml) {
-  /** @type {any[]} */
-  const levels = [{}];
-  for (const [, indent = "", quoted, plain, text] of yaml.matchAll(/^( *)(?:'(.+?)'|(.+?)):(?: (.+))?$/gm)) {
-    const level = indent.length / 2;
-    levels[level + 1] = text ?? {};
-    levels[level][quoted ?? plain ?? ""] = levels[level + 1];
+  for (const [name, reference, optional, parent] of waiting) {
+    const version = versionOf(reference);
+    const { resolution, libc, peerDependencies = {} } = packages[`${name}@${version}`];
+    // The first version of a library is at the top. Another one is below the library that needs it.
+    const atTop = locked[`node_modules/${name}`];
+    if (atTop?.version === version && !parent.includes("/node_modules/")) continue;
+    const folder = `${atTop ? `${parent}/` : ""}node_modules/${name}`;
+    const library = {
+      version,
+      integrity: resolution.integrity,
+      optional,
+      libc,
+      dependencies: {},
+      optionalDependencies: {},
+    };
+    locked[folder] = library;
+    for (const kind of /** @type {const} */ (["dependencies", "optionalDependencies"]))
+      for (const [needed, itsReference] of Object.entries({ ...snapshots[`${name}@${reference}`][kind] })) {
+        if (needed in peerDependencies || !fitsHere(packages[`${needed}@${versionOf(itsReference)}`]))
+          continue;
+        Object.assign(library[kind], { [needed]: versionOf(itsReference) });
+        waiting.push([needed, itsReference, optional || kind === "optionalDependencies", folder]);
+      }
   }
-  return levels[0];
+  return { manifest, lock: { lockfileVersion: 3, packages: { "": manifest, ...locked } } };
 }
 
-/** @param {string} text - Such as `[x64, arm64]`. */
-function list(text) {
-  return text.slice(1, -1).split(", ");
+/** @param {{ os?: string[], cpu?: string[] }} library */
+function fitsHere({ os = [platform], cpu = [arch] }) {
+  return os.includes(platform) && cpu.includes(arch);
 }

@@ -24,7 +24,7 @@ export async function startService(port: number, gatewayUrl: string, token: stri
       HOLDFAST_LOGS: "off",
     },
   });
-  return { url: server.url, [Symbol.asyncDispose]: () => server.stop() };
+  return { url: server.url };
 }
 
 export interface StartOptions {

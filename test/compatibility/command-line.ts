@@ -30,11 +30,8 @@ export async function buildProgram(commit: string, program: keyof typeof PROGRAM
         name: "released",
         // A library that only the release had is replaced by an empty module. Printing the help needs none of them.
         async resolveId(id, importer) {
-          return (
-            entries[id] ??
-            (await this.resolve(id === "@redis/client" ? "redis" : id, importer)) ??
-            "\0retired"
-          );
+          const found = entries[id] ?? (await this.resolve(id, importer));
+          return found ?? (id === "@redis/client" ? this.resolve("redis", importer) : "\0retired");
         },
         load: (id) => (id === "\0retired" ? "export default {};" : null),
       },

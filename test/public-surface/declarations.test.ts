@@ -1,20 +1,43 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseSync } from "rolldown/utils";
 import { expect, it } from "vitest";
-import { writeDeclarations } from "../../scripts/package/declarations.ts";
-import { ENTRIES } from "../../scripts/package/entries.ts";
+import { ENTRIES, fileOf } from "../../scripts/package/entries.ts";
+
+const DIST = join(import.meta.dirname, "../../dist");
 
 it("the package's types mention no generic Uint8Array, which TypeScript has only since 5.7", () => {
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-types-"));
-  try {
-    writeDeclarations(Object.values(ENTRIES), join(import.meta.dirname, "../../packages"), folder);
-    const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
-    const declarations = files.filter((file) => file.endsWith(".d.ts"));
-    expect(declarations).not.toEqual([]);
-    const isNew = (file: string) => readFileSync(join(folder, file), "utf8").includes("Uint8Array<");
-    expect(declarations.filter(isNew)).toEqual([]);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  const files = globSync(["*.d.ts", "types/*.d.ts"], { cwd: DIST });
+  expect(files).toContain("index.d.ts");
+  expect(files.filter((file) => readFileSync(join(DIST, file), "utf8").includes("Uint8Array<"))).toEqual([]);
+});
+
+/** The libraries that a file of declarations needs, with those of the files that it imports. */
+function librariesOf(file: string, seen = new Set<string>()): string[] {
+  if (seen.has(file)) return [];
+  seen.add(file);
+  const { module } = parseSync(file, readFileSync(file, "utf8"), { lang: "dts" });
+  return module.staticImports.flatMap(({ moduleRequest: { value } }) =>
+    value.startsWith(".")
+      ? librariesOf(join(file, "..", value.replace(/\.js$/, ".d.ts")), seen)
+      : [value.split("/", value.startsWith("@") ? 2 : 1).join("/")],
+  );
+}
+
+it("the types of an entry need only libraries that its users install", () => {
+  const needed = Object.keys(ENTRIES)
+    .map(
+      (subpath) =>
+        [subpath, [...new Set(librariesOf(join(DIST, `${fileOf(subpath)}.d.ts`)))].sort()] as const,
+    )
+    .filter(([, libraries]) => libraries.length > 0);
+  expect(Object.fromEntries(needed)).toEqual({
+    "./upstash": ["@upstash/redis"],
+    "./react": ["react"],
+    "./protocol": ["@hono/zod-openapi", "zod"],
+    "./dashboard": ["hono"],
+    "./hono": ["hono"],
+    "./hono/middleware": ["hono"],
+    "./hono/opentelemetry": ["@opentelemetry/api"],
+  });
 });
