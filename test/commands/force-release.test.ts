@@ -1,7 +1,5 @@
 import { expect, it } from "vitest";
-import { type Lease, restStore } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { restOptions } from "../waiting/queue.ts";
 
 onEveryEngine("a forced release of one lease", (fixture) => {
   it("ends the lease with this fencing token, and not that of the next holder", async () => {
@@ -15,14 +13,6 @@ onEveryEngine("a forced release of one lease", (fixture) => {
     expect(await locks.inspect(name)).toMatchObject({ held: true, holders: [{ fence: next.fence }] });
     expect(await locks.forceRelease(name, { fence: next.fence })).toBe(true);
     expect((await locks.inspect(name)).held).toBe(false);
-  });
-
-  it("ends a lease whose fencing token its client has increased itself", async () => {
-    const { locks } = fixture.client({ store: { ...restStore(restOptions(fixture)), staysOpen: true } });
-    const name = fixture.name();
-    const end = ({ fence }: Lease) => fixture.client().locks.forceRelease(name, { fence });
-    for (const work of [() => true, () => true, end])
-      expect(await locks.request(name, { fair: false }, work)).toBe(true);
   });
 
   it("ends one of the leases of a semaphore, wherever it is stored", async () => {

@@ -24,12 +24,16 @@ onEveryEngine("P1 exclusion", (fixture) => {
     expect(await lease.extend(TTL_MS)).toBe(RELIABLE_MS - 800);
   });
 
-  it("P1 a grant whose first reply was lost counts from the first request", async () => {
+  it("P1 a grant whose first reply was lost has its whole TTL from the request that was answered", async () => {
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "drop-reply" });
     const lease = await locks.acquire(fixture.name(), { ttlMs: TTL_MS });
+    const remainingMs = lease.remainingMs();
+    const [{ since, expiresAt } = { since: 0, expiresAt: 0 }] = (await readState(fixture, lease.name))
+      .holders;
+    expect(remainingMs).toBeLessThanOrEqual(RELIABLE_MS);
     // The pause before the retry is at least 25 ms, and the server counts whole milliseconds.
-    expect(lease.remainingMs()).toBeLessThanOrEqual(0.99 * (TTL_MS - 24) - 2);
+    expect(expiresAt - since).toBeGreaterThanOrEqual(TTL_MS + 24);
   });
 
   it("P1 a lease that expired before the reply arrived is not granted, and is released", async () => {
@@ -39,14 +43,14 @@ onEveryEngine("P1 exclusion", (fixture) => {
       clock,
       fetch: async (...request) => {
         const reply = await fetch(...request);
-        if (late) clock.freeze(60_000);
-        late = false;
+        if (late) clock.freeze(500);
         return reply;
       },
     });
     const name = fixture.name();
     late = true;
-    const error = await locks.acquire(name, { ttlMs: 60_000 }).catch((error) => error);
+    const error = await locks.acquire(name, { ttlMs: 500 }).catch((error) => error);
+    late = false;
     expect(error).toBeInstanceOf(HoldfastError);
     expect(error.code).toBe("unavailable");
     expect(events.some(({ type }) => type === "acquired")).toBe(false);

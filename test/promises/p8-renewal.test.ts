@@ -22,13 +22,13 @@ onEveryEngine("P8 renewal", (f) => {
     expect((await f.client().locks.inspect(name)).held).toBe(false);
   });
 
-  it("uses one timer for each lease, and none after they are released", async () => {
+  it("uses a timer for each lease and each renewal, and none after they are released", async () => {
     const clock = countingClock();
     const client = f.client({ clock });
     const take = (renew: boolean) => client.locks.acquire(f.name(), { ttlMs: 60_000, renew });
 
     const leases = await Promise.all(Array.from({ length: 20 }, (_, i) => take(i % 2 === 0)));
-    expect(clock.pending).toBe(20);
+    expect(clock.pending).toBe(20 + 10);
 
     await Promise.all(leases.map((lease) => lease.release()));
     // Without a timer, nothing can send another request.

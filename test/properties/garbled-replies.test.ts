@@ -24,9 +24,9 @@ describe("P1 replies that make no sense", () => {
         const result = several ? ["granted", remaining, "owner", now, fence, fence + 1] : single;
         const clock = watchedClock();
         // A lease that is about to end is extended before it is returned.
-        const replies = several ? [] : [result];
+        const replies = [result];
         const fetch = async () =>
-          Response.json({ result: replies.shift() ?? (several ? result : [remaining]) });
+          Response.json({ result: replies.shift() ?? (several ? [remaining, remaining] : [remaining]) });
         const { locks } = clientOf({ fetch, clock });
         const options = { ttlMs: TTL_MS, waitMs: 1000 };
         const work = several ? locks.acquireAll(["a", "b"], options) : locks.acquire("a", options);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type ManualClock, manualClock } from "../../packages/dev/testing/index.ts";
 import { instant, remainingOf } from "../../packages/sdk/core/clock.ts";
-import { createServerClock } from "../../packages/sdk/core/queue/wake-ups.ts";
+import { createServerClock } from "../../packages/sdk/core/queue/server-clock.ts";
 
 /** A fault of one of a machine's two clocks. The SDK needs the other one to be right. */
 type ClockFault = "none" | "monotonic clock stops" | "wall clock is set";

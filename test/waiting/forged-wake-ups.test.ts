@@ -66,18 +66,26 @@ onEveryEngine("P1 forged notifications", (fixture) => {
     ["300,000 years", (now: number) => `${now} 9999999999999999`],
     ["a claim window in the year 5138", () => "99999999999999 300"],
     ["300,000 years from the year 318857", () => "9999999999999999 9999999999999999"],
-  ])(
-    "P1 a forged grant of %s with the waiter's own nonce is trusted for at most one claim window",
-    async (_, times) => {
-      const { name, holder, waiting, nonce, publish } = await scene();
-      await publish(`granted ${nonce} ${holder.fence + 1} ${times(Date.now())}`);
-      const lease = await waiting;
-      expect(lease.remainingMs()).toBeLessThanOrEqual(CLAIM_MS);
-      await eventually(() => lease.signal.aborted, true);
-      expect((await readState(fixture, name)).holders).toMatchObject([{ fence: holder.fence }]);
-      await holder.release();
-    },
-  );
+  ])("P1 a forged grant of %s for a short lease is trusted for at most its TTL", async (_, times) => {
+    const { name, holder, waiting, nonce, publish } = await scene({ ttlMs: CLAIM_MS });
+    await publish(`granted ${nonce} ${holder.fence + 1} ${times(Date.now())}`);
+    const lease = await waiting;
+    expect(lease.remainingMs()).toBeLessThanOrEqual(CLAIM_MS);
+    await eventually(() => lease.signal.aborted, true);
+    expect((await readState(fixture, name)).holders).toMatchObject([{ fence: holder.fence }]);
+    await holder.release();
+  });
+
+  it("P1 a forged grant for a lease that is longer than the claim window is found out by its confirmation", async () => {
+    const { holder, waiter, waiting, nonce, publish, settled } = await scene();
+    const before = scriptRequests(waiter.network).length;
+    await publish(`granted ${nonce} ${holder.fence + 1} ${Date.now()} 30000`);
+    await eventually(() => scriptRequests(waiter.network).length, before + 1);
+    await sleep(50);
+    expect(settled()).toBe(false);
+    await holder.release();
+    expect((await waiting).fence).toBeGreaterThan(holder.fence + 1);
+  });
 
   it("P1 a repeated notification creates one lease, and does not affect the next wait", async () => {
     const { name, holder, waiter, waiting, nonce, publish } = await scene();
@@ -91,7 +99,7 @@ onEveryEngine("P1 forged notifications", (fixture) => {
   });
 
   it("a notification of a newer version is read as far as it is known, or makes the waiter poll", async () => {
-    const { name, holder, waiter, waiting, nonce, publish, settled } = await scene();
+    const { name, holder, waiter, waiting, nonce, publish, settled } = await scene({ ttlMs: CLAIM_MS });
     const before = scriptRequests(waiter.network).length;
     await publish(`moved ${nonce} eu 1`);
     await eventually(() => scriptRequests(waiter.network).length, before + 1);

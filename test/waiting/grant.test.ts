@@ -19,34 +19,33 @@ onEveryEngine("a lease from a notification", (fixture) => {
     return { ...client, holder, waiting };
   };
 
-  it("a handover costs two requests: one to join the queue, and the release", async () => {
+  it("a grant from the queue costs three requests: join, confirm, release", async () => {
     const name = fixture.name();
     const { network, holder, waiting } = await waitingClient(name);
     await sleep(100);
     await holder.release();
     const lease = await waiting;
-    expect(scriptRequests(network)).toHaveLength(1);
+    expect(scriptRequests(network)).toHaveLength(2);
     expect(lease.remainingMs()).toBeGreaterThan(0);
     expect((await readState(fixture, name)).holders).toMatchObject([{ fence: lease.fence }]);
     await lease.release();
-    expect(scriptRequests(network)).toHaveLength(2);
+    expect(scriptRequests(network)).toHaveLength(3);
     expect(subscriptions(network)).toHaveLength(0);
   });
 
-  it("work that takes longer than the claim window confirms the lease once, for the whole TTL", async () => {
+  it("is confirmed before its caller gets it, and needs no request after that", async () => {
     const name = fixture.name();
     const { network, holder, waiting, events } = await waitingClient(name, { claimMs: 600, ttlMs: 4000 });
     await holder.release();
     const lease = await waiting;
-    expect(lease.remainingMs()).toBeLessThanOrEqual(600);
-    await vi.waitFor(() => expect(lease.remainingMs()).toBeGreaterThan(600), PATIENCE);
+    expect(lease.remainingMs()).toBeGreaterThan(3000);
     const [{ since, expiresAt } = { since: 0, expiresAt: 0 }] = (await readState(fixture, name)).holders;
     expect(expiresAt - since).toBeGreaterThan(3900);
     expect(expiresAt - since).toBeLessThan(4600);
     await sleep(800);
     expect(lease.signal.aborted).toBe(false);
     expect(digestRequests(network)).toHaveLength(2);
-    expect(events.filter(({ type }) => type === "extended")).toHaveLength(1);
+    expect(events.filter(({ type }) => type === "extended")).toHaveLength(0);
     expect(await lease.release()).toBe("released");
   });
 

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, inject, it } from "vitest";
+import { describe, expect, inject, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
 import { heldName, readState, untilWaiting } from "./queue.ts";
 
 const WAITERS = 20;
+const ROUND_TRIP_MS = 20;
 
 /** The commands that a provider bills: each script, and each command that it runs. */
 const BILLED = /^cmdstat_(?:evalsha|get|set|time|publish|z\w+|restore|pexpire|exists|del):calls=(\d+)/gm;
@@ -39,22 +40,32 @@ onEveryEngine("waiters with a client each", (fixture) => {
 
   // In real time, the numbers depend on the machine.
   if (inject("time") === "virtual")
-    it.each([0, 20])("cost 3 requests and 13 billed commands per grant (%i ms of work)", async (workMs) => {
-      const name = fixture.name();
-      const all = await clients(() => 0);
-      fixture.gateway.faults.latency({ requestMs: 10, replyMs: 10 });
-      await fixture.gateway.command("CONFIG", "RESETSTAT");
-      await Promise.all(
-        all.map(async ({ locks }) => {
-          const lease = await locks.acquire(name, { waitMs: 60_000 });
-          await sleep(workMs);
-          await lease.release();
-        }),
-      );
-      const stats = String(await fixture.gateway.command("INFO", "commandstats"));
-      const billed = [...stats.matchAll(BILLED)].reduce((sum, [, calls]) => sum + Number(calls), 0);
-      const requests = all.reduce((sum, { network }) => sum + network.requests.length, 0);
-      expect(requests / WAITERS).toBeLessThanOrEqual(3);
-      expect(billed / WAITERS).toBeLessThanOrEqual(13);
+    describe.each([
+      { leases: "usual leases", ttlMs: 30_000, maxRequests: 4.1, maxBilled: 19.5, maxRoundTrips: 2.3 },
+      { leases: "short leases", ttlMs: 2000, maxRequests: 3.1, maxBilled: 13, maxRoundTrips: 1.3 },
+    ])("with $leases", ({ ttlMs, maxRequests, maxBilled, maxRoundTrips }) => {
+      it.each([0, 20])("keep to the documented cost of a grant (%i ms of work)", async (workMs) => {
+        const name = fixture.name();
+        const all = await clients(() => 0);
+        // The gateway adds 1 ms to each request.
+        fixture.gateway.faults.latency({ requestMs: ROUND_TRIP_MS / 2 - 1, replyMs: ROUND_TRIP_MS / 2 });
+        await fixture.gateway.command("CONFIG", "RESETSTAT");
+        const grantedAt: number[] = [];
+        await Promise.all(
+          all.map(async ({ locks }) => {
+            const lease = await locks.acquire(name, { ttlMs, waitMs: 60_000 });
+            grantedAt.push(performance.now());
+            await sleep(workMs);
+            await lease.release();
+          }),
+        );
+        const stats = String(await fixture.gateway.command("INFO", "commandstats"));
+        const billed = [...stats.matchAll(BILLED)].reduce((sum, [, calls]) => sum + Number(calls), 0);
+        const requests = all.reduce((sum, { network }) => sum + network.requests.length, 0);
+        const handoverMs = (Math.max(...grantedAt) - Math.min(...grantedAt)) / (WAITERS - 1) - workMs;
+        expect(requests / WAITERS).toBeLessThanOrEqual(maxRequests);
+        expect(billed / WAITERS).toBeLessThanOrEqual(maxBilled);
+        expect(handoverMs / ROUND_TRIP_MS).toBeLessThanOrEqual(maxRoundTrips);
+      });
     });
 });

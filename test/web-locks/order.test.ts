@@ -60,7 +60,7 @@ onEveryEngine("the lock task queue", (f) => {
     expect(network.requests).toHaveLength(2);
   });
 
-  it("a lock that was stolen before its grant arrived is lost from the start", async () => {
+  it("a request whose reservation was stolen before it heard of it waits for the stealer", async () => {
     const stream = heldStream();
     const { manager } = await warm(f, {}, stream.fetch);
     const name = f.name();
@@ -74,10 +74,12 @@ onEveryEngine("the lock task queue", (f) => {
     await held.until;
     const stealer = await hold(manager, name, { steal: true });
     told.open();
-    await expect(next).rejects.toMatchObject({ name: "AbortError" });
-    await vi.waitFor(() => expect(lost).toEqual([true]), PATIENCE);
+    await vi.waitFor(async () => expect((await look(manager, name)).pending).toHaveLength(1), PATIENCE);
+    expect(lost).toEqual([]);
     stealer.release("kept");
     expect(await stealer.done).toBe("kept");
+    await next;
+    expect(lost).toEqual([false]);
   });
 
   it("without an answer of the store, the request fails, and later ones continue", async () => {

@@ -28,12 +28,14 @@ interface Entry extends Open {
   endsAt: number;
   /** How long the attempt waited until a wake-up granted the lease. Cleared once it is reported to the service. */
   unreportedWait?: number | undefined;
+  /** Another process may have adopted the lease, so only an explicit release ends it. */
+  isHandedOver?: boolean;
 }
 
 /** Called before each request that may create a lease or queue entry, and with `undefined` once the attempt has neither. */
 export type OpenListener = (key: string, open: Open | undefined) => void;
 
-const MOST_RELEASED = 10_000;
+const MAX_RELEASED = 10_000;
 
 const keyOf = (name: string, { attempt, owner }: Claim) => `${attempt} ${owner} ${name}`;
 
@@ -57,9 +59,11 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     if (entries.delete(key)) listener?.(key, undefined);
   }
 
-  function notify(key: string, { name, claim, asked, fence }: Entry): void {
-    listener?.(key, { name, claim, asked, fence });
+  function notify(key: string, { name, claim, asked, fence, isHandedOver }: Entry): void {
+    listener?.(key, isHandedOver ? undefined : { name, claim, asked, fence });
   }
+
+  const all = (): Open[] => [...entries.values()].filter(({ isHandedOver }) => !isHandedOver);
 
   return {
     /** Call this before each request. Returns the time since the attempt's first request. */
@@ -82,10 +86,18 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     granted(name: string, claim: Claim, fence: number, remainingMs: number): void {
       const key = keyOf(name, claim);
       const before = entries.get(key);
-      if (before?.fence === fence) return;
       const now = clock.now();
       const entry: Entry = { since: now, ...before, name, claim, fence, endsAt: now + remainingMs };
+      // The service has answered for this grant, so it knows of the wait.
+      entry.unreportedWait = undefined;
       entries.set(key, entry);
+      if (before?.fence !== fence) notify(key, entry);
+    },
+    handedOver(name: string, claim: Claim): void {
+      const key = keyOf(name, claim);
+      const entry = entries.get(key);
+      if (!entry || entry.isHandedOver) return;
+      entry.isHandedOver = true;
       notify(key, entry);
     },
     queued: ({ attempt }: Claim, place: Place): void => watchers.get(attempt)?.(place),
@@ -119,18 +131,18 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       else remove(key);
     },
     ended: (name: string, claim: Claim): void => remove(keyOf(name, claim)),
-    all: (): Open[] => [...entries.values()],
+    all,
     /** Whether the page has released what the attempt had. The attempt must not send further requests. */
     isReleased: (claim: Claim): boolean => released.has(keyOf("", claim)),
     /** Forgets everything, since the page releases it. Waiting attempts notice with their next request. */
     abandon(): Open[] {
-      const open = [...entries.values()];
+      const open = all();
       for (const { name, claim } of open) {
         released.add(keyOf("", claim));
         remove(keyOf(name, claim));
       }
       // The oldest attempts have certainly noticed by now.
-      for (const key of released) if (released.size > MOST_RELEASED) released.delete(key);
+      for (const key of released) if (released.size > MAX_RELEASED) released.delete(key);
       return open;
     },
   };

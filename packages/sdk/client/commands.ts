@@ -1,6 +1,7 @@
 import { abortedBy } from "../core/abort.ts";
 import type { Claim, LockCommands, RunOptions } from "../core/commands/index.ts";
 import { forSeveral } from "../core/commands/slots.ts";
+import { withLock } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
 import {
   readAcquire,
@@ -57,7 +58,10 @@ export function httpCommands(
       options: RunOptions,
       call: Call,
       read: (answer: Answer) => T | undefined,
-    ) => transport.call(call, withRetryEvents(during, names, options), read);
+    ) =>
+      transport.call(call, withRetryEvents(during, names, options), read).catch((error) => {
+        throw withLock(error, names, options);
+      });
 
     /** `ended`: the page has released the attempt meanwhile. It is kept if the service may have something of it. */
     async function sendAcquire<Reply extends { readonly status: string }>(

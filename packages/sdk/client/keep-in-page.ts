@@ -1,5 +1,6 @@
 import { hasCode } from "../core/errors.ts";
 import type { Lease } from "../core/index.ts";
+import { resendAfterMs } from "../core/lease/renewer.ts";
 
 /** The lease time while the page is visible, which is how long a crashed page blocks the lock. */
 export const SEEN_MS = 15_000;
@@ -23,12 +24,12 @@ export function keepInPage(lease: Lease): void {
   const page = typeof document === "object" ? document : undefined;
   let hidden = false;
   /** The longest lease that the key allows, as far as known. */
-  let mostMs = FROZEN_MS;
+  let maxTtlMs = FROZEN_MS;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let hiding: ReturnType<typeof setTimeout> | undefined;
-  let renewing = false;
+  const grantedMs = Math.min(lease.remainingMs(), SEEN_MS);
 
-  const ttlMs = () => Math.min(hidden ? FROZEN_MS : SEEN_MS, mostMs);
+  const ttlMs = () => Math.min(hidden ? FROZEN_MS : SEEN_MS, maxTtlMs);
 
   function schedule(pauseMs = 0): void {
     clearTimeout(timer);
@@ -36,17 +37,16 @@ export function keepInPage(lease: Lease): void {
   }
 
   async function renew(): Promise<void> {
-    if (lease.remainingMs() === 0) end();
-    if (renewing || lease.remainingMs() === 0) return;
-    renewing = true;
+    if (lease.remainingMs() === 0) return end();
+    // In case this request gets no answer.
+    schedule(resendAfterMs(lease.remainingMs()));
     const requestedMs = ttlMs();
     try {
       await lease.extend(requestedMs);
     } catch (error) {
       if (hasCode(error, "invalid-argument"))
-        mostMs = requestedMs > SEEN_MS ? Math.max(requestedMs / 2, SEEN_MS) : lease.toJSON().ttlMs;
+        maxTtlMs = requestedMs > SEEN_MS ? Math.max(requestedMs / 2, SEEN_MS) : grantedMs;
     }
-    renewing = false;
     // Retry soon if the renewal failed, or if the page was hidden meanwhile.
     schedule(Math.min(1000, lease.remainingMs() / 3));
   }

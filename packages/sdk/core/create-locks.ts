@@ -25,11 +25,11 @@ import { type Latch, type LatchOptions, latch } from "./kinds/latch.ts";
 import { type Mutexes, mutexes } from "./kinds/mutexes.ts";
 import { type ReadWriteLock, readWriteLock } from "./kinds/read-write.ts";
 import { type Semaphore, semaphore } from "./kinds/semaphore.ts";
-import { adopt } from "./lease/adopt.ts";
+import { type AdoptOptions, adopt } from "./lease/adopt.ts";
 import type { Lease } from "./lease/lease.ts";
 import { type AcquireOptions, parseOptions } from "./lease/options.ts";
 import { checkName } from "./names.ts";
-import { createWakeUps } from "./queue/wake-ups.ts";
+import { WakeUps } from "./queue/wake-ups.ts";
 import { perRequest } from "./request-scope.ts";
 
 /** Locks by name: mutexes and all other kinds. Arguments are checked before any request is sent. */
@@ -83,8 +83,8 @@ export interface Locks extends Mutexes {
    */
   forceRelease(name: string, options?: { readonly fence?: number }): Promise<boolean>;
   /**
-   * Continues a lease from another process (`lease.toJSON()`). `remainingMs()` is 0 until the first `extend()`, since
-   * the other process's clock may differ.
+   * Continues a lease from another process (`lease.toJSON()`). `remainingMs()` is 0 until the first `extend()` or
+   * renewal, since the other process's clock may differ. The store then also decides whether it is a read or a write lease.
    *
    * @throws HoldfastError `invalid-argument` when the value is not a lease's JSON.
    * @example
@@ -93,7 +93,7 @@ export interface Locks extends Mutexes {
    * await lease.extend();
    * ```
    */
-  adopt(json: unknown): Lease;
+  adopt(json: unknown, options?: AdoptOptions): Lease;
 }
 
 /**
@@ -115,13 +115,13 @@ export function createLocksFor(maker: string, options: LocksOptions): Locks {
   return locksOver(connectionOf(maker, options, lockCommands), options);
 }
 
+const CONNECTION_PARTS = ["commands", "subscribe", "revocable", "maker", "onHandOver", "owner", "staysOpen"];
+
 /** The locks over a connection. */
 function locksOver(connection: Connection, options: ClientOptions): Locks {
   const context = createContext(connection, options);
   const { clock, subscribe } = context;
-  connection.revocable?.(() => {
-    for (const lease of [...context.current.keeper.leases]) lease.lose("taken");
-  });
+  connection.revocable?.(() => void context.current.keeper.revokeLeases());
   return {
     ...mutexes(context),
     readWrite(name) {
@@ -138,7 +138,7 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
     },
     latch(name, options) {
       checkName(name);
-      const wakeUps = perRequest(() => createWakeUps(clock, subscribe, latchChannel(name)));
+      const wakeUps = perRequest(() => new WakeUps(clock, subscribe, latchChannel(name)));
       return latch(context, wakeUps, name, options);
     },
     async acquireAll(names, given) {
@@ -158,7 +158,7 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
       if (fence !== undefined) checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
       return context.commands.forceRelease(name, token(clock), {}, fence?.toString());
     },
-    adopt: (json) => adopt(context.current.keeper, json),
+    adopt: (json, options) => adopt(context.current.keeper, json, options),
   };
 }
 
@@ -176,14 +176,10 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
  * ```
  */
 export function createLocksOver(connection: Connection, options: ClientOptions = {}): Locks {
-  const {
-    commands,
-    maker: _,
-    ...rest
-  } = checkKnown(connection, ["commands", "subscribe", "revocable", "maker"], "connection part");
+  const { commands, subscribe, revocable } = checkKnown(connection, CONNECTION_PARTS, "connection part");
   if ((typeof commands !== "object" && typeof commands !== "function") || commands === null)
     throw invalid("createLocksOver needs a connection with commands.");
-  for (const [part, fn] of Object.entries(rest))
+  for (const [part, fn] of Object.entries({ subscribe, revocable }))
     if (fn !== undefined && typeof fn !== "function") throw invalid(`${part} must be a function.`);
   return locksOver(connection, checkKnown(options, CLIENT_OPTIONS, "createLocksOver option"));
 }

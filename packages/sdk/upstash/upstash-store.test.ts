@@ -154,7 +154,7 @@ test.each([[{}], [{ oldest: true }]])(
 
 describe("a waiter", () => {
   test.each(CLIENTS.filter(([name]) => /^(defaults|responseEncoding|@upstash)/.test(name)))(
-    "learns of its grant from the stream, without another request, over a client with %s",
+    "learns of its grant from the stream, and confirms it, over a client with %s",
     async (_, options) => {
       const name = newName();
       const [ours, theirs] = [run.locks(options), run.locks(options)];
@@ -177,7 +177,8 @@ describe("a waiter", () => {
       await vi.waitFor(() => expect(afterStream()).toEqual(["/"]));
       await lease.release();
       await (await waiting).release();
-      expect(afterStream()).toEqual(["/", "/", "/"]);
+      // The poll, the holder's release, the confirmation, the waiter's release.
+      expect(afterStream()).toEqual(["/", "/", "/", "/"]);
     },
   );
 

@@ -1,4 +1,4 @@
-import type { Background } from "../lease/keeper.ts";
+import type { Background } from "../lease/clean-up.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 type WaitUntil = (work: Promise<unknown>) => void;

@@ -2,14 +2,15 @@ import type { Target } from "../commands/target.ts";
 import { invalid, originalOf } from "../errors.ts";
 import { keepAlive, leave } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
-import { nested, outermost } from "../lease/nested.ts";
+import { nest, outermost } from "../lease/nested.ts";
 import {
   type AcquireOptions,
   checkTryOptions,
+  type ParsedOptions,
   parseOptions,
   type TryAcquireOptions,
 } from "../lease/options.ts";
-import { acquire } from "../queue/acquire.ts";
+import { acquire, tryAcquire } from "../queue/acquire.ts";
 import type { ClientContext } from "./context.ts";
 
 /** The three ways to take a lock. Arguments are checked before any request is sent. */
@@ -42,68 +43,52 @@ export type RequestArguments<Options, T> =
   | [fn: (lease: Lease) => T | Promise<T>]
   | [options: Options, fn: (lease: Lease) => T | Promise<T>];
 
-/** Returns the lock for a name and a weight. Throws if one of them is not allowed. */
-type TargetOf = (name: string, weight: number | undefined) => Target;
+/** Returns what a call with this `weight` asks for. Throws if the name or the weight is not allowed. */
+export type CreateTarget = (weight: number | undefined) => Target;
+
+interface ParsedCall {
+  readonly target: Target;
+  readonly options: ParsedOptions;
+}
 
 /** Creates the three methods. */
-export function lockVerbs(context: ClientContext, name: string, targetOf: TargetOf): LockVerbs {
+export function lockVerbs(context: ClientContext, createTarget: CreateTarget): LockVerbs {
   return {
-    acquire: (given) => take(context, name, targetOf, given, true, false),
-    tryAcquire: (given) => take(context, name, targetOf, given, false, false),
+    acquire: (given) => acquireLock(context, createTarget, given),
+    tryAcquire: (given) => tryAcquireLock(context, createTarget, given),
     request: <T>(...args: RequestArguments<AcquireOptions, T>) =>
-      request(context, name, targetOf, args, "request(options, fn)"),
+      requestLock(context, createTarget, args, "request(options, fn)"),
   };
 }
 
-/** Takes the lock, waiting for it if `waits` is true; otherwise returns `null` if it is not free. */
-export function take(
+export async function acquireLock(
   context: ClientContext,
-  name: string,
-  targetOf: TargetOf,
+  createTarget: CreateTarget,
   given: AcquireOptions | undefined,
-  waits: true,
-  renewByDefault: boolean,
-): Promise<Lease>;
-export function take(
+): Promise<Lease> {
+  return await take(context, parseCall(context, createTarget, given, { renewByDefault: false }), acquire);
+}
+
+export async function tryAcquireLock(
   context: ClientContext,
-  name: string,
-  targetOf: TargetOf,
+  createTarget: CreateTarget,
   given: TryAcquireOptions | undefined,
-  waits: false,
-  renewByDefault: false,
-): Promise<Lease | null>;
-export async function take(
-  context: ClientContext,
-  name: string,
-  targetOf: TargetOf,
-  given: AcquireOptions | undefined,
-  waits: boolean,
-  renewByDefault: boolean,
 ): Promise<Lease | null> {
-  let weight: number | undefined;
-  let rest = given;
-  if (given !== undefined) {
-    if (typeof given !== "object" || given === null || Array.isArray(given))
-      throw invalid("options must be given as an object.");
-    ({ weight, ...rest } = given as AcquireOptions & { weight?: number });
-    if (!waits) checkTryOptions(rest as TryAcquireOptions);
-  }
-  const target = targetOf(name, weight);
-  const options = parseOptions(rest, context.defaults, renewByDefault);
-  if (options.within !== undefined) return nested(options.within, target);
-  return context.closing.run(options, (open) => acquire(context.current, target, open, waits as true));
+  if (typeof given === "object" && given !== null) checkTryOptions(given);
+  return await take(context, parseCall(context, createTarget, given, { renewByDefault: false }), tryAcquire);
 }
 
 /** Runs the last argument under the lock. `usage` shows a correct call. */
-export async function request<T>(
+export async function requestLock<T>(
   context: ClientContext,
-  name: string,
-  targetOf: TargetOf,
+  createTarget: CreateTarget,
   args: RequestArguments<AcquireOptions, T>,
   usage: string,
 ): Promise<T> {
   const fn = args.at(-1);
   if (typeof fn !== "function") throw invalid(`request needs a function as its last argument: ${usage}.`);
+  const given = args.length > 1 ? (args[0] as AcquireOptions) : undefined;
+  const call = parseCall(context, createTarget, given, { renewByDefault: true });
   let end = () => {};
   // If the caller forgets to await the result, a Worker would end this work and keep the name locked. This promise is
   // not the result, since the stack of an error only leads through promises that nothing else waits for.
@@ -113,19 +98,43 @@ export async function request<T>(
     }),
   );
   try {
-    const given = args.length > 1 ? (args[0] as AcquireOptions) : undefined;
-    const lease = await take(context, name, targetOf, given, true, true);
-    // Keep a Node process alive: `fn` may wait for `lease.signal` alone.
-    const letExit = keepAlive(outermost(lease));
-    try {
-      return await fn(lease);
-    } catch (error) {
-      throw originalOf(error, lease.signal);
-    } finally {
-      letExit();
-      await leave(lease);
-    }
+    return await runUnder(await take(context, call, acquire), fn);
   } finally {
     end();
   }
+}
+
+async function runUnder<T>(lease: Lease, fn: (lease: Lease) => T | Promise<T>): Promise<T> {
+  // Keep a Node process alive: `fn` may wait for `lease.signal` alone.
+  const letExit = keepAlive(outermost(lease));
+  try {
+    return await fn(lease);
+  } catch (error) {
+    throw originalOf(error, lease.signal);
+  } finally {
+    letExit();
+    await leave(lease);
+  }
+}
+
+function parseCall(
+  { defaults }: ClientContext,
+  createTarget: CreateTarget,
+  given: (AcquireOptions & { readonly weight?: number }) | undefined,
+  { renewByDefault }: { readonly renewByDefault: boolean },
+): ParsedCall {
+  if (given !== undefined && (typeof given !== "object" || given === null || Array.isArray(given)))
+    throw invalid("options must be given as an object.");
+  const { weight, ...rest } = given ?? {};
+  return { target: createTarget(weight), options: parseOptions(given && rest, defaults, renewByDefault) };
+}
+
+/** Takes the lock from the store by `fromStore`, unless the call is nested in a lease. */
+function take<Taken>(
+  context: ClientContext,
+  { target, options }: ParsedCall,
+  fromStore: (context: ClientContext["current"], target: Target, options: ParsedOptions) => Promise<Taken>,
+): Promise<Taken | Lease> {
+  if (options.within !== undefined) return nest(context.current.keeper, options.within, target);
+  return context.closing.run(options, (open) => fromStore(context.current, target, open));
 }

@@ -3,6 +3,7 @@ import { type Clock, sleep } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
 import type { LeaseKeeper } from "../lease/keeper.ts";
 import type { ParsedOptions } from "../lease/options.ts";
+import { releaseLater } from "../lease/release.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 /** Platforms end a process some seconds after they have asked it to stop: Deno Deploy after 5. */
@@ -52,16 +53,14 @@ export class Closing {
   async #close(): Promise<void> {
     if (this.#controller) abortWith(this.#controller, closed());
     const keeper = this.#keeper();
-    for (const lease of [...keeper.leases]) {
-      // Its holder must not rely on it any more when it is released.
-      lease.lose("taken");
-      void keeper.releaseLater(lease);
-    }
+    // The holders must not rely on their leases any more when these are released.
+    for (const lease of keeper.revokeLeases()) void releaseLater(keeper, lease);
+    keeper.renewer.stopAll();
     const started = this.#clock.now();
     // The cancelled waits leave their queues after their own steps.
     do await sleep(this.#clock, POLL_MS);
-    while (keeper.releasing > 0 && this.#clock.now() - started < CLOSE_MS);
-    if (keeper.releasing > 0)
+    while (keeper.isReleasing && this.#clock.now() - started < CLOSE_MS);
+    if (keeper.isReleasing)
       throw new HoldfastError(
         "unavailable",
         "the store did not answer, so what these locks still hold expires.",
@@ -70,5 +69,5 @@ export class Closing {
 }
 
 function closed(): HoldfastError {
-  return invalid("these locks are closed.");
+  return invalid("these locks are closed. Create new ones to go on.");
 }

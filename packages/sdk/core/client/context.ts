@@ -7,13 +7,12 @@ import type { LockCommands } from "../commands/lock-commands.ts";
 import { token } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import { type Emit, type EventListener, emitter } from "../events.ts";
-import type { HeldLease } from "../lease/held-lease.ts";
 import { LeaseKeeper } from "../lease/keeper.ts";
 import { type DefaultOptions, type ParsedDefaults, parseDefaults } from "../lease/options.ts";
 import { checkNamespace } from "../names.ts";
-import type { WaitContext } from "../queue/attempt.ts";
-import { Slices } from "../queue/slices.ts";
-import { createServerClock, createWakeUps } from "../queue/wake-ups.ts";
+import type { WaitContext } from "../queue/context.ts";
+import { createServerClock } from "../queue/server-clock.ts";
+import { WakeUps } from "../queue/wake-ups.ts";
 import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
 import type { Store, Subscribe } from "../store/store.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
@@ -59,7 +58,7 @@ export type LocksContext = ClientContext<LockCommands>;
 
 /** Does no I/O. Option names have been checked already. */
 export function createContext<Commands extends LeaseCommands>(
-  { maker = "createLocksOver", commands: given, subscribe, staysOpen }: Connection<Commands>,
+  { maker = "createLocksOver", commands: given, subscribe, owner, onHandOver }: Connection<Commands>,
   { onEvent, waitUntil, clock = systemClock, ...options }: ClientOptions,
 ): ClientContext<Commands> {
   checkClock(clock);
@@ -75,11 +74,7 @@ export function createContext<Commands extends LeaseCommands>(
     const shared = ownContext ?? captureContext();
     const keeper = new LeaseKeeper(clock, emit, commands, background, shared);
     const channel = wakeUpChannel(token(clock));
-    const releaseKept = (lease: HeldLease) => {
-      const released = keeper.release(lease).catch(() => {});
-      background(released);
-      return released;
-    };
+    keeper.onHandOver = onHandOver;
     return {
       clock,
       emit,
@@ -87,9 +82,9 @@ export function createContext<Commands extends LeaseCommands>(
       keeper,
       serverClock: createServerClock(clock),
       awaited: new Set(),
-      wakeUps: createWakeUps(clock, subscribe, channel, () => keeper.leases.size > 0, shared),
+      wakeUps: new WakeUps(clock, subscribe, channel, { isHolding: () => keeper.leases.size > 0, shared }),
       channel: subscribe && channel,
-      slices: staysOpen && !isWorkerd() ? new Slices(clock, releaseKept) : undefined,
+      owner,
     };
   });
   const closing = new Closing(clock, () => current().keeper);
@@ -125,6 +120,5 @@ export function connectionOf<Commands extends LeaseCommands>(
     maker,
     commands: (emit) => commandsOf(store, namespace, emit),
     subscribe: subscribeTo(store, namespace),
-    staysOpen: store.staysOpen,
   };
 }

@@ -5,6 +5,7 @@ import { storedChannel } from "./channels.ts";
 import type { LeaseCommands } from "./lease-commands.ts";
 import type { LockCommands, StoreCommands } from "./lock-commands.ts";
 import type { SurveyedLock } from "./survey.ts";
+import type { Claim } from "./target.ts";
 
 /** How a client reaches its locks: commands and notifications. */
 export interface Connection<Commands extends LeaseCommands = LockCommands> {
@@ -17,11 +18,17 @@ export interface Connection<Commands extends LeaseCommands = LockCommands> {
    */
   readonly subscribe?: Subscribe | undefined;
   /**
-   * Receives, once, a function that marks all leases of the client as taken. For a connection that releases them
-   * itself, as when a page is closed.
+   * Receives, once, a function that marks the leases of the client as taken, except those whose JSON was taken. For a
+   * connection that releases them itself, as when a page is closed.
    */
   readonly revocable?: ((revoke: () => void) => void) | undefined;
-  /** See `Store`. */
+  /** @internal Called when the JSON of a lease is taken. A connection that releases leases itself must leave this one. */
+  readonly onHandOver?:
+    | ((lease: { readonly names: readonly string[]; readonly claim: Claim }) => void)
+    | undefined;
+  /** @internal The owner token of all attempts, for a service that waits on behalf of its caller. */
+  readonly owner?: string | undefined;
+  /** @deprecated Has no effect. */
   readonly staysOpen?: true | undefined;
 }
 

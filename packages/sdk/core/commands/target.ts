@@ -22,12 +22,6 @@ export function token(clock: Clock, count = 1): string {
   return text;
 }
 
-/** A fresh owner. The attempt is named by the caller, or by the owner token itself. */
-export function newClaim(clock: Clock, attemptId: string | undefined): Claim {
-  const owner = token(clock);
-  return { owner, attempt: attemptId ?? owner };
-}
-
 /** The kinds of locks. They differ in capacity, and in whether leases can share it. */
 export type LockKind = "mutex" | "readwrite" | "semaphore";
 

@@ -5,6 +5,7 @@ import { chance, sleep } from "../clock.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
+import { keepAlive } from "../lease/held-lease.ts";
 import { parseOptions } from "../lease/options.ts";
 import { acquire } from "../queue/acquire.ts";
 import type { Json, ReleaseOutcome } from "../values.ts";
@@ -161,13 +162,13 @@ export function election(context: LocksContext, name: string): Election {
         purpose: "election",
       } as const;
       const lease = await context.closing.run(candidacy, (options) =>
-        acquire(context.current, mutex(name), options, true),
+        acquire(context.current, mutex(name), options),
       );
       const leadership = {
         fence: lease.fence,
         get signal() {
           // Keep a Node process alive: the caller may wait for this signal alone.
-          lease.stay();
+          keepAlive(lease);
           return lease.signal;
         },
         remainingMs: () => lease.remainingMs(),

@@ -6,6 +6,7 @@ import { HoldfastError } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/options.ts";
 import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
 import { pollingPace } from "../queue/pace.ts";
+import { POLL } from "../queue/wake-up.ts";
 import type { WakeUps } from "../queue/wake-ups.ts";
 
 export interface LatchOptions {
@@ -65,7 +66,7 @@ const HOUR_MS = 3_600_000;
 /** With notifications, a waiter polls only in case one was missed. */
 const HEARTBEAT_MS = 30_000;
 /** Without notifications, the longest pause between two polls, ±25 %. */
-const LONGEST_PAUSE_MS = 1600;
+const MAX_PAUSE_MS = 1600;
 /** Time limit of one poll with its retries, even if the server's `Retry-After` is longer. */
 const POLL_LIMIT_MS = 30_000;
 /** Time limit of the single poll with `waitMs: 0`. */
@@ -73,7 +74,7 @@ const SINGLE_POLL_LIMIT_MS = 5000;
 
 export function latch(
   context: LocksContext,
-  wakeUpsOf: () => WakeUps,
+  currentWakeUps: () => WakeUps,
   name: string,
   options: LatchOptions,
 ): Latch {
@@ -88,9 +89,9 @@ export function latch(
     signal?.throwIfAborted();
     const started = instant(clock);
     const leftMs = () => waitMs - elapsedMs(clock, started);
-    const wakeUps = wakeUpsOf();
+    const wakeUps = currentWakeUps();
     const inbox = wakeUps.listen(token(clock));
-    const polling = pollingPace(clock, 2 * LONGEST_PAUSE_MS, false);
+    const polling = pollingPace(clock, 2 * MAX_PAUSE_MS, false);
     let remaining: number | undefined;
     let subscribing = false;
 
@@ -100,7 +101,7 @@ export function latch(
       subscribing = true;
       await wakeUps.ready();
       subscribing = false;
-      if (wakeUps.open) inbox.put({ type: "lost" });
+      if (wakeUps.open) inbox.put(POLL);
     }
 
     try {

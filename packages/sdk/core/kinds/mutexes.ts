@@ -1,4 +1,10 @@
-import { type RequestArguments, request, take } from "../client/calls.ts";
+import {
+  acquireLock,
+  type CreateTarget,
+  type RequestArguments,
+  requestLock,
+  tryAcquireLock,
+} from "../client/calls.ts";
 import { type ClientContext, connectionOf, createContext, type LocksOptions } from "../client/context.ts";
 import { type LeaseScripts, leaseCommands } from "../commands/lease-commands.ts";
 import {
@@ -7,7 +13,7 @@ import {
   mutexReleaseScript,
   mutexTakeBackScript,
 } from "../commands/scripts.generated.ts";
-import { mutex, type Target } from "../commands/target.ts";
+import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
@@ -47,8 +53,8 @@ export interface Mutexes extends AsyncDisposable {
   request<T>(name: string, options: AcquireOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
   /**
    * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`, and
-   * current leases are lost (`taken`). For the end of a process. `await using` does the same. Calling it again has no
-   * further effect.
+   * current leases are lost (`taken`). A lease whose JSON was taken is left to its adopter, and no longer renewed here. For
+   * the end of a process. `await using` does the same. Calling it again has no further effect.
    *
    * @throws HoldfastError `unavailable` when the store does not answer within 4 seconds. The leases then expire.
    * @example
@@ -96,10 +102,10 @@ export function mutexes(context: ClientContext): Mutexes {
   const close = () => context.closing.close();
   return disposable<Omit<Mutexes, typeof Symbol.asyncDispose>>(
     {
-      acquire: (name, given) => take(context, name, mutexOf, given, true, false),
-      tryAcquire: (name, given) => take(context, name, mutexOf, given, false, false),
+      acquire: (name, given) => acquireLock(context, mutexTarget(name), given),
+      tryAcquire: (name, given) => tryAcquireLock(context, mutexTarget(name), given),
       request: <T>(name: string, ...args: RequestArguments<AcquireOptions, T>) =>
-        request(context, name, mutexOf, args, "request(name, options, fn)"),
+        requestLock(context, mutexTarget(name), args, "request(name, options, fn)"),
       close,
     },
     // What could not be released expires.
@@ -107,8 +113,10 @@ export function mutexes(context: ClientContext): Mutexes {
   );
 }
 
-function mutexOf(name: string, weight: number | undefined): Target {
-  checkName(name);
-  if (weight !== undefined) throw invalid("weight is an option of semaphores.");
-  return mutex(name);
+function mutexTarget(name: string): CreateTarget {
+  return (weight) => {
+    checkName(name);
+    if (weight !== undefined) throw invalid("weight is an option of semaphores.");
+    return mutex(name);
+  };
 }

@@ -1,7 +1,8 @@
 import { type LockVerbs, lockVerbs } from "../client/calls.ts";
 import type { LocksContext } from "../client/context.ts";
-import { HoldfastError, invalid } from "../errors.ts";
-import { type HeldLease, isHeldLease } from "../lease/held-lease.ts";
+import { invalid, withLock } from "../errors.ts";
+import { convert, MODE_WEIGHTS } from "../lease/convert.ts";
+import { isHeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
 import type { LeaseMode } from "../values.ts";
@@ -14,7 +15,8 @@ export interface ReadWriteLock {
   readonly read: LockVerbs;
   readonly write: LockVerbs;
   /**
-   * Turns a write lease into a read lease in one step: other readers may join, but no writer can come in between.
+   * Turns a write lease into a read lease in one step: other readers may join, but no writer can come in between. Write
+   * leases that are nested in it become read leases, too. Conversions of one lease run in the order of their calls.
    *
    * @returns the same lease.
    * @throws LockLostError when the lease is lost.
@@ -30,45 +32,21 @@ export interface ReadWriteLock {
   upgrade(lease: Lease): Promise<Lease>;
 }
 
-const WEIGHTS = { shared: 1, exclusive: READ_WRITE_CAPACITY };
-
-/** Conversions that got no answer. The server may have carried them out. */
-const unanswered = new WeakMap<HeldLease, LeaseMode>();
-
 export function readWriteLock(context: LocksContext, name: string): ReadWriteLock {
   const verbs = (mode: LeaseMode) =>
-    lockVerbs(context, name, (name, weight) => {
+    lockVerbs(context, (weight) => {
       if (weight !== undefined) throw invalid("weight is an option of semaphores.");
-      return { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY, weight: WEIGHTS[mode], mode };
+      return { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY, weight: MODE_WEIGHTS[mode], mode };
     });
-
-  /** Sends one conversion. Returns false if it was refused. */
-  async function send(lease: HeldLease, mode: LeaseMode): Promise<boolean> {
-    const { claim, fence } = lease;
-    const weight = WEIGHTS[mode];
-    // From now on other readers may join, so the lease must no longer count as exclusive.
-    if (mode === "shared") lease.convert(mode, weight);
-    unanswered.set(lease, mode);
-    const options = { budgetMs: lease.budgetMs() };
-    const reply = await context.commands.convert(name, claim, fence, mode, weight, options);
-    unanswered.delete(lease);
-    if (reply.status === "converted") lease.convert(mode, weight, reply.fence);
-    if (reply.status === "lost") lease.lose("taken");
-    return reply.status !== "refused";
-  }
 
   const convertTo = (mode: LeaseMode) => async (lease: Lease) => {
     if (!isHeldLease(lease) || lease.name !== name)
       throw invalid(`this is not an outermost lease of the read/write lock ${JSON.stringify(name)}.`);
     lease.checkHeld();
-    // The previous conversion got no answer. Repeat it first, to learn the current fencing token.
-    const last = unanswered.get(lease) ?? mode;
-    if (last !== mode) {
-      await send(lease, last);
-      lease.checkHeld();
-    }
-    if (!(await send(lease, mode)))
-      throw new HoldfastError("refused", `${JSON.stringify(name)} has other readers, or a lock-delay.`);
+    const { commands } = context;
+    await convert(commands.convert.bind(commands), lease.leaseState, mode).catch((error) => {
+      throw withLock(error, [name]);
+    });
     lease.checkHeld();
     return lease;
   };

@@ -23,15 +23,15 @@ export interface Semaphore extends LockVerbs<AcquireOptions & Weight, TryAcquire
 export function semaphore(context: LocksContext, name: string, options: { permits: number }): Semaphore {
   const check = (permits: unknown) => checkWhole("permits", permits, 1, MAX_PERMITS);
   let capacity = check(checkKnown(options, ["permits"], "semaphore option").permits);
-  const target = (name: string, weight = 1): Target => {
+  const target = (weight = 1): Target => {
     checkWhole("weight", weight, 1, capacity);
     return { name, kind: "semaphore", capacity, weight, mode: "shared" };
   };
   return {
-    ...lockVerbs(context, name, target),
+    ...lockVerbs(context, target),
     async resize(permits) {
       check(permits);
-      await context.commands.resize({ ...target(name), capacity: permits }, token(context.clock), {});
+      await context.commands.resize({ ...target(), capacity: permits }, token(context.clock), {});
       capacity = permits;
     },
   };

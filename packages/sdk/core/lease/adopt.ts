@@ -1,15 +1,32 @@
+import { checkKnown } from "../check.ts";
 import { instant, reliableMs } from "../clock.ts";
 import type { LockKind } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import { TOKEN_PATTERN } from "../limits.ts";
 import { checkName } from "../names.ts";
-import { HeldLease } from "./held-lease.ts";
+import { startLease } from "./held-lease.ts";
 import type { LeaseKeeper } from "./keeper.ts";
 import type { Lease, LeaseJSON } from "./lease.ts";
-import { checkTtl } from "./options.ts";
+import { checkTtl, parseMaxHoldMs, type Renewal } from "./options.ts";
+import type { LeaseTerms } from "./terms.ts";
+
+export interface AdoptOptions {
+  /** Extends the lease in the background, beginning at once; `true` does so for at most 24 hours. Default false. */
+  readonly renew?: Renewal;
+}
 
 /** Restores a lease from its JSON. The holder may not rely on it until the store has confirmed it. */
-export function adopt(keeper: LeaseKeeper, value: unknown): Lease {
+export function adopt(keeper: LeaseKeeper, value: unknown, options: AdoptOptions = {}): Lease {
+  const { renew = false } = checkKnown(options, ["renew"], "adopt option");
+  const terms = parseLeaseJSON(value);
+  const maxHoldMs = parseMaxHoldMs(renew, terms.ttlMs);
+  // `expiresAt` is by the other process's clock, so it cannot be trusted here. The lease was granted before now, so it
+  // ends within one TTL from now, unless it has been extended.
+  const deadline = { from: instant(keeper.clock), ms: reliableMs(terms.ttlMs) };
+  return startLease(keeper, terms, deadline, { maxHoldMs, origin: "adopted" });
+}
+
+function parseLeaseJSON(value: unknown): LeaseTerms {
   const json = value as LeaseJSON;
   const version: unknown = (value as Partial<LeaseJSON> | null | undefined)?.version;
   if (typeof version === "number" && version > 1)
@@ -35,10 +52,7 @@ export function adopt(keeper: LeaseKeeper, value: unknown): Lease {
     if (!isValid) throw invalid(`adopt: the lease's ${field} is invalid.`);
   for (const name of names) checkName(name);
   const claim = { owner, attempt: attemptId };
-  const terms = { names, kind, weight, mode, claim, fences, metadata, acquiredAt, ttlMs };
-  // `expiresAt` is by the other process's clock, so it cannot be trusted here. The lease was granted before now, so it
-  // ends within one TTL from now, unless it has been extended.
-  return new HeldLease(keeper, terms, { from: instant(keeper.clock), ms: reliableMs(ttlMs) }, false);
+  return { names, kind, weight, mode, claim, fences, metadata, acquiredAt, ttlMs };
 }
 
 function isToken(value: unknown): boolean {

@@ -99,6 +99,8 @@ describe("cleanup", () => {
     await vi.advanceTimersByTimeAsync(0);
     void add();
     await work.at(-1);
+    // The request that hangs is sent again.
+    await Promise.all([...work, vi.advanceTimersByTimeAsync(5000)]);
   });
 
   it("drops a task when its lease has expired", async () => {

@@ -3,8 +3,15 @@ import type { Leftover } from "../commands/lease-commands.ts";
 import { hasCode } from "../errors.ts";
 import { captureContext } from "../request-scope.ts";
 import type { RunOptions } from "../store/store.ts";
-import type { Background } from "./keeper.ts";
-import { createScheduler, portions, type Scheduler, type Task } from "./scheduler.ts";
+import type { BatchState, Task } from "./lane.ts";
+import { portions } from "./portions.ts";
+import { createScheduler, type Scheduler } from "./scheduler.ts";
+
+/**
+ * Takes a promise that nothing awaits. Where the platform supports it (`waitUntil`), the process stays alive until the
+ * promise settles. A rejection is ignored.
+ */
+export type Background = (work: Promise<unknown>) => void;
 
 /**
  * Removes what a client no longer needs from the store: leases, queue entries, and votes. Also cancels acquire requests
@@ -43,8 +50,8 @@ interface Removal extends Task {
 }
 
 /** Time limit of one request. With the longest pause, the first request succeeds within 5 s after the store is back. */
-const FIRST_LIMIT_MS = 1000;
-const LONGEST_LIMIT_MS = 2500;
+const MIN_LIMIT_MS = 1000;
+const MAX_LIMIT_MS = 2500;
 
 /** Creates the cleanup of one client. Does no I/O until leftovers are added. */
 export function createCleanUp({
@@ -53,8 +60,8 @@ export function createCleanUp({
   together,
   scheduler = createScheduler(clock, captureContext()),
 }: CleanUpContext): CleanUp {
-  async function send(removals: readonly Removal[], failures: number): Promise<readonly unknown[]> {
-    const ms = Math.min(FIRST_LIMIT_MS * 2 ** failures, LONGEST_LIMIT_MS);
+  async function send(removals: readonly Removal[], { failures }: BatchState): Promise<readonly unknown[]> {
+    const ms = Math.min(MIN_LIMIT_MS * 2 ** failures, MAX_LIMIT_MS);
     // The scheduler retries, so the store must not.
     const options: RunOptions = { background: true, budgetMs: ms, attemptMs: ms, retryWhile: () => false };
     const [first, second] = removals as [Removal, Removal?];
@@ -70,28 +77,30 @@ export function createCleanUp({
     return removals.map(() => undefined);
   }
 
-  let size = 0;
+  const unfinished = new Set<Removal>();
   return {
     get size() {
-      return size;
+      return unfinished.size;
     },
     add(lastsMs, leftovers, alone) {
-      size++;
       const until = { from: instant(clock), ms: lastsMs };
       const removed = new Promise<void>((resolve) => {
         const removal: Removal = {
           names: leftovers.map(({ name }) => name),
           inContext: captureContext(),
           leftMs: () => remainingOf(clock, until),
+          // Only if the runtime has dropped a request without settling it.
+          resendAfterMs: () => 2 * MAX_LIMIT_MS,
           expire() {
-            size--;
+            unfinished.delete(removal);
             resolve();
           },
           // Only tasks with the same function share a request.
-          send: together ? send : (removals: readonly Removal[], failures) => send(removals, failures),
+          send: together ? send : (removals: readonly Removal[], state) => send(removals, state),
           leftovers,
           alone,
         };
+        unfinished.add(removal);
         scheduler.add(removal);
       });
       background(removed);

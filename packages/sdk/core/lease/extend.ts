@@ -1,73 +1,120 @@
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
-import type { LeaseCommands } from "../commands/lease-commands.ts";
+import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
+import type { Claim } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
+import type { Emit } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
-import type { HeldLease } from "./held-lease.ts";
-import { portions } from "./scheduler.ts";
+import { learnMode, type SendConvert } from "./convert.ts";
+import type { LeaseState } from "./lease-state.ts";
+import { portions } from "./portions.ts";
+
+/** The commands that leases use. A client with mutexes only has no `convert`. */
+export type KeeperCommands = LeaseCommandsOfStore & { readonly convert?: SendConvert };
+
+export interface ExtendContext {
+  readonly clock: Clock;
+  readonly emit: Emit;
+  readonly commands: KeeperCommands;
+}
 
 export interface Extension {
-  readonly lease: HeldLease;
+  readonly lease: LeaseState;
   readonly ttlMs: number;
 }
 
-/** The answer to a request to extend a lease. */
-export interface Extended {
+/** What a request to extend a name returned. */
+export interface ExtendAnswer {
   readonly sentAt: Instant;
-  /** How long the lease lasted on the server when it answered; 0 if it is lost. */
+  /** How long the lease lasted on the server when it answered; 0 if it is lost, -1 if that is unknown. */
   readonly remainingMs: number;
-  /** How long the request took. */
-  readonly durationMs: number;
   /** Set if it is unknown whether the lease was extended. */
   readonly error?: unknown;
 }
 
-/**
- * Extends leases in one slot with one request, or with several if their names are long. Returns what is now known of
- * each lease.
- */
-export async function sendExtend(
-  clock: Clock,
-  commands: LeaseCommands,
+export interface TimedExtendAnswer extends ExtendAnswer {
+  readonly durationMs: number;
+}
+
+/** Extends leases with one request, or with several if their names are long. Returns an answer for each. Never rejects. */
+export async function sendExtensions(
+  context: ExtendContext,
   extensions: readonly Extension[],
   options: RunOptions,
-): Promise<Extended[]> {
+): Promise<TimedExtendAnswer[]> {
+  const { clock } = context;
   const started = instant(clock);
-  const rows = extensions.flatMap(({ lease, ttlMs }) =>
-    lease.names.map((name) => ({ name, ...lease.claim, ttlMs })),
+  const adopted = extensions.filter(({ lease }) => !lease.isModeKnown);
+  const failures = adopted.length > 0 ? await learnModes(context, adopted, options) : undefined;
+  const rows = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
+    terms.names.map((name) => ({ name, ...terms.claim, ttlMs })),
   );
-  const parts = await Promise.all(portions(rows).map((part) => sendPart(clock, commands, part, options)));
-  const answers = parts.flat();
+  const answers = await extendNames(context, rows, options);
   return extensions.map(({ lease }) => {
-    const ofLease = answers.splice(0, lease.names.length);
-    const remaining = ofLease.map(({ remainingMs }) => remainingMs);
-    // A lease of several names is lost if one of them is. All count from the first request, which is safe.
-    const remainingMs = remaining.includes(0) ? 0 : Math.min(...remaining);
-    const [first] = ofLease.sort((a, b) => a.sentAt.now - b.sentAt.now) as [Answer];
-    const error = remainingMs < 0 ? ofLease.find((answer) => answer.error !== undefined)?.error : undefined;
-    return { sentAt: first.sentAt, remainingMs, durationMs: elapsedMs(clock, started), error };
+    const answer = combineAnswers(answers.splice(0, lease.terms.names.length));
+    const failure = failures?.has(lease) && { remainingMs: -1, error: failures.get(lease) };
+    return { ...answer, ...failure, durationMs: elapsedMs(clock, started) };
   });
 }
 
-type Answer = Omit<Extended, "durationMs">;
-
-async function sendPart(
-  clock: Clock,
-  commands: LeaseCommands,
-  rows: Parameters<LeaseCommands["extend"]>[0],
-  options: RunOptions,
-): Promise<Answer[]> {
-  let sentAt = instant(clock);
-  const onSend = () => {
-    sentAt = instant(clock);
-  };
-  try {
-    const remaining = await commands.extend(rows, { ...options, onSend });
-    return remaining.map((remainingMs) =>
-      remainingMs < 0 ? { sentAt, remainingMs, error: tooFewNodes() } : { sentAt, remainingMs },
-    );
-  } catch (error) {
-    return rows.map(() => ({ sentAt, remainingMs: -1, error }));
+/** Records an answer in the lease, and reports it. */
+export function applyExtension(emit: Emit, lease: LeaseState, answer: TimedExtendAnswer): void {
+  const { sentAt, remainingMs, durationMs, error } = answer;
+  const { name, fence } = lease;
+  if (error !== undefined) {
+    emit?.({ type: "unknown", name, during: "extend", durationMs });
+    return;
   }
+  lease.recordRemaining(sentAt, remainingMs);
+  if (remainingMs > 0)
+    emit?.({ type: "extended", name, fence, remainingMs: Math.floor(lease.leftMs()), durationMs });
+}
+
+/** Returns the error of each lease whose mode is still unknown. Its holder must not rely on it yet. */
+async function learnModes(
+  { commands }: ExtendContext,
+  extensions: readonly Extension[],
+  options: RunOptions,
+): Promise<Map<LeaseState, unknown>> {
+  const failures = new Map<LeaseState, unknown>();
+  const send = commands.convert?.bind(commands);
+  const learn = ({ lease }: Extension) =>
+    send && learnMode(send, lease, options).catch((error) => failures.set(lease, error));
+  await Promise.all(extensions.map(learn));
+  return failures;
+}
+
+/** Returns an answer for each row. Never rejects. */
+export async function extendNames(
+  { clock, commands }: ExtendContext,
+  rows: readonly (Claim & { name: string; ttlMs: number })[],
+  options: RunOptions,
+): Promise<ExtendAnswer[]> {
+  async function sendPortion(portion: typeof rows): Promise<ExtendAnswer[]> {
+    let sentAt = instant(clock);
+    const onSend = () => {
+      sentAt = instant(clock);
+      options.onSend?.();
+    };
+    try {
+      const remaining = await commands.extend(portion, { ...options, onSend });
+      return remaining.map((remainingMs) =>
+        remainingMs < 0 ? { sentAt, remainingMs, error: tooFewNodes() } : { sentAt, remainingMs },
+      );
+    } catch (error) {
+      return portion.map(() => ({ sentAt, remainingMs: -1, error }));
+    }
+  }
+  return (await Promise.all(portions(rows).map(sendPortion))).flat();
+}
+
+/** A lease of several names is lost if one of them is. All count from the earliest request, which is safe. */
+export function combineAnswers(answers: readonly ExtendAnswer[]): ExtendAnswer {
+  const { sentAt } = answers.reduce((earliest, next) =>
+    next.sentAt.now < earliest.sentAt.now ? next : earliest,
+  );
+  if (answers.some(({ remainingMs }) => remainingMs === 0)) return { sentAt, remainingMs: 0 };
+  const failed = answers.find(({ remainingMs }) => remainingMs < 0);
+  return failed ?? { sentAt, remainingMs: Math.min(...answers.map(({ remainingMs }) => remainingMs)) };
 }
 
 function tooFewNodes(): HoldfastError {

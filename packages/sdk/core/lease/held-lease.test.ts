@@ -39,20 +39,20 @@ describe("the signal after a computation that blocked all timers", () => {
   });
 });
 
-describe("confirm", () => {
+describe("an answer of the store", () => {
   it("does not revive a lease that expired during a suspension, before any timer fired", () => {
     const { hold, events } = leaseBench();
     const lease = hold(TTL_MS);
     const sentAt = instant(systemClock);
     vi.setSystemTime(Date.now() + TTL_MS - 50);
-    lease.confirm(sentAt, 2 * TTL_MS);
+    lease.leaseState.recordRemaining(sentAt, 2 * TTL_MS);
     expect(events).toMatchObject([{ type: "lost", reason: "expired" }]);
     expect([lease.signal.aborted, lease.remainingMs()]).toEqual([true, 0]);
   });
 
   it("never shortens the lease", () => {
     const lease = leaseBench().hold(TTL_MS);
-    lease.confirm(instant(systemClock), 1000);
+    lease.leaseState.recordRemaining(instant(systemClock), 1000);
     expect(lease.remainingMs()).toBe(9898);
   });
 });
@@ -157,10 +157,10 @@ describe("release", () => {
     const { hold } = leaseBench();
     const [released, lost] = [hold(TTL_MS), hold(TTL_MS)];
     const ended = vi.fn();
-    for (const lease of [released, lost]) lease.onEnd(() => ended(lease.name));
+    for (const lease of [released, lost]) lease.leaseState.onEnd(() => ended(lease.name));
     await released.release();
-    lost.lose("expired");
-    lost.lose("taken");
+    lost.leaseState.lose("expired");
+    lost.leaseState.lose("taken");
     expect(ended.mock.calls).toEqual([[released.name], [lost.name]]);
   });
 });

@@ -1,41 +1,33 @@
-import { attemptMs, type Clock, elapsedMs, instant } from "../clock.ts";
-import type { LeaseCommands, LeaseCommandsOfStore } from "../commands/lease-commands.ts";
+import type { Clock, Deadline } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import { captureContext, type InContext } from "../request-scope.ts";
-import { type CleanUp, createCleanUp, mayBeTemporary } from "./clean-up.ts";
-import { type Extended, sendExtend } from "./extend.ts";
-import type { HeldLease } from "./held-lease.ts";
-import type { Renewal } from "./renewal.ts";
-import { createScheduler, type Scheduler } from "./scheduler.ts";
-
-/**
- * Takes a promise that nothing awaits. Where the platform supports it (`waitUntil`), the process stays alive until the
- * promise settles. A rejection is ignored.
- */
-export type Background = (work: Promise<unknown>) => void;
-
-/** The least time limit of a release. It may exceed the lease, since the answer says how the lease ended. */
-const RELEASE_MS = 5000;
+import { type Background, type CleanUp, createCleanUp } from "./clean-up.ts";
+import type { KeeperCommands } from "./extend.ts";
+import { type LeaseOrigin, LeaseState } from "./lease-state.ts";
+import { Renewer } from "./renewer.ts";
+import { createScheduler } from "./scheduler.ts";
+import type { LeaseTerms } from "./terms.ts";
 
 /** What the leases of one client share. */
 export class LeaseKeeper {
   readonly clock: Clock;
   readonly emit: Emit;
-  readonly commands: LeaseCommands | LeaseCommandsOfStore;
+  readonly commands: KeeperCommands;
   readonly background: Background;
-  readonly scheduler: Scheduler;
+  readonly renewer: Renewer;
   readonly cleanUp: CleanUp;
-  /** Current leases. */
-  readonly leases: Set<HeldLease> = new Set();
-  /** Renewals that are not due yet, in the order of their latest request. */
-  readonly renewals: Set<Renewal> = new Set();
-  #releases = 0;
+  /** The leases that have not ended. */
+  readonly leases: Set<LeaseState> = new Set();
+  /** The number of releases that wait for their answer. */
+  openReleases = 0;
+  /** Called when the JSON of a lease is taken. */
+  onHandOver: ((terms: LeaseTerms) => void) | undefined;
 
   /** @param shared - the context for work that concerns several leases. */
   constructor(
     clock: Clock,
     emit: Emit,
-    commands: LeaseCommands | LeaseCommandsOfStore,
+    commands: KeeperCommands,
     background: Background,
     shared: InContext = captureContext(),
   ) {
@@ -43,45 +35,28 @@ export class LeaseKeeper {
     this.emit = emit;
     this.commands = commands;
     this.background = background;
-    this.scheduler = createScheduler(clock, shared);
-    const together = "giveBack" in commands ? commands.giveBack : undefined;
-    this.cleanUp = createCleanUp({ clock, background, together, scheduler: this.scheduler });
+    const scheduler = createScheduler(clock, shared, (name) => commands.slotOf(name));
+    this.renewer = new Renewer({ clock, emit, commands, background }, scheduler);
+    this.cleanUp = createCleanUp({ clock, background, together: commands.giveBack, scheduler });
   }
 
-  async extend(lease: HeldLease, ttlMs: number): Promise<Extended> {
-    const budgetMs = lease.budgetMs();
-    const options = { budgetMs, attemptMs: attemptMs(budgetMs) };
-    const [answer] = await sendExtend(this.clock, this.commands, [{ lease, ttlMs }], options);
-    return answer as Extended;
+  /** Creates the state of a new lease, and keeps track of it until it ends. */
+  track(terms: LeaseTerms, deadline: Deadline, origin: LeaseOrigin): LeaseState {
+    const lease = new LeaseState(this.clock, this.emit, terms, deadline, origin);
+    this.leases.add(lease);
+    lease.onEnd(() => this.leases.delete(lease));
+    return lease;
   }
 
-  /** Returns whether the lease was still held. */
-  async release(lease: HeldLease): Promise<boolean> {
-    this.#releases++;
-    const started = instant(this.clock);
-    const budgetMs = Math.max(lease.budgetMs(), RELEASE_MS);
-    try {
-      const options = { budgetMs, attemptMs: attemptMs(budgetMs) };
-      return await this.commands.release(lease.parts, lease.claim, options);
-    } catch (error) {
-      const durationMs = elapsedMs(this.clock, started);
-      this.emit?.({ type: "unknown", name: lease.name, during: "release", durationMs });
-      if (mayBeTemporary(error)) void this.releaseLater(lease);
-      throw error;
-    } finally {
-      this.#releases--;
-    }
+  /** Marks the leases as taken and returns them, except those that another process may have adopted. */
+  revokeLeases(): LeaseState[] {
+    const revoked = [...this.leases].filter(({ isHandedOver }) => !isHandedOver);
+    for (const lease of revoked) lease.lose("taken");
+    return revoked;
   }
 
-  /** Releases a lease in the background. Resolves when it is released, or has expired. */
-  releaseLater({ claim, deadline, names, parts, ttlMs }: HeldLease): Promise<void> {
-    const leftovers = names.map((name) => ({ name, claim }));
-    const lastsMs = Math.max(deadline.ms, ttlMs);
-    return this.cleanUp.add(lastsMs, leftovers, (options) => this.commands.release(parts, claim, options));
-  }
-
-  /** The number of releases and cleanups that are not finished. */
-  get releasing(): number {
-    return this.#releases + this.cleanUp.size;
+  /** Whether a release or a cleanup is not finished. */
+  get isReleasing(): boolean {
+    return this.openReleases + this.cleanUp.size > 0;
   }
 }

@@ -24,7 +24,8 @@ export interface LeaseJSON {
 }
 
 /**
- * The right to a name for a limited time.
+ * The right to a name for a limited time. When a call returns a lease, the store holds it for the whole `ttlMs`, less the
+ * time on the way.
  *
  * A lease ends with `release()`, or it is lost. In that case `signal` aborts with a `LockLostError`, at the latest when
  * the lease expires, even if the store is unreachable. If a late write would do harm, send `fence` with each write, and
@@ -64,6 +65,9 @@ export interface Lease extends AsyncDisposable {
    * Releasing goes on in the background, and the name is free at `expiresAt` at the latest.
    */
   release(): Promise<ReleaseOutcome>;
-  /** Serializes the lease for `locks.adopt` in another process. */
+  /**
+   * Serializes the lease for `locks.adopt` in another process. That process may rely on it from then on, so `close()` of
+   * this client no longer releases it. `release()` still does.
+   */
   toJSON(): LeaseJSON;
 }

@@ -1,4 +1,5 @@
 import { checkFlag, checkKnown, checkMetadata, checkMs, checkSignal, checkWhole } from "../check.ts";
+import type { LeaseCommands } from "../commands/lease-commands.ts";
 import { invalid } from "../errors.ts";
 import {
   DAY_MS,
@@ -39,8 +40,9 @@ export interface TryAcquireOptions {
    */
   readonly attemptId?: string;
   /**
-   * Re-entry: a lease of the same name that the caller already holds. The new lease is nested inside it without a
-   * request, with the same owner, fencing token and expiry. Other options have no effect.
+   * Re-entry: a lease of the same name that the caller already holds. The new lease is nested inside it, with the
+   * same owner, fencing token and expiry. Other options have no effect. It takes no request, unless the store has to confirm
+   * a lease of another client or an adopted one.
    */
   readonly within?: Lease;
 }
@@ -53,8 +55,7 @@ export interface AcquireOptions extends TryAcquireOptions {
   readonly waitMs?: number;
   /**
    * First come, first served. `false` takes free capacity ahead of the queue: permits that are too few for the first
-   * waiter, or a read lock before a waiting writer. With a TCP store, a client that calls `request` again and again keeps
-   * a mutex for up to 10 ms at a time, which saves most handovers and requests. Default true.
+   * waiter, or a read lock before a waiting writer. Default true.
    */
   readonly fair?: boolean;
   /** Fails with a LockTimeoutError instead of queueing behind this many waiters. 1 to 1,000,000; default no limit. */
@@ -66,8 +67,9 @@ export interface AcquireOptions extends TryAcquireOptions {
    */
   readonly maxRequests?: number;
   /**
-   * How long a waiter has to claim its grant. A dead waiter delays those behind it for this long. It must be longer
-   * than a round trip. 100 to 60,000 ms; default 2,000.
+   * How long the lock is reserved for a waiter whose turn has come, until the waiter confirms it. A dead waiter delays
+   * those behind it for this long. It must be longer than a round trip. A lease whose `ttlMs` is no longer than this needs
+   * no confirmation, which saves a request. 100 to 60,000 ms; default 2,000.
    */
   readonly claimMs?: number;
   /**
@@ -165,6 +167,8 @@ export type ParsedOptions = {
   readonly metadataJson: string;
   /** Begins the id of each attempt, so that operators can tell a leader from a lock that somebody forgot. */
   readonly purpose?: "election";
+  /** Replaces the command for all acquire requests of the call, for work that travels with the grant. */
+  readonly sendAcquire?: LeaseCommands["acquire"];
 };
 
 /** The options of a call that passes none. */
@@ -210,6 +214,11 @@ export function checkTtl(value: unknown): number {
 
 function maxHold(options: ParsedOptions, renewByDefault: boolean): number {
   const { renew = renewByDefault, ttlMs } = options;
+  return parseMaxHoldMs(renew, ttlMs);
+}
+
+/** Checks the option `renew`. Returns 0 for a lease that is not renewed. */
+export function parseMaxHoldMs(renew: Renewal, ttlMs: number): number {
   if (renew === false) return 0;
   if (renew === true) return DAY_MS;
   if (typeof renew !== "object" || renew === null)

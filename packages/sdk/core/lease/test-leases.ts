@@ -5,8 +5,9 @@ import { HoldfastError } from "../errors.ts";
 import type { LockEvent } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
 import { countingClock } from "../test-clock.ts";
-import { HeldLease, type LeaseTerms } from "./held-lease.ts";
+import { type HeldLease, startLease } from "./held-lease.ts";
 import { LeaseKeeper } from "./keeper.ts";
+import type { LeaseTerms } from "./terms.ts";
 
 /** Leases of one client, under vitest's fake timers, with mocked commands. */
 export interface LeaseBench {
@@ -19,7 +20,7 @@ export interface LeaseBench {
   /** The promises given to `waitUntil`. */
   readonly work: Promise<unknown>[];
   /** Creates a lease that was granted now for `ttlMs`. */
-  hold(ttlMs: number, terms?: Partial<LeaseTerms> & { proven?: boolean }): HeldLease;
+  hold(ttlMs: number, terms?: Partial<LeaseTerms> & { maxHoldMs?: number }): HeldLease;
 }
 
 /** Never settles, whatever time passes. */
@@ -60,9 +61,9 @@ export function leaseBench(): LeaseBench {
     release,
     events,
     work,
-    hold(ttlMs, { proven = true, ...terms } = {}) {
+    hold(ttlMs, { maxHoldMs = 0, ...terms } = {}) {
       const id = ++count;
-      return new HeldLease(
+      return startLease(
         keeper,
         {
           names: [`lease-${id}`],
@@ -77,7 +78,7 @@ export function leaseBench(): LeaseBench {
           ...terms,
         },
         { from: instant(systemClock), ms: reliableMs(ttlMs) },
-        proven,
+        { maxHoldMs },
       );
     },
   };

@@ -1,127 +1,114 @@
-import { atMost, instant, sleep } from "../clock.ts";
+import { atMost, sleep } from "../clock.ts";
 import type { Claim, Target } from "../commands/target.ts";
-import { hasCode, LockTimeoutError, MissedLeaseError } from "../errors.ts";
-import { HeldLease } from "../lease/held-lease.ts";
+import { hasCode, LockTimeoutError, MissedLeaseError, withLock } from "../errors.ts";
+import { type HeldLease, startLease } from "../lease/held-lease.ts";
 import type { ParsedOptions } from "../lease/options.ts";
-import { renew } from "../lease/renewal.ts";
-import { Attempt, type Call, type Grant, type WaitContext } from "./attempt.ts";
-import { takeTurn, timeout } from "./wait.ts";
+import { Attempt, createClaim } from "./attempt.ts";
+import { Call } from "./call.ts";
+import type { WaitContext } from "./context.ts";
+import type { Grant } from "./grant.ts";
+import { Wait } from "./wait.ts";
 
 /** The pause before retrying a missed grant, so that a faulty server is not flooded. */
-export const ASK_ANEW_MS = 50;
+export const MISSED_GRANT_PAUSE_MS = 50;
 
-/** Takes the target, waiting for it if `waits` is true; otherwise returns `null` if it is not free. */
-export async function acquire(
+/** Takes the target with one request. Returns `null` if it is not free. */
+export async function tryAcquire(
   context: WaitContext,
   target: Target,
   options: ParsedOptions,
-  waits: false,
-  claim?: Claim,
-): Promise<HeldLease | null>;
-export async function acquire(
-  context: WaitContext,
-  target: Target,
-  options: ParsedOptions,
-  waits: true,
-  claim?: Claim,
-): Promise<HeldLease>;
-export async function acquire(
-  context: WaitContext,
-  target: Target,
-  options: ParsedOptions,
-  waits: boolean,
-  given?: Claim,
 ): Promise<HeldLease | null> {
-  const { clock, slices } = context;
-  const { claimMs, fair, signal, steal, ttlMs, waitMs } = options;
-  signal?.throwIfAborted();
-  const call: Call = {
-    started: instant(clock),
-    requests: 0,
-    isReturning: slices !== undefined && !given && mayStay(target, options) && slices.returnsTo(target.name),
-  };
-  const kept = call.isReturning ? slices?.take(target.name) : undefined;
-  // Otherwise this client would find the mutex busy because of itself.
-  const released = kept ? undefined : slices?.giveUp(target.name);
-  if (released) await atMost(clock, Math.min(waitMs, ttlMs), released, signal);
-  for (;;) {
-    const attempt = new Attempt(context, target, options, call, kept?.claim ?? given);
-    if (kept) {
-      const { owner, deadline } = kept;
-      const again = { fence: kept.fence + 1, owner, deadline, serverNow: Number.POSITIVE_INFINITY };
-      return hold(context, attempt, again);
-    }
-    try {
-      const grant =
-        waits && waitMs > 0 && !steal
-          ? await takeTurn(context, attempt)
-          : await attempt.ask(steal ? "barge-steal" : fair ? "try" : "barge-try", ttlMs);
-      if (grant) return hold(context, attempt, grant);
-      if (waits) throw timeout(context, attempt);
-      void attempt.cancel();
-      return null;
-    } catch (error) {
-      const cancelled = attempt.cancel();
-      if (!waits || given || !mayAskAnew(attempt, error)) throw reported(context, attempt, error);
-      // Release the missed lease first, or let it expire. Otherwise this client would wait for itself.
-      await atMost(clock, Math.min(claimMs, attempt.leftMs()), cancelled, signal);
-    }
-    await sleep(clock, ASK_ANEW_MS, signal);
+  options.signal?.throwIfAborted();
+  const attempt = new Attempt(context, target, new Call(context, options), createClaim(context, options));
+  try {
+    const grant = await askOnce(attempt);
+    if (grant) return hold(context, attempt, grant);
+    void attempt.cancel();
+    return null;
+  } catch (error) {
+    void attempt.cancel();
+    throw reportFailure(attempt, error);
   }
 }
 
-/** Whether a client may keep the mutex for its next call: the server need not know anything special about either. */
-function mayStay(
-  { kind }: Target,
-  { fair, steal, attemptId, metadataJson, lockDelayMs }: ParsedOptions,
-): boolean {
-  return kind === "mutex" && !fair && !steal && attemptId === undefined && !metadataJson && lockDelayMs === 0;
+/**
+ * Takes the target, and waits for it if it is busy. An attempt whose grant had ended when the client learned of it, as in
+ * a frozen process, is followed by a new one.
+ *
+ * @param claim - For one of several names of a lease. Its caller begins the next attempt.
+ */
+export async function acquire(
+  context: WaitContext,
+  target: Target,
+  options: ParsedOptions,
+  claim?: Claim,
+): Promise<HeldLease> {
+  const { clock } = context;
+  const { claimMs, signal } = options;
+  signal?.throwIfAborted();
+  const call = new Call(context, options);
+  for (;;) {
+    const attempt = new Attempt(context, target, call, claim ?? createClaim(context, options));
+    try {
+      return hold(context, attempt, await waitForGrant(context, attempt));
+    } catch (error) {
+      const cancelled = attempt.cancel();
+      const mayRetry = error instanceof MissedLeaseError && call.leftMs() > 0 && call.pollsLeft() > 0;
+      if (claim || !mayRetry) throw reportFailure(attempt, error);
+      // Release the missed lease first, or let it expire. Otherwise this client would wait for itself.
+      await atMost(clock, Math.min(claimMs, call.leftMs()), cancelled, signal);
+    }
+    await sleep(clock, MISSED_GRANT_PAUSE_MS, signal);
+  }
 }
 
-/** Whether the lease had expired when the client learned of it, as in a frozen process, and there is time to retry. */
-function mayAskAnew(attempt: Attempt, error: unknown): boolean {
-  return error instanceof MissedLeaseError && attempt.leftMs() > 0 && attempt.pollsLeft() > 0;
+async function waitForGrant(context: WaitContext, attempt: Attempt): Promise<Grant> {
+  const { steal, waitMs } = attempt.call.options;
+  if (waitMs > 0 && !steal) return await new Wait(context, attempt).run();
+  const grant = await askOnce(attempt);
+  if (!grant) throw attempt.call.timeoutError(attempt.target.name);
+  return grant;
 }
 
-/** Reports the end of a wait without a lease. Returns the error for the caller. */
-function reported(context: WaitContext, attempt: Attempt, error: unknown): unknown {
-  const { call, options } = attempt;
-  const { signal } = options;
+/** Asks without joining the queue. */
+function askOnce(attempt: Attempt): Promise<Grant | undefined> {
+  const { fair, steal, ttlMs } = attempt.call.options;
+  const limits = { budgetMs: ttlMs };
+  if (steal) return attempt.ask("barge-steal", limits);
+  return attempt.ask(fair ? "try" : "barge-try", limits);
+}
+
+/** Reports the end of a call without a lease. Returns the error for the caller. */
+function reportFailure({ call, target }: Attempt, error: unknown): unknown {
+  const { signal } = call.options;
   if (signal?.aborted && error === signal.reason) {
-    attempt.waited("aborted");
+    call.reportWait("aborted");
     return error;
   }
   // The end of the wait cut the last request short, or too few polls found a grant too late.
-  const isLate = attempt.leftMs() <= 0 || (error instanceof MissedLeaseError && attempt.pollsLeft() <= 0);
-  const shown = call.busy && isLate && hasCode(error, "unavailable") ? timeout(context, attempt) : error;
-  attempt.waited(shown instanceof LockTimeoutError ? "timeout" : "failed");
-  return shown;
+  const isLate = call.leftMs() <= 0 || (error instanceof MissedLeaseError && call.pollsLeft() <= 0);
+  const shown = call.busy && isLate && hasCode(error, "unavailable") ? call.timeoutError(target.name) : error;
+  call.reportWait(shown instanceof LockTimeoutError ? "timeout" : "failed");
+  return withLock(shown, [target.name]);
 }
 
-function hold(context: WaitContext, attempt: Attempt, grant: Grant): HeldLease {
-  const { emit, keeper, slices } = context;
-  const { started, isReturning } = attempt.call;
-  const { fair, ttlMs, metadata, maxHoldMs } = attempt.options;
-  const { name, kind, weight, mode } = attempt.target;
-  const { fence } = grant;
-  attempt.waited("granted");
+function hold({ emit, keeper }: WaitContext, { call, claim, target }: Attempt, grant: Grant): HeldLease {
+  const { ttlMs, metadata, maxHoldMs } = call.options;
+  const { name, kind, weight, mode } = target;
+  const { fence, owner, deadline } = grant;
+  call.reportWait("granted");
   const terms = {
     names: [name],
     kind,
     weight,
     mode,
-    claim: { attempt: attempt.claim.attempt, owner: grant.owner },
+    claim: { ...claim, owner },
     fences: [fence],
     metadata,
     ttlMs,
-    acquiredAt: Math.floor(started.wall),
+    acquiredAt: Math.floor(call.started.wall),
   };
-  // If the fencing token is ahead of the server's clock, the server would grant the next one too early should this process
-  // die.
-  const mayKeep = isReturning && fence < (grant.serverNow + 1) * 1000;
-  const lease = new HeldLease(keeper, terms, grant.deadline, true, mayKeep ? slices : undefined);
-  if (!fair) lease.onEnd(() => slices?.left(name));
-  renew(keeper, lease, maxHoldMs);
-  emit?.({ type: "acquired", name, mode, fence, ttlMs, durationMs: attempt.waitedMs() });
+  const lease = startLease(keeper, terms, deadline, { maxHoldMs });
+  emit?.({ type: "acquired", name, mode, fence, ttlMs, durationMs: call.waitedMs() });
   return lease;
 }

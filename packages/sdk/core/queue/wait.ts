@@ -1,170 +1,172 @@
-import { atMost, type Clock, elapsedMs, instant, reliableMs, remainingOf } from "../clock.ts";
-import {
-  adviceOf,
-  hasCode,
-  LockTimeoutError,
-  MissedLeaseError,
-  UnacknowledgedError,
-  withCaller,
-} from "../errors.ts";
-import type { LeaseKeeper } from "../lease/keeper.ts";
-import type { ParsedOptions } from "../lease/options.ts";
-import { type Attempt, type BusyAnswer, type Grant, LEAST_LEFT, type WaitContext } from "./attempt.ts";
-import { pollingPace, type QueueState, unanswered, unheardMs, wokenPace } from "./pace.ts";
+import { atMost, elapsedMs, type Instant, instant, remainingOf } from "../clock.ts";
+import { hasCode, MissedLeaseError, UnacknowledgedError } from "../errors.ts";
+import type { Attempt } from "./attempt.ts";
+import type { BusyAnswer, Call } from "./call.ts";
+import type { WaitContext } from "./context.ts";
+import { type Grant, WHOLE_SHARE } from "./grant.ts";
+import type { Inbox } from "./inbox.ts";
+import { unanswered, unheardMs } from "./pace.ts";
+import { PollPlan } from "./poll-plan.ts";
+import type { Reservation } from "./wake-up.ts";
 
 /** How long to wait for the event stream to open. After that, the waiter polls meanwhile. */
 const STREAM_GRACE_MS = 500;
-/** The requests of a wait that queues before it listens: queue, stream, check, leave. */
-const PLACE_LOOK_AND_LEAVE = 4;
-/** Same as `QUEUE_MS` in `queue.lua`. */
+/** The requests of a wait that queues before it listens: queue, stream, poll, and confirm or leave. */
+const QUEUE_FIRST_REQUESTS = 4;
+/** The store keeps a queue that nobody polls for at least this long. */
 const QUEUE_KEPT_MS = 120_000;
 
-/** Takes the lock if it is free; otherwise joins the queue and waits for the grant. */
-export async function takeTurn(context: WaitContext, attempt: Attempt): Promise<Grant> {
-  const { awaited, clock, wakeUps } = context;
-  const { options, target } = attempt;
-  const { signal, claimMs } = options;
-  const acquireMode = options.fair ? "wait" : "barge";
-  let patienceMs = STREAM_GRACE_MS;
-  let answeredAt = instant(clock);
-  const openStream = async (mostMs: number) => {
-    if (wakeUps.open || !wakeUps.supported) return;
-    await atMost(clock, Math.min(attempt.leftMs(), patienceMs, mostMs), wakeUps.ready(), signal);
-    signal?.throwIfAborted();
-    patienceMs = 0;
-  };
+/** One attempt's way through the queue. `run` lists the steps. */
+export class Wait {
+  readonly #context: WaitContext;
+  readonly #attempt: Attempt;
+  readonly #call: Call;
+  readonly #polls: PollPlan;
+  #inbox: Inbox | undefined;
+  #hasWaitedForStream = false;
+  /** When the store last answered. */
+  #answeredAt: Instant;
+  /** The latest request: whether it was answered, whether the stream was open before it, and when it ended. */
+  #latest = { wasAnswered: true, wasListening: false, endedAt: 0 };
 
-  // Queue first and listen only if the name is busy: a free name then costs one request, and the place counts from the
-  // first. Listen first if another call of this client waits for the name already, or if it may not send another request.
-  const listensFirst = awaited.has(target.name) || wakeUps.open || options.maxRequests < PLACE_LOOK_AND_LEAVE;
-  awaited.add(target.name);
-  let inbox = listensFirst ? wakeUps.listen(attempt.terms.nonce) : undefined;
-  try {
-    if (inbox) await openStream(STREAM_GRACE_MS);
-    let pace: ReturnType<typeof paceOf> | undefined;
-    for (;;) {
-      const listened = inbox !== undefined && wakeUps.open;
-      let answered = true;
-      try {
-        const grant = await attempt.ask(acquireMode, Math.min(attempt.leftMs(), options.ttlMs));
-        if (grant) return grant;
-        if (attempt.isRefused) throw timeout(context, attempt);
-        answeredAt = instant(clock);
-      } catch (error) {
-        if (!staysInQueue(attempt, error, elapsedMs(clock, answeredAt))) throw error;
-        answered = false;
-      }
-
-      const busy = attempt.call.busy as BusyAnswer;
-      pace ??= paceOf(clock, attempt);
-      const deafSince = clock.now();
-      inbox ??= wakeUps.listen(attempt.terms.nonce);
-      await openStream(claimMs / 2);
-      let pauseMs =
-        wakeUps.open && !listened && attempt.pollsLeft() > 0
-          ? unheardMs(claimMs, target.weight === target.capacity ? busy.position : 1, clock.now() - deafSince)
-          : pace(answered ? busy : unanswered(busy), wakeUps.open, busy.retryInMs);
-      for (;;) {
-        const wakeUp = await inbox.next(Math.min(pauseMs, attempt.leftMs()), signal);
-        if (wakeUp?.type === "granted") {
-          // Never trust a notification for longer than was requested: the confirmation reveals a forged one.
-          const leaseMs = Math.min(wakeUp.leaseMs, options.ttlMs, options.claimMs);
-          const deadline = context.serverClock.deadline(wakeUp.serverNow, leaseMs);
-          // A grant looks older than it is by the time that the latest request took. If little is left, ask.
-          if (deadline && remainingOf(clock, deadline) > leaseMs * LEAST_LEFT)
-            return { ...wakeUp, owner: attempt.claim.owner, deadline };
-          break;
-        }
-        // Without requests left, the waiter would never learn that its turn has passed.
-        if (attempt.leftMs() <= 0 || (wakeUp?.type !== "first" && attempt.pollsLeft() <= 0))
-          throw timeout(context, attempt);
-        if (wakeUp?.type !== "first") break;
-        const atMs = attempt.waitedMs();
-        const heldForMs = busy.heldForMs + atMs - busy.atMs;
-        attempt.call.busy = { heldForMs, freeInMs: wakeUp.freeInMs, position: 1, atMs };
-        pauseMs = pace(attempt.call.busy, true);
-      }
-    }
-  } finally {
-    inbox?.close();
-    awaited.delete(target.name);
+  constructor(context: WaitContext, attempt: Attempt) {
+    this.#context = context;
+    this.#attempt = attempt;
+    this.#call = attempt.call;
+    this.#polls = new PollPlan(context.clock, attempt);
+    this.#answeredAt = instant(context.clock);
   }
-}
 
-/**
- * Whether to continue waiting after a poll without an answer. The waiter has a place, and the server keeps an
- * unattended queue for a while.
- */
-function staysInQueue(attempt: Attempt, error: unknown, silentMs: number): boolean {
-  return (
-    attempt.call.busy !== undefined &&
-    hasCode(error, "unavailable") &&
-    !(error instanceof MissedLeaseError) &&
-    !(error instanceof UnacknowledgedError) &&
-    attempt.leftMs() > 0 &&
-    attempt.pollsLeft() > 0 &&
-    silentMs < QUEUE_KEPT_MS
-  );
-}
+  /** Takes the lock if it is free; otherwise joins the queue and waits for its turn. The caller cancels a failed attempt. */
+  async run(): Promise<Grant> {
+    const { awaited } = this.#context;
+    const { name } = this.#attempt.target;
+    const listensFirst = this.#listensFirst();
+    awaited.add(name);
+    try {
+      if (listensFirst) await this.#listen(STREAM_GRACE_MS);
+      let grant = await this.#ask();
+      while (!grant) {
+        await this.#listen(this.#call.options.claimMs / 2);
+        const reservation = await this.#pause();
+        if (reservation) grant = await this.#confirm(reservation);
+        else grant = await this.#ask();
+      }
+      return grant;
+    } finally {
+      this.#inbox?.close();
+      awaited.delete(name);
+    }
+  }
 
-/** Returns the pause before the next poll. `retryInMs`: what the store asked for instead. */
-function paceOf(clock: Clock, attempt: Attempt) {
-  const polling = pollingPace(clock, attempt.options.claimMs, true);
-  const woken = wokenPace(clock);
-  const rationed = rationing(attempt);
-  return (state: QueueState, isNotified: boolean, retryInMs?: number): number =>
-    rationed(retryInMs ?? (isNotified ? woken : polling).next(state));
-}
+  /**
+   * Usually a wait queues first, and listens only if the name is busy: a free name then costs one request, and the order
+   * does not depend on how fast streams open. Listening first saves a poll, where the stream is needed anyway.
+   */
+  #listensFirst(): boolean {
+    const { awaited, wakeUps } = this.#context;
+    if (awaited.has(this.#attempt.target.name) || wakeUps.open) return true;
+    return this.#call.options.maxRequests < QUEUE_FIRST_REQUESTS;
+  }
 
-/** Two answers about the same expiry differ by less than this. */
-const SAME_END_MS = 100;
+  /** Collects this attempt's notifications, and opens the client's stream unless it is open. */
+  async #listen(maxMs: number): Promise<void> {
+    const { clock, wakeUps } = this.#context;
+    const { signal } = this.#call.options;
+    this.#inbox ??= wakeUps.listen(this.#attempt.terms.nonce);
+    if (wakeUps.open || !wakeUps.supported) return;
+    const graceMs = this.#hasWaitedForStream ? 0 : Math.min(STREAM_GRACE_MS, maxMs, this.#call.leftMs());
+    this.#hasWaitedForStream = true;
+    await atMost(clock, graceMs, wakeUps.ready(), signal);
+    signal?.throwIfAborted();
+  }
 
-/**
- * With `maxRequests`, stretches pauses so that the remaining polls last for the whole wait. The first waiter still polls
- * once at each known expiry, in case the holder is gone.
- */
-function rationing(attempt: Attempt): (pauseMs: number) => number {
-  const { maxRequests, waitMs } = attempt.options;
-  /** The latest expiry that was polled for, in milliseconds since the start of the wait. */
-  let polledForMs = 0;
-  return (pauseMs) => {
-    if (!Number.isFinite(maxRequests)) return pauseMs;
-    const polls = attempt.pollsLeft();
-    const stretchedMs = !Number.isFinite(waitMs)
-      ? pauseMs
-      : polls > 0
-        ? Math.max(pauseMs, attempt.leftMs() / (polls + 1))
-        : Number.POSITIVE_INFINITY;
-    const { position = 0, freeInMs = 0 } = attempt.call.busy ?? {};
-    const endsAtMs = attempt.waitedMs() + freeInMs;
-    if (polls <= 0 || position !== 1 || freeInMs >= stretchedMs || endsAtMs <= polledForMs + SAME_END_MS)
-      return stretchedMs;
-    polledForMs = endsAtMs;
-    // Not early, even if the server's clock is slower: there is only one poll for this expiry.
-    return freeInMs + (freeInMs - reliableMs(freeInMs)) + 1;
-  };
-}
+  /** Sends the attempt's request. Returns `undefined` if the wait goes on. */
+  async #ask(lastsMs?: number): Promise<Grant | undefined> {
+    const { clock, wakeUps } = this.#context;
+    const { fair, ttlMs } = this.#call.options;
+    const wasListening = this.#inbox !== undefined && wakeUps.open;
+    try {
+      const budgetMs = Math.min(this.#call.leftMs(), ttlMs);
+      const grant = await this.#attempt.ask(fair ? "wait" : "barge", { budgetMs, lastsMs });
+      this.#answeredAt = instant(clock);
+      this.#latest = { wasAnswered: true, wasListening, endedAt: clock.now() };
+      return grant;
+    } catch (error) {
+      if (!this.#staysInQueue(error)) throw error;
+      this.#latest = { wasAnswered: false, wasListening, endedAt: clock.now() };
+      return undefined;
+    }
+  }
 
-export function timeout({ keeper }: WaitContext, attempt: Attempt): LockTimeoutError {
-  return timeoutOf(keeper, attempt.target.name, attempt.call.busy, attempt.waitedMs(), attempt.options);
-}
+  /** Whether to go on after a request without an answer. The waiter has its position, and the store keeps it for a while. */
+  #staysInQueue(error: unknown): boolean {
+    const call = this.#call;
+    if (!call.busy || !hasCode(error, "unavailable")) return false;
+    if (error instanceof MissedLeaseError || error instanceof UnacknowledgedError) return false;
+    const silentMs = elapsedMs(this.#context.clock, this.#answeredAt);
+    return call.leftMs() > 0 && call.pollsLeft() > 0 && silentMs < QUEUE_KEPT_MS;
+  }
 
-/** The error of a wait that was too short, with current numbers. */
-export function timeoutOf(
-  { leases }: Pick<LeaseKeeper, "leases">,
-  name: string,
-  busy: Omit<BusyAnswer, "retryInMs"> | undefined,
-  waitedMs: number,
-  { waitMs }: Pick<ParsedOptions, "waitMs">,
-): LockTimeoutError {
-  const own = [...leases].some(({ names }) => names.includes(name));
-  const { atMs = waitedMs, heldForMs = 0, freeInMs = 0, position = 0 } = busy ?? {};
-  const agoMs = waitedMs - atMs;
-  const now = {
-    waitedMs,
-    heldForMs: heldForMs + agoMs,
-    freeInMs: Math.max(freeInMs - agoMs, 0),
-    position,
-  };
-  return withCaller(new LockTimeoutError(name, now, adviceOf(own, waitMs, waitedMs)), {}) as LockTimeoutError;
+  /**
+   * Waits until the lock is reserved for this attempt, or until it is time to poll.
+   *
+   * @throws LockTimeoutError when the wait is over.
+   */
+  async #pause(): Promise<Reservation | undefined> {
+    const call = this.#call;
+    let pauseMs = this.#pauseAfterRequest();
+    for (;;) {
+      const wakeUp = await this.#inbox?.next(this.#polls.withinWait(pauseMs), call.options.signal);
+      if (wakeUp?.type === "granted") return wakeUp;
+      if (call.leftMs() <= 0) throw this.#timeoutError();
+      if (wakeUp?.type !== "first") break;
+      // This waiter is the first now, and watches the holder.
+      call.noteBusy({ ...(call.busy as BusyAnswer), freeInMs: wakeUp.freeInMs, position: 1 });
+      pauseMs = this.#polls.nextMs({ position: 1, freeInMs: wakeUp.freeInMs }, true);
+    }
+    // Without requests left, the waiter would never learn that its turn has passed.
+    if (call.pollsLeft() <= 0) throw this.#timeoutError();
+    return undefined;
+  }
+
+  #pauseAfterRequest(): number {
+    const { clock, wakeUps } = this.#context;
+    const { weight, capacity } = this.#attempt.target;
+    const { wasAnswered, wasListening, endedAt } = this.#latest;
+    const busy = this.#call.busy as BusyAnswer;
+    // The lock may have been reserved before the stream was open.
+    if (wakeUps.open && !wasListening && this.#call.pollsLeft() > 0) {
+      const position = weight === capacity ? busy.position : 1;
+      return unheardMs(this.#call.options.claimMs, position, clock.now() - endedAt);
+    }
+    return this.#polls.nextMs(wasAnswered ? busy : unanswered(busy), wakeUps.open);
+  }
+
+  /** Turns a reservation into a lease of the whole TTL. Returns `undefined` if the wait goes on. */
+  async #confirm(reservation: Reservation): Promise<Grant | undefined> {
+    const grant = this.#wholeLease(reservation);
+    if (grant) return grant;
+    // Forged or stale notifications must not cause more requests than the call may send.
+    if (this.#call.leftMs() <= 0 || this.#call.pollsLeft() < 0) throw this.#timeoutError();
+    const { claimMs, ttlMs } = this.#call.options;
+    return this.#ask(Math.min(claimMs, ttlMs));
+  }
+
+  /** A reservation that lasts for the whole TTL needs no confirmation, unless its notification was held up. */
+  #wholeLease({ fence, leaseMs, serverNow }: Reservation): Grant | undefined {
+    const { clock, serverClock } = this.#context;
+    const { claimMs, sendAcquire, ttlMs } = this.#call.options;
+    if (ttlMs > claimMs || leaseMs < ttlMs || sendAcquire) return undefined;
+    const deadline = serverClock.deadline(serverNow, ttlMs);
+    if (!deadline) return undefined;
+    const leftMs = remainingOf(clock, deadline);
+    // A confirmed lease would lack a round trip, too.
+    const minLeftMs = Math.max(ttlMs * WHOLE_SHARE - this.#attempt.roundTripMs, ttlMs / 2);
+    return leftMs >= minLeftMs ? { fence, owner: this.#attempt.claim.owner, deadline } : undefined;
+  }
+
+  #timeoutError(): Error {
+    return this.#call.timeoutError(this.#attempt.target.name);
+  }
 }

@@ -1,14 +1,15 @@
 import { expect, it } from "vitest";
 import { manualClock } from "../../../dev/testing/index.ts";
 import { instant, sleep } from "../clock.ts";
-import { createServerClock, createWakeUps } from "./wake-ups.ts";
+import { createServerClock } from "./server-clock.ts";
+import { WakeUps } from "./wake-ups.ts";
 
 // test/properties/wake-up-messages.test.ts checks the deadlines with any delays and clock faults.
 
 it("a stream that opens after it was closed is not open", async () => {
   const clock = manualClock();
   const late = sleep(clock, 500).then(() => ({ closed: Promise.resolve() }));
-  const wakeUps = createWakeUps(clock, () => late, "channel");
+  const wakeUps = new WakeUps(clock, () => late, "channel");
   const { close } = wakeUps.listen("nonce");
   const opened = wakeUps.ready();
   close();

@@ -1,219 +1,159 @@
-import {
-  atMost,
-  backgroundTimer,
-  type Clock,
-  type Deadline,
-  driftFree,
-  elapsedMs,
-  type Instant,
-  instant,
-  reliableMs,
-} from "../clock.ts";
+import { backgroundTimer, type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import type { InContext } from "../request-scope.ts";
 import type { Subscribe } from "../store/store.ts";
-
-/**
- * A notification. `granted`: the waiter has the lock. `first`: it is now the first in the queue. `lost`: something may
- * have changed without a notification, so the waiter must poll.
- */
-export type WakeUp =
-  | { readonly type: "granted"; readonly fence: number; readonly serverNow: number; readonly leaseMs: number }
-  | { readonly type: "first"; readonly freeInMs: number }
-  | { readonly type: "lost" };
-
-/** The notifications for one client's waiters. */
-export interface WakeUps {
-  /** Whether the subscription is open. */
-  readonly open: boolean;
-  /** Whether to try to open it: the store supports subscriptions and has not failed recently. */
-  readonly supported: boolean;
-  /** Opens the subscription unless it is open. Never rejects; check `open` afterwards. */
-  ready(): Promise<void>;
-  /** Collects the notifications with this nonce. */
-  listen(nonce: string): Inbox;
-}
+import { createInbox, type Inbox } from "./inbox.ts";
+import { decodeWakeUp, POLL } from "./wake-up.ts";
 
 /**
  * An unused stream is closed after this time, since it keeps a Node process alive. A client that holds a lock is likely
  * to wait again, so its stream stays open slightly longer.
  */
 const IDLE_MS = 50;
-const LONGEST_IDLE_MS = 500;
+const MAX_IDLE_MS = 500;
+/** How often to note that the process runs, while waiters use the stream. */
+const TICK_MS = 1000;
+/** Without a tick for so long, the process was frozen. Platforms drop its connections meanwhile, and do not tell it. */
+const FROZEN_MS = 2500;
 /** How long to poll only after the store has refused a subscription. */
 const RETRY_MS = 30_000;
 /** A stream that broke after less than this is reopened after a pause. */
 const STEADY_MS = 5000;
-const FIRST_PAUSE_MS = 250;
+const MIN_PAUSE_MS = 250;
 
-/**
- * One event stream for all waiters on a channel.
- *
- * @param isHolding whether the client has a lease.
- * @param shared the context of the stream, which must not belong to the first of its waiters.
- */
-export function createWakeUps(
-  clock: Clock,
-  subscribe: Subscribe | undefined,
-  channel: string,
-  isHolding: () => boolean = () => false,
-  shared: InContext = (work) => void work(),
-): WakeUps {
-  const inboxes = new Map<string, Inbox>();
-  let stream: AbortController | undefined;
-  let opening: Promise<void> | undefined;
-  let open = false;
-  let retryAt = Number.NEGATIVE_INFINITY;
-  let pauseMs = 0;
-  let idle: unknown;
+export interface WakeUpOptions {
+  /** Whether the client has a lease. */
+  readonly isHolding?: () => boolean;
+  /** The context of the stream, which must not belong to the first of its waiters. */
+  readonly shared?: InContext;
+}
 
-  function wakeAll(): void {
-    for (const inbox of inboxes.values()) inbox.put({ type: "lost" });
+/** One event stream for all waiters on a channel. */
+export class WakeUps {
+  readonly #clock: Clock;
+  readonly #subscribe: Subscribe | undefined;
+  readonly #channel: string;
+  readonly #options: WakeUpOptions;
+  readonly #inboxes = new Map<string, Inbox>();
+  /** Closes the stream that is open or opening. */
+  #stream: AbortController | undefined;
+  #opening: Promise<void> | undefined;
+  #isOpen = false;
+  #retryAt = Number.NEGATIVE_INFINITY;
+  #pauseMs = 0;
+  #timer: unknown;
+  #tickedAt: Instant | undefined;
+
+  constructor(clock: Clock, subscribe: Subscribe | undefined, channel: string, options: WakeUpOptions = {}) {
+    this.#clock = clock;
+    this.#subscribe = subscribe;
+    this.#channel = channel;
+    this.#options = options;
   }
 
-  function receive(message: string): void {
-    if (message === "ask") wakeAll();
-    // Newer versions may append fields. The first version appends "~" and more of the queue entry to the nonce.
-    const [type, nonceField = "", ...rest] = message.split(" ");
-    const [nonce = ""] = nonceField.split("~");
-    const inbox = inboxes.get(nonce);
-    // An unknown type comes from a newer version. It may matter to this waiter, so it polls.
-    if (type !== "granted" && type !== "first") {
-      inbox?.put({ type: "lost" });
-      return;
-    }
-    const numbers = rest.slice(0, type === "granted" ? 3 : 1);
-    const [a = 0, b = 0, c = 0] = numbers.map(Number);
-    if (!numbers.every((number) => /^\d{1,16}$/.test(number))) return;
-    // Ignore a forged or damaged message: a fencing token is a safe integer from 1.
-    if (type === "granted" && numbers.length === 3 && Number.isSafeInteger(a) && a > 0)
-      inbox?.put({ type, fence: a, serverNow: b, leaseMs: c });
-    if (type === "first" && numbers.length === 1) inbox?.put({ type, freeInMs: a });
+  /** Whether the subscription is open. */
+  get open(): boolean {
+    this.#closeIfFrozen();
+    return this.#isOpen;
   }
 
-  async function connect(): Promise<void> {
-    const controller = new AbortController();
-    stream = controller;
+  /** Whether to try to open it: the store supports subscriptions and has not failed recently. */
+  get supported(): boolean {
+    return this.#subscribe !== undefined && this.#clock.now() >= this.#retryAt;
+  }
+
+  /** Opens the subscription unless it is open. Never rejects; check `open` afterwards. */
+  async ready(): Promise<void> {
+    if (this.open) return;
+    this.#opening ??= this.#startConnecting();
+    await this.#opening;
+  }
+
+  /** Collects the notifications with this nonce. */
+  listen(nonce: string): Inbox {
+    this.#closeIfFrozen();
+    const inbox = createInbox(this.#clock, () => {
+      this.#inboxes.delete(nonce);
+      this.#tick();
+    });
+    this.#inboxes.set(nonce, inbox);
+    this.#tick();
+    return inbox;
+  }
+
+  #startConnecting(): Promise<void> {
+    const { shared = (work) => void work() } = this.#options;
+    const stream = new AbortController();
+    this.#stream = stream;
+    this.#tick();
+    return new Promise<void>((resolve) => shared(() => resolve(this.#connect(stream)))).finally(() => {
+      if (this.#stream === stream) this.#opening = undefined;
+    });
+  }
+
+  async #connect({ signal }: AbortController): Promise<void> {
     try {
-      const subscription = await subscribe?.(channel, receive, controller.signal);
-      if (!subscription || controller.signal.aborted) return;
-      open = true;
-      const openedAt = clock.now();
+      const subscription = await this.#subscribe?.(
+        this.#channel,
+        (message) => this.#receive(message),
+        signal,
+      );
+      if (!subscription || signal.aborted) return;
+      this.#isOpen = true;
+      const openedAt = this.#clock.now();
       void subscription.closed.then(() => {
-        if (stream === controller) open = false;
-        if (controller.signal.aborted) return;
-        // Reopen a stable stream at once, and others after growing pauses.
-        pauseMs =
-          clock.now() - openedAt > STEADY_MS ? 0 : Math.min(Math.max(pauseMs * 2, FIRST_PAUSE_MS), RETRY_MS);
-        retryAt = clock.now() + pauseMs;
-        wakeAll();
+        if (!signal.aborted) this.#onBroken(this.#clock.now() - openedAt);
       });
     } catch {
       // If this client closed the stream while it was opening, the store has not failed.
-      if (!controller.signal.aborted) retryAt = clock.now() + RETRY_MS;
+      if (!signal.aborted) this.#retryAt = this.#clock.now() + RETRY_MS;
     }
   }
 
-  function closeWhenIdle(idleMs = 0): void {
-    clock.clearTimeout(idle);
-    if (inboxes.size > 0 || !stream) return;
-    idle = backgroundTimer(
-      clock,
-      () => {
-        if (isHolding() && idleMs < LONGEST_IDLE_MS) return closeWhenIdle(idleMs + IDLE_MS);
-        open = false;
-        stream?.abort();
-        stream = undefined;
-      },
-      IDLE_MS,
-    );
+  #receive(message: string): void {
+    if (message === "ask") this.#wakeAll();
+    const { nonce, wakeUp } = decodeWakeUp(message);
+    if (wakeUp) this.#inboxes.get(nonce)?.put(wakeUp);
   }
 
-  return {
-    get open() {
-      return open;
-    },
-    get supported() {
-      return subscribe !== undefined && clock.now() >= retryAt;
-    },
-    async ready() {
-      if (open) return;
-      opening ??= new Promise<void>((resolve) => shared(() => resolve(connect()))).finally(() => {
-        opening = undefined;
-      });
-      await opening;
-    },
-    listen(nonce) {
-      const inbox = createInbox(clock, () => {
-        inboxes.delete(nonce);
-        closeWhenIdle();
-      });
-      inboxes.set(nonce, inbox);
-      clock.clearTimeout(idle);
-      return inbox;
-    },
-  };
-}
+  /** A stable stream is reopened at once, others after growing pauses. */
+  #onBroken(lastedMs: number): void {
+    this.#pauseMs = lastedMs > STEADY_MS ? 0 : Math.min(Math.max(this.#pauseMs * 2, MIN_PAUSE_MS), RETRY_MS);
+    this.#retryAt = this.#clock.now() + this.#pauseMs;
+    this.#close();
+    this.#wakeAll();
+  }
 
-/** An estimate of the server's clock, by the latest reply to this client. */
-export interface ServerClock {
-  /** Adds a reply: the server's clock showed `serverNow` at some moment after `sentAt`, when the request was sent. */
-  note(sentAt: Instant, serverNow: number): void;
-  /** The local deadline of a lease of `leaseMs` that was granted when the server's clock showed `grantedAt`. */
-  deadline(grantedAt: number, leaseMs: number): Deadline | undefined;
-}
+  /** Notes that the process runs, and closes the stream once it has been unused for long enough. */
+  #tick(idleMs = 0): void {
+    const clock = this.#clock;
+    this.#closeIfFrozen();
+    clock.clearTimeout(this.#timer);
+    if (!this.#stream) return;
+    this.#tickedAt = instant(clock);
+    const maxIdleMs = this.#options.isHolding?.() ? MAX_IDLE_MS : IDLE_MS;
+    if (this.#inboxes.size > 0) this.#timer = backgroundTimer(clock, () => this.#tick(), TICK_MS);
+    else if (idleMs < maxIdleMs)
+      this.#timer = backgroundTimer(clock, () => this.#tick(idleMs + IDLE_MS), IDLE_MS);
+    else this.#close();
+  }
 
-/**
- * A notification says when the lock was granted by the server's clock. To convert that to the local clock, take a reply
- * with the server's time: the server read `serverNow` no earlier than `sentAt`. So the grant happened no earlier than
- * `sentAt` + (`grantedAt` − `serverNow`) − drift. A lease that counts from there cannot outlast the one on the server,
- * however late the notification arrives.
- *
- * If the server's clock jumps ahead, the result would be in the future, so it is limited to the time when the
- * notification arrived.
- */
-export function createServerClock(clock: Clock): ServerClock {
-  let latest: { readonly sentAt: Instant; readonly serverNow: number } | undefined;
-  return {
-    note(sentAt, serverNow) {
-      latest = { sentAt, serverNow };
-    },
-    deadline(grantedAt, leaseMs) {
-      if (!latest) return undefined;
-      const { sentAt, serverNow } = latest;
-      const sinceMs = grantedAt - serverNow;
-      // If the grant is older than the reply, count back, and assume that the server's clock was slow.
-      const laterMs = sinceMs >= 0 ? driftFree(sinceMs) : 2 * sinceMs - driftFree(sinceMs);
-      const granted = { now: sentAt.now + laterMs, wall: sentAt.wall + laterMs };
-      const from = elapsedMs(clock, granted) < 0 ? instant(clock) : granted;
-      return { from, ms: reliableMs(leaseMs) };
-    },
-  };
-}
+  #closeIfFrozen(): void {
+    if (!this.#tickedAt || elapsedMs(this.#clock, this.#tickedAt) < FROZEN_MS) return;
+    this.#close();
+    this.#wakeAll();
+  }
 
-/** The notifications of one waiter, in order of arrival. */
-export interface Inbox {
-  put(wakeUp: WakeUp): void;
-  /** The next notification, or undefined after `ms`. Rejects with the signal's reason. */
-  next(ms: number, signal: AbortSignal | undefined): Promise<WakeUp | undefined>;
-  close(): void;
-}
+  #close(): void {
+    const stream = this.#stream;
+    this.#clock.clearTimeout(this.#timer);
+    this.#stream = undefined;
+    this.#opening = undefined;
+    this.#tickedAt = undefined;
+    this.#isOpen = false;
+    stream?.abort();
+  }
 
-function createInbox(clock: Clock, close: () => void): Inbox {
-  const unread: WakeUp[] = [];
-  let onArrival = () => {};
-  return {
-    put(wakeUp) {
-      unread.push(wakeUp);
-      onArrival();
-    },
-    async next(ms, signal) {
-      const arrival = new Promise<void>((resolve) => {
-        onArrival = resolve;
-      });
-      if (unread.length > 0) onArrival();
-      await atMost(clock, ms, arrival, signal);
-      return unread.shift();
-    },
-    close,
-  };
+  #wakeAll(): void {
+    for (const inbox of this.#inboxes.values()) inbox.put(POLL);
+  }
 }

@@ -18,7 +18,7 @@ function isUpstash({ host }: Connection): boolean {
 export function tcpStore(connection: Connection, options: StoreTiming): Store {
   const { maker, openSubscriber, sendTogether } = connection;
   checkPrefix(connection);
-  const overConnection = createStore(
+  const store = createStore(
     {
       maker,
       check() {
@@ -58,7 +58,6 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
   );
   if (options.acks && typeof sendTogether === "string")
     throw new HoldfastError("invalid-argument", `${maker}: this client cannot use acks: ${sendTogether}`);
-  const store: Store = { ...overConnection, staysOpen: true };
   if (!connection.isCluster) return store;
   return {
     ...store,

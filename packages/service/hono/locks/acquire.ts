@@ -240,8 +240,8 @@ async function acquireInTurn(
   try {
     const lease = (await unlessStopping(c, acquiring)) as HeldLease;
     const remainingMs = lease.remainingMs();
-    // Otherwise the SDK would renew it here, past the end that the client is told.
-    lease.handOver();
+    // The caller of the service holds it from here on.
+    lease.leaseState.finish();
     return {
       rows: rowsOf(request, lease),
       claim: { attempt: lease.toJSON().attemptId, owner: ownerOf(lease) },

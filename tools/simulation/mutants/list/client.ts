@@ -52,42 +52,31 @@ export const CLIENT: Mistakes = {
       faults: ["flush-scripts"],
     },
   },
-  "lease/held-lease.ts": {
-    "release-not-asked": {
-      what: "A release answers from the client's own state and informs the server later.",
-      find: "(await this.#keeper.release(this));",
-      replace: "this.leftMs() > 0;\n    this.#keeper.releaseLater(this);",
-    },
+  "lease/lease-state.ts": {
     "loss-not-told-at-the-deadline": {
       what: "The signal aborts only when the lease is read, not by itself.",
-      find: "    this.#timer.set();\n  }\n\n  get expiresAt",
-      replace: "  }\n\n  get expiresAt",
+      find: "    this.#timer.set();\n  }\n\n  get terms",
+      replace: "  }\n\n  get terms",
+    },
+    "renewal-past-the-hold": {
+      what: "The last renewal asks for a whole TTL, beyond maxHoldMs.",
+      find: "if (!this.maxHold) return ttlMs;",
+      replace: "if (this) return ttlMs;",
+      faults: [],
     },
   },
   "lease/extend.ts": {
     "renewal-from-the-reply": {
       what: "A renewed lease counts from the arrival of the answer.",
-      find: "const remaining = await commands.extend(rows, { ...options, onSend });",
-      replace: "const remaining = await commands.extend(rows, { ...options, onSend }).finally(onSend);",
+      find: "const remaining = await commands.extend(portion, { ...options, onSend });",
+      replace: "const remaining = await commands.extend(portion, { ...options, onSend }).finally(onSend);",
     },
   },
   "lease/renewal.ts": {
-    "claim-not-confirmed": {
-      what: "A grant from the queue is never confirmed, so it ends with its claim window.",
-      find: "else if (lease.spanMs < wholeMs * WHOLE) new Renewal(keeper, lease, wholeMs, true).wait();",
-      replace: "",
-      faults: [],
-    },
     "renewal-without-an-end": {
       what: "Renewal goes on after maxHoldMs.",
-      find: "new Renewal(keeper, lease, maxHoldMs, false)",
-      replace: "new Renewal(keeper, lease, maxHoldMs * 1000, false)",
-    },
-    "renewal-past-the-hold": {
-      what: "The last renewal asks for a whole TTL, beyond maxHoldMs.",
-      find: "return this.#isOnce ? ttlMs : Math.max(Math.min(ttlMs, Math.floor(this.#holdMs())), 1);",
-      replace: "return ttlMs;",
-      faults: [],
+      find: "ms: maxHoldMs }",
+      replace: "ms: maxHoldMs * 1000 }",
     },
     "renewal-when-it-is-over": {
       what: "A lease is renewed only when it expires.",
@@ -96,14 +85,27 @@ export const CLIENT: Mistakes = {
       faults: [],
     },
   },
-  "lease/keeper.ts": {
+  "lease/release.ts": {
+    "release-not-asked": {
+      what: "A release answers from the client's own state and informs the server later.",
+      find: "await sendRelease(keeper, lease, plainRelease(keeper, lease))",
+      replace: '(void releaseLater(keeper, lease), lease.leftMs() > 0 ? "released" : "expired")',
+    },
     "release-not-repeated": {
       what: "An unanswered or rejected release is not repeated.",
-      find: "      if (mayBeTemporary(error)) void this.releaseLater(lease);\n",
+      find: "    if (mayBeTemporary(error)) void releaseLater(keeper, lease);\n",
       replace: "",
       primitive: "mutex",
       faults: ["out-of-memory", "lose-reply"],
       seed: 228,
+    },
+  },
+  "lease/convert.ts": {
+    "refused-upgrade-is-taken-for-one": {
+      what: "A reader whose upgrade was refused believes that it is the writer.",
+      find: "  return reply.status;",
+      replace: '  return "converted";',
+      primitive: "rw",
     },
   },
   "lease/clean-up.ts": {
@@ -124,90 +126,100 @@ export const CLIENT: Mistakes = {
   "queue/attempt.ts": {
     "new-attempt-for-each-request": {
       what: "Each request of a wait has a new attempt id.",
-      find: "reply = await commands.acquire(target, claim, this.terms, acquireMode,",
-      replace:
-        "reply = await commands.acquire(target, { ...claim, attempt: token(clock) }, this.terms, acquireMode,",
+      find: "reply = await send(target, claim, this.terms,",
+      replace: "reply = await send(target, { ...claim, attempt: token(clock) }, this.terms,",
     },
     "new-nonce-for-each-request": {
       what: "Each request of a wait has a new nonce, and so becomes another queue entry.",
-      find: "reply = await commands.acquire(target, claim, this.terms, acquireMode,",
-      replace:
-        "reply = await commands.acquire(target, claim, { ...this.terms, nonce: token(clock) }, acquireMode,",
+      find: "reply = await send(target, claim, this.terms,",
+      replace: "reply = await send(target, claim, { ...this.terms, nonce: token(clock) },",
     },
     "unknown-not-taken-back": {
       what: "An unanswered acquire is not withdrawn.",
-      find: `    this.#isOpen ||= executed || sent > 1 || (sent === 1 && (code === "unavailable" || code === "aborted"));`,
-      replace: "",
+      find: "if (wasExecuted || sent.length > 1 || (sent.length === 1 && isUnanswered))",
+      replace: "if (false)",
     },
     "deadline-from-the-reply": {
       what: "A lease counts from the arrival of the answer.",
-      find: "return this.#grantOf(reply, sentAt);",
-      replace: "return this.#grantOf(reply, instant(clock));",
+      find: "ttlMs, sentAt, remainingMs };",
+      replace: "ttlMs, sentAt: instant(clock), remainingMs };",
     },
     "server-clock-read-at-the-reply": {
       what: "The server's clock is estimated from the arrival of the answer.",
       find: "serverClock.note(sentAt, reply.serverNow);",
       replace: "serverClock.note(instant(clock), reply.serverNow);",
     },
+  },
+  "queue/grant.ts": {
     "late-reply-is-a-grant": {
       what: "An answer that arrives after the lease has expired counts as a grant.",
-      find: "    if (remainingOf(this.#context.clock, deadline) <= 0) {",
-      replace: "    if (false) {",
+      find: "if (remainingOf(clock, deadline) <= 0)",
+      replace: "if (false)",
     },
   },
   "queue/wait.ts": {
+    "claim-not-confirmed": {
+      what: "A reservation is handed out as the lease, which then ends with its claim window.",
+      find: "    const grant = this.#wholeLease(reservation);",
+      replace: `    const { fence, leaseMs, serverNow } = reservation;
+    const deadline = this.#context.serverClock.deadline(serverNow, leaseMs);
+    const grant = deadline && { fence, owner: this.#attempt.claim.owner, deadline };`,
+      faults: [],
+    },
     "claim-relied-on-for-the-ttl": {
       what: "A wake-up counts as a grant for the whole TTL.",
-      find: "const leaseMs = Math.min(wakeUp.leaseMs, options.ttlMs, options.claimMs);",
-      replace: "const leaseMs = options.ttlMs;",
+      find: "if (ttlMs > claimMs || leaseMs < ttlMs || sendAcquire) return undefined;",
+      replace: "",
     },
     "late-wake-up-is-a-grant": {
       what: "A wake-up that arrives after its claim window counts as a grant.",
-      find: "if (deadline && remainingOf(clock, deadline) > leaseMs * LEAST_LEFT)",
-      replace: "if (deadline)",
+      find: "return leftMs >= minLeftMs ?",
+      replace: "return deadline ?",
     },
     "no-look-after-listening": {
       what: "Grants during the opening of the stream are missed.",
-      find: "wakeUps.open && !listened && attempt.pollsLeft() > 0",
+      find: "wakeUps.open && !wasListening && this.#call.pollsLeft() > 0",
       replace: "false",
       faults: [],
     },
   },
-  "queue/wake-ups.ts": {
+  "queue/server-clock.ts": {
     "grant-counted-from-its-wake-up": {
       what: "A grant from the queue counts from the arrival of the wake-up.",
       find: "const from = elapsedMs(clock, granted) < 0 ? instant(clock) : granted;",
       replace: "const from = instant(clock);",
     },
+  },
+  "queue/wake-ups.ts": {
     "nonce-not-checked": {
       what: "A wake-up is given to any waiter of the client.",
-      find: "const inbox = inboxes.get(nonce);",
-      replace: "const inbox = [...inboxes.values()][0];",
+      find: "this.#inboxes.get(nonce)?.put(wakeUp);",
+      replace: "[...this.#inboxes.values()][0]?.put(wakeUp);",
     },
     "broken-stream-not-looked-into": {
       what: "After a broken stream, nobody checks for missed wake-ups.",
-      find: "        retryAt = clock.now() + pauseMs;\n        wakeAll();",
-      replace: "        retryAt = clock.now() + pauseMs;",
+      find: "+ this.#pauseMs;\n    this.#close();\n    this.#wakeAll();",
+      replace: "+ this.#pauseMs;\n    this.#close();",
       faults: ["cut-stream"],
     },
     "broken-stream-taken-for-open": {
       what: "A broken stream counts as open.",
-      find: "        if (stream === controller) open = false;\n",
-      replace: "",
+      find: "+ this.#pauseMs;\n    this.#close();",
+      replace: "+ this.#pauseMs;",
       faults: ["cut-stream"],
     },
   },
   "kinds/acquire-all.ts": {
     "unknown-of-several-names-not-taken-back": {
       what: "An unanswered acquire of several names is not withdrawn.",
-      find: "      if (open > 0) cancel(context, all, claim, terms);\n",
+      find: "    if (this.#openRequests > 0) this.#cancelRequests();\n",
       replace: "",
       primitive: "many",
       seed: 210,
     },
     "partial-leases-kept": {
       what: "If one of several names cannot be acquired, the others stay locked.",
-      find: "      if (lease) await leave(lease);\n",
+      find: "    await this.#lease?.leave();\n",
       replace: "",
       primitive: "many",
     },
@@ -216,14 +228,6 @@ export const CLIENT: Mistakes = {
       find: "return [...new Set<string>(names)].sort();",
       replace: "return [...new Set<string>(names)];",
       primitive: "many",
-    },
-  },
-  "kinds/read-write.ts": {
-    "refused-upgrade-is-taken-for-one": {
-      what: "A reader whose upgrade was refused believes that it is the writer.",
-      find: 'return reply.status !== "refused";',
-      replace: "return true;",
-      primitive: "rw",
     },
   },
 };

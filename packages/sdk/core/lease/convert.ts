@@ -1,0 +1,73 @@
+import type { LockCommands } from "../commands/lock-commands.ts";
+import { HoldfastError } from "../errors.ts";
+import { READ_WRITE_CAPACITY } from "../limits.ts";
+import type { RunOptions } from "../store/store.ts";
+import type { LeaseMode } from "../values.ts";
+import type { LeaseState } from "./lease-state.ts";
+
+export type SendConvert = LockCommands["convert"];
+
+/** How much of a read/write lock a lease takes. */
+export const MODE_WEIGHTS: Readonly<Record<LeaseMode, number>> = {
+  shared: 1,
+  exclusive: READ_WRITE_CAPACITY,
+};
+
+/**
+ * Turns a lease of a read/write lock into a read or a write lease, after the conversions that were called before.
+ *
+ * @throws HoldfastError `refused` if there are other readers; LockLostError.
+ */
+export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
+  return lease.inTurn(async () => {
+    await readMode(send, lease, { budgetMs: lease.budgetMs() });
+    // A conversion without an answer may have changed the fencing token. Repeating it returns the current one.
+    const unanswered = lease.unansweredConversion;
+    if (unanswered !== undefined && unanswered !== mode) await sendConversion(send, lease, unanswered);
+    const status = await sendConversion(send, lease, mode);
+    if (status === "refused")
+      throw new HoldfastError(
+        "refused",
+        `${JSON.stringify(lease.name)} has other readers, or the lock-delay of one. Try again later, or release the ` +
+          "read lease and wait for a write lease.",
+      );
+  });
+}
+
+async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<string> {
+  lease.checkHeld();
+  const { name, fence } = lease;
+  const weight = MODE_WEIGHTS[mode];
+  // Other readers may join as soon as the request arrives, so the lease must no longer count as exclusive.
+  if (mode === "shared") lease.recordMode(mode, weight, fence);
+  lease.unansweredConversion = mode;
+  const reply = await send(name, lease.terms.claim, fence, mode, weight, { budgetMs: lease.budgetMs() });
+  lease.unansweredConversion = undefined;
+  if (reply.status === "converted") lease.recordMode(mode, weight, reply.fence);
+  if (reply.status === "lost") lease.lose("taken");
+  return reply.status;
+}
+
+/** Asks the store for the mode and the fencing token of an adopted lease, whose JSON may be older than a conversion. */
+export function learnMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
+  return lease.inTurn(() => readMode(send, lease, options));
+}
+
+/**
+ * The store takes a conversion from an earlier fencing token for a repetition. It changes nothing, and returns the
+ * current token if the lease has the given mode.
+ */
+async function readMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
+  if (lease.isModeKnown) return;
+  const { claim, mode: modeInJson } = lease.terms;
+  const earlierFence = lease.fence - 1;
+  const otherMode = modeInJson === "shared" ? "exclusive" : "shared";
+  for (const mode of [modeInJson, otherMode] as const) {
+    const reply = await send(lease.name, claim, earlierFence, mode, MODE_WEIGHTS[mode], options);
+    if (reply.status !== "converted") continue;
+    lease.recordMode(mode, MODE_WEIGHTS[mode], reply.fence);
+    lease.isModeKnown = true;
+    return;
+  }
+  lease.lose("taken");
+}

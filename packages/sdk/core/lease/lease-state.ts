@@ -1,0 +1,181 @@
+import {
+  type Clock,
+  type Deadline,
+  elapsedMs,
+  type Instant,
+  instant,
+  reliableMs,
+  remainingOf,
+} from "../clock.ts";
+import { invalid, LockLostError, type LossReason } from "../errors.ts";
+import type { Emit } from "../events.ts";
+import type { LeaseMode } from "../values.ts";
+import { LeaseTimer } from "./lease-timer.ts";
+import type { LeaseTerms } from "./terms.ts";
+
+/** Where a lease comes from: a reply of the store, or the JSON of another process. */
+export type LeaseOrigin = "granted" | "adopted";
+
+/**
+ * What a client knows about one lease. There is one of these for each lease; the objects that callers get are views of
+ * it. It sends nothing: `extend.ts`, `convert.ts` and `release.ts` do, and record here what the store answered.
+ */
+export class LeaseState {
+  /** Set once its JSON was taken. Another process may rely on the lease from then on. */
+  isHandedOver = false;
+  /** False for an adopted lease of a read/write lock until the store has answered: it may have been converted since. */
+  isModeKnown: boolean;
+  /** The mode of a conversion that got no answer. The store may have carried it out, or may still do so. */
+  unansweredConversion: LeaseMode | undefined;
+  /** Set while a release is on its way that has not ended the lease here. */
+  isReleasing = false;
+  /** The limit of a renewed lease. `isReached`: the latest extension lasts until the limit. */
+  maxHold: { readonly deadline: Deadline; isReached: boolean } | undefined;
+
+  readonly #clock: Clock;
+  readonly #emit: Emit;
+  readonly #since: Instant;
+  readonly #timer: LeaseTimer;
+  readonly #endListeners: (() => void)[] = [];
+  #terms: LeaseTerms;
+  #deadline: Deadline;
+  #isConfirmed: boolean;
+  #end: LossReason | "released" | undefined;
+  #latestOperation: Promise<unknown> = Promise.resolve();
+
+  constructor(clock: Clock, emit: Emit, terms: LeaseTerms, deadline: Deadline, origin: LeaseOrigin) {
+    this.#clock = clock;
+    this.#emit = emit;
+    this.#since = instant(clock);
+    this.#terms = terms;
+    this.#deadline = deadline;
+    this.#isConfirmed = origin === "granted";
+    this.isModeKnown = origin === "granted" || terms.kind !== "readwrite";
+    this.#timer = new LeaseTimer(clock, { dueInMs: () => this.leftMs(), onTimer: () => this.expireIfDue() });
+    this.#timer.set();
+  }
+
+  get terms(): LeaseTerms {
+    return this.#terms;
+  }
+
+  /** The first of its names. */
+  get name(): string {
+    return this.#terms.names[0] ?? "";
+  }
+
+  get fence(): number {
+    return Math.max(...this.#terms.fences);
+  }
+
+  /** The end of the lease, from the request that granted or last extended it. */
+  get deadline(): Deadline {
+    return this.#deadline;
+  }
+
+  /** False for an adopted lease until the store has extended it, since its expiry is by another process's clock. */
+  get isConfirmed(): boolean {
+    return this.#isConfirmed;
+  }
+
+  get hasEnded(): boolean {
+    this.expireIfDue();
+    return this.#end !== undefined;
+  }
+
+  /** Why the lease ended, if that was not by a release. */
+  get loss(): LossReason | undefined {
+    this.expireIfDue();
+    return this.#end === "released" ? undefined : this.#end;
+  }
+
+  /** The time until the deadline, even if the holder may not rely on it. */
+  leftMs(): number {
+    return remainingOf(this.#clock, this.#deadline);
+  }
+
+  /** The time limit of a request about this lease: its own remaining time. */
+  budgetMs(): number {
+    return this.#isConfirmed ? Math.max(this.leftMs(), 0) : this.#terms.ttlMs;
+  }
+
+  heldMs(): number {
+    return elapsedMs(this.#clock, this.#since);
+  }
+
+  /** Shortens an extension that would outlast `maxHoldMs`. */
+  allowedTtlMs(ttlMs: number): number {
+    if (!this.maxHold) return ttlMs;
+    return Math.max(Math.min(ttlMs, Math.floor(remainingOf(this.#clock, this.maxHold.deadline))), 1);
+  }
+
+  /** Runs an operation after the earlier ones have settled, so that a late reply cannot undo a later change. */
+  inTurn<T>(operation: () => Promise<T>): Promise<T> {
+    const result = this.#latestOperation.then(operation);
+    this.#latestOperation = result.catch(() => {});
+    return result;
+  }
+
+  /** Records the remaining time from the reply to a request that was sent at `sentAt`. 0: the store has no such lease. */
+  recordRemaining(sentAt: Instant, remainingMs: number): void {
+    // After a suspension, the lease may have expired by the local clocks before any timer fired. It stays lost then.
+    if (this.#isConfirmed) this.expireIfDue();
+    if (this.#end) return;
+    if (remainingMs === 0) {
+      if (!this.isReleasing) this.lose(this.leftMs() > 0 ? "taken" : "expired");
+      return;
+    }
+    const deadline = { from: sentAt, ms: reliableMs(remainingMs) };
+    if (!this.#isConfirmed || remainingOf(this.#clock, deadline) > this.leftMs()) this.#deadline = deadline;
+    this.#isConfirmed = true;
+    this.#timer.set();
+  }
+
+  /** Records the mode of a lease of a read/write lock, with its weight and fencing token. */
+  recordMode(mode: LeaseMode, weight: number, fence: number): void {
+    this.#terms = { ...this.#terms, mode, weight, fences: [fence] };
+  }
+
+  /** Called before each access, since timers fire late after a process was frozen. */
+  expireIfDue(): void {
+    if (this.#end || this.leftMs() > 0) return;
+    this.lose(this.maxHold?.isReached ? "max-hold" : "expired");
+  }
+
+  lose(reason: LossReason): void {
+    if (this.#end) return;
+    this.#end = reason;
+    this.#emit?.({ type: "lost", name: this.name, fence: this.fence, reason, heldMs: this.heldMs() });
+    this.#notifyEnd();
+  }
+
+  /** Ends the lease without a loss: it is released, or something else continues it. */
+  finish(): void {
+    if (this.#end) return;
+    this.#end = "released";
+    this.#notifyEnd();
+  }
+
+  /** Calls `listener` once, when the lease is released or lost; at once if it has ended. */
+  onEnd(listener: () => void): void {
+    if (this.#end) listener();
+    else this.#endListeners.push(listener);
+  }
+
+  /** Keeps a Node process alive until the lease ends, or the returned function is called. */
+  keepAlive(): () => void {
+    return this.#timer.keepAlive();
+  }
+
+  /** @throws LockLostError if the lease is lost, HoldfastError `invalid-argument` if it was released. */
+  checkHeld(): void {
+    const { loss } = this;
+    if (loss) throw new LockLostError(this.name, this.fence, loss);
+    if (this.#end) throw invalid(`the lease on ${JSON.stringify(this.name)} was released; acquire again.`);
+  }
+
+  #notifyEnd(): void {
+    this.#timer.clear();
+    for (const listener of this.#endListeners.splice(0)) listener();
+  }
+}

@@ -1,0 +1,90 @@
+import { attemptMs, elapsedMs, instant } from "../clock.ts";
+import { withLock } from "../errors.ts";
+import type { RunOptions } from "../store/store.ts";
+import type { ReleaseOutcome } from "../values.ts";
+import { mayBeTemporary } from "./clean-up.ts";
+import type { LeaseKeeper } from "./keeper.ts";
+import type { LeaseState } from "./lease-state.ts";
+
+/** Sends a request that releases a lease. Returns whether the lease was still held. */
+export type SendRelease = (options: RunOptions) => Promise<boolean>;
+
+/** The least time limit of a release. It may exceed the lease, since the answer says how the lease ended. */
+const MIN_RELEASE_BUDGET_MS = 5000;
+
+/**
+ * Ends a lease for its holder, then on the server.
+ *
+ * @throws the store's error. If that may be temporary, releasing goes on in the background.
+ */
+export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<ReleaseOutcome> {
+  const { loss } = lease;
+  if (loss) {
+    // An expired lease lasts slightly longer on the server. If one of several names was taken, the others are still held.
+    if (loss !== "taken" || lease.terms.names.length > 1) void releaseLater(keeper, lease);
+    return report(keeper, lease, loss === "taken" ? "lost" : "expired");
+  }
+  lease.finish();
+  try {
+    return report(keeper, lease, await sendRelease(keeper, lease, plainRelease(keeper, lease)));
+  } catch (error) {
+    if (mayBeTemporary(error)) void releaseLater(keeper, lease);
+    throw error;
+  }
+}
+
+/**
+ * Releases a lease by a request that does more than that. The request is sent even if the lease is lost, so that the
+ * store decides. If it fails, the lease goes on as before.
+ */
+export async function releaseWith(
+  keeper: LeaseKeeper,
+  lease: LeaseState,
+  send: SendRelease,
+): Promise<ReleaseOutcome> {
+  lease.isReleasing = true;
+  try {
+    const outcome = await sendRelease(keeper, lease, send);
+    lease.finish();
+    return report(keeper, lease, outcome);
+  } finally {
+    lease.isReleasing = false;
+  }
+}
+
+/** Releases a lease in the background. Resolves when it is released, or has expired. */
+export function releaseLater(keeper: LeaseKeeper, lease: LeaseState): Promise<void> {
+  const { claim, names, ttlMs } = lease.terms;
+  const leftovers = names.map((name) => ({ name, claim }));
+  return keeper.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), leftovers, plainRelease(keeper, lease));
+}
+
+function plainRelease({ commands }: LeaseKeeper, { terms }: LeaseState): SendRelease {
+  const rows = terms.names.map((name, i) => ({ name, fence: terms.fences[i] ?? 0 }));
+  return (options) => commands.release(rows, terms.claim, options);
+}
+
+async function sendRelease(
+  keeper: LeaseKeeper,
+  lease: LeaseState,
+  send: SendRelease,
+): Promise<ReleaseOutcome> {
+  const { clock, emit } = keeper;
+  const started = instant(clock);
+  const budgetMs = Math.max(lease.budgetMs(), MIN_RELEASE_BUDGET_MS);
+  keeper.openReleases++;
+  try {
+    if (await send({ budgetMs, attemptMs: attemptMs(budgetMs) })) return "released";
+    return lease.leftMs() > 0 ? "lost" : "expired";
+  } catch (error) {
+    emit?.({ type: "unknown", name: lease.name, during: "release", durationMs: elapsedMs(clock, started) });
+    throw withLock(error, lease.terms.names);
+  } finally {
+    keeper.openReleases--;
+  }
+}
+
+function report({ emit }: LeaseKeeper, lease: LeaseState, outcome: ReleaseOutcome): ReleaseOutcome {
+  emit?.({ type: "released", name: lease.name, fence: lease.fence, outcome, heldMs: lease.heldMs() });
+  return outcome;
+}

@@ -1,0 +1,131 @@
+import { HoldfastError } from "../errors.ts";
+import type { Background } from "./clean-up.ts";
+import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendAnswer } from "./extend.ts";
+import { type BatchState, MAX_BATCH_NAMES, type Task } from "./lane.ts";
+import type { LeaseState } from "./lease-state.ts";
+import { Renewal } from "./renewal.ts";
+import type { Scheduler } from "./scheduler.ts";
+
+/** A request also includes leases that will be due within this share of their duration. */
+const EARLY_SHARE = 1 / 4;
+const RESEND_SHARE = 1 / 4;
+const MIN_RESEND_MS = 500;
+/** The time limit of a request that is sent while an earlier one is still open. Workers have six connections. */
+const RESENT_BUDGET_MS = 2000;
+
+/**
+ * When a renewal without an answer is sent again. There are few requests while there is time, and two a second at the
+ * end: so a lease survives every outage that ends a second and a round trip before it does.
+ */
+export function resendAfterMs(leftMs: number): number {
+  return Math.max(leftMs * RESEND_SHARE, MIN_RESEND_MS);
+}
+
+interface RenewalTask extends Task {
+  readonly renewal: Renewal;
+  /** Resolves the promise that keeps a serverless function alive. */
+  readonly letExit: () => void;
+}
+
+/** Renews the leases of one client, many in one request. */
+export class Renewer {
+  readonly #context: ExtendContext & { readonly background: Background };
+  readonly #scheduler: Scheduler;
+  readonly #tasks = new Set<RenewalTask>();
+
+  constructor(context: ExtendContext & { readonly background: Background }, scheduler: Scheduler) {
+    this.#context = context;
+    this.#scheduler = scheduler;
+  }
+
+  /** Renews the lease until it ends. After `maxHoldMs` it is lost, and `onLimit` is called to release it. */
+  start(lease: LeaseState, maxHoldMs: number, onLimit: () => void): void {
+    const { clock, background } = this.#context;
+    const renewal = new Renewal(clock, lease, maxHoldMs, {
+      onDue: () => this.#requestDue(task),
+      onLimit() {
+        lease.lose("max-hold");
+        onLimit();
+      },
+    });
+    let letExit = () => {};
+    background(
+      new Promise<void>((resolve) => {
+        letExit = resolve;
+      }),
+    );
+    const task: RenewalTask = {
+      renewal,
+      letExit,
+      names: lease.terms.names,
+      inContext: renewal.inContext,
+      leftMs: () => (lease.hasEnded ? 0 : lease.leftMs()),
+      resendAfterMs: () => resendAfterMs(lease.leftMs()),
+      expire: () => this.#stop(task),
+      send: this.#send,
+    };
+    this.#tasks.add(task);
+    lease.onEnd(task.expire);
+  }
+
+  /** Ends all renewals, but not their leases. */
+  stopAll(): void {
+    for (const task of this.#tasks) this.#stop(task);
+  }
+
+  #stop(task: RenewalTask): void {
+    task.renewal.stop();
+    this.#tasks.delete(task);
+    this.#scheduler.delete(task);
+    task.letExit();
+  }
+
+  /** Requests a renewal together with all others that are due, and with those that will be soon if there is room. */
+  #requestDue(first: RenewalTask): void {
+    let names = 0;
+    for (const task of [first, ...this.#tasks]) {
+      const { renewal } = task;
+      const earlyMs = names < MAX_BATCH_NAMES ? renewal.spanMs * EARLY_SHARE : 0;
+      if (renewal.dueInMs() > earlyMs) continue;
+      names += task.names.length;
+      renewal.requested();
+      // To the end of the set, so that the others come first the next time.
+      this.#tasks.delete(task);
+      this.#tasks.add(task);
+      this.#scheduler.add(task);
+    }
+  }
+
+  readonly #send = async (
+    tasks: readonly RenewalTask[],
+    { isResent }: BatchState,
+  ): Promise<readonly unknown[]> => {
+    const extensions = tasks.map(({ renewal: { lease } }) => ({
+      lease,
+      ttlMs: lease.allowedTtlMs(lease.terms.ttlMs),
+    }));
+    const longestMs = Math.max(...extensions.map(({ lease }) => lease.budgetMs()));
+    const answers = await sendExtensions(this.#context, extensions, {
+      background: true,
+      budgetMs: isResent ? Math.min(longestMs, RESENT_BUDGET_MS) : longestMs,
+      // The scheduler retries, since it knows what is most urgent.
+      retryWhile: () => false,
+    });
+    for (const [i, { renewal }] of tasks.entries()) {
+      const answer = answers[i] as TimedExtendAnswer;
+      // If several leases were refused, one of them may be the cause. Their outcome is known after the retry.
+      if (tasks.length > 1 && isRefusal(answer.error)) continue;
+      renewal.inContext(() => this.#apply(renewal, answer, extensions[i]?.ttlMs ?? 0));
+    }
+    return answers.map(({ error }) => error);
+  };
+
+  #apply(renewal: Renewal, answer: TimedExtendAnswer, ttlMs: number): void {
+    applyExtension(this.#context.emit, renewal.lease, answer);
+    if (answer.error === undefined) renewal.renewed(ttlMs);
+  }
+}
+
+function isRefusal(error: unknown): boolean {
+  return error instanceof HoldfastError && error.code !== "unavailable";
+}

@@ -1,0 +1,86 @@
+import { elapsedMs, type Instant, instant } from "../clock.ts";
+import type { Busy } from "../commands/replies.ts";
+import { adviceOf, LockTimeoutError, withCaller } from "../errors.ts";
+import type { ParsedOptions } from "../lease/options.ts";
+import type { WaitContext } from "./context.ts";
+
+/** What the store last said about a busy name. */
+export interface BusyAnswer extends Busy {
+  readonly name: string;
+  /** From 1; 0 if the caller is not in the queue. */
+  readonly position: number;
+  /** When to ask again, from a store that has no queue. */
+  readonly retryInMs?: number | undefined;
+}
+
+/** One call of `acquire`: its time, its requests and what it knows about the lock. It may take several attempts. */
+export class Call {
+  readonly options: ParsedOptions;
+  started: Instant;
+  /** The requests that it has sent. */
+  requests = 0;
+  readonly #context: WaitContext;
+  #busy: BusyAnswer | undefined;
+  /** When that was answered, in milliseconds since the start of the call. */
+  #busyAtMs = 0;
+
+  constructor(context: WaitContext, options: ParsedOptions) {
+    this.#context = context;
+    this.options = options;
+    this.started = instant(context.clock);
+  }
+
+  /** The latest answer for a busy name, with its times counted to now. */
+  get busy(): BusyAnswer | undefined {
+    if (!this.#busy) return undefined;
+    const agoMs = this.waitedMs() - this.#busyAtMs;
+    const { heldForMs, freeInMs } = this.#busy;
+    return { ...this.#busy, heldForMs: heldForMs + agoMs, freeInMs: Math.max(freeInMs - agoMs, 0) };
+  }
+
+  noteBusy(busy: BusyAnswer): void {
+    this.#busy = busy;
+    this.#busyAtMs = this.waitedMs();
+  }
+
+  /** Call this if the clock has stood still before the call, as in a Worker. That time was not spent waiting. */
+  restart(): void {
+    this.started = instant(this.#context.clock);
+  }
+
+  waitedMs(): number {
+    return elapsedMs(this.#context.clock, this.started);
+  }
+
+  /** Milliseconds left of `waitMs`. */
+  leftMs(): number {
+    return this.options.waitMs - this.waitedMs();
+  }
+
+  /** Requests left for polling. One is kept for the end of the wait: to confirm the grant, or to leave the queue. */
+  pollsLeft(): number {
+    return this.options.maxRequests - this.requests - 1;
+  }
+
+  /** The error of a wait that was too short. `name`: the lock to report if none was found busy. */
+  timeoutError(name: string): LockTimeoutError {
+    const busy = this.busy ?? { name, heldForMs: 0, freeInMs: 0, position: 0 };
+    const waitedMs = this.waitedMs();
+    const isOwn = [...this.#context.keeper.leases].some(({ terms }) => terms.names.includes(busy.name));
+    const advice = adviceOf(isOwn, this.options.waitMs, waitedMs);
+    return withCaller(new LockTimeoutError(busy.name, { ...busy, waitedMs }, advice), {}) as LockTimeoutError;
+  }
+
+  /** Reports the end of a wait, if there was one. */
+  reportWait(outcome: "granted" | "timeout" | "aborted" | "failed"): void {
+    if (!this.#busy) return;
+    const { name } = this.#busy;
+    this.#context.emit?.({
+      type: "waited",
+      name,
+      outcome,
+      durationMs: this.waitedMs(),
+      requests: this.requests,
+    });
+  }
+}

@@ -1,0 +1,60 @@
+import { type Clock, reliableMs } from "../clock.ts";
+import type { Attempt } from "./attempt.ts";
+import { type Pace, pollingPace, type QueueState, wokenPace } from "./pace.ts";
+
+/** Two answers about the same expiry differ by less than this. */
+const SAME_EXPIRY_MS = 100;
+/** The last poll is sent two round trips before the end of the wait, and at least this long. */
+const MIN_LAST_POLL_MS = 50;
+
+/** When one wait polls: at the pace of its position, within `maxRequests`, and once more before `waitMs` is over. */
+export class PollPlan {
+  readonly #attempt: Attempt;
+  readonly #polling: Pace;
+  readonly #notified: Pace;
+  /** The latest expiry that was polled for, in milliseconds since the start of the call. */
+  #polledExpiryMs = 0;
+
+  constructor(clock: Clock, attempt: Attempt) {
+    this.#attempt = attempt;
+    this.#polling = pollingPace(clock, attempt.call.options.claimMs, true);
+    this.#notified = wokenPace(clock);
+  }
+
+  /** The pause before the next poll. `retryInMs`: what the store asked for instead. */
+  nextMs(state: QueueState & { readonly retryInMs?: number | undefined }, isNotified: boolean): number {
+    const pauseMs = state.retryInMs ?? (isNotified ? this.#notified : this.#polling).next(state);
+    return Number.isFinite(this.#attempt.call.options.maxRequests) ? this.#ration(pauseMs, state) : pauseMs;
+  }
+
+  /**
+   * Shortens a pause to the last poll, or after that to the end of the wait. Without the last poll, a wait could time out
+   * while the lock is free: nobody reports the expiry of a lease.
+   */
+  withinWait(pauseMs: number): number {
+    const { call, roundTripMs } = this.#attempt;
+    const leftMs = call.leftMs();
+    const lastPollInMs = leftMs - Math.max(2 * roundTripMs, MIN_LAST_POLL_MS);
+    const hasTimeForPoll = lastPollInMs > roundTripMs && call.pollsLeft() > 0;
+    return Math.min(pauseMs, hasTimeForPoll ? lastPollInMs : leftMs);
+  }
+
+  /**
+   * Stretches a pause so that the remaining polls last for the whole wait. The first waiter still polls once at each known
+   * expiry, in case the holder is gone.
+   */
+  #ration(pauseMs: number, { position, freeInMs }: QueueState): number {
+    const { call } = this.#attempt;
+    const polls = call.pollsLeft();
+    const hasEnd = Number.isFinite(call.options.waitMs);
+    if (polls <= 0) return hasEnd ? Number.POSITIVE_INFINITY : pauseMs;
+    const stretchedMs = hasEnd ? Math.max(pauseMs, call.leftMs() / polls) : pauseMs;
+    const expiryMs = call.waitedMs() + freeInMs;
+    const isNewExpiry = expiryMs > this.#polledExpiryMs + SAME_EXPIRY_MS;
+    if (position !== 1 || freeInMs >= stretchedMs || !isNewExpiry) return stretchedMs;
+    this.#polledExpiryMs = expiryMs;
+    // Not early, even if the server's clock is slower: there is only one poll for this expiry.
+    const driftMs = freeInMs - reliableMs(freeInMs);
+    return freeInMs + driftMs + 1;
+  }
+}

@@ -1,0 +1,49 @@
+/** The lock is reserved for the waiter, for `leaseMs` from the server's time `serverNow`. */
+export interface Reservation {
+  readonly type: "granted";
+  readonly fence: number;
+  readonly serverNow: number;
+  readonly leaseMs: number;
+}
+
+/**
+ * A notification of a waiter. `first`: it is now the first in the queue. `poll`: something may have changed without a
+ * notification.
+ */
+export type WakeUp =
+  | Reservation
+  | { readonly type: "first"; readonly freeInMs: number }
+  | { readonly type: "poll" };
+
+export const POLL: WakeUp = { type: "poll" };
+
+/**
+ * Decodes `granted <nonce> <fence> <server time> <lease ms>` or `first <nonce> <free in ms>`. Newer versions may append
+ * fields. Returns no wake-up for a damaged message.
+ */
+export function decodeWakeUp(message: string): {
+  readonly nonce: string;
+  readonly wakeUp: WakeUp | undefined;
+} {
+  const [type, nonceField = "", ...fields] = message.split(" ");
+  // The first version appends "~" and more of the queue entry to the nonce.
+  const [nonce = ""] = nonceField.split("~");
+  if (type === "granted") return { nonce, wakeUp: decodeReservation(fields) };
+  if (type === "first") {
+    const freeInMs = decodeNumber(fields[0]);
+    return { nonce, wakeUp: freeInMs === undefined ? undefined : { type, freeInMs } };
+  }
+  // An unknown type comes from a newer version. It may matter to this waiter.
+  return { nonce, wakeUp: POLL };
+}
+
+function decodeReservation(fields: readonly string[]): Reservation | undefined {
+  const [fence, serverNow, leaseMs] = fields.map(decodeNumber);
+  if (fence === undefined || serverNow === undefined || leaseMs === undefined) return undefined;
+  if (!Number.isSafeInteger(fence) || fence < 1) return undefined;
+  return { type: "granted", fence, serverNow, leaseMs };
+}
+
+function decodeNumber(field = ""): number | undefined {
+  return /^\d{1,16}$/.test(field) ? Number(field) : undefined;
+}
