@@ -20,7 +20,7 @@ export function backgroundWork(): {
 }
 
 /** Waits for the work, but only for this time. Meanwhile, the process stays alive. */
-export async function within(ms: number, work: Promise<unknown>): Promise<void> {
+export async function waitAtMost(ms: number, work: Promise<unknown>): Promise<void> {
   const limit = new AbortController();
   await Promise.race([work, sleep(ms, undefined, limit).catch(() => {})]);
   limit.abort();

@@ -2,7 +2,7 @@ import { cronCommands } from "../sdk/client/cron/index.ts";
 import { createClient } from "../sdk/client/index.ts";
 import { createLocks, type Locks, restStore, type Store } from "../sdk/core/index.ts";
 import { type CronCommands, storeCommands } from "../sdk/cron/index.ts";
-import { backgroundWork, within } from "./background.ts";
+import { backgroundWork, waitAtMost } from "./background.ts";
 import { type Database, restDatabase, tcpDatabase } from "./doctor/database.ts";
 import { type Environment, environment } from "./environment.ts";
 import { EXIT, Failure, usage } from "./failure.ts";
@@ -29,7 +29,7 @@ export interface Connection {
 }
 
 /** One kind of connection, and how to close it. */
-type Way = Omit<Connection, "keep"> & { readonly end: () => unknown };
+type Backend = Omit<Connection, "keep"> & { readonly end: () => unknown };
 
 /** The longest time that background work may delay the end of a command, in milliseconds. */
 const SETTLE_MS = 2000;
@@ -54,11 +54,11 @@ export async function connected<T>(
   const env = { ...environment(file), ...(namespace !== undefined && { HOLDFAST_NAMESPACE: namespace }) };
   useProxy(env);
   const { keep, settled } = backgroundWork();
-  const { end, ...way } = await wayBy(env, keep, signal);
+  const { end, ...backend } = await openBackend(env, keep, signal);
   try {
-    return await work({ ...way, keep });
+    return await work({ ...backend, keep });
   } finally {
-    await within(SETTLE_MS, settled().then(end));
+    await waitAtMost(SETTLE_MS, settled().then(end));
   }
 }
 
@@ -67,7 +67,7 @@ export async function connected<T>(
  *
  * @throws Failure like {@link connected}, and if only a lock service is set.
  */
-export async function databaseOf(env: Environment): Promise<Database> {
+export async function openDatabase(env: Environment): Promise<Database> {
   useProxy(env);
   const { rest, redis } = namedDatabase(env);
   if (rest) return restDatabase(...rest);
@@ -80,9 +80,13 @@ export async function databaseOf(env: Environment): Promise<Database> {
   );
 }
 
-async function wayBy(env: Environment, keep: Connection["keep"], signal?: AbortSignal): Promise<Way> {
+async function openBackend(
+  env: Environment,
+  keep: Connection["keep"],
+  signal?: AbortSignal,
+): Promise<Backend> {
   const { HOLDFAST_NAMESPACE: namespace } = env;
-  const over = (store: Store, end: () => void): Way => {
+  const over = (store: Store, end: () => void): Backend => {
     const locks = createLocks({ store, ...(namespace && { namespace }), waitUntil: keep });
     return {
       locks,
@@ -124,7 +128,7 @@ function pair(env: Environment, url: string, secret: string): [string, string] |
   return undefined;
 }
 
-function toService(url: string, token: string, keep: Connection["keep"]): Way {
+function toService(url: string, token: string, keep: Connection["keep"]): Backend {
   const client = createClient({ url, token, waitUntil: keep });
   return {
     locks: client,
@@ -146,10 +150,10 @@ function withReason(reason: string): typeof globalThis.fetch {
   return (input, init) =>
     fetch(
       input,
-      init?.method === "DELETE" ? { ...init, body: JSON.stringify({ ...bodyOf(init), reason }) } : init,
+      init?.method === "DELETE" ? { ...init, body: JSON.stringify({ ...readBody(init), reason }) } : init,
     );
 }
 
-function bodyOf({ body }: RequestInit): object {
+function readBody({ body }: RequestInit): object {
   return typeof body === "string" ? JSON.parse(body) : {};
 }

@@ -17,7 +17,10 @@ export function readConnectionFile(file: string): Record<string, string> {
     text = readText(file);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    throw new Failure(EXIT.config, `--connection: ${JSON.stringify(file)} cannot be read (${code}).`);
+    throw new Failure(
+      EXIT.config,
+      `--connection: ${JSON.stringify(file)} cannot be read (${code}). Check its path and permissions.`,
+    );
   }
   const variables = parse(text);
   for (const [i, line] of text.split("\n").entries()) {
@@ -41,10 +44,10 @@ function isUnderstood(line: string, name: string, variables: Record<string, stri
 function readText(file: string): string {
   const bytes = readFileSync(file);
   // The decoder removes the byte-order mark. Invalid UTF-8 becomes U+FFFD, which settings refuse.
-  return new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll(/\r\n?/g, "\n");
+  return new TextDecoder(detectEncoding(bytes)).decode(bytes).replaceAll(/\r\n?/g, "\n");
 }
 
-function encodingOf(bytes: Uint8Array): string {
+function detectEncoding(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";

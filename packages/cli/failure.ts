@@ -59,7 +59,7 @@ const CODES: Partial<Record<string, number>> = {
 };
 
 /** Converts an error to a message and an exit code. Unexpected errors keep their stack, for bug reports. */
-export function failureOf(error: unknown): Failure {
+export function toFailure(error: unknown): Failure {
   if (error instanceof Failure) return error;
   if (error instanceof HoldfastError)
     return new Failure(

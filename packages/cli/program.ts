@@ -8,7 +8,7 @@ import { runCommand } from "./commands/run.ts";
 import { serveCommand } from "./commands/serve.ts";
 import type { Given } from "./commands/shared.ts";
 import { historyCommand, inspectCommand, lsCommand } from "./commands/show.ts";
-import { EXIT, failureOf, usage } from "./failure.ts";
+import { EXIT, toFailure, usage } from "./failure.ts";
 import { printMessage } from "./output/text.ts";
 
 const COMMANDS = [
@@ -62,7 +62,7 @@ export async function run(
       onSignalled(error.signal);
       return error.exitCode;
     }
-    const failure = failureOf(error);
+    const failure = toFailure(error);
     printMessage(failure.message);
     return failure.exitCode;
   }

@@ -1,5 +1,4 @@
 import http from "node:http";
-import type { Environment } from "./environment.ts";
 
 const VARIABLES = ["https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY"] as const;
 const LOOPBACK = ["localhost", "127.0.0.1", "::1"];
@@ -16,7 +15,7 @@ export function proxyHint(): string {
  *
  * @param direct - Never use it for addresses of this machine.
  */
-export function useProxy(env: Environment, direct = false): void {
+export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void {
   const name = VARIABLES.find((variable) => env[variable]);
   if (name === undefined) return;
   const { setGlobalProxyFromEnv } = http as Partial<typeof http>;

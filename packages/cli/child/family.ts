@@ -24,7 +24,7 @@ interface Process extends Member {
  * @returns a function that lists the running ones, oldest first. One that has ended counts no more, even if nobody has
  * reaped it.
  */
-export function familyOf(
+export function findFamily(
   pid: number,
   marks: Readonly<Record<string, string>>,
 ): (scope: Scope) => readonly Member[] {

@@ -3,7 +3,7 @@ import { isatty } from "node:tty";
 import { EXIT, exitCodeOfSignal } from "../failure.ts";
 import { type ChildCommand, notStarted, withInheritedSettings } from "./command.ts";
 import { inheritedDescriptors } from "./descriptors.ts";
-import { familyOf, type Member, type Scope } from "./family.ts";
+import { findFamily, type Member, type Scope } from "./family.ts";
 
 /** The end of a command. */
 interface ChildExit {
@@ -51,7 +51,7 @@ export async function startChild(command: ChildCommand, onTarget: (target: numbe
   const { pid = 0 } = child;
   const target = grouped ? -pid : pid;
   if (pid > 0) onTarget(target);
-  const ended = endOf(child);
+  const ended = waitForExit(child);
   await started(child, file);
   return {
     target,
@@ -61,7 +61,7 @@ export async function startChild(command: ChildCommand, onTarget: (target: numbe
       if (grouped) sendTo(target, signal);
       else if (child.exitCode === null && child.signalCode === null) child.kill(signal);
     },
-    living: familyOf(pid, command.env),
+    living: findFamily(pid, command.env),
   };
 }
 
@@ -82,7 +82,7 @@ function streams(): (number | "ignore")[] {
   );
 }
 
-function endOf(child: ChildProcess): Promise<ChildExit> {
+function waitForExit(child: ChildProcess): Promise<ChildExit> {
   return new Promise((resolve) => {
     child.once("exit", (code, signal) => {
       const exitCode = signal ? exitCodeOfSignal(signal) : (code ?? EXIT.internal);

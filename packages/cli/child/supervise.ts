@@ -17,8 +17,8 @@ export interface Held {
 
 /** How often to check for processes that the command has left behind. */
 const CHECK_MS = 50;
-const MOST_CHECKS = 20;
-const MOST_SPARE_MS = 250;
+const MAX_CHECKS = 20;
+const MAX_SPARE_MS = 250;
 
 /**
  * Runs the command while the right to run lasts. It gets SIGTERM `graceMs` before the lease would expire without
@@ -85,7 +85,7 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
 
 function watchLoss(child: Child, held: Held, graceMs: number) {
   // Timers and the end of processes are delayed on a busy machine.
-  const spareMs = Math.min(graceMs / 10, MOST_SPARE_MS);
+  const spareMs = Math.min(graceMs / 10, MAX_SPARE_MS);
   let killAt: number | undefined;
   let timer: NodeJS.Timeout | undefined;
   const lose = () => {
@@ -143,6 +143,6 @@ function signalAll(child: Child, signal: NodeJS.Signals, scope: Scope): boolean 
 async function endRest(child: Child, killAt: number, scope: Scope): Promise<void> {
   while (performance.now() < killAt && child.living(scope).length > 0) await sleep(CHECK_MS);
   // Repeat this, since a process may just have been starting.
-  for (let checks = 0; checks < MOST_CHECKS && signalAll(child, "SIGKILL", scope); checks++)
+  for (let checks = 0; checks < MAX_CHECKS && signalAll(child, "SIGKILL", scope); checks++)
     await sleep(CHECK_MS);
 }

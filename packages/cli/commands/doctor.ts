@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signals.ts";
-import { type ConnectOptions, databaseOf } from "../connect.ts";
+import { type ConnectOptions, openDatabase } from "../connect.ts";
 import { commands, hashing, keyLocking, lifetimes, listing, scripts } from "../doctor/checks/commands.ts";
 import { cost, handOver } from "../doctor/checks/hand-over.ts";
 import { requestSize, scriptLimit } from "../doctor/checks/limits.ts";
@@ -66,7 +66,7 @@ export function doctorCommand(parent: Command, given: Given): void {
     const env = environment(connection);
     const namespace = options.namespace || env.HOLDFAST_NAMESPACE || "holdfast";
     using signals = listenToSignals();
-    const database = await databaseOf(env);
+    const database = await openDatabase(env);
     try {
       const examination = await examine(database, CHECKS, {
         namespace,

@@ -14,7 +14,7 @@ import { supervise } from "../child/supervise.ts";
 import { type ConnectOptions, connected } from "../connect.ts";
 import { EXIT, Failure, usage } from "../failure.ts";
 import { printMessage, span } from "../output/text.ts";
-import { choice, commandOf, connects, duration, type Given, time, whole } from "./shared.ts";
+import { choice, connects, duration, type Given, readCommand, time, whole } from "./shared.ts";
 
 export interface HoldOptions extends ConnectOptions {
   readonly ttlMs: number;
@@ -69,7 +69,7 @@ export function lockCommand(parent: Command, given: Given): void {
     .addHelpText("after", EXAMPLES);
   // Otherwise the negated option would set the default to `true`.
   command.setOptionValueWithSource("wait", Number.POSITIVE_INFINITY, "default");
-  holds(command, "lock").action(async (name: string, options: LockOptions) => {
+  addHoldOptions(command, "lock").action(async (name: string, options: LockOptions) => {
     given.end(await lock(name, options, given));
   });
 }
@@ -79,7 +79,7 @@ function patience(text: string): number {
 }
 
 /** Adds the options of commands that run another one while they hold a lock. */
-export function holds(command: Command, what: string): Command {
+export function addHoldOptions(command: Command, what: string): Command {
   const grace = "time between SIGTERM and SIGKILL (default: a third of --ttl, 8s at most)";
   return connects(
     command
@@ -91,8 +91,8 @@ export function holds(command: Command, what: string): Command {
 
 async function lock(name: string, options: LockOptions, given: Given): Promise<number> {
   const { shell = false } = options;
-  const words = commandOf(given, shell, `holdfast lock ${JSON.stringify(name)} -- make`);
-  const graceMs = graceOf(options);
+  const words = readCommand(given, shell, `holdfast lock ${JSON.stringify(name)} -- make`);
+  const graceMs = chooseGraceMs(options);
   using signals = listenToSignals();
   return await connected(
     options,
@@ -115,15 +115,15 @@ async function lock(name: string, options: LockOptions, given: Given): Promise<n
 }
 
 /** Less than the 10 s after which `docker stop` kills us, so that the lock is released before. */
-const MOST_GRACE_MS = 8000;
+const MAX_GRACE_MS = 8000;
 
 /** SIGKILL must come before the lease expires, and one late renewal must not stop the command. */
-export function graceOf({ ttlMs, graceMs }: HoldOptions): number {
+export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
   if (graceMs !== undefined && graceMs > ttlMs / 2)
     throw usage(
       `--grace must be at most half of --ttl, here ${span(ttlMs / 2)}, so that the command ends while the lock is held.`,
     );
-  return graceMs ?? Math.min(Math.floor(ttlMs / 3), MOST_GRACE_MS);
+  return graceMs ?? Math.min(Math.floor(ttlMs / 3), MAX_GRACE_MS);
 }
 
 /** The command has ended, and its exit code counts, even if the store does not answer. */
@@ -138,7 +138,7 @@ async function release(lease: Lease): Promise<void> {
 }
 
 /** The longest possible time, since a command may run for long. */
-const LONGEST_HOLD_MS = 2_147_483_647;
+const MAX_HOLD_MS = 2_147_483_647;
 
 /** For waits that are shorter than this, connecting could take all of the time. */
 const SHORT_WAIT_MS = 3000;
@@ -155,8 +155,8 @@ async function takeLock(
   words: readonly string[],
   signal: AbortSignal,
 ): Promise<Lease> {
-  const { ttlMs, maxHoldMs = LONGEST_HOLD_MS, conflictExitCode } = options;
-  const lock = lockOf(locks, name, options);
+  const { ttlMs, maxHoldMs = MAX_HOLD_MS, conflictExitCode } = options;
+  const lock = chooseLock(locks, name, options);
   const takeWithin = (waitMs: number) =>
     lock.acquire({ ttlMs, renew: { maxHoldMs }, signal, waitMs, metadata: processInfo(words) });
   const waitMs = options.wait === false ? 0 : options.wait;
@@ -177,7 +177,7 @@ async function takeLock(
   }
 }
 
-function lockOf(locks: Locks, name: string, { kind, permits }: LockOptions): Pick<Semaphore, "acquire"> {
+function chooseLock(locks: Locks, name: string, { kind, permits }: LockOptions): Pick<Semaphore, "acquire"> {
   if ((kind === "semaphore") !== (permits !== undefined))
     throw usage("--kind semaphore and --permits belong together.");
   if (kind === "mutex") return { acquire: (options) => locks.acquire(name, options) };

@@ -20,7 +20,7 @@ export function connects(command: Command): Command {
 }
 
 /** Returns the command to run. */
-export function commandOf({ command }: Given, shell: boolean, example: string): readonly string[] {
+export function readCommand({ command }: Given, shell: boolean, example: string): readonly string[] {
   const taken = process.platform === "win32" ? ". PowerShell removes -- unless it is quoted: '--'" : "";
   if (command === undefined || command.length === 0 || command[0] === "")
     throw usage(`Put the command after --, such as: ${example}${taken}`);

@@ -30,7 +30,7 @@ export function lsCommand(parent: Command): void {
     .description("list the locks in use, or used within the last minute")
     .option("--prefix <prefix>", "only names with this prefix", "")
     .addHelpText("after", LS_EXAMPLES);
-  shows(command).action(async (options: ShowOptions & { readonly prefix: string }) => {
+  addShowOptions(command).action(async (options: ShowOptions & { readonly prefix: string }) => {
     const json = (found: Inspection[]) => ({ locks: found.map(lockJson) });
     await connected(options, ({ locks }) => show(options, () => all(locks, options.prefix), json, locksText));
   });
@@ -61,7 +61,7 @@ export function inspectCommand(parent: Command): void {
     .description("show the holders and waiters of a lock")
     .argument("<name>", "the lock's name")
     .addHelpText("after", INSPECT_EXAMPLES);
-  shows(command).action(async (name: string, options: ShowOptions) => {
+  addShowOptions(command).action(async (name: string, options: ShowOptions) => {
     await connected(options, ({ locks }) => show(options, () => locks.inspect(name), lockJson, lockText));
   });
 }
@@ -81,7 +81,7 @@ export function historyCommand(parent: Command): void {
     .option("--limit <n>", "the number of runs to show", whole(1, 200), 20)
     .option("--prefix <prefix>", "only jobs with this prefix", "")
     .addHelpText("after", HISTORY_EXAMPLES);
-  shows(command).action(
+  addShowOptions(command).action(
     async (
       job: string | undefined,
       options: ShowOptions & { readonly limit: number; readonly prefix: string },
@@ -115,7 +115,7 @@ const PAUSE_MS = 2000;
 const CLEAR = "\u001b[H\u001b[2J\u001b[3J";
 
 /** Adds the options for the connection, `--json` and `--watch`. */
-function shows(command: Command): Command {
+function addShowOptions(command: Command): Command {
   return connects(
     command
       .option("--json", "print JSON")

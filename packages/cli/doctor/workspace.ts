@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { Store } from "../../sdk/core/index.ts";
-import { backgroundWork, within } from "../background.ts";
+import { backgroundWork, waitAtMost } from "../background.ts";
 import type { Database } from "./database.ts";
 
 /** How long background work may delay the clean-up, in milliseconds. */
@@ -58,7 +58,7 @@ export function createWorkspace(database: Database, namespace: string) {
     keep,
     /** Deletes what was written. Returns the number of keys that may be left; they have a TTL. */
     async clear() {
-      await within(SETTLE_MS, settled());
+      await waitAtMost(SETTLE_MS, settled());
       const left = [...written.values()].map((keys) => remove(database, [...keys]));
       return (await Promise.all(left)).reduce((sum, count) => sum + count, 0);
     },

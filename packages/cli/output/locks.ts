@@ -31,7 +31,7 @@ export function locksText(locks: readonly Inspection[]): string {
     const { name, kind = "-", waiting, holders } = lock;
     const [first] = holders;
     const lastEnd = Math.max(...holders.map(({ expiresAt }) => expiresAt));
-    const held = first ? [ago(first.since), until(lastEnd), holderOf(first.metadata)] : ["-", "-", "-"];
+    const held = first ? [ago(first.since), until(lastEnd), describeHolder(first.metadata)] : ["-", "-", "-"];
     return [name, kind, state(lock), waiting, ...held];
   });
   return table(["NAME", "KIND", "STATE", "WAITING", "HELD FOR", "FREE IN", "BY"], rows);
@@ -72,7 +72,7 @@ function state({ held, kind, used, capacity, holders }: Inspection): string {
 }
 
 /** The holder's host and process, which this command line writes into the metadata of its leases. */
-function holderOf(metadata: unknown): string {
+function describeHolder(metadata: unknown): string {
   const { host, pid } = (metadata ?? {}) as { host?: unknown; pid?: unknown };
   return typeof host === "string" ? `${host}${typeof pid === "number" ? `:${pid}` : ""}` : "-";
 }

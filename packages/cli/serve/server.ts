@@ -12,7 +12,7 @@ import {
   Problem,
   type ServiceVariables,
 } from "../../service/hono/index.ts";
-import { backgroundWork, within } from "../background.ts";
+import { backgroundWork, waitAtMost } from "../background.ts";
 
 /** Load balancers keep idle connections for 60 s. If the server closed them earlier, requests could be lost. */
 const KEEP_ALIVE_MS = 65_000;
@@ -95,12 +95,12 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     for (const stream of streams) stream.end();
     // Keep-alive connections stay open after their last response, so close them repeatedly.
     const sweep = setInterval(() => server.closeIdleConnections(), 20);
-    await within(graceMs, closed);
+    await waitAtMost(graceMs, closed);
     clearInterval(sweep);
     // The service cancels what is left when its connection is closed.
     server.closeAllConnections();
     await closed;
-    await within(SETTLE_MS, settled());
+    await waitAtMost(SETTLE_MS, settled());
   };
   let stopped: Promise<void> | undefined;
   return {

@@ -162,6 +162,22 @@ onEveryEngine("starts that cron fires by another time zone than the schedule's",
     }
   });
 
+  it("a daily job loses no run when clocks change in only one of the zones", async () => {
+    const job = f.name();
+    // Lagos has the time of Berlin's winter, and Berlin fires.
+    for (const time of [
+      "03-28T02:00:01+01",
+      "03-29T03:00:01+02",
+      "03-30T02:00:01+02",
+      "10-24T02:00:01+02",
+      "10-25T02:00:01+01",
+    ]) {
+      const { cron } = cronClient(f, { clock: clockAt(`2026-${time}:00`) });
+      const outcome = await cron.run({ job, schedule: "0 2 * * *", timeZone: "Africa/Lagos" }, () => {});
+      expect(outcome, time).toMatchObject({ outcome: "ran" });
+    }
+  });
+
   it("a start that the schedule does not have says so, and has no scheduled time", async () => {
     const { cron } = cronClient(f, { clock: clockAt("2026-11-24T18:00:01Z") });
     const outcome = await cron.run({ job: f.name(), schedule: "0 9-17 * * *" }, (run) => run.scheduledAt);

@@ -1,9 +1,10 @@
 import { checkMs } from "../../core/commands/index.ts";
 import { invalid } from "../../core/errors.ts";
-import { DAY_MS, HOUR_MS } from "../check.ts";
+import { DAY_MS } from "../check.ts";
 import {
   deriveTime,
   MAX_DEFAULT_SKEW_MS,
+  MAX_USUAL_DELAY_MS,
   matchTime,
   namedOccurrence,
   type Occurrence,
@@ -22,9 +23,6 @@ export interface Delivery {
   /** Set if the call fits no time of its schedule: how long after the latest one it came. */
   readonly lateMs?: number;
 }
-
-/** A delivery that is this late fits no scheduled time, unless `missedAfterMs` allows more. */
-const MAX_USUAL_DELAY_MS = HOUR_MS;
 
 /**
  * Finds the occurrence of a call: the one that it names, or else a time of its schedule.
@@ -47,7 +45,9 @@ export function identify(options: CronRunOptions, wallMs: number): Delivery {
   const lateMs = wallMs - time;
   // A scheduler that is known to be this late has not fired in another zone.
   const inOtherZone = lateMs > missedAfterMs ? occurrenceInOtherZone(schedule, wallMs, time) : undefined;
-  const fitsNone = inOtherZone !== undefined || lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
+  // A forced start is made by hand, and is not expected to fit.
+  const fitsNone =
+    !options.force && (inOtherZone !== undefined || lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs));
   return { occurrence: inOtherZone ?? occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
 }
 

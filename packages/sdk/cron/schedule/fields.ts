@@ -28,7 +28,7 @@ export function translateQuartz(field: Field, text: string): string {
     // L: the last day of the week. 6L: the last Friday of the month. 2#1: its first Monday.
     if (text === "L") return "SAT";
     const special = /^([A-Z]{3}|[1-7])(L|#[1-5])$/.exec(text);
-    if (special) return `${DAYS[numberOf(WEEKDAY, special[1] ?? "") - 1] ?? special[1]}${special[2]}`;
+    if (special) return `${DAYS[readValue(WEEKDAY, special[1] ?? "") - 1] ?? special[1]}${special[2]}`;
   }
   return text
     .split(",")
@@ -40,8 +40,8 @@ function translatePart(field: Field, part: string): string {
   const [, from = "", to, every] = PART.exec(part) ?? [];
   const [min, max] = LIMITS[field];
   if (from === "*") return part;
-  const first = numberOf(field, from);
-  const last = to === undefined ? (every === undefined ? first : max) : numberOf(field, to);
+  const first = readValue(field, from);
+  const last = to === undefined ? (every === undefined ? first : max) : readValue(field, to);
   // The parser would accept weekday 0, so an invalid one is made unreadable.
   if (!(first >= min && first <= max && last >= min && last <= max))
     return field === WEEKDAY ? `unknown_${part}` : part;
@@ -57,7 +57,7 @@ function translatePart(field: Field, part: string): string {
   return values.join(",") || part;
 }
 
-function numberOf(field: Field, text: string): number {
+function readValue(field: Field, text: string): number {
   const names = field === WEEKDAY ? DAYS : field === "month" ? MONTHS : [];
   const index = names.indexOf(text);
   return index < 0 ? (/^\d+$/.test(text) ? Number(text) : Number.NaN) : index + 1;

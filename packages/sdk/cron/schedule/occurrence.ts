@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
 import { parseTime } from "./iso-time.ts";
 import { type Schedule, timesBetween } from "./schedule.ts";
 
@@ -62,6 +62,9 @@ export function matchTime(schedule: Schedule, namedMs: number): number | undefin
   return latest !== undefined && namedMs - latest < MINUTE_MS ? latest : undefined;
 }
 
+/** Longer delays are not a scheduler's: the run was started by hand, repeated, or fired in another zone. */
+export const MAX_USUAL_DELAY_MS = HOUR_MS;
+
 /** The default of `skewMs` for schedules of an hour or more. */
 export const MAX_DEFAULT_SKEW_MS = MINUTE_MS;
 const MIN_DEFAULT_SKEW_MS = 5000;
@@ -108,6 +111,8 @@ export function occurrenceInOtherZone(
   const wouldBeLost = nearby.some((time, i) => {
     const previous = nearby[i - 1];
     const offsetMs = minute - time;
+    // When clocks in the other zone go forward, a punctual firing becomes an hour early, and lands on the previous one.
+    if (offsetMs === -HOUR_MS) return true;
     return previous !== undefined && offsetMs % ZONE_STEP_MS === 0 && previous + offsetMs >= latest;
   });
   return wouldBeLost ? { id: new Date(minute).toISOString(), scheduledAt: undefined } : undefined;

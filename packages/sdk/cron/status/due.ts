@@ -1,13 +1,12 @@
-import { HOUR_MS, MINUTE_MS } from "../check.ts";
+import { MINUTE_MS } from "../check.ts";
 import type { JobHistory, RunRecord } from "../commands.ts";
+import { MAX_USUAL_DELAY_MS } from "../schedule/occurrence.ts";
 
 // The rules that the status, `cron.missed` and `onMissed` share, so that they agree.
 
 /** How many lines of the history the status needs. Skipped deliveries count. */
 export const RECENT_RUNS = 12;
 
-/** Longer delays are not a scheduler's: the run was started by hand, or repeated. */
-const MAX_USUAL_DELAY_MS = HOUR_MS;
 /** How far the scheduler's clock may be ahead of the server's. */
 const SKEW_MS = 5000;
 
