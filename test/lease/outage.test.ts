@@ -1,0 +1,73 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { restOptions } from "../waiting/queue.ts";
+
+const never = () => new Promise<Response>(() => {});
+
+const OUTAGES: Record<string, typeof fetch> = {
+  "requests get no answer": never,
+  "replies are lost": (...request) => fetch(...request).then(never),
+  "a proxy answers 503": async () => new Response("", { status: 503 }),
+};
+
+onEveryEngine("P15 a renewed lease", (fixture) => {
+  describe.each(Object.entries(OUTAGES))("when %s", (_, failing) => {
+    it.each([
+      { count: 1, ttlMs: 3000, roundTripMs: 10 },
+      { count: 1, ttlMs: 7000, roundTripMs: 400 },
+      { count: 1, ttlMs: 30_000, roundTripMs: 80 },
+      { count: 120, ttlMs: 10_000, roundTripMs: 80 },
+    ])(
+      "survives until a second and a round trip before its end: $count of $ttlMs ms, $roundTripMs ms away",
+      async ({ count, ttlMs, roundTripMs }) => {
+        let isDown = false;
+        const { locks } = await fixture.warmClient({
+          timeoutMs: 5000,
+          async fetch(...request) {
+            if (isDown) return failing(...request);
+            await sleep(roundTripMs);
+            return fetch(...request);
+          },
+        });
+        const take = () => locks.acquire(fixture.name(), { ttlMs, renew: true });
+        const leases = await Promise.all(Array.from({ length: count }, take));
+        isDown = true;
+        await sleep(Math.min(...leases.map((lease) => lease.remainingMs())) - 1000 - roundTripMs);
+        isDown = false;
+        await sleep(2000);
+        expect(leases.filter(({ signal }) => signal.aborted)).toHaveLength(0);
+        await locks.close();
+      },
+    );
+  });
+
+  it("survives a server that takes longer to answer than the client waits before it asks again", async () => {
+    const { locks, network } = await fixture.warmClient({ timeoutMs: 5000 });
+    const lease = await locks.acquire(fixture.name(), { ttlMs: 9000, renew: true });
+    network.fail({ action: "delay-reply", delayMs: 2500, times: Number.POSITIVE_INFINITY });
+    await sleep(40_000);
+    expect(lease.signal.aborted).toBe(false);
+    network.clear();
+    await locks.close();
+  });
+
+  it("is not affected by a shard that does not answer", async () => {
+    const rest = restStore({ ...restOptions(fixture), timeoutMs: 5000 });
+    const silent = restStore({ ...restOptions(fixture), timeoutMs: 5000, fetch: never });
+    const slotOf = (key: string) => Number(key.includes("frozen"));
+    let isFrozen = false;
+    const store: Store = {
+      slotOf,
+      run: (script, keys, ...more) => (isFrozen && slotOf(keys[0] ?? "") ? silent : rest).run(script, keys, ...more),
+    };
+    const locks = createLocks({ store });
+    const frozen = await locks.acquire(`frozen-${fixture.name()}`, { ttlMs: 45_000, renew: true });
+    const healthy = await locks.acquire(fixture.name(), { ttlMs: 2000, renew: true });
+    isFrozen = true;
+    await sleep(46_000);
+    expect([frozen.signal.aborted, healthy.signal.aborted]).toEqual([true, false]);
+    await healthy.release();
+  });
+});

@@ -1,0 +1,94 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it, vi } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { readState } from "../waiting/queue.ts";
+
+onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
+  const lockOf = (name: string) => fixture.client().locks.readWrite(name);
+
+  describe("JSON from before a conversion", () => {
+    it("is a read lease after a downgrade", async () => {
+      const lock = lockOf(fixture.name());
+      const lease = await lock.write.acquire();
+      const adopted = fixture.client().locks.adopt(lease.toJSON());
+      await lock.downgrade(lease);
+      await adopted.extend();
+      expect([adopted.mode, adopted.fence]).toEqual(["shared", lease.fence]);
+    });
+
+    it("is a write lease after an upgrade, and can be converted", async () => {
+      const name = fixture.name();
+      const lease = await lockOf(name).read.acquire();
+      const adopted = fixture.client().locks.adopt(lease.toJSON());
+      await lockOf(name).upgrade(lease);
+      await adopted.extend();
+      expect([adopted.mode, adopted.fence]).toEqual(["exclusive", lease.fence]);
+      await lockOf(name).downgrade(adopted);
+      expect(await lockOf(name).read.tryAcquire()).not.toBeNull();
+    });
+
+    it("cannot be relied on while the store has not told its mode", async () => {
+      const lock = lockOf(fixture.name());
+      const lease = await lock.write.acquire();
+      const { locks, network } = await fixture.warmClient();
+      const adopted = locks.adopt(lease.toJSON());
+      await lock.downgrade(lease);
+      const isConversion = (commands: readonly (readonly string[])[]) => commands.flat().includes("exclusive");
+      network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: isConversion });
+      await expect(adopted.extend()).rejects.toMatchObject({ code: "unavailable" });
+      expect(adopted.remainingMs()).toBe(0);
+    });
+
+    it("changes nothing on the server if there was none", async () => {
+      const lease = await lockOf(fixture.name()).write.acquire();
+      await fixture.client().locks.adopt(lease.toJSON()).extend();
+      expect((await readState(fixture, lease.name)).holders).toMatchObject([{ mode: "exclusive", fence: lease.fence }]);
+    });
+  });
+
+  it("a nested write lease follows a downgrade", async () => {
+    const lock = lockOf(fixture.name());
+    const outer = await lock.write.acquire();
+    const inner = await lock.write.acquire({ within: outer });
+    await lock.downgrade(outer);
+    expect([inner.mode, inner.fence]).toEqual(["shared", outer.fence]);
+  });
+
+  it("a late reply to an upgrade does not undo the downgrade that was called after it", async () => {
+    const { locks, network } = fixture.client();
+    const lock = locks.readWrite(fixture.name());
+    const lease = await lock.downgrade(await lock.write.acquire());
+    network.fail({ action: "delay-reply", delayMs: 600 });
+    const upgrading = lock.upgrade(lease);
+    await sleep(200);
+    await Promise.all([lock.downgrade(lease), upgrading]);
+    expect(lease.mode).toBe("shared");
+    expect((await readState(fixture, lease.name)).holders).toMatchObject([{ mode: "shared", fence: lease.fence }]);
+  });
+});
+
+onEveryEngine("within", (fixture) => {
+  it("refuses a lease of another namespace", async () => {
+    const name = fixture.name();
+    const foreign = await fixture.client({ namespace: "a" }).locks.acquire(name);
+    const { locks } = fixture.client({ namespace: "b" });
+    await expect(locks.tryAcquire(name, { within: foreign })).rejects.toThrow("another namespace or database");
+    expect(foreign.remainingMs()).toBeGreaterThan(0);
+  });
+
+  it("accepts a lease that another client has of the same lock", async () => {
+    const outer = await fixture.client().locks.acquire(fixture.name());
+    const inner = await fixture.client().locks.acquire(outer.name, { within: outer });
+    expect(inner.fence).toBe(outer.fence);
+  });
+
+  it("does not begin work under an adopted lease that has ended", async () => {
+    const lease = await fixture.client().locks.acquire(fixture.name());
+    const { locks } = fixture.client();
+    const adopted = locks.adopt(lease.toJSON());
+    await lease.release();
+    const work = vi.fn();
+    await expect(locks.request(lease.name, { within: adopted }, work)).rejects.toMatchObject({ code: "lost" });
+    expect(work).not.toHaveBeenCalled();
+  });
+});

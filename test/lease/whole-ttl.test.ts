@@ -1,0 +1,69 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { createLocksOver, storeConnection } from "../../packages/sdk/core/commands/index.ts";
+import { type Lease, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { enqueue, killableNetwork, onEveryWay, readState, restOptions } from "../waiting/queue.ts";
+
+const TTL_MS = 60_000;
+const options = { ttlMs: TTL_MS };
+
+type Take = (locks: Locks, name: string) => Promise<Pick<Lease, "remainingMs">>;
+
+const KINDS: Record<string, Take> = {
+  "a mutex": (locks, name) => locks.acquire(name, options),
+  "a write lease": (locks, name) => locks.readWrite(name).write.acquire(options),
+  "a permit": (locks, name) => locks.semaphore(name, { permits: 1 }).acquire(options),
+  "several names": (locks, name) => locks.acquireAll([name, `${name}:${crypto.randomUUID()}`], options),
+  "a leadership": (locks, name) => locks.election(name).campaign(options),
+};
+
+onEveryWay("P14 a lease that was waited for", (fixture, client) => {
+  it.each(Object.entries(KINDS))(
+    "is on the server for its whole TTL, even if its client never runs again: %s",
+    async (_, take) => {
+      const name = fixture.name();
+      await take(fixture.client().locks, name);
+      const network = killableNetwork();
+      const { locks } = client({ fetch: network.fetch });
+      const [waiting] = await enqueue(fixture, name, [() => take(locks, name)]);
+      await fixture.client().locks.forceRelease(name);
+      const lease = await waiting;
+      network.die();
+      expect(lease.remainingMs()).toBeGreaterThan(0.95 * TTL_MS);
+      const { holders } = await readState(fixture, name);
+      expect((holders[0]?.expiresAt ?? 0) - Date.now()).toBeGreaterThan(0.95 * TTL_MS);
+    },
+  );
+});
+
+onEveryEngine("P14 a grant that lacks much of its TTL is extended before its caller gets it", (fixture) => {
+  describe.each([
+    ["acquire", (locks: Locks) => locks.acquire(fixture.name(), { ttlMs: 10_000 })],
+    ["acquireAll", (locks: Locks) => locks.acquireAll([fixture.name(), fixture.name()], { ttlMs: 10_000 })],
+  ])("%s", (_, take) => {
+    it("after a reply that was held up", async () => {
+      const { locks, network } = fixture.client({ timeoutMs: 5000 });
+      await (await take(locks)).release();
+      network.fail({ action: "delay-reply", delayMs: 3000 });
+      expect((await take(locks)).remainingMs()).toBeGreaterThan(9500);
+    });
+
+    it("from an older lock service, which answers with the rest of a reservation", async () => {
+      const connection = storeConnection(restStore(restOptions(fixture)), "holdfast");
+      const { commands } = connection;
+      const locks = createLocksOver({
+        commands: {
+          ...commands,
+          acquire: (target, claim, terms, ...rest) =>
+            commands.acquire(target, claim, { ...terms, ttlMs: 1500 }, ...rest),
+          acquireAll: (names, claim, terms, run) => commands.acquireAll(names, claim, { ...terms, ttlMs: 1500 }, run),
+        },
+      });
+      const lease = await take(locks);
+      await sleep(5000);
+      expect(lease.remainingMs()).toBeGreaterThan(4500);
+      expect((await readState(fixture, lease.name)).held).toBe(true);
+    });
+  });
+});

@@ -1,0 +1,53 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, it } from "vitest";
+import { movableClock, onEveryEngine } from "../support/fixture.ts";
+import { enqueue, heldName, subscriptions } from "./queue.ts";
+
+/** A network whose open streams go silent with each freeze, as on Lambda. */
+function freezable() {
+  const clock = movableClock();
+  let freezes = 0;
+  const send: typeof fetch = async (input, init) => {
+    const response = await fetch(input, init);
+    if (!String(input).includes("/subscribe/")) return response;
+    const openedAt = freezes;
+    const untilFreeze = new TransformStream({
+      transform: (chunk, output) => void (openedAt === freezes && output.enqueue(chunk)),
+    });
+    return new Response(response.body?.pipeThrough(untilFreeze), response);
+  };
+  const freeze = () => {
+    freezes++;
+    clock.freeze(8000);
+  };
+  return { clock, fetch: send, freeze };
+}
+
+onEveryEngine("a process that was frozen does not trust its stream", (fixture) => {
+  it("in its next wait", async () => {
+    const { freeze, ...options } = freezable();
+    const { locks, network } = fixture.client(options);
+    const [first, second] = [await heldName(fixture), await heldName(fixture)];
+    const [waiting] = await enqueue(fixture, first.name, [() => locks.acquire(first.name)]);
+    await sleep(100);
+    await first.holder.release();
+    await (await waiting).release();
+    freeze();
+    const next = locks.acquire(second.name);
+    await sleep(300);
+    await second.holder.release();
+    expect(await Promise.race([next, sleep(1500)])).toBeDefined();
+    expect(subscriptions(network)).toHaveLength(2);
+  });
+
+  it("in a wait that began before", async () => {
+    const { freeze, ...options } = freezable();
+    const { locks } = fixture.client(options);
+    const { name, holder } = await heldName(fixture);
+    const [waiting] = await enqueue(fixture, name, [() => locks.acquire(name, { waitMs: 60_000 })]);
+    await sleep(100);
+    freeze();
+    await holder.release();
+    expect(await Promise.race([waiting, sleep(1900)])).toBeDefined();
+  });
+});

@@ -1,0 +1,26 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, inject, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { enqueue, heldName, listeningClient } from "./queue.ts";
+
+onEveryEngine("the end of a wait", (fixture) => {
+  // In real time, a busy machine may let the last poll come too late.
+  if (inject("time") === "virtual")
+    it("polls once more, and finds a lock that became free without a notification", async () => {
+      const { name } = await heldName(fixture);
+      const { locks } = await listeningClient(fixture);
+      const [waiting] = await enqueue(fixture, name, [() => locks.acquire(name, { waitMs: 2000 })]);
+      await sleep(500);
+      await fixture.gateway.command("DEL", `holdfast:{${name}}`);
+      expect((await waiting).name).toBe(name);
+    });
+
+  it("is not before waitMs, although the last poll has found the lock busy", async () => {
+    const { name } = await heldName(fixture);
+    const error = await fixture
+      .client()
+      .locks.acquire(name, { waitMs: 500 })
+      .catch((error) => error);
+    expect(error.waitedMs).toBeGreaterThanOrEqual(500);
+  });
+});
