@@ -11,7 +11,6 @@ import { LeaseKeeper } from "../lease/keeper.ts";
 import { type DefaultOptions, type ParsedDefaults, parseDefaults } from "../lease/options.ts";
 import { checkNamespace } from "../names.ts";
 import type { WaitContext } from "../queue/context.ts";
-import { createServerClock } from "../queue/server-clock.ts";
 import { WakeUps } from "../queue/wake-ups.ts";
 import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
 import type { Store, Subscribe } from "../store/store.ts";
@@ -80,7 +79,6 @@ export function createContext<Commands extends LeaseCommands>(
       emit,
       commands,
       keeper,
-      serverClock: createServerClock(clock),
       awaited: new Set(),
       wakeUps: new WakeUps(clock, subscribe, channel, { isHolding: () => keeper.leases.size > 0, shared }),
       channel: subscribe && channel,

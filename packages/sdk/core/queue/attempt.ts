@@ -9,6 +9,7 @@ import type { RunOptions } from "../store/store.ts";
 import type { Call } from "./call.ts";
 import type { WaitContext } from "./context.ts";
 import { type Grant, secureDeadline } from "./grant.ts";
+import { createServerClock, type ServerClock } from "./server-clock.ts";
 
 /** How long to try to cancel a wait without an end, whose queue entry does not expire. */
 const CANCEL_MS = 60_000;
@@ -32,6 +33,8 @@ export class Attempt {
   readonly claim: Claim;
   readonly terms: AttemptTerms;
   readonly call: Call;
+  /** Its own, since replies about other names may come from shards with other clocks. */
+  readonly serverClock: ServerClock;
   /** How long the latest answer took. */
   roundTripMs = 0;
   readonly #context: WaitContext;
@@ -47,6 +50,7 @@ export class Attempt {
     this.#context = context;
     this.target = target;
     this.call = call;
+    this.serverClock = createServerClock(clock);
     this.claim = claim;
     this.terms = { ttlMs, metadata, lockDelayMs, claimMs, placeMs, channel, nonce: token(clock) };
   }
@@ -58,7 +62,7 @@ export class Attempt {
    * @throws LockTimeoutError if the queue is full.
    */
   async ask(acquireMode: AcquireMode, { budgetMs, lastsMs }: AskLimits): Promise<Grant | undefined> {
-    const { clock, commands, keeper, serverClock } = this.#context;
+    const { clock, commands, keeper } = this.#context;
     const { call, claim, target } = this;
     const { attemptId, maxWaiters, sendAcquire, signal, ttlMs } = call.options;
     const sent: Instant[] = [];
@@ -89,7 +93,7 @@ export class Attempt {
 
     const sentAt = sent.at(-1) ?? call.started;
     this.roundTripMs = elapsedMs(clock, sentAt);
-    serverClock.note(sentAt, reply.serverNow);
+    this.serverClock.note(sentAt, reply.serverNow);
     keeper.cleanUp.answered();
     if (reply.status !== "granted") {
       this.#noteBusy(reply);

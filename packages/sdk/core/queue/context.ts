@@ -2,7 +2,6 @@ import type { Clock } from "../clock.ts";
 import type { LeaseCommands } from "../commands/lease-commands.ts";
 import type { Emit } from "../events.ts";
 import type { LeaseKeeper } from "../lease/keeper.ts";
-import type { ServerClock } from "./server-clock.ts";
 import type { WakeUps } from "./wake-ups.ts";
 
 /** What the calls of one client share. In a Worker, those of one request. */
@@ -11,7 +10,6 @@ export interface WaitContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly emit: Emit;
   readonly commands: Commands;
   readonly keeper: LeaseKeeper;
-  readonly serverClock: ServerClock;
   /** The names that calls of this client are waiting for. */
   readonly awaited: Set<string>;
   readonly wakeUps: WakeUps;

@@ -8,7 +8,7 @@ import {
   reliableMs,
 } from "../clock.ts";
 
-/** An estimate of the server's clock, by the latest reply to this client. */
+/** An estimate of one server's clock, by its latest reply. */
 export interface ServerClock {
   /** Adds a reply: the server's clock showed `serverNow` at some moment after `sentAt`, when the request was sent. */
   note(sentAt: Instant, serverNow: number): void;

@@ -155,10 +155,10 @@ export class Wait {
 
   /** A reservation that lasts for the whole TTL needs no confirmation, unless its notification was held up. */
   #wholeLease({ fence, leaseMs, serverNow }: Reservation): Grant | undefined {
-    const { clock, serverClock } = this.#context;
+    const { clock } = this.#context;
     const { claimMs, sendAcquire, ttlMs } = this.#call.options;
     if (ttlMs > claimMs || leaseMs < ttlMs || sendAcquire) return undefined;
-    const deadline = serverClock.deadline(serverNow, ttlMs);
+    const deadline = this.#attempt.serverClock.deadline(serverNow, ttlMs);
     if (!deadline) return undefined;
     const leftMs = remainingOf(clock, deadline);
     // A confirmed lease would lack a round trip, too.

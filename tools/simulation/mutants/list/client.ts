@@ -162,7 +162,7 @@ export const CLIENT: Mistakes = {
       what: "A reservation is handed out as the lease, which then ends with its claim window.",
       find: "    const grant = this.#wholeLease(reservation);",
       replace: `    const { fence, leaseMs, serverNow } = reservation;
-    const deadline = this.#context.serverClock.deadline(serverNow, leaseMs);
+    const deadline = this.#attempt.serverClock.deadline(serverNow, leaseMs);
     const grant = deadline && { fence, owner: this.#attempt.claim.owner, deadline };`,
       faults: [],
     },
