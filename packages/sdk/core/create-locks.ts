@@ -144,19 +144,24 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
     async acquireAll(names, given) {
       const sorted = checkNames(names);
       return context.closing.run(parseOptions(given, context.defaults, false), (options) =>
-        acquireAll(context.current, sorted, options),
+        context.releases.after(sorted, options.signal, () => acquireAll(context.current, sorted, options)),
       );
     },
     async inspect(name) {
       checkName(name);
-      return inspection(name, await context.commands.inspect(name, SHOWN, {}), clock.wall());
+      const reply = await context.releases.after([name], undefined, () =>
+        context.commands.inspect(name, SHOWN, {}),
+      );
+      return inspection(name, reply, clock.wall());
     },
     list: async (options) => list(context.commands, clock, options),
     async forceRelease(name, options = {}) {
       checkName(name);
       const { fence } = checkKnown(options, ["fence"], "forceRelease option");
       if (fence !== undefined) checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
-      return context.commands.forceRelease(name, token(clock), {}, fence?.toString());
+      return context.releases.after([name], undefined, () =>
+        context.commands.forceRelease(name, token(clock), {}, fence?.toString()),
+      );
     },
     adopt: (json, options) => adopt(context.current.keeper, json, options),
   };

@@ -30,7 +30,13 @@ export type { ReadWriteLock } from "./kinds/read-write.ts";
 export type { Semaphore, Weight } from "./kinds/semaphore.ts";
 export type { AdoptOptions } from "./lease/adopt.ts";
 export type { Lease, LeaseJSON } from "./lease/lease.ts";
-export type { AcquireOptions, DefaultOptions, Renewal, TryAcquireOptions } from "./lease/options.ts";
+export type {
+  AcquireOptions,
+  DefaultOptions,
+  Renewal,
+  RequestOptions,
+  TryAcquireOptions,
+} from "./lease/options.ts";
 export type { NodeHealth, NodeState } from "./quorum/health.ts";
 export { type FoundingOptions, foundQuorum } from "./quorum/initialize.ts";
 export type { QuorumOptions } from "./quorum/options.ts";

@@ -1,17 +1,18 @@
 import type { Target } from "../commands/target.ts";
-import { invalid, originalOf } from "../errors.ts";
-import { keepAlive, leave } from "../lease/held-lease.ts";
+import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
-import { nest, outermost } from "../lease/nested.ts";
+import { nest } from "../lease/nested.ts";
 import {
   type AcquireOptions,
   checkTryOptions,
   type ParsedOptions,
   parseOptions,
+  type RequestOptions,
   type TryAcquireOptions,
 } from "../lease/options.ts";
 import { acquire, tryAcquire } from "../queue/acquire.ts";
 import type { ClientContext } from "./context.ts";
+import { parseRelease, runToEnd, runUnder } from "./run-under.ts";
 
 /** The three ways to take a lock. Arguments are checked before any request is sent. */
 export interface LockVerbs<
@@ -36,7 +37,7 @@ export interface LockVerbs<
    * result of `fn` even if the lease was lost: `lease.signal` notifies `fn`, and the fencing token protects its writes.
    */
   request<T>(fn: (lease: Lease) => T | Promise<T>): Promise<T>;
-  request<T>(options: Wait, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
+  request<T>(options: Wait & RequestOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
 }
 
 export type RequestArguments<Options, T> =
@@ -56,7 +57,7 @@ export function lockVerbs(context: ClientContext, createTarget: CreateTarget): L
   return {
     acquire: (given) => acquireLock(context, createTarget, given),
     tryAcquire: (given) => tryAcquireLock(context, createTarget, given),
-    request: <T>(...args: RequestArguments<AcquireOptions, T>) =>
+    request: <T>(...args: RequestArguments<RequestOptions, T>) =>
       requestLock(context, createTarget, args, "request(options, fn)"),
   };
 }
@@ -66,7 +67,7 @@ export async function acquireLock(
   createTarget: CreateTarget,
   given: AcquireOptions | undefined,
 ): Promise<Lease> {
-  return await take(context, parseCall(context, createTarget, given, { renewByDefault: false }), acquire);
+  return await take(context, parseCall(context, createTarget, given, { isRequest: false }), acquire);
 }
 
 export async function tryAcquireLock(
@@ -75,66 +76,63 @@ export async function tryAcquireLock(
   given: TryAcquireOptions | undefined,
 ): Promise<Lease | null> {
   if (typeof given === "object" && given !== null) checkTryOptions(given);
-  return await take(context, parseCall(context, createTarget, given, { renewByDefault: false }), tryAcquire);
+  return await take(context, parseCall(context, createTarget, given, { isRequest: false }), tryAcquire);
 }
 
 /** Runs the last argument under the lock. `usage` shows a correct call. */
 export async function requestLock<T>(
   context: ClientContext,
   createTarget: CreateTarget,
-  args: RequestArguments<AcquireOptions, T>,
+  args: RequestArguments<RequestOptions, T>,
   usage: string,
 ): Promise<T> {
   const fn = args.at(-1);
   if (typeof fn !== "function") throw invalid(`request needs a function as its last argument: ${usage}.`);
-  const given = args.length > 1 ? (args[0] as AcquireOptions) : undefined;
-  const call = parseCall(context, createTarget, given, { renewByDefault: true });
-  let end = () => {};
-  // If the caller forgets to await the result, a Worker would end this work and keep the name locked. This promise is
-  // not the result, since the stack of an error only leads through promises that nothing else waits for.
-  context.current.keeper.background(
-    new Promise<void>((resolve) => {
-      end = resolve;
-    }),
+  const given = args.length > 1 ? (args[0] as RequestOptions) : undefined;
+  const call = parseCall(context, createTarget, given, { isRequest: true });
+  const release = parseRelease(context, given?.release);
+  return await runToEnd(context, async () =>
+    runUnder(context, await take(context, call, acquire), release, fn),
   );
-  try {
-    return await runUnder(await take(context, call, acquire), fn);
-  } finally {
-    end();
-  }
-}
-
-async function runUnder<T>(lease: Lease, fn: (lease: Lease) => T | Promise<T>): Promise<T> {
-  // Keep a Node process alive: `fn` may wait for `lease.signal` alone.
-  const letExit = keepAlive(outermost(lease));
-  try {
-    return await fn(lease);
-  } catch (error) {
-    throw originalOf(error, lease.signal);
-  } finally {
-    letExit();
-    await leave(lease);
-  }
 }
 
 function parseCall(
   { defaults }: ClientContext,
   createTarget: CreateTarget,
   given: (AcquireOptions & { readonly weight?: number }) | undefined,
-  { renewByDefault }: { readonly renewByDefault: boolean },
+  { isRequest }: { readonly isRequest: boolean },
 ): ParsedCall {
   if (given !== undefined && (typeof given !== "object" || given === null || Array.isArray(given)))
     throw invalid("options must be given as an object.");
   const { weight, ...rest } = given ?? {};
-  return { target: createTarget(weight), options: parseOptions(given && rest, defaults, renewByDefault) };
+  const target = createTarget(weight);
+  return { target, options: parseOptions(given && rest, defaults, isRequest, isRequest ? ["release"] : []) };
 }
 
-/** Takes the lock from the store by `fromStore`, unless the call is nested in a lease. */
+/** `acquire` or `tryAcquire` of `queue/acquire.ts`. */
+export type FromStore<Taken> = (
+  context: ClientContext["current"],
+  target: Target,
+  options: ParsedOptions,
+) => Promise<Taken>;
+
+/** Takes the lock from the store, unless the call is nested in a lease. */
 function take<Taken>(
   context: ClientContext,
   { target, options }: ParsedCall,
-  fromStore: (context: ClientContext["current"], target: Target, options: ParsedOptions) => Promise<Taken>,
+  fromStore: FromStore<Taken>,
 ): Promise<Taken | Lease> {
   if (options.within !== undefined) return nest(context.current.keeper, options.within, target);
-  return context.closing.run(options, (open) => fromStore(context.current, target, open));
+  return takeFromStore(context, target, options, fromStore);
+}
+
+export function takeFromStore<Taken>(
+  context: ClientContext,
+  target: Target,
+  options: ParsedOptions,
+  fromStore: FromStore<Taken>,
+): Promise<Taken> {
+  return context.closing.run(options, (open) =>
+    context.releases.after([target.name], open.signal, () => fromStore(context.current, target, open)),
+  );
 }

@@ -15,7 +15,8 @@ import { WakeUps } from "../queue/wake-ups.ts";
 import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
 import type { Store, Subscribe } from "../store/store.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
-import { createBackground, warnWithoutWaitUntil } from "./background.ts";
+import { canWorkInBackground, createBackground, warnWithoutWaitUntil } from "./background.ts";
+import { BackgroundReleases } from "./background-releases.ts";
 import { Closing } from "./closing.ts";
 
 /** Options of a client of locks, over a store or over another connection. */
@@ -48,6 +49,8 @@ export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly subscribe: Subscribe | undefined;
   readonly defaults: ParsedDefaults;
   readonly closing: Closing;
+  readonly releases: BackgroundReleases;
+  canWorkInBackground(): boolean;
   /** In a Worker, each request has its own streams and timers. */
   readonly current: WaitContext<Commands>;
 }
@@ -91,6 +94,8 @@ export function createContext<Commands extends LeaseCommands>(
     subscribe,
     defaults: parseDefaults(options.defaults, closing.signal),
     closing,
+    releases: new BackgroundReleases(clock),
+    canWorkInBackground: () => canWorkInBackground(waitUntil),
     get commands() {
       closing.check();
       return commands;

@@ -17,7 +17,7 @@ import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
-import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
+import type { AcquireOptions, RequestOptions, TryAcquireOptions } from "../lease/options.ts";
 import { checkName } from "../names.ts";
 
 /** Exclusive locks by name. Arguments are checked before any request is sent. */
@@ -50,7 +50,7 @@ export interface Mutexes extends AsyncDisposable {
    * ```
    */
   request<T>(name: string, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
-  request<T>(name: string, options: AcquireOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
+  request<T>(name: string, options: RequestOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
   /**
    * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`, and
    * current leases are lost (`taken`). A lease whose JSON was taken is left to its adopter, and no longer renewed here. For
@@ -104,7 +104,7 @@ export function mutexes(context: ClientContext): Mutexes {
     {
       acquire: (name, given) => acquireLock(context, mutexTarget(name), given),
       tryAcquire: (name, given) => tryAcquireLock(context, mutexTarget(name), given),
-      request: <T>(name: string, ...args: RequestArguments<AcquireOptions, T>) =>
+      request: <T>(name: string, ...args: RequestArguments<RequestOptions, T>) =>
         requestLock(context, mutexTarget(name), args, "request(name, options, fn)"),
       close,
     },

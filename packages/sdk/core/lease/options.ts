@@ -86,8 +86,18 @@ export interface AcquireOptions extends TryAcquireOptions {
   readonly onPlace?: (place: "taken" | "left") => unknown;
 }
 
+export type ReleaseMode = "await" | "background";
+
+export interface RequestOptions extends AcquireOptions {
+  /**
+   * `background` answers as soon as the function has, and releases afterwards, under `waitUntil`. That saves a round
+   * trip, but other clients may find the lock busy for that long. In a Worker it needs `waitUntil`. Default `await`.
+   */
+  readonly release?: ReleaseMode;
+}
+
 /** Options that `createLocks` can set for all calls. */
-export type DefaultOptions = Pick<AcquireOptions, (typeof KNOWN_DEFAULTS)[number]>;
+export type DefaultOptions = Pick<RequestOptions, (typeof KNOWN_DEFAULTS)[number]>;
 
 const KNOWN_DEFAULTS = [
   "ttlMs",
@@ -98,6 +108,7 @@ const KNOWN_DEFAULTS = [
   "maxWaiters",
   "maxRequests",
   "claimMs",
+  "release",
 ] as const;
 
 /**
@@ -176,6 +187,7 @@ export interface ParsedDefaults {
   readonly usual: ParsedOptions;
   /** For calls that renew by default. */
   readonly renewed: ParsedOptions;
+  readonly release: ReleaseMode;
 }
 
 /**
@@ -190,22 +202,34 @@ export function parseDefaults(given: DefaultOptions = {}, signal?: AbortSignal):
   return {
     usual: { ...options, maxHoldMs: maxHold(options, false) },
     renewed: { ...options, maxHoldMs: maxHold(options, true) },
+    release: checkRelease(given.release),
   };
 }
 
-/** Checks the options of a call. */
+/**
+ * Checks the options of a call.
+ *
+ * @param own - Further options of this call, which it checks itself.
+ */
 export function parseOptions(
   given: AcquireOptions | undefined,
   { usual, renewed }: ParsedDefaults,
   renewByDefault: boolean,
+  own: readonly string[] = [],
 ): ParsedOptions {
   if (given === undefined) return renewByDefault ? renewed : usual;
   const parsed: { -readonly [Name in keyof ParsedOptions]: ParsedOptions[Name] } = { ...usual };
-  for (const [name, value] of Object.entries(checkKnown(given, KNOWN, "option")))
-    if (value !== undefined) Object.assign(parsed, { [name]: OPTIONS[name as keyof AcquireOptions](value) });
+  for (const [name, value] of Object.entries(checkKnown(given, [...KNOWN, ...own], "option")))
+    if (value !== undefined && !own.includes(name))
+      Object.assign(parsed, { [name]: OPTIONS[name as keyof AcquireOptions](value) });
   parsed.metadataJson = checkMetadata(parsed.metadata);
   parsed.maxHoldMs = maxHold(parsed, renewByDefault);
   return parsed;
+}
+
+export function checkRelease(given: unknown = "await"): ReleaseMode {
+  if (given === "await" || given === "background") return given;
+  throw invalid('release must be "await" or "background".');
 }
 
 export function checkTtl(value: unknown): number {

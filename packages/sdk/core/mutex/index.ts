@@ -12,7 +12,13 @@ export {
 export type { EventListener, LockEvent, NodeVote, RetryReason, StoreNotice } from "../events.ts";
 export { createMutexes, type Mutexes } from "../kinds/mutexes.ts";
 export type { Lease, LeaseJSON } from "../lease/lease.ts";
-export type { AcquireOptions, DefaultOptions, Renewal, TryAcquireOptions } from "../lease/options.ts";
+export type {
+  AcquireOptions,
+  DefaultOptions,
+  Renewal,
+  RequestOptions,
+  TryAcquireOptions,
+} from "../lease/options.ts";
 export { type RestStoreOptions, restStore } from "../store/rest-store.ts";
 export type { RetryPolicy } from "../store/retry.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "../store/store.ts";

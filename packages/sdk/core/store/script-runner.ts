@@ -115,6 +115,8 @@ export async function runScript(
       }
       if (!locksKeys || !noteKeyLockingRefusal(traits, script, reply.error))
         throw serverError(script.name, reply.error, [...keys, ...args]);
+      // The script has run up to that key.
+      if (REFUSES_KEY.test(reply.error)) options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
     }
   } catch (error) {
     throw withCaller(error, options);

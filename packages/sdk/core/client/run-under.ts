@@ -1,0 +1,55 @@
+import { invalid, originalOf } from "../errors.ts";
+import { keepAlive, leave } from "../lease/held-lease.ts";
+import type { Lease } from "../lease/lease.ts";
+import { outermost } from "../lease/nested.ts";
+import { checkRelease, type ReleaseMode } from "../lease/options.ts";
+import type { ClientContext } from "./context.ts";
+
+// What the calls with a function share: `request` and `update`.
+
+/** @throws HoldfastError `invalid-argument` for a release that the platform would end with the response. */
+export function parseRelease(context: ClientContext, given: unknown): ReleaseMode {
+  const release = given === undefined ? context.defaults.release : checkRelease(given);
+  if (release === "background" && !context.canWorkInBackground())
+    throw invalid(
+      'release: "background" needs waitUntil in a Worker, which would otherwise end the release with its response. ' +
+        'Pass it with the options of your locks: import { waitUntil } from "cloudflare:workers".',
+    );
+  return release;
+}
+
+/** Runs a call to its end even if the caller forgets to await it. A Worker would end it, and keep the name locked. */
+export async function runToEnd<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
+  let end = () => {};
+  // This promise is not the result, since the stack of an error only leads through promises that nothing else waits for.
+  context.current.keeper.background(
+    new Promise<void>((resolve) => {
+      end = resolve;
+    }),
+  );
+  try {
+    return await call();
+  } finally {
+    end();
+  }
+}
+
+/** Runs the function, and releases the lease when it settles. */
+export async function runUnder<T>(
+  context: ClientContext,
+  lease: Lease,
+  release: ReleaseMode,
+  fn: (lease: Lease) => T | Promise<T>,
+): Promise<T> {
+  // Keep a Node process alive: `fn` may wait for `lease.signal` alone.
+  const letExit = keepAlive(outermost(lease));
+  try {
+    return await fn(lease);
+  } catch (error) {
+    throw originalOf(error, lease.signal);
+  } finally {
+    letExit();
+    if (release === "background") context.releases.start(lease);
+    else await leave(lease);
+  }
+}
