@@ -149,7 +149,7 @@ onRealEngine("a token with the documented rights", (f) => {
 });
 
 it("the documentation lists exactly the commands that the scripts call", () => {
-  const scripts = globSync("packages/sdk/core/commands/scripts/*.lua", {
+  const scripts = globSync("packages/sdk/core/commands/scripts/**/*.lua", {
     cwd: new URL("..", import.meta.url),
   });
   const called = scripts.flatMap((script) => read(script).match(/redis\.p?call\([^,)]+/g) ?? []);

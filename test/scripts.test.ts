@@ -1,21 +1,25 @@
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import * as generated from "../packages/sdk/core/commands/scripts.generated.ts";
 import { KEY_LOCKING, type Reply, type Script } from "../packages/sdk/core/store/index.ts";
 import * as ofCron from "../packages/sdk/cron/scripts.generated.ts";
-import { generateJobs, generateLocks } from "../scripts/lua.ts";
+import { generate } from "../scripts/lua/generate.ts";
+import { locate } from "../scripts/lua/locate.ts";
+import { readFile } from "../scripts/lua/sources.ts";
 import { onEveryEngine } from "./support/fixture.ts";
 
 const scripts: Script[] = [...Object.values(generated), ...Object.values(ofCron)];
 
 describe("scripts", () => {
-  it.each([
-    ["locks", "core/commands", generateLocks],
-    ["jobs", "cron", generateJobs],
-  ])("of %s are those of the Lua files", (_, path, make) => {
-    const file = new URL(`../packages/sdk/${path}/scripts.generated.ts`, import.meta.url);
-    expect(readFileSync(file, "utf8"), "stale: npm run generate").toBe(make());
+  it.each([...generate()])("in %s are those of the Lua files", (path, text) => {
+    expect(readFile(path), "stale: npm run generate").toBe(text);
+  });
+
+  it("have lines that can be traced back to their files", () => {
+    const lines = generated.acquireScript.source.split("\n");
+    const line = lines.findIndex((text) => text.includes("redis.call('TIME')")) + 1;
+    expect(locate("acquire", line)).toMatch(/lib\/clock\.lua:\d+: local time = redis\.call\('TIME'\)$/);
+    expect(locate("acquire", lines.length - 1)).toMatch(/scripts\/acquire\.lua:\d+: return /);
   });
 });
 
@@ -28,7 +32,6 @@ onEveryEngine("scripts", (f) => {
   });
 });
 
-/** Without the variants for mutexes only, which are the same scripts without some parts. */
 const named = new Map(scripts.map((script) => [script.name, script]));
 const busy: Reply[] = [
   ["held", 1, 1, 1, 1],
@@ -59,14 +62,14 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
       ["epoch", "ended"],
     ],
   },
-  { name: "raise", last: [1], not: [0] },
+  { name: "write-back", last: [1], not: [0] },
   { name: "begin", last: [["began", 1, 1, ""]], not: [["running", 1, 1]] },
   { name: "finish", args: "1 1 succeeded", last: [["recorded", 1]], not: [["stale", 1]] },
   { name: "finish", args: "1 1 failed", last: [["recorded", 1]] },
   { name: "finish", args: "1 1 withdrawn", not: [["recorded", 1]] },
 ];
 const NO_PROMISE =
-  "force-release history inspect list look membership note-failure read-list release reopen survey take-back unvote update-list".split(
+  "cancel force-release history inspect list-keys list-locks look membership note-failure read-list release reopen update-list withdraw-vote".split(
     " ",
   );
 

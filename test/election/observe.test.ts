@@ -123,7 +123,7 @@ function observed(restMs: number | undefined, intervalMs?: number) {
   const run = async (): Promise<Reply> => {
     looks.push(clock.now());
     const now = Math.floor(clock.wall());
-    const holders = restMs === undefined ? [] : ["a".repeat(40), now + restMs, 7, 1, "exclusive", "-"];
+    const holders = restMs === undefined ? [] : ["a".repeat(40), now + restMs, 7, 1, "exclusive", "-", 0];
     return ["mutex", 1, 1, 7, now, 0, 0, holders, []];
   };
   const election = createLocks({ store: { run }, clock }).election("x");

@@ -1,4 +1,4 @@
-import { takeBackScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
+import { cancelScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
 import { type Cast, type Kind, MUTEX, PERMITS, READ_WRITE, SEMAPHORE, TTL_MS, WRITER } from "./cast.ts";
 
@@ -28,7 +28,7 @@ function held(weight: number, holders: number, ...waiting: number[]): Scene["bef
   };
 }
 
-/** The client gets the lock before so many others that its lease moves to the hash (shared.lua). */
+/** The client gets the lock before so many others that its lease moves to the overflow (overflow.lua). */
 async function longHeld(cast: Cast, client: Locks): Promise<Lease> {
   const lease = await cast.acquire(1, { renew: false }, client);
   for (let i = 0; i < 9; i++) await cast.acquire();
@@ -83,7 +83,7 @@ export const SCENES: Readonly<Record<string, Scene>> = {
     kind: MUTEX,
     before: busy(1, 1, 1),
     stops: ([, script = ""]) =>
-      script === takeBackScript.keyLockingDigest || script.endsWith(takeBackScript.source),
+      script === cancelScript.keyLockingDigest || script.endsWith(cancelScript.source),
     act: (cast, client) => client.acquire(cast.name, { waitMs: 60, ttlMs: TTL_MS }),
   },
   "several mutexes are taken": {

@@ -42,7 +42,7 @@ onEveryEngine("waiters with a client each", (fixture) => {
   if (inject("time") === "virtual")
     describe.each([
       { leases: "usual leases", ttlMs: 30_000, maxRequests: 4.1, maxBilled: 19.5, maxRoundTrips: 2.3 },
-      { leases: "short leases", ttlMs: 2000, maxRequests: 3.1, maxBilled: 13, maxRoundTrips: 1.3 },
+      { leases: "short leases", ttlMs: 2000, maxRequests: 3.1, maxBilled: 13.5, maxRoundTrips: 1.3 },
     ])("with $leases", ({ ttlMs, maxRequests, maxBilled, maxRoundTrips }) => {
       it.each([0, 20])("keep to the documented cost of a grant (%i ms of work)", async (workMs) => {
         const name = fixture.name();

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { startSimulation } from "../../packages/dev/testing/simulation/index.ts";
-import { takeBackScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
+import { cancelScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
 import { createLocks, type Lease, restStore } from "../../packages/sdk/core/index.ts";
 
 const HOUR_MS = 3_600_000;
@@ -17,7 +17,7 @@ it("an hour without the store: few requests, reported losses, and all leases rel
   const locksOf = (name: string) => {
     const { url, fetch, clock } = addClient(name);
     const throughOutage: typeof fetch = async (input, init) => {
-      if (String(init?.body).includes(takeBackScript.keyLockingDigest)) cleanUps.push(time.nowMs);
+      if (String(init?.body).includes(cancelScript.keyLockingDigest)) cleanUps.push(time.nowMs);
       if (store === "away") throw new TypeError("fetch failed");
       const answer = await fetch(input, init);
       if (store === "deaf") throw new TypeError("terminated");

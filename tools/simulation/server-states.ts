@@ -3,7 +3,7 @@ import type { ServerReply, Simulation } from "../../packages/dev/testing/simulat
 
 /** How the scripts store a name: see `record.lua` and `holders.lua` in `packages/sdk/core`. */
 const RECORD =
-  /^(\S+) (\d+) (\d+) (\d+) (\d+) (\d+) (\S+) (\S+) (\d+) (\S+) (?:\S+ ){2}\d+ (\d+) \d+ (\d+) (\d+) (.+)$/;
+  /^(\S+) (\d+) (\d+) (\d+) (\d+) (\d+) (\S+) (\S+) (\d+) (\S+) (?:\S+ ){2}\d+ (\d+) \d+ (\d+) (\d+) ([^\t]+)/;
 
 /** Records the server's state of each name after every change, and withdrawn attempts. */
 export function watchServer(

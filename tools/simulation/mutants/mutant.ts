@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
-import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "rolldown";
 import type { FaultKind } from "../../../packages/dev/testing/simulation/index.ts";
 import { bundled } from "../../../scripts/bundle.ts";
-import { generateJobs, generateLocks, readJobScript, readLockScript } from "../../../scripts/lua.ts";
+import { generate } from "../../../scripts/lua/generate.ts";
+import { readFile, SDK } from "../../../scripts/lua/sources.ts";
 import type { Code } from "../holdfast.ts";
 import type { Kind } from "../primitives.ts";
 
@@ -35,21 +35,6 @@ export interface Mutant extends Mistake {
 }
 
 const SOURCES = new URL("../../../packages/sdk/core/", import.meta.url);
-/** Scripts are built into one file for each folder. */
-const SCRIPTS = [
-  {
-    folder: "commands/scripts/",
-    generated: "commands/scripts.generated.ts",
-    read: readLockScript,
-    generate: generateLocks,
-  },
-  {
-    folder: "../cron/scripts/",
-    generated: "../cron/scripts.generated.ts",
-    read: readJobScript,
-    generate: generateJobs,
-  },
-];
 
 /**
  * Loads the mutant with everything that depends on it, as a separate module.
@@ -61,14 +46,15 @@ export async function loadMutant<Exports = Code>(
   mutant: Mutant,
   entries: readonly string[] = ["index.ts", "../cron/index.ts"],
 ): Promise<Exports> {
-  const { file, source } = changedFile(mutant);
+  const sources = changedSources(mutant);
   const program = entries.map((entry) => `export * from ${JSON.stringify(path(entry))};`).join("");
-  const changed: Plugin = { name: "mutant", load: (id) => (id === path(file) ? source : null) };
+  const changed: Plugin = { name: "mutant", load: (id) => sources.get(id) ?? null };
   const code = await bundled(program, path("index.ts"), { platform: "neutral", plugins: [changed] });
   return await import(`data:text/javascript,${encodeURIComponent(code)}#${mutant.name}`);
 }
 
-function changedFile({ name, file, find, replace }: Mutant): { file: string; source: string } {
+/** The changed sources by absolute path. For Lua, those are the files that are generated from it. */
+function changedSources({ name, file, find, replace }: Mutant): Map<string, string> {
   const original = readFileSync(path(file), "utf8");
   const places = original.split(find).length - 1;
   if (places !== 1)
@@ -76,11 +62,10 @@ function changedFile({ name, file, find, replace }: Mutant): { file: string; sou
       `mutant ${name}: the replaced text occurs ${places} times in ${file}, not once. Put the same bug into the current code.`,
     );
   const source = original.replace(find, () => replace);
-  const scripts = SCRIPTS.find(({ folder }) => file.startsWith(folder));
-  if (!scripts) return { file, source };
-  const script = basename(file, ".lua");
-  const read = (other: string) => (other === script ? source : scripts.read(other));
-  return { file: scripts.generated, source: scripts.generate(read) };
+  if (!file.endsWith(".lua")) return new Map([[path(file), source]]);
+  const inSdk = (other: string) => fileURLToPath(new URL(other, SDK));
+  const generated = generate((other) => (inSdk(other) === path(file) ? source : readFile(other)));
+  return new Map([...generated].map(([other, text]) => [inSdk(other), text]));
 }
 
 function path(file: string): string {

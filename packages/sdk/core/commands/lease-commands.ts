@@ -1,9 +1,10 @@
 import type { Emit } from "../events.ts";
-import type { RunOptions, Script, Store } from "../store/store.ts";
+import type { RunOptions, Store } from "../store/store.ts";
 import { isCommandStore } from "./connection.ts";
 import { type AcquireReply, decodeAcquire, decodeNumbers } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
-import { forSeveral, hasOneSlot, perSlot, type SlotOf, slotsOf } from "./slots.ts";
+import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
+import { forSeveral, hasOneSlot, MAX_CHANGED_NAMES, perSlot, type SlotOf, slotsOf } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UNQUEUED } from "./target.ts";
 
 /**
@@ -34,9 +35,10 @@ export interface LeaseCommands {
   /**
    * Returns the remaining milliseconds of each lease; 0 if it is no longer held, -1 if that is unknown. If this takes
    * several requests, `onSend` is called for the first one only, so that no lease is relied on for too long.
+   * `minFence` raises the fencing token of a lease, so that names that were taken one by one get a common one.
    */
   extend(
-    leases: readonly (Claim & { name: string; ttlMs: number })[],
+    leases: readonly (Claim & { name: string; ttlMs: number; minFence?: number | undefined })[],
     options: RunOptions,
   ): Promise<number[]>;
   /** Returns whether this call, or an earlier try of it, released all leases. False if one had ended before. */
@@ -65,20 +67,15 @@ export interface LeaseCommandsOfStore extends LeaseCommands {
   readonly giveBack?: (leftovers: readonly Leftover[], options: RunOptions) => Promise<void>;
 }
 
-/** The scripts for all kinds of locks, or smaller ones for mutexes only. */
-export interface LeaseScripts {
-  readonly acquire: Script;
-  readonly extend: Script;
-  readonly release: Script;
-  readonly takeBack: Script;
+/** A script ends at most 250 expired leases (limits.lua). A call that does not wait sends up to this many. */
+const MAX_EXPIRY_ROUNDS = 20;
+
+/** Nothing else makes a script refuse a name that is free now, and that nobody waits for. */
+function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
+  return reply.status === "held" && reply.freeInMs === 0 && reply.place === 0;
 }
 
-export function leaseCommands(
-  store: Store,
-  namespace: string,
-  emit: Emit,
-  scripts: LeaseScripts,
-): LeaseCommandsOfStore {
+export function leaseCommands(store: Store, namespace: string, emit: Emit): LeaseCommandsOfStore {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
   const slotOf = slotsOf(store, namespace);
@@ -98,6 +95,7 @@ export function leaseCommands(
       rows,
       ({ name }) => slotOf(name),
       (group) => request(namesOf(group), group),
+      MAX_CHANGED_NAMES,
     );
   };
 
@@ -108,7 +106,7 @@ export function leaseCommands(
           ? [asked.target.kind, asked.target.capacity, entryOf(asked.target, claim, asked.terms)]
           : ["", "", entryOf(mutex(""), claim, UNQUEUED)],
       );
-      await run(scripts.takeBack, "release", names, args, options);
+      await run(cancelScript, "release", names, args, options);
       return names.map(() => 1);
     });
   };
@@ -120,21 +118,27 @@ export function leaseCommands(
       const args = [kind, capacity, entryOf(target, claim, terms), acquireMode, maxWaiters];
       // A call that waits for the lock also waits for a busy server.
       const patienceMs = acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0;
-      return decodeAcquire(await run(scripts.acquire, "acquire", [name], args, { ...options, patienceMs }));
+      for (let round = 1; ; round++) {
+        const reply = decodeAcquire(
+          await run(acquireScript, "acquire", [name], args, { ...options, patienceMs }),
+        );
+        if (!hasExpiredLeasesLeft(reply) || round === MAX_EXPIRY_ROUNDS) return reply;
+      }
     },
     async extend(leases, options) {
       const several = forSeveral(options);
       return ofEach(leases, async (names, group) => {
         const args = group.flatMap((lease) => [lease.attempt, lease.owner, lease.ttlMs]);
+        if (group.some(({ minFence }) => minFence)) args.push(...group.map(({ minFence }) => minFence ?? 0));
         const all = group.length === leases.length;
-        const reply = await run(scripts.extend, "extend", names, args, all ? options : several);
+        const reply = await run(extendScript, "extend", names, args, all ? options : several);
         return decodeNumbers(reply, names.length, -1);
       });
     },
     async release(leases, { attempt, owner }, options) {
       const released = await ofEach(leases, async (names, group) => {
         const args = [attempt, owner, ...group.map((lease) => lease.fence)];
-        return decodeNumbers(await run(scripts.release, "release", names, args, options), names.length);
+        return decodeNumbers(await run(releaseScript, "release", names, args, options), names.length);
       });
       return released.every((one) => one === 1);
     },

@@ -21,16 +21,12 @@ import {
 import { checkReadable, scriptCaller } from "./script-caller.ts";
 import {
   acquireAllScript,
-  acquireScript,
   convertScript,
-  extendScript,
   forceReleaseScript,
   inspectScript,
   latchScript,
-  listScript,
-  releaseScript,
+  listKeysScript,
   resizeScript,
-  takeBackScript,
 } from "./scripts.generated.ts";
 import { failedAcrossSlots, perSlot } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target } from "./target.ts";
@@ -108,12 +104,7 @@ export type StoreCommands = LeaseCommandsOfStore & Required<LockCommands>;
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
-  const lease = leaseCommands(store, namespace, emit, {
-    acquire: acquireScript,
-    extend: extendScript,
-    release: releaseScript,
-    takeBack: takeBackScript,
-  });
+  const lease = leaseCommands(store, namespace, emit);
   const inspect: LockCommands["inspect"] = async (name, most, options) =>
     decodeInspect(await run(inspectScript, "inspect", [name], [most], options));
   return {
@@ -193,6 +184,6 @@ export async function scanKeys(
   return decodeTexts(
     store.scan
       ? await store.scan(cursor, pattern, count, options)
-      : await store.run(listScript, [], [cursor, pattern, String(count)], options),
+      : await store.run(listKeysScript, [], [cursor, pattern, String(count)], options),
   );
 }

@@ -83,11 +83,19 @@ export function readRecord(
       expiresAt: Number(first.expiry),
       mode: decodeMode(first.mode),
       metadata: decodeMetadata(first.metadata),
+      renewedAt: findRenewal(record, Number(first.fence)),
     },
   };
 }
 
-/** The holders of a shared lock (shared.lua). The record has the latest ones, and the total weight of the others. */
+/** When the holder with this token was last extended (extra-fields.lua). */
+function findRenewal(record: string, fence: number): number | undefined {
+  const renewals = record.split("\t").find((field) => field.startsWith("renewed ")) ?? "";
+  const renewal = renewals.split(" ").find((pair) => pair.startsWith(`${fence}:`));
+  return renewal === undefined ? undefined : Number(renewal.split(":")[1]);
+}
+
+/** The holders of a shared lock (shared-field.lua). The record has the latest ones, and the total weight of the others. */
 function sharedHolders(used: number, closed: number, text: string) {
   if (text === "-") return { hashed: used, holders: [] };
   const [header = "", ...rows] = text.split("\x1f");

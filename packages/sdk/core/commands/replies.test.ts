@@ -5,7 +5,7 @@ import { decodeAcquire, decodeAcquireAll, decodeInspect, decodeNumbers } from ".
 // test/properties/answers.test.ts checks that each call decodes its reply.
 
 const inspected = (kind: string, mode: string, metadata = "-"): Reply => {
-  const holder = ["hash", 200, 7, 1, mode, metadata];
+  const holder = ["hash", 200, 7, 1, mode, metadata, 0];
   return [kind, 1, 1, 7, 100, 0, 0, holder, []];
 };
 

@@ -63,6 +63,8 @@ export interface HolderReply {
   readonly weight: number;
   readonly mode: LeaseMode;
   readonly metadata: Json | undefined;
+  /** When it was last extended, if ever. Of more than 8 holders, this is known only for the latest. */
+  readonly renewedAt?: number | undefined;
 }
 
 export interface WaiterReply {
@@ -71,6 +73,8 @@ export interface WaiterReply {
   readonly weight: number;
   readonly mode: LeaseMode;
   readonly metadata: Json | undefined;
+  /** Whether its wait is over, or its client's event stream is closed. */
+  readonly gone?: boolean;
 }
 
 /** What one node of a quorum knows about a name. */
@@ -159,6 +163,7 @@ const HOLDER = {
   weight: decodeWhole,
   mode: decodeMode,
   metadata: decodeMetadata,
+  renewedAt: decodeOptionalTime,
 };
 
 const WAITER = {
@@ -167,6 +172,7 @@ const WAITER = {
   weight: decodeWhole,
   mode: decodeMode,
   metadata: decodeMetadata,
+  gone: decodeFlag,
 };
 
 const INSPECTED = {
@@ -229,7 +235,12 @@ export function decodeMetadata(value: Reply | undefined): Json | undefined {
   }
 }
 
-export function decodeFlag(reply: Reply): boolean {
+/** Scripts send 0 for no time. */
+export function decodeOptionalTime(value: Reply | undefined): number | undefined {
+  return decodeWhole(value) || undefined;
+}
+
+export function decodeFlag(reply: Reply | undefined): boolean {
   if (reply !== 0 && reply !== 1) throw garbage();
   return reply === 1;
 }

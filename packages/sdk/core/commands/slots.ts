@@ -42,11 +42,15 @@ export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): [T
   return [...groups.values()];
 }
 
-/** The most names in one script, which must finish within the server's time limit for scripts. */
-const TOGETHER = 100;
+/**
+ * The most names in one script, which must finish within Upstash's time limit of about 250 ms. Each name that is changed
+ * may need a handover, which takes about twice as long as reading it.
+ */
+export const MAX_CHANGED_NAMES = 50;
+const MAX_READ_NAMES = 100;
 
 /**
- * Sends a request for each slot and up to 100 rows, or for each row if the store turns out to be divided. Returns the
+ * Sends a request for each slot and up to `maxRows` rows, or for each row if the store turns out to be divided. Returns the
  * answers in the order of `rows`.
  */
 export async function perSlot<Row, T>(
@@ -54,6 +58,7 @@ export async function perSlot<Row, T>(
   rows: readonly Row[],
   slotOf: (row: Row) => unknown,
   request: (group: readonly [Row, ...Row[]]) => Promise<readonly T[]>,
+  maxRows: number = MAX_READ_NAMES,
 ): Promise<T[]> {
   const answers = new Map<Row, T>();
   const send = async (group: readonly Row[]): Promise<unknown> => {
@@ -65,7 +70,7 @@ export async function perSlot<Row, T>(
       return Promise.all(group.map((row) => send([row])));
     }
   };
-  const groups = groupBy([...rows.entries()], ([i, row]) => `${slotOf(row)} ${Math.floor(i / TOGETHER)}`);
+  const groups = groupBy([...rows.entries()], ([i, row]) => `${slotOf(row)} ${Math.floor(i / maxRows)}`);
   await Promise.all(groups.map((group) => send(group.map(([, row]) => row))));
   return rows.map((row) => answers.get(row) as T);
 }

@@ -8,13 +8,14 @@ import {
   decodeLockKind,
   decodeMetadata,
   decodeMode,
+  decodeOptionalTime,
   decodeRows,
   decodeWhole,
   list,
   text,
 } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
-import { surveyScript } from "./scripts.generated.ts";
+import { listLocksScript } from "./scripts.generated.ts";
 import { perSlot, slotsOf } from "./slots.ts";
 
 export interface SurveyOptions {
@@ -88,7 +89,7 @@ export async function survey(
   if (!store.scan || store.scriptsScan)
     try {
       const once = { signal, retryWhile: () => !store.scan };
-      const reply = await run(surveyScript, "inspect", [], [cursor, pattern, limit], once);
+      const reply = await run(listLocksScript, "inspect", [], [cursor, pattern, limit], once);
       const page = decodeSurvey(namespace, reply);
       return { locks: page.locks, cursor: last(page.cursor) };
     } catch (error) {
@@ -114,14 +115,14 @@ export async function surveyNames(
   if (isCommandStore(store)) return store.surveyNames(store, namespace, names, options);
   const run = scriptCaller(store, namespace, undefined);
   const locks = await perSlot(store, names, slotsOf(store, namespace), async (some) => {
-    const page = decodeSurvey(namespace, await run(surveyScript, "inspect", some, ["0", "", 1], options));
+    const page = decodeSurvey(namespace, await run(listLocksScript, "inspect", some, ["0", "", 1], options));
     const found = new Map(page.locks.map((lock) => [lock.name, lock]));
     return some.map((name) => found.get(name));
   });
   return locks.filter((lock) => lock !== undefined);
 }
 
-/** The columns of `survey.lua`. Without a holder, its hash is empty. */
+/** The columns of `list-locks.lua`. Without a holder, its hash is empty. */
 const SURVEYED = {
   key: text,
   kind: decodeLockKind,
@@ -135,13 +136,14 @@ const SURVEYED = {
   fence: decodeWhole,
   mode: text,
   metadata: text,
+  renewedAt: decodeOptionalTime,
 };
 
 function decodeSurvey(namespace: string, reply: Reply): { cursor: string; locks: SurveyedLock[] } {
   const [cursor, now, lines] = list(reply);
   const serverNow = decodeWhole(now);
   const locks = decodeRows(SURVEYED, lines).flatMap(
-    ({ key, kind, hash, expiry, fence, mode, metadata, ...lock }) => {
+    ({ key, kind, hash, expiry, fence, mode, metadata, renewedAt, ...lock }) => {
       if (kind === "unused") return [];
       // The server may add a prefix to its keys.
       const name = nameOf(namespace, key.slice(key.lastIndexOf(`${namespace}:{`)));
@@ -151,6 +153,7 @@ function decodeSurvey(namespace: string, reply: Reply): { cursor: string; locks:
         expiresAt: expiry,
         mode: decodeMode(mode),
         metadata: decodeMetadata(metadata),
+        renewedAt,
       };
       return { name, kind, ...lock, serverNow, holder: holder || undefined };
     },

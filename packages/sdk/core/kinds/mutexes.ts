@@ -6,13 +6,7 @@ import {
   tryAcquireLock,
 } from "../client/calls.ts";
 import { type ClientContext, connectionOf, createContext, type LocksOptions } from "../client/context.ts";
-import { type LeaseScripts, leaseCommands } from "../commands/lease-commands.ts";
-import {
-  mutexAcquireScript,
-  mutexExtendScript,
-  mutexReleaseScript,
-  mutexTakeBackScript,
-} from "../commands/scripts.generated.ts";
+import { leaseCommands } from "../commands/lease-commands.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
@@ -65,13 +59,6 @@ export interface Mutexes extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-const MUTEX_SCRIPTS: LeaseScripts = {
-  acquire: mutexAcquireScript,
-  extend: mutexExtendScript,
-  release: mutexReleaseScript,
-  takeBack: mutexTakeBackScript,
-};
-
 /**
  * Creates exclusive locks only, for a smaller bundle: `acquire`, `tryAcquire` and `request` of `createLocks`. Both
  * share names within a namespace. Does no I/O.
@@ -91,9 +78,7 @@ export function createMutexes(options: LocksOptions = {}): Mutexes {
 
 /** The same for another public function or class, which messages then name. */
 export function createMutexesFor(maker: string, options: LocksOptions): Mutexes {
-  const connection = connectionOf(maker, options, (store, namespace, emit) =>
-    leaseCommands(store, namespace, emit, MUTEX_SCRIPTS),
-  );
+  const connection = connectionOf(maker, options, leaseCommands);
   return mutexes(createContext(connection, options));
 }
 

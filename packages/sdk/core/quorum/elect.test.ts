@@ -29,8 +29,8 @@ function node({ vote = never, raise = () => 1 }: Scripted): Store {
   return {
     async run({ name }, _, args) {
       if (name === "vote") return vote(args[0]?.split(" ")[1] ?? "");
-      if (name === "raise") return raise("");
-      if (name === "unvote") return [1];
+      if (name === "write-back") return raise("");
+      if (name === "withdraw-vote") return [1];
       throw new Error("no answer");
     },
   };

@@ -62,7 +62,7 @@ export async function callScript(
       const released = await commands.release(leases, { attempt: at(0), owner: at(1) }, options);
       return names.map(() => Number(released));
     }
-    case "take-back":
+    case "cancel":
       for (const [i, name] of names.entries()) {
         const { claim, terms } = decodeEntry(args[3 * i + 2] ?? at(2));
         await commands.takeBack([mutex(name)], claim, terms, options);
@@ -76,6 +76,7 @@ export async function callScript(
       const rows = holders.flatMap(({ hash, expiry, fence, weight, mode, metadata }) => [
         ...[hash, expiry, fence, weight, mode],
         metadata === undefined ? "-" : JSON.stringify(metadata),
+        0,
       ]);
       return [kind, capacity, used, fence, serverNow, closedUntil, waiting, rows, []];
     }

@@ -5,36 +5,36 @@ export const QUORUM: Mistakes = {
   "commands/scripts/vote.lua": {
     "any-token-taken": {
       what: "A node takes the token that a client proposes, though it has a greater one.",
-      find: "    grant(r, a, a.ttl, now, token)\n",
-      replace: "    grant(r, a, a.ttl, now, token)\n    r.fence = token\n",
+      find: "  return math.max(latest + 1, proposed_fence)",
+      replace: "  return proposed_fence",
       seed: 1,
     },
     "votes-for-everybody": {
       what: "A node gives its vote to each new attempt, even if another one has it.",
-      find: "(r.attempt ~= '-' or r.head",
-      replace: "(r.head",
+      find: "local busy = find_busy(locks)",
+      replace: "for _, lock in ipairs(locks) do lock.record.holders = {} end\nlocal busy = find_busy(locks)",
       seed: 1,
     },
   },
-  "commands/scripts/member.lua": {
+  "commands/scripts/lib/membership.lua": {
     "restart-votes-at-once": {
       what: "A node that came back without its data, or is new, votes at once.",
-      find: "m = { state = 'barred',",
-      replace: "m = { state = 'voting',",
+      find: "    state = Membership.RECOVERING,",
+      replace: "    state = Membership.VOTING,",
       faults: ["lose-data", "isolate-server"],
       seed: 47,
     },
     "restart-waits-too-little": {
       what: "A node that came back is admitted before the leases have ended that it forgot.",
-      find: "from = now + bar,",
-      replace: "from = now,",
+      find: "recovered_at = Clock.now() + recovery_ms,",
+      replace: "recovered_at = Clock.now(),",
       faults: ["lose-data", "isolate-server"],
       seed: 18,
     },
     "restart-unnoticed": {
       what: "A node that came back with an old copy of its data goes on as if it had all of it.",
-      find: "run == '-' or m.run == '-' or run == m.run) then\n    if m.state",
-      replace: "true) then\n    if m.state",
+      find: "not member or has_restarted(member, run_id)",
+      replace: "not member",
       faults: ["failover", "isolate-server"],
       seed: 29,
     },
@@ -42,8 +42,8 @@ export const QUORUM: Mistakes = {
   "commands/scripts/membership.lua": {
     "admitted-without-a-floor": {
       what: "A node that forgot its fences goes on by its own clock.",
-      find: "m.floor = math.max(m.floor, m.mark, tonumber(ARGV[5]))",
-      replace: "m.floor = math.max(m.floor, m.mark)",
+      find: "member.max_fence, tonumber(min_fence))",
+      replace: "member.max_fence)",
       faults: ["lose-data", "isolate-server"],
       seed: 7,
     },

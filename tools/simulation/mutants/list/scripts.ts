@@ -2,231 +2,223 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in the scripts that grant, convert and end leases. */
 export const SCRIPTS: Mistakes = {
-  "commands/scripts/record.lua": {
+  "commands/scripts/lib/save.lua": {
     "record-without-a-lifetime": {
       what: "The record of a name never expires.",
-      find: "    redis.call('SET', r.key, text, 'PX', digits(math.max(latest, r.kept, r.gone) - now))",
-      replace: "    redis.call('SET', r.key, text)",
-    },
-    "holders-without-a-lifetime": {
-      what: "The keys beside the record have no TTL.",
-      find: "redis.pcall('RESTORE', key, digits(ms), blank)",
-      replace: "redis.pcall('RESTORE', key, 0, blank)",
-      primitive: "semaphore",
+      find: "set_record(lock, 'PX', Form.digits(ttl_ms))",
+      replace: "set_record(lock)",
     },
     "record-gone-with-the-lease": {
       what: "The record expires with the lease, although it also has the first waiter and the ended attempts.",
-      find: "digits(math.max(latest, r.kept, r.gone) - now)",
-      replace: "digits(math.max(r.expiry, closed, now + 1) - now)",
+      find: "  set_record(lock, 'PX', Form.digits(ttl_ms))",
+      replace:
+        "  local now = require('locks.clock').now()\n  ttl_ms = math.max(lock.record.closed_until - now, 1)\n  for _, holder in ipairs(lock.record.holders) do ttl_ms = math.max(ttl_ms, holder.expires_at - now) end\n  set_record(lock, 'PX', Form.digits(ttl_ms))",
     },
   },
-  "commands/scripts/holders.lua": {
+  "commands/scripts/lib/new-key.lua": {
+    "holders-without-a-lifetime": {
+      what: "The keys beside the record have no TTL.",
+      find: "'RESTORE', key, Form.digits(ttl_ms), dump",
+      replace: "'RESTORE', key, 0, dump",
+      primitive: "semaphore",
+    },
+  },
+  "commands/scripts/lib/holders.lua": {
     "fence-by-count-only": {
       what: "Fencing tokens are a counter, which restarts after a data loss.",
-      find: "r.fence = math.max(r.fence + 1, micros)",
-      replace: "r.fence = r.fence + 1",
+      find: "math.max(record.fence + 1, Clock.micros())",
+      replace: "record.fence + 1",
       faults: ["lose-data", "failover"],
     },
     "fence-by-clock-only": {
       what: "Fencing tokens are the server's time, which can be set back.",
-      find: "r.fence = math.max(r.fence + 1, micros)",
-      replace: "r.fence = micros",
+      find: "math.max(record.fence + 1, Clock.micros())",
+      replace: "Clock.micros()",
       faults: ["step-server-clock"],
     },
     "expired-weight-taken-off-twice": {
       what: "An expired lease returns its permits twice.",
-      find: "r.used = r.used - h.weight",
-      replace: "r.used = math.max(r.used - h.weight * (how == 'broken' and 2 or 1), 0)",
+      find: "    Holders.break_lease(lock, holder)\n",
+      replace:
+        "    Holders.break_lease(lock, holder)\n    if record.kind ~= 'mutex' then table.remove(record.holders) end\n",
       primitive: "semaphore",
     },
     "expired-weight-kept": {
       what: "An expired lease does not return its permits.",
-      find: "    drop_holder(r, attempt, h, 'broken')",
-      replace: "    local used = r.used\n    drop_holder(r, attempt, h, 'broken')\n    r.used = used",
+      find: "    Holders.break_lease(lock, holder)\n",
+      replace:
+        "    Holders.break_lease(lock, holder)\n    holder.attempt, holder.expires_at = 'lost-' .. holder.attempt, Clock.now() + 86400000\n    table.insert(record.holders, holder)\n",
       primitive: "semaphore",
     },
-    "ended-attempts-forgotten": {
-      what: "Ended leases are not remembered, so a repeated acquire is granted again.",
-      find: "  r[how] = remember(r[how], attempt)\n",
-      replace: "",
-    },
-  },
-  "commands/scripts/shared.lua": {
     "one-expiry-for-all-holders": {
       what: "If one of several holders expires, all of them do.",
-      find: "    if h.expiry <= now then due[h.attempt] = h end",
-      replace: "    if shared.next_expiry(r, now) <= now then due[h.attempt] = h end",
+      find: "if holder.expires_at <= Clock.now() then table.insert",
+      replace: "if Holders.free_in(lock) == 0 then table.insert",
       primitive: "rw",
-    },
-    "moved-holders-stay-in-the-record": {
-      what: "Holders that were copied to the hash also count in the record.",
-      find: "    table.remove(r.inline, place_of(r, h.attempt))\n",
-      replace: "",
-      primitive: "rw",
-      seed: 5,
     },
     "holders-of-the-record-not-counted": {
       what: "The weight of the holders in the record is ignored.",
-      find: "      r.used = r.used + h.weight\n",
-      replace: "",
+      find: "    used = used + holder.weight\n",
+      replace: "    if record.kind == 'mutex' then used = 1 end\n",
       primitive: "semaphore",
-    },
-    "holders-of-the-record-counted-twice": {
-      what: "The weight of the holders in the record counts twice.",
-      find: "return r.hashed + added, closed,",
-      replace: "return r.used, closed,",
-      primitive: "rw",
-    },
-  },
-  "commands/scripts/mutex.lua": {
-    "release-of-any-holder": {
-      what: "A release frees a mutex that another client holds by now.",
-      find: "local holder = ' ' .. owner .. ' ' .. attempt .. ' '",
-      replace: "local holder = string.match(stored, ' %S+ %S+ ', 58)",
-    },
-    "fence-kept-for-a-free-mutex": {
-      what: "The next holder of a free mutex gets the previous fencing token.",
-      find: "'mutex 1 1 ' .. token",
-      replace: "'mutex 1 1 ' .. fence",
-    },
-  },
-  "commands/scripts/acquire.lua": {
-    "expiry-unnoticed": {
-      what: "An acquire ignores that the holder's lease has expired.",
-      find: "local changed = expire(r, now)",
-      replace: "local changed = false",
     },
     "weight-not-compared": {
       what: "A semaphore with any free permit grants every request, whatever its weight.",
-      find: "r.used + a.weight <= capacity_for(",
-      replace: "r.used < capacity_for(",
+      find: "+ waiter.weight <= Holders.capacity_for(",
+      replace: "< Holders.capacity_for(",
       primitive: "semaphore",
+    },
+    "extend-adds": {
+      what: "An extension adds the TTL to the expiry instead of setting it.",
+      find: "  holder.expires_at = Clock.now() + ttl_ms",
+      replace: "  holder.expires_at = holder.expires_at + ttl_ms",
+    },
+    "extend-shortens": {
+      what: "An extension to less than the remaining time shortens a lease that its holder relies on.",
+      find: "  if holder.expires_at >= Clock.now() + ttl_ms then return end\n",
+      replace: "",
+    },
+  },
+  "commands/scripts/lib/recent.lua": {
+    "ended-attempts-forgotten": {
+      what: "Ended leases are not remembered, so a repeated acquire is granted again.",
+      find: "if list == Recent.EMPTY then return attempt end",
+      replace: "if list == Recent.EMPTY then return list end",
+    },
+  },
+  "commands/scripts/lib/overflow.lua": {
+    "moved-holders-stay-in-the-record": {
+      what: "Holders that were copied to the overflow also count in the record.",
+      find: "  for _ = 1, count do\n    local holder = table.remove(record.holders, 1)",
+      replace: "  for i = 1, count do\n    local holder = record.holders[i]",
+      primitive: "rw",
+      seed: 5,
+    },
+  },
+  "commands/scripts/lib/record.lua": {
+    "holders-of-the-record-counted-twice": {
+      what: "The weight of the holders in the record counts twice.",
+      find: "  stored.used = record.overflow_weight\n",
+      replace:
+        "  stored.used = record.overflow_weight\n  for _, holder in ipairs(record.holders) do stored.used = stored.used + holder.weight end\n",
+      primitive: "rw",
+    },
+  },
+  "commands/scripts/lib/release.lua": {
+    "release-of-any-holder": {
+      what: "A release frees a mutex that another client holds by now.",
+      find: "  local holder = Holders.find(lock, lease.attempt)\n  local is_held = holder ~= nil and holder.owner == lease.owner",
+      replace:
+        "  local holder = Holders.find(lock, lease.attempt) or lock.record.holders[1]\n  local is_held = holder ~= nil",
+    },
+  },
+  "commands/scripts/lib/acquire.lua": {
+    "fence-kept-for-a-free-mutex": {
+      what: "The next holder of a free mutex gets the previous fencing token.",
+      find: "Holders.next_fence(lock.record)",
+      replace: "math.max(lock.record.fence, 1)",
+    },
+    "expiry-unnoticed": {
+      what: "An acquire ignores that the holder's lease has expired.",
+      find: "  Handover.expire(lock)\n",
+      replace: "",
     },
     "late-acquire-granted": {
       what: "An acquire that arrives after its lease has ended counts as a new one.",
-      find: "if over(r, a.attempt, now) then return done({ 'ended' }) end",
+      find: "  if Attempts.has_ended(lock, waiter.attempt) then return { 'ended' } end\n",
       replace: "",
     },
     "repeated-acquire-answers-whole-ttl": {
       what: "A repeated acquire is answered with the whole TTL, but the lease is not extended to it.",
-      find: "  if mine.expiry < now + a.ttl then\n",
-      replace:
-        "  if true then return done({ 'granted', mine.fence, a.ttl, mine.owner, now })\n  elseif false then\n",
+      find: "  Holders.extend(lock, holder, waiter.ttl_ms)\n  return granted(holder)",
+      replace: "  return { 'granted', holder.fence, waiter.ttl_ms, holder.owner, Clock.now() }",
     },
     "repeated-acquire-grants-anew": {
       what: "A repeated acquire gives its holder another fencing token.",
-      find: "  changed = changed or r.served\n",
+      find: "  Holders.extend(lock, holder, waiter.ttl_ms)\n",
       replace:
-        "  r.fence = math.max(r.fence + 1, micros) mine.fence = r.fence put_holder(r, a.attempt, mine) changed = true\n",
+        "  Holders.extend(lock, holder, waiter.ttl_ms)\n  Holders.raise_fence(lock, holder, Holders.next_fence(lock.record))\n",
     },
     "small-ones-pass-the-queue": {
       what: "Requests that fit are granted before a first waiter that does not.",
-      find: "if free and (not first or first == text or barges or passes(r, text, now)) then",
-      replace: "if free then",
+      find: "if is_its_turn and Holders",
+      replace: "if Holders",
       primitive: "rw",
     },
     "newcomers-pass-the-queue": {
       what: "A name with an expired lease is granted to a new request before the waiters.",
-      find: "if r.head ~= '-' and not steals then changed = promote(r, now, micros) or changed end",
-      replace: `if r.head ~= '-' and not steals then
-  if r.used == 0 and r.closed <= now and not over(r, a.attempt, now) then
-    leave(r, text)
-    grant(r, a, a.ttl, now, micros)
-    commit(r, now)
-    return answer({ 'granted', r.fence, a.ttl, a.owner, now })
-  end
-  changed = promote(r, now, micros) or changed
-end`,
+      find: "  if not request.steals then Handover.promote(lock) end\n",
+      replace:
+        "  if Holders.used_weight(lock.record) == 0 then request.barges = true end\n  if not request.barges then Handover.promote(lock) end\n",
       primitive: "mutex",
     },
+  },
+  "commands/scripts/lib/join.lua": {
     "queue-too-long-not-noticed": {
       what: "A queue that is full takes one more.",
-      find: "waiters >= most",
-      replace: "waiters > most",
+      find: "+ 1 >= max_waiters",
+      replace: "+ 1 > max_waiters",
     },
   },
   "commands/scripts/acquire-all.lua": {
     "all-names-by-the-first": {
       what: "Several names are granted together if only the first one is free.",
-      find: "  if r.attempt ~= a.attempt and (r.attempt",
-      replace: "  if i == 1 and r.attempt ~= a.attempt and (r.attempt",
+      find: "  if obstacle then return obstacle end\n",
+      replace:
+        "  if obstacle and i == 1 then return obstacle end\n  if obstacle then lock.record.holders = {} end\n",
       primitive: "many",
     },
   },
   "commands/scripts/extend.lua": {
     "extend-of-any-holder": {
       what: "An extension takes over a mutex that another client holds by now.",
-      find: "  local h = r and holder(r, attempt)\n",
-      replace: "  local h = r and holder(r, r.attempt)\n  owner = h and h.owner\n",
-    },
-    "extend-adds": {
-      what: "An extension adds the TTL to the expiry instead of setting it.",
-      find: "local expiry = math.max(h.expiry, now + ttl)",
-      replace: "local expiry = h.expiry + ttl",
-    },
-    "extend-shortens": {
-      what: "An extension to less than the remaining time shortens a lease that its holder relies on.",
-      find: `    local expiry = math.max(h.expiry, now + ttl)
-    remaining[i] = expiry - now
-    if expiry > h.expiry then`,
-      replace: `    local expiry = now + ttl
-    remaining[i] = expiry - now
-    if expiry ~= h.expiry then`,
+      find: "Holders.find_own(lock, lease.attempt, lease.owner)",
+      replace: "Holders.find(lock, lease.attempt) or lock.record.holders[1]",
     },
   },
   "commands/scripts/convert.lua": {
     "upgrade-beside-readers": {
       what: "A reader becomes the writer although there are other readers.",
-      find: "r.used - h.weight + weight > r.capacity",
-      replace: "false",
+      find: "Holders.used_weight(record) - holder.weight + weight <= record.capacity",
+      replace: "true",
       primitive: "rw",
     },
     "upgrade-refused-always": {
       what: "A reader cannot become the writer even if it is the only one.",
-      find: "r.used - h.weight + weight > r.capacity",
-      replace: "r.used + weight > r.capacity",
+      find: "- holder.weight + weight <=",
+      replace: "+ weight <=",
       primitive: "rw",
     },
     "conversion-keeps-the-fence": {
       what: "A reader that becomes the writer keeps its fencing token.",
-      find: "h.fence, h.mode, h.weight = r.fence, mode, weight",
-      replace: "h.mode, h.weight = mode, weight",
+      find: "  Holders.raise_fence(lock, holder, Holders.next_fence(lock.record))\n",
+      replace: "",
       primitive: "rw",
     },
     "conversion-of-another-time": {
       what: "A late or repeated conversion undoes a later one.",
-      find: "elseif h and h.owner == owner and h.fence == fence then",
-      replace: "elseif h and h.owner == owner then",
+      find: "  if holder.fence ~= fence then return { 'lost' } end\n",
+      replace: "",
       primitive: "rw",
       seed: 50,
     },
     "downgrade-with-a-gap": {
       what: "A writer becomes a reader by releasing and queueing again, behind all waiters.",
-      find: "    put_holder(r, attempt, h)\n",
-      replace: `    if weight == 1 then
-      drop_holder(r, attempt, h, 'released')
-      promote(r, now, micros)
-      if r.used + weight > r.capacity then
-        commit(r, now)
-        return { 'lost' }
-      end
-      r.used = r.used + weight
-    end
-    put_holder(r, attempt, h)
-`,
+      find: "  holder.weight = weight\n",
+      replace:
+        "  holder.weight = weight\n  if weight == 1 then\n    Holders.remove(lock, holder)\n    Handover.promote(lock)\n    if Holders.used_weight(lock.record) + weight > lock.record.capacity then return { 'lost' } end\n    table.insert(lock.record.holders, holder)\n  end\n",
       primitive: "rw",
     },
     "downgrade-lets-nobody-in": {
       what: "A writer that becomes a reader does not grant the lock to waiting readers.",
-      find: `  promote(r, now, micros)
-  commit(r, now)`,
-      replace: "  commit(r, now)",
+      find: "Handover.promote(lock)\n",
+      replace: "",
       primitive: "rw",
     },
     "downgrade-keeps-the-weight": {
       what: "A writer that becomes a reader still counts as the writer.",
-      find: "  r.used = r.used - h.weight + weight\n",
-      replace: "  if weight > h.weight then r.used = r.used - h.weight + weight end\n",
+      find: "  holder.weight = weight\n",
+      replace: "  holder.weight = math.max(holder.weight, weight)\n",
       primitive: "rw",
     },
   },

@@ -2,121 +2,121 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in the scripts that hand a name on to the next waiter. */
 export const WAITING: Mistakes = {
-  "commands/scripts/queue.lua": {
+  "commands/scripts/lib/handover.lua": {
     "fence-kept-on-hand-over": {
       what: "The next holder gets the previous fencing token.",
-      find: "      grant(r, a, lease, now, micros)",
-      replace: "      local latest = r.fence\n      grant(r, a, lease, now, micros)\n      r.fence = latest",
+      find: "Holders.next_fence(lock.record)",
+      replace: "lock.record.fence",
     },
     "places-without-an-end": {
       what: "Expired waiters keep their position, and are granted the lock.",
-      find: "elseif a.place > 0 and ticket / 1000 + a.place < now and",
-      replace: "elseif false and",
+      find: "  if has_timed_out(lock, waiter) then",
+      replace: "  if false then",
     },
     "claim-of-a-whole-ttl": {
       what: "A grant from the queue lasts for its whole TTL, although its waiter may be gone.",
-      find: "local lease = math.min(a.ttl, a.claim)",
-      replace: "local lease = a.ttl",
+      find: "math.min(waiter.ttl_ms, waiter.claim_ms)",
+      replace: "waiter.ttl_ms",
     },
     "claim-without-an-end": {
       what: "A grant from the queue has no end until its waiter confirms it.",
-      find: "grant(r, a, lease, now, micros)",
-      replace: "grant(r, a, 86400000, now, micros)",
+      find: "  Holders.grant(lock, waiter, lease_ms, fence)\n",
+      replace: "  Holders.grant(lock, waiter, 86400000, fence)\n",
     },
     "wake-up-without-a-grant": {
       what: "The first waiter is notified of a grant, but not granted the lock.",
-      find: "      grant(r, a, lease, now, micros)",
-      replace: "      r.fence = math.max(r.fence + 1, micros)",
+      find: "  Holders.grant(lock, waiter, lease_ms, fence)\n",
+      replace: "  lock.record.fence = fence\n",
     },
     "promotion-ignores-weight": {
       what: "The first waiter is granted whenever a permit is free, whatever its weight.",
-      find: "elseif r.used + a.weight > fits then",
-      replace: "elseif r.used >= fits then",
+      find: "Holders.has_room(record, waiter)",
+      replace: "Holders.has_room(record, { weight = 1, capacity = waiter.capacity })",
       primitive: "semaphore",
     },
     "promotion-ignores-the-holder": {
       what: "The first waiter is granted the lock although it is held.",
-      find: "elseif r.used + a.weight > fits then",
-      replace: "elseif a.weight > fits then",
+      find: "not Holders.has_room(record, waiter)",
+      replace: "Holders.is_closed(record)",
     },
     "promotion-skips-the-front": {
       what: "A first waiter that does not fit moves to the end, so a writer starves.",
-      find: `    elseif r.used + a.weight > fits then
-      break`,
-      replace: `    elseif r.used + a.weight > fits then
-      if r.waiting == 0 or r.skipped then break end
-      r.skipped = true
-      pop_head(r)
-      enqueue(r, text, now, micros)
-      r.line, r.last_line = nil, false`,
-      primitive: "rw",
-    },
-    "last-come-first-served": {
-      what: "The latest waiter is granted first.",
-      find: "redis.call('ZRANGEBYSCORE', r.queue, '(' .. digits(r.passed or (head(r))), '+inf', 'WITHSCORES', 'LIMIT', 0, count)",
+      find: "    record.roll_call_since = 0\n    return false",
       replace:
-        "redis.call('ZREVRANGEBYSCORE', r.queue, '+inf', '(' .. digits(r.passed or (head(r))), 'WITHSCORES', 'LIMIT', 0, count)",
+        "    record.roll_call_since = 0\n    if record.waiting == 0 or lock.has_queue_advanced then return false end\n    Queue.advance(lock)\n    require('locks.join').queue(lock, waiter)",
+      primitive: "rw",
     },
     "grants-to-cancelled-waits": {
       what: "With several waiters, a cancelled one is granted the lock.",
-      find: "hashed, gone = r.hashed and r.hashed > 0, r.gone > now",
-      replace: "hashed, gone = r.hashed and r.hashed > 0, false",
+      find: " and not Attempts.has_ended(lock, waiter.attempt)",
+      replace: "",
     },
     "slow-streams-lose-their-place": {
       what: "A waiter whose stream is not open yet is passed by the next subscribed one.",
-      find: "local unclaimed = r.attempt == '-' and (",
+      find: "function Handover.promote(lock)\n",
       replace:
-        "r.missed, r.ended = r.missed or 0, r.ended or now\n    local unclaimed = r.attempt == '-' and (",
+        "function Handover.promote(lock)\n  local first = lock.record.first\n  if first and lock.record.waiting > 0 and not Notifications.tell_to_ask(first, 1000) then Queue.advance(lock) end\n",
       primitive: "mutex",
     },
-    "looking-costs-the-place": {
-      what: "A waiter that looks in goes to the back of the queue.",
-      find: "redis.call('ZADD', r.queue, 'NX', digits(latest), text)",
-      replace: "redis.call('ZADD', r.queue, digits(latest), text)",
-    },
-    "front-is-not-told": {
-      what: "Nobody tells the waiter in front when the lease in its way ends.",
-      find: "  if r.head ~= '-' and now and (r.head ~= r.first or r.moved) then",
-      replace: "  if false then",
-      primitive: "mutex",
-      faults: ["kill", "freeze"],
-      seed: 64,
+  },
+  "commands/scripts/lib/queue.lua": {
+    "last-come-first-served": {
+      what: "The latest waiter is granted first.",
+      find: "'ZRANGEBYSCORE', key, from, '+inf',",
+      replace: "'ZREVRANGEBYSCORE', key, '+inf', from,",
     },
     "earlier-turns-count-again": {
       what: "Queue entries that remain from earlier grants become waiters again.",
-      find: "'(' .. digits(r.passed or (head(r))), '+inf', 'WITHSCORES', 'LIMIT', 0, count",
-      replace: "0, '+inf', 'WITHSCORES', 'LIMIT', 0, count",
+      find: "'ZRANGEBYSCORE', key, from,",
+      replace: "'ZRANGEBYSCORE', key, 0,",
       primitive: "mutex",
       seed: 9,
     },
   },
-  "commands/scripts/release.lua": {
-    "repeated-release-answers-lost": {
-      what: "A repeated release is answered as lost, since the lease is gone.",
-      find: "(held or known and not remembers(r.broken, attempt)) and 1 or 0",
-      replace: "held and 1 or 0",
-    },
-    "release-hands-on-to-nobody": {
-      what: "Releasing frees the name and leaves those who wait to find out.",
-      find: "if promote(r, now, micros) or changed or held then",
-      replace: "if changed or held then",
+  "commands/scripts/lib/join.lua": {
+    "looking-costs-the-place": {
+      what: "A waiter that polls goes to the back of the queue.",
+      find: "Queue.add(lock, 'NX', ",
+      replace: "Queue.add(lock, ",
     },
   },
-  "commands/scripts/take-back.lua": {
+  "commands/scripts/lib/commit.lua": {
+    "front-is-not-told": {
+      what: "Nobody tells the first waiter when the lease in its way ends.",
+      find: "  Watchers.notify(lock)\n",
+      replace: "",
+      primitive: "mutex",
+      faults: ["kill", "freeze"],
+      seed: 64,
+    },
+  },
+  "commands/scripts/lib/release.lua": {
+    "repeated-release-answers-lost": {
+      what: "A repeated release is answered as lost, since the lease is gone.",
+      find: "return is_held or is_repetition",
+      replace: "return is_held",
+    },
+    "release-hands-on-to-nobody": {
+      what: "A release frees the name and leaves the waiters to find out.",
+      find: "    Handover.catch_up(lock)\n",
+      replace: "",
+    },
+  },
+  "commands/scripts/cancel.lua": {
     "taken-back-attempts-forgotten": {
-      what: "A withdrawal does not block an acquire that is still on its way.",
-      find: "note_gone(r, a.attempt, now)",
-      replace: "note_gone(r, '-', now)",
+      what: "A cancellation does not block an acquire that is still on its way.",
+      find: "Attempts.cancel(lock, waiter.attempt)",
+      replace: "Attempts.cancel(lock, '-')",
     },
     "take-back-leaves-the-place": {
-      what: "A withdrawal releases a grant, but leaves the waiter in the queue.",
-      find: "    leave(r, text)\n",
+      what: "A cancellation releases a grant, but leaves the waiter in the queue.",
+      find: "  Queue.leave(lock, waiter)\n",
       replace: "",
     },
     "take-back-hands-on-to-nobody": {
-      what: "A grant that is taken back frees the name and leaves those who wait to find out.",
-      find: "    promote(r, now, micros)\n",
-      replace: "",
+      what: "A cancelled grant frees the name and leaves the waiters to find out.",
+      find: "  Handover.catch_up(lock)\n",
+      replace: "  Handover.expire(lock)\n",
     },
   },
 };

@@ -1,45 +1,62 @@
--- Takes several names if all of them are free and nobody waits for any; otherwise none.
+-- Takes several mutexes if all of them are free and nobody waits for any; otherwise none. All get the same
+-- fencing token, so the next grant of any of them has a greater one.
 --
--- KEYS  5i-4.. record, queue, holders, expiries, cancelled attempts, of the i-th name
--- ARGV  1 queue entry (holders.lua), the same for all
--- reply {"granted", remaining ms, owner, now, fence, fence, ...} | {"held", i, free in ms, held for ms, now}
---       | {"ended"} | {"kind", kind, capacity, i} | {"newer", i}
+-- KEYS   five keys for each name (lib/lock.lua)
+-- ARGV   1 queue entry (lib/waiter.lua), the same for all names
+-- reply  {"granted", remaining ms, owner, now, the fence of each name ...}
+--        {"held", index of the busy name, free in ms, ms since its latest grant, now}
+--        {"ended"} | {"kind", kind, capacity, index} | {"newer", index}
 --
--- One step, because all or nothing must be decided on one state of all names. If it is stopped halfway, a repetition takes
--- the rest, and a cancellation releases what was taken.
+-- One step, because all or nothing must be decided on one state of all names. If it is stopped halfway, a
+-- repetition takes the rest, and a cancellation releases what was taken.
 --@acknowledged granted
---@include mutex, record, holders, queue
-local a = parse_entry(ARGV[1])
-local now, micros = clock()
-local records = {}
-for i = 1, #KEYS / KEYS_PER_NAME do
-  local r, other = read(i, 'mutex', '1')
-  if not r then return other end
-  if r.kind ~= 'mutex' then return { 'kind', r.kind, r.capacity, i } end
-  if expire(r, now) then
-    promote(r, now, micros)
-    commit(r, now)
-  end
-  if over(r, a.attempt, now) then return { 'ended' } end
-  -- After the first busy name, the others need not be read.
-  if r.attempt ~= a.attempt and (r.attempt ~= '-' or r.head ~= '-' or r.closed > now) then
-    return { 'held', i, free_in(r, now), math.max(now - math.floor(r.fence / 1000), 0), now }
-  end
-  -- A repetition by another process continues the lease with its first owner.
-  if r.attempt == a.attempt then a.owner = r.owner end
-  records[i] = r
+local Attempts = require('locks.attempts')
+local Clock = require('locks.clock')
+local Commit = require('locks.commit')
+local Handover = require('locks.handover')
+local Holders = require('locks.holders')
+local Limits = require('locks.limits')
+local Lock = require('locks.lock')
+local Waiter = require('locks.waiter')
+
+local waiter = Waiter.decode(ARGV[1])
+
+-- The reply that refuses the whole request because of this name, or nil.
+local function find_obstacle(lock)
+  local record = lock.record
+  if Attempts.has_ended(lock, waiter.attempt) then return { 'ended' } end
+  if Holders.find(lock, waiter.attempt) then return nil end
+  if not record.first and Holders.has_room(record, waiter) then return nil end
+  return { 'held', lock.keys.index, Holders.free_in(lock), Holders.last_granted_ago(record), Clock.now() }
 end
 
-local reply = { 'granted', a.ttl, a.owner, now }
-for i, r in ipairs(records) do
-  if r.attempt ~= a.attempt then
-    grant(r, a, a.ttl, now, micros)
-    write(r, now)
-  elseif r.expiry < now + a.ttl then
-    -- "granted" always means the whole ttl from now.
-    r.expiry, r.moved = now + a.ttl, r.head ~= '-'
-    commit(r, now)
+Limits.divide(Lock.count())
+local locks, fence = {}, 0
+for i = 1, Lock.count() do
+  local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
+  if not lock then return refusal end
+  Handover.catch_up(lock)
+  if not lock.is_new then Commit.run(lock) end
+  local obstacle = find_obstacle(lock)
+  if obstacle then return obstacle end
+
+  local holder = Holders.find(lock, waiter.attempt)
+  if holder then
+    -- A repetition, perhaps by another process, continues the lease with its first owner.
+    waiter.owner = holder.owner
+    fence = math.max(fence, holder.fence)
+  else
+    fence = math.max(fence, Holders.next_fence(lock.record))
   end
-  reply[4 + i] = r.fence
+  locks[i] = lock
+end
+
+local reply = { 'granted', waiter.ttl_ms, waiter.owner, Clock.now() }
+for _, lock in ipairs(locks) do
+  local holder = Holders.find(lock, waiter.attempt) or Holders.grant(lock, waiter, waiter.ttl_ms, fence)
+  Holders.extend(lock, holder, waiter.ttl_ms)
+  Holders.raise_fence(lock, holder, fence)
+  Commit.run(lock)
+  table.insert(reply, fence)
 end
 return reply

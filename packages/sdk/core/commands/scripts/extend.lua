@@ -1,35 +1,54 @@
--- Moves the expiry of leases to now + ttl. Absolute, and never earlier than it was: executing it twice, or
--- late, adds nothing up and takes nothing from a holder who relies on a later expiry.
+-- Makes leases last at least their TTL from now.
 --
--- KEYS  5i-4.. record, queue, holders, expiries, cancelled attempts, of the i-th lease
--- ARGV  3i-2   its attempt
---       3i-1   its owner
---       3i     ttl, milliseconds
--- reply for each lease the remaining ms, 0 when it is not held by that owner any more, -1 when the record cannot be read
---       because it is of a later version
+-- KEYS   five keys for each lease (lib/lock.lua)
+-- ARGV   three for each lease: attempt, owner, TTL in ms
+--        then, optionally, the least fencing token of each lease. Names that were taken one by one get the
+--        token of their common lease this way
+-- reply  for each lease its remaining ms | 0: not held by that owner | -1: a later version wrote the record
 --
--- One step, because between the owner check and the write the lease could pass to somebody else.
+-- One step, because between the owner check and the write the lock could pass to somebody else.
 --@acknowledged extended
---@include mutex, record, holders, shared, queue
-local now, micros = clock()
-local remaining = {}
-for i = 1, #KEYS / KEYS_PER_NAME do
-  local attempt, owner, ttl = ARGV[3 * i - 2], ARGV[3 * i - 1], tonumber(ARGV[3 * i])
-  local r, other = read(i)
-  local h = r and holder(r, attempt)
-  remaining[i] = other and other[1] == 'newer' and -1 or 0
-  if h and h.owner == owner and h.expiry > now then
-    local expiry = math.max(h.expiry, now + ttl)
-    remaining[i] = expiry - now
-    if expiry > h.expiry then
-      h.expiry = expiry
-      put_holder(r, attempt, h)
-      r.moved = r.head ~= '-'
-      commit(r, now)
-    end
-  elseif r and expire(r, now) then
-    promote(r, now, micros)
-    commit(r, now)
+local Clock = require('locks.clock')
+local Commit = require('locks.commit')
+local Handover = require('locks.handover')
+local Holders = require('locks.holders')
+local Limits = require('locks.limits')
+local Lock = require('locks.lock')
+local Notifications = require('locks.notifications')
+
+local NOT_HELD, UNREADABLE = 0, -1
+-- A record lives until the clock has passed its token, so a token may be at most a day ahead.
+local MAX_AHEAD_MICROS = 86400000000
+
+local function lease_at(i)
+  local attempt, owner, ttl_ms = unpack(ARGV, 3 * i - 2, 3 * i)
+  local min_fence = ARGV[3 * Lock.count() + i] or 0
+  return { attempt = attempt, owner = owner, ttl_ms = tonumber(ttl_ms), min_fence = tonumber(min_fence) }
+end
+
+local function extend(lock, lease)
+  local holder = Holders.find_own(lock, lease.attempt, lease.owner)
+  -- Not all expired leases have been ended if there are many.
+  if not holder or holder.expires_at <= Clock.now() then return NOT_HELD end
+  if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
+  Holders.extend(lock, holder, lease.ttl_ms)
+  Holders.raise_fence(lock, holder, lease.min_fence)
+  if lease.min_fence == 0 then holder.renewed_at = Clock.now() end
+  return holder.expires_at - Clock.now()
+end
+
+Limits.divide(Lock.count())
+local reply = {}
+for i = 1, Lock.count() do
+  local lock, refusal = Lock.read(Lock.keys(i))
+  if lock then
+    Handover.catch_up(lock)
+    reply[i] = extend(lock, lease_at(i))
+    Commit.run(lock)
+  elseif Lock.is_newer(refusal) then
+    reply[i] = UNREADABLE
+  else
+    reply[i] = NOT_HELD
   end
 end
-return answer(remaining)
+return Notifications.mark_if_muted(reply)

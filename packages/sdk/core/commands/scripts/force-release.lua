@@ -1,36 +1,65 @@
--- Ends all leases of a name, or one of them, without their owners, and grants the next waiter. The fencing token stays, so
--- that the next one is greater.
+-- Ends all leases of a name, or one of them, without their owners, and passes the lock on.
 --
--- KEYS  1 record, 2 queue, 3 holders, 4 expiries, 5 cancelled attempts
--- ARGV  1 attempt  identifies this call: a repetition must not end a later lease
---       2 the lease to end: the SHA-1 of its attempt, or its fencing token; missing: all of them
--- reply 1 a live lease was broken | 0 the name was free | {"kind", kind, capacity} | {"newer"}
+-- KEYS   the five keys of the name (lib/lock.lua)
+-- ARGV   1 an id of this call, so that a repetition does not end a later lease
+--        2 the lease to end: the SHA-1 of its attempt, or its fencing token; missing for all leases
+-- reply  1: a lease was broken | 0: there was none | {"kind", kind, capacity, 1} | {"newer", 1}
 --
--- One step, so that it ends exactly the leases that it found: with a lease given, never that of the next holder.
---@include mutex, record, holders, shared, queue
-local attempt, only = ARGV[1], ARGV[2]
-local now, micros = clock()
-local r, other = read(1)
-if not r then return other end
-if remembers(r.broken, '!' .. attempt) then return 1 end
-if remembers(r.broken, '.' .. attempt) then return 0 end
+-- One step, so that it ends exactly the leases that it found, and never that of the next holder.
+local Commit = require('locks.commit')
+local Form = require('locks.form')
+local Handover = require('locks.handover')
+local Holders = require('locks.holders')
+local Limits = require('locks.limits')
+local Lock = require('locks.lock')
+local Overflow = require('locks.overflow')
+local Recent = require('locks.recent')
 
-expire(r, now)
-local broke = false
-if not only then
-  broke = break_all(r)
-else
-  for _, h in ipairs(r.inline and shared.list(r, 100000) or { holder(r, r.attempt) }) do
-    local held = h.attempt or r.attempt
-    local fence = r.inline and h.fence or latest(h.fence, tonumber(only) or 0)
-    if digits(fence) == only or redis.sha1hex(held) == only then
-      drop_holder(r, held, holder(r, held), 'broken')
-      broke = true
-      break
-    end
+local call_id, wanted = ARGV[1], ARGV[2]
+-- The call is remembered with its reply, among the broken attempts.
+local call_marks = { [0] = '.' .. call_id, [1] = '!' .. call_id }
+
+local function find_wanted(holders)
+  for _, holder in ipairs(holders) do
+    if Form.digits(holder.fence) == wanted or redis.sha1hex(holder.attempt) == wanted then return holder end
   end
+  return nil
 end
-r.broken = remember(r.broken, (broke and '!' or '.') .. attempt)
-promote(r, now, micros)
-commit(r, now)
-return broke and 1 or 0
+
+-- Holders are stored by attempt, so this search has no limit. It writes nothing, and can safely be stopped.
+local function search(lock)
+  local found = find_wanted(lock.record.holders)
+  local offset, has_more = 0, true
+  while not found and has_more do
+    local page
+    page, has_more = Overflow.read(lock, '+inf', offset, Limits.reads)
+    found = find_wanted(page)
+    offset = offset + Limits.reads
+  end
+  return found
+end
+
+local function break_leases(lock)
+  if wanted then
+    local holder = search(lock)
+    if not holder then return 0 end
+    Holders.break_lease(lock, holder)
+  else
+    if Holders.used_weight(lock.record) == 0 then return 0 end
+    Holders.break_all(lock)
+  end
+  return 1
+end
+
+local lock, refusal = Lock.read(Lock.keys(1))
+if not lock then return refusal end
+local record = lock.record
+if Recent.has(record.broken, call_marks[1]) then return 1 end
+if Recent.has(record.broken, call_marks[0]) then return 0 end
+
+Handover.expire(lock)
+local reply = break_leases(lock)
+record.broken = Recent.add(record.broken, call_marks[reply])
+Handover.promote(lock)
+Commit.run(lock)
+return reply

@@ -1,46 +1,85 @@
 -- Reads, writes or deletes a key, unless a greater fencing token has read or written it before.
 --
--- KEYS  1 the key  2 its fence record
--- ARGV  1 fence  2 writer  3 the writer's number for this write  4 keep ms
---       5 "get" | "set" | "delete"  6 value  7 ttl ms, 0 for none
--- reply the greatest fencing token of the key; the write happened if that is the given one
---       | {"found", value or nil} | {"kind"}
+-- KEYS   1 the key  2 its fence record
+-- ARGV   1 fence  2 writer  3 the writer's number for this write  4 TTL of the fence record in ms
+--        5 "get" | "set" | "delete"  6 value  7 TTL of the value in ms; 0 for none
+-- reply  the greatest fencing token of the key: the write happened if that is the given one
+--        {"found", value or nil} | {"kind"}
 --
--- The fence record is "fence writer:number ...": the writers with this token, latest first, and the latest number of each.
--- It identifies a repetition, which must not undo a later write of the same writer.
+-- The fence record is "fence writer:number ...": the writers with this token, the latest first, and the
+-- latest number of each. So a repetition is recognized, and does not undo a later write of the same writer.
 --
 -- One step, because a greater token could write between the check and the write.
 --@acknowledged guarded
-local MOST_WRITERS = 16
-redis.call('STRLEN', KEYS[1])
-local seen, writers = string.match(redis.call('GET', KEYS[2]) or '0', '^(%d+)(.*)$')
-if not seen then return { 'kind' } end
-local fence, writer, number = tonumber(ARGV[1]), ARGV[2], tonumber(ARGV[3])
-if tonumber(seen) > fence then return tonumber(seen) end
+local Form = require('locks.form')
 
-if ARGV[5] == 'get' then
-  if tonumber(seen) < fence then redis.call('SET', KEYS[2], ARGV[1], 'PX', ARGV[4]) end
-  return { 'found', redis.call('GET', KEYS[1]) }
+local key, fence_key = KEYS[1], KEYS[2]
+local fence, writer, write_number, fence_ttl_ms = tonumber(ARGV[1]), ARGV[2], tonumber(ARGV[3]), ARGV[4]
+local action, value, value_ttl_ms = ARGV[5], ARGV[6], ARGV[7]
+
+local MAX_WRITERS = 16
+
+local function decode(text)
+  local digits, list = string.match(text, '^(%d+)(.*)$')
+  if not digits then return nil end
+  local record = { fence = tonumber(digits), writes = {} }
+  for name, number in string.gmatch(list, ' (%S+):(%d+)') do
+    table.insert(record.writes, { writer = name, number = tonumber(number) })
+  end
+  return record
 end
 
-local record, listed = string.format('%s %s:%s', ARGV[1], writer, ARGV[3]), 1
-if tonumber(seen) == fence then
-  for other, last in string.gmatch(writers, ' (%S+):(%d+)') do
-    if other == writer then
-      if tonumber(last) >= number then return fence end
-    elseif listed < MOST_WRITERS then
-      record, listed = record .. ' ' .. other .. ':' .. last, listed + 1
-    end
+local function encode(record)
+  local parts = { Form.digits(record.fence) }
+  for _, write in ipairs(record.writes) do
+    table.insert(parts, write.writer .. ':' .. Form.digits(write.number))
+  end
+  return table.concat(parts, ' ')
+end
+
+local function save(record)
+  redis.call('SET', fence_key, encode(record), 'PX', fence_ttl_ms)
+end
+
+local function is_repetition(record)
+  for _, write in ipairs(record.writes) do
+    if write.writer == writer and write.number >= write_number then return true end
+  end
+  return false
+end
+
+local function with_this_write(record)
+  local writes = { { writer = writer, number = write_number } }
+  for _, write in ipairs(record.writes) do
+    if write.writer ~= writer and #writes < MAX_WRITERS then table.insert(writes, write) end
+  end
+  return { fence = fence, writes = writes }
+end
+
+local function change_value()
+  if action == 'delete' then
+    redis.call('DEL', key)
+  elseif value_ttl_ms == '0' then
+    redis.call('SET', key, value)
+  else
+    redis.call('SET', key, value, 'PX', value_ttl_ms)
   end
 end
--- Record the token before the value, and the write's number after it: a stopped script is then repeated.
-if tonumber(seen) < fence then redis.call('SET', KEYS[2], ARGV[1], 'PX', ARGV[4]) end
-if ARGV[5] == 'delete' then
-  redis.call('DEL', KEYS[1])
-elseif ARGV[7] == '0' then
-  redis.call('SET', KEYS[1], ARGV[6])
-else
-  redis.call('SET', KEYS[1], ARGV[6], 'PX', ARGV[7])
+
+-- Fails before anything is written if the key is not a string.
+redis.call('STRLEN', key)
+local record = decode(redis.call('GET', fence_key) or '0')
+if not record then return { 'kind' } end
+if record.fence > fence then return record.fence end
+
+-- The token is saved before the value, and the write's number after it. So a stopped script is repeated.
+if record.fence < fence then
+  record = { fence = fence, writes = {} }
+  save(record)
 end
-redis.call('SET', KEYS[2], record, 'PX', ARGV[4])
+if action == 'get' then return { 'found', redis.call('GET', key) } end
+if not is_repetition(record) then
+  change_value()
+  save(with_this_write(record))
+end
 return fence

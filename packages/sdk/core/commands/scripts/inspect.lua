@@ -1,44 +1,102 @@
--- Reads the state of names, after ending expired leases.
+-- Reads the state of names, after ending expired leases and serving their waiters.
 --
--- KEYS  5i-4.. record, queue, holders, expiries, cancelled attempts, of the i-th name
--- ARGV  1 how many holders and waiters to list at the most
--- reply {kind, capacity, used, fence, now, closed until, waiters,
---        {attempt's SHA-1, expiry, fence, weight, mode, metadata, ...},
---        {attempt's SHA-1, ticket, weight, mode, metadata, ...}} | {"kind", kind, capacity} | {"newer"}
---       of several names a list of these
+-- KEYS   five keys for each name (lib/lock.lua)
+-- ARGV   1 how many holders and waiters to list at the most
+-- reply  {kind, capacity, used, fence, now, closed until, number of waiters, holders, waiters}
+--        {"kind", kind, capacity, index} | {"newer", index}
+--        for several names, a list of these
 --
--- Owners and attempts are secrets; attempts leave the server as a hash only.
---@include mutex, record, holders, shared, queue
-local most = tonumber(ARGV[1])
-local now, micros = clock()
+--        holders  {SHA-1 of the attempt, expiry, fence, weight, mode, metadata, renewed at or 0, ...}
+--        waiters  {SHA-1 of the attempt, joined at, weight, mode, metadata, 1 if it seems gone or 0, ...}
+--
+-- Owners and attempts are secrets, so attempts leave the server only as a hash.
+local Clock = require('locks.clock')
+local Commit = require('locks.commit')
+local Handover = require('locks.handover')
+local Holders = require('locks.holders')
+local Limits = require('locks.limits')
+local Listing = require('locks.listing')
+local Lock = require('locks.lock')
+local Notifications = require('locks.notifications')
+local Queue = require('locks.queue')
 
-local function look(i)
-  local r, other = read(i)
-  if not r then return other end
-  if expire(r, now) then
-    promote(r, now, micros)
-    commit(r, now)
-  end
+local max_listed = tonumber(ARGV[1])
 
-  local holders, waiters = {}, {}
-  for _, h in ipairs(r.inline and shared.list(r, most) or { holder(r, r.attempt) }) do
-    for _, value in ipairs({ redis.sha1hex(h.attempt or r.attempt), h.expiry, h.fence, h.weight, h.mode, h.metadata }) do table.insert(holders, value) end
+-- A waiter is only shown as gone if it has had plenty of time to open its stream.
+local MIN_GONE_AGE_MS = 5000
+-- No waiter has the nonce "-", so clients ignore this message.
+local PING = 'ping -'
+
+local function list_holders(lock)
+  local rows = {}
+  for _, holder in ipairs(Listing.holders(lock, max_listed)) do
+    Listing.append(rows, {
+      redis.sha1hex(holder.attempt),
+      holder.expires_at,
+      holder.fence,
+      holder.weight,
+      holder.mode,
+      holder.metadata,
+      holder.renewed_at or 0,
+    })
   end
-  local function list(ticket, text)
-    local a = parse_entry(text)
-    for _, value in ipairs({ redis.sha1hex(a.attempt), math.floor(ticket / 1000), a.weight, a.mode, a.metadata }) do table.insert(waiters, value) end
-  end
-  local waiting = 0
-  if r.head ~= '-' then
-    list(head(r))
-    waiting = 1 + count_behind(r)
-    local queued = most > 1 and waiting > 1 and waiters_behind(r, most - 1) or {}
-    for i = 1, #queued, 2 do list(tonumber(queued[i + 1]), queued[i]) end
-  end
-  return { r.kind, r.capacity, r.used, r.fence, now, r.closed, waiting, holders, waiters }
+  return rows
 end
 
-if #KEYS == KEYS_PER_NAME then return look(1) end
-local all = {}
-for i = 1, #KEYS / KEYS_PER_NAME do all[i] = look(i) end
-return all
+local function seems_gone(search, waiter)
+  local age_ms = Clock.now() - Clock.to_ms(waiter.ticket)
+  if waiter.max_queue_ms > 0 and age_ms > waiter.max_queue_ms then return true end
+  if age_ms < MIN_GONE_AGE_MS or not Notifications.expects_subscriber(waiter) then return false end
+  if search.has_subscriber[waiter.channel] == nil and search.probes < Limits.probes then
+    search.probes = search.probes + 1
+    search.has_subscriber[waiter.channel] = Notifications.publish(waiter.channel, PING)
+  end
+  return search.has_subscriber[waiter.channel] == false
+end
+
+local function list_waiters(lock)
+  if not lock.record.first then return {} end
+  local waiters = { lock.record.first }
+  if max_listed > 1 then Listing.append(waiters, Queue.read_behind(lock, 0, max_listed - 1)) end
+  local rows, search = {}, { has_subscriber = {}, probes = 0 }
+  for _, waiter in ipairs(waiters) do
+    local gone = 0
+    if seems_gone(search, waiter) then gone = 1 end
+    local hash, joined_at = redis.sha1hex(waiter.attempt), Clock.to_ms(waiter.ticket)
+    Listing.append(rows, { hash, joined_at, waiter.weight, waiter.mode, waiter.metadata, gone })
+  end
+  return rows
+end
+
+local function count_waiters(lock)
+  if not lock.record.first then return 0 end
+  if lock.record.waiting == 0 then return 1 end
+  return Queue.count_behind(lock) + 1
+end
+
+local function inspect(keys)
+  local lock, refusal = Lock.read(keys)
+  if not lock then return refusal end
+  local record = lock.record
+  Handover.catch_up(lock)
+  Commit.run(lock)
+  return {
+    record.kind,
+    record.capacity,
+    Holders.used_weight(record),
+    record.fence,
+    Clock.now(),
+    record.closed_until,
+    count_waiters(lock),
+    list_holders(lock),
+    list_waiters(lock),
+  }
+end
+
+if Lock.count() == 1 then return inspect(Lock.keys(1)) end
+Limits.divide(Lock.count())
+local replies = {}
+for i = 1, Lock.count() do
+  replies[i] = inspect(Lock.keys(i))
+end
+return replies

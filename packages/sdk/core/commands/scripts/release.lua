@@ -1,40 +1,31 @@
--- Ends leases of this owner and grants the names to the next waiters.
+-- Ends the leases of one attempt, and passes the locks on to their waiters. lib/release.lua has the steps.
 --
--- KEYS  5i-4.. record, queue, holders, expiries, cancelled attempts, of the i-th lease
--- ARGV  1 attempt  2 owner
---       2+i its fence, which may be greater than the one that was granted: see REISSUED in mutex.lua
--- reply for each lease 1 released (now, or by an earlier execution of the same request) | 0 not held by this owner
---       | {"newer"}
+-- KEYS   five keys for each name (lib/lock.lua)
+-- ARGV   1 attempt
+--        2 owner
+--        then the fence of each name
+-- reply  for each name 1: released, now or by an earlier execution | 0: not held by this owner
+--        {"newer", index}
 --
--- One step, because the owner check, the removal and the next grant must see the same holder. Reads the clock only
--- when somebody waits: an expired lease that nobody took over is given back like any other.
---@include mutex
+-- One step, because the owner check, the removal and the next grant must see the same holder.
+local Limits = require('locks.limits')
+local Lock = require('locks.lock')
+local Notifications = require('locks.notifications')
+local Release = require('locks.release')
+
 local attempt, owner = ARGV[1], ARGV[2]
-stored = redis.pcall('GET', KEYS[1])
-local given = #KEYS == 5 and give_back(KEYS[1], attempt, owner, ARGV[3])
-if given then return given end
---@include record, holders, shared, queue
-local released = {}
-for i = 1, #KEYS / KEYS_PER_NAME do
-  local fence = tonumber(ARGV[2 + i])
-  local r, other = read(i)
-  if other and other[1] == 'newer' then return other end
-  local h = r and holder(r, attempt)
-  local held = h and h.owner == owner
-  if held then
-    r.fence = latest(r.fence, fence)
-    drop_holder(r, attempt, h, 'released')
-  end
-  -- Not there any more. If the record has known it and nobody broke it, an earlier execution released it.
-  local known = r and not h and r.first_fence > 0 and fence >= r.first_fence and fence <= r.fence
-  released[i] = (held or known and not remembers(r.broken, attempt)) and 1 or 0
-  -- An earlier execution may have been stopped before it handed the name on.
-  if r and r.head ~= '-' then
-    local now, micros = clock()
-    local changed = expire(r, now)
-    if promote(r, now, micros) or changed or held then commit(r, now) end
-  elseif held then
-    commit(r)
+local fences = { unpack(ARGV, 3) }
+
+Limits.divide(Lock.count())
+local reply = {}
+for i = 1, Lock.count() do
+  local lease = { attempt = attempt, owner = owner, fence = tonumber(fences[i]) }
+  local lock, refusal = Lock.read(Lock.keys(i))
+  if Lock.is_newer(refusal) then return refusal end
+  if lock and Release.run(lock, lease) then
+    reply[i] = 1
+  else
+    reply[i] = 0
   end
 end
-return answer(released)
+return Notifications.mark_if_muted(reply)

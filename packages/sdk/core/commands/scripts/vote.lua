@@ -1,72 +1,125 @@
--- Gives this server's vote for one or several names to a try if all of them are free; otherwise for none.
+-- Gives this server's vote for one or several names to a try, if all of them are free; otherwise for none.
+-- A vote is a lease of a mutex on this server.
 --
--- KEYS  5i-4.. record, queue, holders, expiries, cancelled attempts, of the i-th name; last: the membership (member.lua)
--- ARGV  1 queue entry (holders.lua), the same for all names; its owner belongs to one try of the attempt
---       2 epoch, in case a new one begins  3 how long a server that may have forgotten leases must wait, ms
---       4 "lossy" or "durable": what a restart does to the data
---       5 the fencing token that the client proposes, for every name
--- reply {epoch, "granted", remaining ms, owner, now, fence, fence, ...} | {epoch, "held", i, free in ms, held for ms, now}
---       | {epoch, "ended"} | {epoch, "barred", ms until it can be admitted} | {"kind", kind, capacity, i} | {"newer", i}
+-- KEYS   five keys for each name (lib/lock.lua); last, the membership (lib/membership.lua)
+-- ARGV   1 queue entry (lib/waiter.lua), the same for all names; its owner is that of a try (lib/tries.lua)
+--        2 the epoch, in case a recovery begins  3 how long a recovery takes, in ms
+--        4 "lossy" or "durable": what a restart does to the data
+--        5 the fencing token that the client proposes
+-- reply  {epoch, "granted", remaining ms, owner, now, the fence of each name ...}
+--        {epoch, "held", index of the busy name, free in ms, ms since its latest grant, now}
+--        {epoch, "barred", ms until it can be admitted}: the server is recovering
+--        {epoch, "ended"} | {"kind", kind, capacity, index} | {"newer", index}
 --
 -- One step, because the server must not lose its data between the membership check and the vote.
 --@acknowledged voted
--- Proposals this far ahead of the server's clock are ignored, since the record would be kept for as long. In microseconds.
-local MOST_AHEAD = 10000000
---@include mutex, record, holders, queue, member
-local a = parse_entry(ARGV[1])
-local now, micros = clock()
--- If all servers accept the proposed token, no second round is needed. A server with a greater token answers with the next
--- one, and so do the others that know it.
-local token = tonumber(ARGV[5])
-if token > micros + MOST_AHEAD then token = micros end
-local m = member(ARGV[2], tonumber(ARGV[3]), ARGV[4], now)
-if not m then return { 'newer' } end
-if m.state ~= 'voting' then return { m.epoch, 'barred', math.max(m.from - now, 0) } end
--- An owner ends with the client's try counter, after a part that identifies client and claim.
-local COUNTED = 4
-local claim = string.sub(a.owner, 1, -COUNTED - 1)
-local records, mine = {}, 0
-for i = 1, math.floor(#KEYS / KEYS_PER_NAME) do
-  local r, other = read(i, 'mutex', '1')
-  if not r then return other end
-  if r.kind ~= 'mutex' then return { 'kind', r.kind, r.capacity, i } end
-  if expire(r, now) then
-    promote(r, now, micros)
-    write(r, now)
-  end
-  if over(r, a.attempt, now) or over(r, a.owner, now) then return { m.epoch, 'ended' } end
-  if r.attempt == a.attempt and r.owner ~= a.owner and string.sub(r.owner, 1, -COUNTED - 1) == claim then
-    if r.owner > a.owner then return { m.epoch, 'ended' } end
-    -- An earlier try of the same client. It has ended, but its end did not arrive here.
-    local released = r.released
-    drop_holder(r, a.attempt, holder(r, a.attempt), 'released')
-    r.released = released
-  end
-  if r.attempt == a.attempt then mine = mine + 1 end
-  records[i] = r
+local Attempts = require('locks.attempts')
+local Clock = require('locks.clock')
+local Commit = require('locks.commit')
+local Handover = require('locks.handover')
+local Holders = require('locks.holders')
+local Limits = require('locks.limits')
+local Lock = require('locks.lock')
+local Membership = require('locks.membership')
+local Tries = require('locks.tries')
+local Waiter = require('locks.waiter')
+
+local candidate = Waiter.decode(ARGV[1])
+local client = { new_epoch = ARGV[2], recovery_ms = tonumber(ARGV[3]), restarts = ARGV[4] }
+local proposed_fence = tonumber(ARGV[5])
+
+-- A proposal that is further ahead of the clock is ignored, since the record would be kept for as long.
+local MAX_AHEAD_MICROS = 10000000
+
+-- The vote that another try of the same client has, or nil.
+local function find_other_try(lock)
+  local holder = Holders.find(lock, candidate.attempt)
+  if not holder or holder.owner == candidate.owner then return nil end
+  if not Tries.are_of_one_client(holder.owner, candidate.owner) then return nil end
+  return holder
 end
 
-local reply = { m.epoch, 'granted', a.ttl, a.owner, now }
-for i, r in ipairs(records) do
-  if mine < #records and (r.attempt ~= '-' or r.head ~= '-' or r.closed > now) then
-    return { m.epoch, 'held', i, free_in(r, now), math.max(now - math.floor(r.fence / 1000), 0), now }
-  end
+local function has_ended(lock)
+  if Attempts.has_ended(lock, candidate.attempt) then return true end
+  if Attempts.has_ended(lock, candidate.owner) then return true end
+  local other_try = find_other_try(lock)
+  return other_try ~= nil and other_try.owner > candidate.owner
 end
-for i, r in ipairs(records) do
-  if mine < #records then
-    -- If the clock was set back, a forgotten name may have had any token up to the mark.
-    r.fence = math.max(r.fence, m.floor, r.new and m.mark or 0)
-    grant(r, a, a.ttl, now, token)
-    note_fence(m, r.fence)
-    write(r, now)
-  else
-    reply[3], reply[4] = math.min(reply[3], r.expiry - now), r.owner
-    -- An earlier try has the vote and may be about to withdraw it, so it now belongs to both.
-    if r.owner ~= a.owner then
-      note_gone(r, '+' .. r.owner, now)
-      write(r, now)
-    end
+
+local function has_all_votes(locks)
+  for _, lock in ipairs(locks) do
+    if not Holders.find(lock, candidate.attempt) then return false end
   end
-  reply[5 + i] = r.fence
+  return true
 end
-return reply
+
+local function find_busy(locks)
+  for _, lock in ipairs(locks) do
+    if lock.record.first or not Holders.has_room(lock.record, candidate) then return lock end
+  end
+  return nil
+end
+
+-- If all servers accept the proposal, no write-back is needed. One that knows a greater token gives the next.
+local function choose_fence(member, lock)
+  local latest = math.max(lock.record.fence, member.min_fence)
+  -- If the clock was set back, a forgotten name may have had any token that the server has given.
+  if lock.is_new then latest = math.max(latest, member.max_fence) end
+  if proposed_fence > Clock.micros() + MAX_AHEAD_MICROS then return math.max(latest + 1, Clock.micros()) end
+  return math.max(latest + 1, proposed_fence)
+end
+
+local function give_votes(member, locks)
+  local fence = 0
+  for _, lock in ipairs(locks) do
+    fence = math.max(fence, choose_fence(member, lock))
+  end
+  Membership.note_fence(member, fence)
+  local reply = { member.epoch, 'granted', candidate.ttl_ms, candidate.owner, Clock.now() }
+  for _, lock in ipairs(locks) do
+    Holders.grant(lock, candidate, candidate.ttl_ms, fence)
+    Commit.run(lock)
+    table.insert(reply, fence)
+  end
+  return reply
+end
+
+-- A repetition, perhaps by another client. As for any acquire, "granted" means the whole TTL from now.
+local function confirm_votes(member, locks)
+  local owner = Holders.find(locks[1], candidate.attempt).owner
+  local reply = { member.epoch, 'granted', candidate.ttl_ms, owner, Clock.now() }
+  for _, lock in ipairs(locks) do
+    local holder = Holders.find(lock, candidate.attempt)
+    if holder.owner ~= candidate.owner then Tries.mark_as_shared(lock, holder.owner) end
+    Holders.extend(lock, holder, candidate.ttl_ms)
+    Commit.run(lock)
+    table.insert(reply, holder.fence)
+  end
+  return reply
+end
+
+local member = Membership.check(client)
+if not member then return { 'newer' } end
+if member.state ~= Membership.VOTING then
+  return { member.epoch, member.state, Membership.recovers_in(member) }
+end
+
+Limits.divide(Lock.count())
+local locks = {}
+for i = 1, Lock.count() do
+  local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
+  if not lock then return refusal end
+  Handover.catch_up(lock)
+  if not lock.is_new then Commit.run(lock) end
+  if has_ended(lock) then return { member.epoch, 'ended' } end
+  -- An earlier try has failed, but its withdrawal has not arrived here.
+  local earlier_try = find_other_try(lock)
+  if earlier_try then Holders.remove(lock, earlier_try) end
+  locks[i] = lock
+end
+
+if has_all_votes(locks) then return confirm_votes(member, locks) end
+local busy = find_busy(locks)
+if not busy then return give_votes(member, locks) end
+local free_in, granted_ago = Holders.free_in(busy), Holders.last_granted_ago(busy.record)
+return { member.epoch, 'held', busy.keys.index, free_in, granted_ago, Clock.now() }

@@ -1,0 +1,24 @@
+-- The server's clock. A script reads it at most once, and only if it needs it: TIME is billed.
+local Clock = {}
+
+local micros
+
+-- Microseconds since the epoch: the unit of fencing tokens and tickets.
+function Clock.micros()
+  if not micros then
+    local time = redis.call('TIME')
+    micros = time[1] * 1000000 + time[2]
+  end
+  return micros
+end
+
+function Clock.to_ms(microseconds)
+  return math.floor(microseconds / 1000)
+end
+
+-- Milliseconds since the epoch: the unit of all other times.
+function Clock.now()
+  return Clock.to_ms(Clock.micros())
+end
+
+return Clock

@@ -1,0 +1,22 @@
+-- The last step of every script that may change a lock. A script can be stopped after any command, and
+-- nothing is rolled back. So the order matters:
+--
+--   before the SET of the record   only writes that do no harm without it
+--   the SET                        the whole change takes effect
+--   after it                       only what others can do without: ignored entries stay until a later
+--                                  script or their TTL deletes them, and waiters poll for what they missed
+local Notifications = require('locks.notifications')
+local Queue = require('locks.queue')
+local Save = require('locks.save')
+local Watchers = require('locks.watchers')
+
+local Commit = {}
+
+function Commit.run(lock)
+  Save.record(lock)
+  Queue.clean_up(lock)
+  Notifications.publish_postponed(lock)
+  Watchers.notify(lock)
+end
+
+return Commit

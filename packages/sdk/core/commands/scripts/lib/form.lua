@@ -1,0 +1,38 @@
+-- Reads and writes texts that consist of fields with a separator between them. A form is
+--
+--   { separator = ' ', fields = { { name, tonumber or tostring }, ... } }
+--
+-- Only the last field may contain the separator.
+local Form = {}
+
+-- A number with all its digits. Lua's own conversion keeps only 14, and a fencing token has 16.
+function Form.digits(number)
+  return string.format('%.17g', number)
+end
+
+-- Returns the fields by name, or nil if the text has another form.
+function Form.decode(form, text)
+  local values, from = {}, 1
+  for i, field in ipairs(form.fields) do
+    local name, convert = field[1], field[2]
+    local stop = #text + 1
+    if i < #form.fields then stop = string.find(text, form.separator, from, true) end
+    if not stop then return nil end
+    values[name] = convert(string.sub(text, from, stop - 1))
+    if not values[name] then return nil end
+    from = stop + 1
+  end
+  return values
+end
+
+function Form.encode(form, values)
+  local texts = {}
+  for i, field in ipairs(form.fields) do
+    local value = values[field[1]]
+    if type(value) == 'number' then value = Form.digits(value) end
+    texts[i] = value
+  end
+  return table.concat(texts, form.separator)
+end
+
+return Form

@@ -1,0 +1,80 @@
+-- Passes a lock on to its waiters. There is no timer on the server: a lease expires, and the next waiter is
+-- served, when a script for the name runs. Waiters see to it that one does (watchers.lua).
+local Attempts = require('locks.attempts')
+local Clock = require('locks.clock')
+local FirstRelease = require('locks.first-release')
+local Holders = require('locks.holders')
+local Limits = require('locks.limits')
+local Lock = require('locks.lock')
+local Notifications = require('locks.notifications')
+local Queue = require('locks.queue')
+local RollCall = require('locks.roll-call')
+
+local Handover = {}
+
+-- A waiter that is asking right now gets this last chance.
+local function has_timed_out(lock, waiter)
+  if waiter.max_queue_ms == 0 or Lock.is_caller(lock, waiter) then return false end
+  return waiter.ticket / 1000 + waiter.max_queue_ms < Clock.now()
+end
+
+local function can_ever_be_granted(lock, waiter)
+  if waiter.weight > Holders.capacity_for(lock.record, waiter) then return false end
+  if FirstRelease.is_its_waiter(lock.record, waiter) then return false end
+  return not Holders.find(lock, waiter.attempt) and not Attempts.has_ended(lock, waiter.attempt)
+end
+
+-- The waiter may be dead, so it gets the lock for one claim window only. It confirms this reservation by
+-- acquiring again (acquire.lua).
+local function reserve(lock, waiter)
+  local lease_ms = math.min(waiter.ttl_ms, waiter.claim_ms)
+  local fence = Holders.next_fence(lock.record)
+  lock.record.roll_call_since = 0
+  Queue.advance(lock)
+  Holders.grant(lock, waiter, lease_ms, fence)
+  if not Lock.is_caller(lock, waiter) then Notifications.postpone_granted(lock, waiter, fence, lease_ms) end
+end
+
+-- Returns whether the queue has advanced.
+local function serve_first(lock)
+  local record, waiter = lock.record, lock.record.first
+  if has_timed_out(lock, waiter) then
+    Queue.advance(lock)
+  elseif not can_ever_be_granted(lock, waiter) then
+    Queue.advance(lock)
+    -- Its client learns the reason when it asks.
+    Notifications.postpone_ask(lock, waiter)
+  elseif not Holders.has_room(record, waiter) then
+    record.roll_call_since = 0
+    return false
+  elseif record.roll_call_since > 0 and not RollCall.is_present(lock, waiter) then
+    -- One search is enough for a script.
+    return not lock.has_skipped and RollCall.skip_absent(lock)
+  else
+    reserve(lock, waiter)
+  end
+  return true
+end
+
+-- Ends the leases that have expired.
+function Handover.expire(lock)
+  for _, holder in ipairs(Holders.expire(lock)) do
+    RollCall.consider(lock.record, holder)
+  end
+end
+
+-- Grants the lock to the waiters in their order, for as long as there is room for the first one.
+function Handover.promote(lock)
+  for _ = 1, Limits.promotions do
+    if not lock.record.first or not serve_first(lock) then return end
+  end
+  if lock.record.first then lock.is_unfinished = true end
+end
+
+-- Does what has become due since the last script.
+function Handover.catch_up(lock)
+  Handover.expire(lock)
+  Handover.promote(lock)
+end
+
+return Handover

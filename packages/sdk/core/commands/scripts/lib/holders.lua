@@ -1,0 +1,170 @@
+-- The holders of a lock. Each takes its weight from the capacity until its lease is released or broken.
+-- A mutex is a lock of capacity 1.
+local Clock = require('locks.clock')
+local Overflow = require('locks.overflow')
+local Recent = require('locks.recent')
+
+local Holders = {}
+
+local function index_in_record(record, attempt)
+  for i, holder in ipairs(record.holders) do
+    if holder.attempt == attempt then return i end
+  end
+  return nil
+end
+
+-- The holder with this attempt, or nil. Its lease may have expired.
+function Holders.find(lock, attempt)
+  local i = index_in_record(lock.record, attempt)
+  if i then return lock.record.holders[i] end
+  return Overflow.find(lock, attempt)
+end
+
+-- Like Holders.find, but only if the caller has proven that the lease is its own.
+function Holders.find_own(lock, attempt, owner)
+  local holder = Holders.find(lock, attempt)
+  if holder and holder.owner == owner then return holder end
+  return nil
+end
+
+function Holders.used_weight(record)
+  local used = record.overflow_weight
+  for _, holder in ipairs(record.holders) do
+    used = used + holder.weight
+  end
+  return used
+end
+
+-- The capacity that applies to a waiter: the one that its client passed, but at most that of the latest
+-- resize. A resize replaces the number of those that were already waiting.
+function Holders.capacity_for(record, waiter)
+  local passed = waiter.capacity or record.capacity
+  if record.resized_at == 0 then return passed end
+  if waiter.ticket and Clock.to_ms(waiter.ticket) <= record.resized_at then return record.capacity end
+  return math.min(passed, record.capacity)
+end
+
+function Holders.is_closed(record)
+  return record.closed_until > Clock.now()
+end
+
+function Holders.has_room(record, waiter)
+  if Holders.is_closed(record) then return false end
+  return Holders.used_weight(record) + waiter.weight <= Holders.capacity_for(record, waiter)
+end
+
+-- Greater than the latest token. It is also at least the time, so tokens increase after a loss of data.
+function Holders.next_fence(record)
+  return math.max(record.fence + 1, Clock.micros())
+end
+
+function Holders.grant(lock, waiter, lease_ms, fence)
+  local record = lock.record
+  local holder = {
+    attempt = waiter.attempt,
+    owner = waiter.owner,
+    fence = fence,
+    expires_at = Clock.now() + lease_ms,
+    weight = waiter.weight,
+    mode = waiter.mode,
+    lock_delay_ms = waiter.lock_delay_ms,
+    metadata = waiter.metadata,
+  }
+  table.insert(record.holders, holder)
+  record.fence = fence
+  if record.first_fence == 0 then record.first_fence = fence end
+  return holder
+end
+
+-- Call this before a holder is changed: only changes in the record are committed.
+function Holders.move_to_record(lock, holder)
+  if index_in_record(lock.record, holder.attempt) then return end
+  Overflow.remove(lock, holder)
+  table.insert(lock.record.holders, holder)
+end
+
+-- Makes the lease last at least `ttl_ms` from now. A repetition adds nothing up, and a late one takes
+-- nothing from a holder that relies on a later expiry.
+function Holders.extend(lock, holder, ttl_ms)
+  if holder.expires_at >= Clock.now() + ttl_ms then return end
+  Holders.move_to_record(lock, holder)
+  holder.expires_at = Clock.now() + ttl_ms
+end
+
+-- Gives the holder a token that is at least `fence`. All later grants have a greater one.
+function Holders.raise_fence(lock, holder, fence)
+  if holder.fence >= fence then return end
+  Holders.move_to_record(lock, holder)
+  holder.fence = fence
+  lock.record.fence = math.max(lock.record.fence, fence)
+end
+
+-- Ends a lease without remembering its attempt.
+function Holders.remove(lock, holder)
+  local i = index_in_record(lock.record, holder.attempt)
+  if not i then return Overflow.remove(lock, holder) end
+  table.remove(lock.record.holders, i)
+  -- A stopped script may have copied it.
+  Overflow.hide(lock, holder.attempt)
+end
+
+function Holders.release(lock, holder)
+  Holders.remove(lock, holder)
+  lock.record.released = Recent.add(lock.record.released, holder.attempt)
+end
+
+-- Ends a lease without its owner.
+function Holders.break_lease(lock, holder)
+  Holders.remove(lock, holder)
+  lock.record.broken = Recent.add(lock.record.broken, holder.attempt)
+end
+
+function Holders.break_all(lock)
+  local record = lock.record
+  -- If `broken` cannot list them all, forget their tokens. Otherwise their release would seem repeated.
+  if record.overflow_weight > 0 or #record.holders > Recent.MAX_LENGTH then
+    record.first_fence = record.fence + 1
+  end
+  for _, holder in ipairs((Overflow.read(lock, '+inf', 0, Recent.MAX_LENGTH))) do
+    Holders.break_lease(lock, holder)
+  end
+  Overflow.clear(lock)
+  while record.holders[1] do
+    Holders.break_lease(lock, record.holders[1])
+  end
+end
+
+-- Breaks the leases that have expired, and returns their holders. A lock-delay closes the name.
+function Holders.expire(lock)
+  local record = lock.record
+  local expired = Overflow.find_expired(lock)
+  for _, holder in ipairs(record.holders) do
+    if holder.expires_at <= Clock.now() then table.insert(expired, holder) end
+  end
+  for _, holder in ipairs(expired) do
+    Holders.break_lease(lock, holder)
+    if holder.lock_delay_ms > 0 then
+      record.closed_until = math.max(record.closed_until, holder.expires_at + holder.lock_delay_ms)
+    end
+  end
+  return expired
+end
+
+-- Milliseconds until a waiter may get the lock without a release: the name opens, or a lease expires.
+function Holders.free_in(lock)
+  local record, now = lock.record, Clock.now()
+  if lock.is_unfinished or record.roll_call_since > 0 then return 0 end
+  if Holders.is_closed(record) then return record.closed_until - now end
+  local earliest = Overflow.next_expiry(lock, now + 1)
+  for _, holder in ipairs(record.holders) do
+    earliest = math.min(earliest or holder.expires_at, holder.expires_at)
+  end
+  return math.max((earliest or now) - now, 0)
+end
+
+-- Milliseconds since the latest grant, whose token is its time.
+function Holders.last_granted_ago(record)
+  return math.max(Clock.now() - Clock.to_ms(record.fence), 0)
+end
+
+return Holders

@@ -1,0 +1,57 @@
+-- How long the keys of a name live. `needed_until` decides that for all of them: the record counts what is
+-- in the other keys, so those that are in use expire together with it, never before.
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+
+local Lifetimes = {}
+
+-- How long a name is remembered after its last lease, so that late requests get the right answer.
+local MEMORY_MS = 60000
+-- How long a queue is kept without any request. Waiters poll more often (pace.ts).
+local QUEUE_MS = 120000
+-- The other keys get this much more than they need, so that their TTL is set about once a minute.
+local SLACK_MS = 60000
+
+local function needed_until(record)
+  -- Once the record is gone, the clock alone must give a greater token than its last.
+  local last_event = math.max(Clock.now(), record.closed_until, math.ceil(record.fence / 1000))
+  for _, holder in ipairs(record.holders) do
+    last_event = math.max(last_event, holder.expires_at + holder.lock_delay_ms)
+  end
+  local needed = math.max(last_event + MEMORY_MS, record.cancelled_until)
+  if record.first then return math.max(needed, Clock.now() + QUEUE_MS) end
+  return needed
+end
+
+local function other_keys_in_use(lock)
+  local keys = {}
+  if lock.record.waiting > 0 then table.insert(keys, lock.keys.queue) end
+  if lock.record.overflow_weight > 0 then
+    table.insert(keys, lock.keys.holders)
+    table.insert(keys, lock.keys.expiries)
+  end
+  return keys
+end
+
+-- Makes the other keys live long enough, and returns their TTL. It never gets shorter while they are in
+-- use, so it still covers the holders that have moved to the overflow.
+function Lifetimes.renew_other_keys(lock)
+  local record = lock.record
+  local needed = needed_until(record)
+  if needed > record.keys_until then
+    record.keys_until = needed + SLACK_MS
+    for _, key in ipairs(other_keys_in_use(lock)) do
+      redis.call('PEXPIRE', key, Form.digits(record.keys_until - Clock.now()))
+    end
+  end
+  return record.keys_until - Clock.now()
+end
+
+-- Call this right before the record is saved. Returns its TTL.
+function Lifetimes.renew(lock)
+  if #other_keys_in_use(lock) > 0 then return Lifetimes.renew_other_keys(lock) end
+  lock.record.keys_until = 0
+  return needed_until(lock.record) - Clock.now()
+end
+
+return Lifetimes

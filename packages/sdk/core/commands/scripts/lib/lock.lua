@@ -1,0 +1,111 @@
+-- A lock is one name while one script works on it: its keys, its record, and what this run has learned.
+-- A script reads it, changes `lock.record` in memory, and commits it (commit.lua).
+local Record = require('locks.record')
+
+local Lock = {}
+
+local KEYS_PER_NAME = 5
+
+-- The number of names in KEYS. Further keys may follow theirs.
+function Lock.count()
+  return math.floor(#KEYS / KEYS_PER_NAME)
+end
+
+-- The keys of the i-th name in KEYS.
+function Lock.keys(i)
+  local before = KEYS_PER_NAME * (i - 1)
+  return {
+    index = i,
+    record = KEYS[before + 1],
+    queue = KEYS[before + 2],
+    holders = KEYS[before + 3],
+    expiries = KEYS[before + 4],
+    cancelled = KEYS[before + 5],
+  }
+end
+
+-- When the name opens, or the first lease in the record ends. 0 if there is neither.
+local function next_change(record)
+  local earliest
+  for _, holder in ipairs(record.holders) do
+    earliest = math.min(earliest or holder.expires_at, holder.expires_at)
+  end
+  return math.max(earliest or 0, record.closed_until)
+end
+
+-- What the first waiter has been told depends on. If any of it changes, it is told again (watchers.lua).
+function Lock.outlook(record)
+  return {
+    first = record.first,
+    next_change = next_change(record),
+    overflow_weight = record.overflow_weight,
+    roll_call_since = record.roll_call_since,
+  }
+end
+
+-- Returns the lock with this record, or nil and the reply that refuses the name.
+function Lock.from_text(keys, text)
+  local record, reason = Record.decode(text)
+  if reason == 'newer' then return nil, { 'newer', keys.index } end
+  if not record then return nil, { 'kind', '', 0, keys.index } end
+  return {
+    keys = keys,
+    record = record,
+    -- The record as it is in the database.
+    saved_text = text,
+    outlook_before = Lock.outlook(record),
+    -- Whether the name had no record.
+    is_new = false,
+    -- The waiter that sent this request, if it is an acquire; and its position, if it is in the queue.
+    caller = nil,
+    caller_position = nil,
+    -- Whether a limit was reached (limits.lua).
+    is_unfinished = false,
+    -- What commit.lua deletes and publishes once the record is saved.
+    has_queue_advanced = false,
+    has_skipped = false,
+    left_entry = nil,
+    is_overflow_cleared = false,
+    obsolete_holders = {},
+    messages = {},
+  }
+end
+
+-- Returns the lock, or nil and the reply that refuses the name. An unused name gets `kind` and `capacity`,
+-- if they are given.
+function Lock.read(keys, kind, capacity)
+  local text = redis.pcall('GET', keys.record)
+  -- An error: the key is not a string.
+  if type(text) == 'table' then return nil, { 'kind', '', 0, keys.index } end
+  local lock, refusal = Lock.from_text(keys, text or Record.blank_text(kind or 'unused', capacity or 1))
+  if not lock then return nil, refusal end
+  lock.is_new = not text
+  if kind and lock.record.kind == 'unused' then
+    lock.record.kind = kind
+    lock.record.capacity = capacity
+  end
+  return lock
+end
+
+-- The reply to a request that does not match the kind or the capacity of the lock.
+function Lock.mismatch(lock)
+  return { 'kind', lock.record.kind, lock.record.capacity, lock.keys.index }
+end
+
+-- Like Lock.read, but it also refuses a lock of another kind.
+function Lock.read_as(keys, kind, capacity)
+  local lock, refusal = Lock.read(keys, kind, capacity)
+  if lock and lock.record.kind ~= kind then return nil, Lock.mismatch(lock) end
+  return lock, refusal
+end
+
+-- Whether Lock.read has refused a record of a later version.
+function Lock.is_newer(refusal)
+  return refusal ~= nil and refusal[1] == 'newer'
+end
+
+function Lock.is_caller(lock, waiter)
+  return lock.caller ~= nil and lock.caller.entry == waiter.entry
+end
+
+return Lock

@@ -1,0 +1,68 @@
+-- Messages to waiters, on the channel of their client:
+--
+--   granted nonce fence time ms   the lock is reserved for the waiter, from this time for so long
+--   first nonce ms                ask again in so many milliseconds
+--
+-- Waiters also poll, so a lost message only costs time.
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+
+local Notifications = {}
+
+-- A waiter opens its stream after it has joined the queue, which may take this long.
+local OPENING_MS = 500
+
+local is_muted = false
+
+-- Returns false if the channel has no subscriber.
+function Notifications.publish(channel, message)
+  local subscribers = redis.pcall('PUBLISH', channel, message)
+  if type(subscribers) == 'number' then return subscribers > 0 end
+  is_muted = true
+  return true
+end
+
+-- Locks work without the right to publish, but more slowly. The reply says so, and the client warns.
+function Notifications.mark_if_muted(reply)
+  if is_muted then table.insert(reply, 'muted') end
+  return reply
+end
+
+local function ask_message(waiter, in_ms)
+  return 'first ' .. waiter.nonce .. ' ' .. Form.digits(in_ms)
+end
+
+-- Tells the waiter when to ask. Returns false if nobody has received that. A polling waiter asks anyway.
+function Notifications.tell_to_ask(waiter, in_ms)
+  if not waiter.channel then return true end
+  return Notifications.publish(waiter.channel, ask_message(waiter, in_ms))
+end
+
+-- Whether the waiter's channel must show a subscriber by now, if the waiter is alive.
+function Notifications.expects_subscriber(waiter)
+  if not waiter.channel or not waiter.counts_subscribers then return false end
+  return Clock.now() - Clock.to_ms(waiter.ticket) >= math.min(OPENING_MS, waiter.claim_ms / 2)
+end
+
+-- Nobody may learn of a change that is not saved, so these messages wait for commit.lua.
+local function postpone(lock, waiter, message)
+  if waiter.channel then table.insert(lock.messages, { channel = waiter.channel, text = message }) end
+end
+
+function Notifications.postpone_ask(lock, waiter)
+  postpone(lock, waiter, ask_message(waiter, 0))
+end
+
+function Notifications.postpone_granted(lock, waiter, fence, lease_ms)
+  local numbers = { Form.digits(fence), Form.digits(Clock.now()), Form.digits(lease_ms) }
+  postpone(lock, waiter, 'granted ' .. waiter.nonce .. ' ' .. table.concat(numbers, ' '))
+end
+
+function Notifications.publish_postponed(lock)
+  for _, message in ipairs(lock.messages) do
+    Notifications.publish(message.channel, message.text)
+  end
+  lock.messages = {}
+end
+
+return Notifications

@@ -1,0 +1,182 @@
+-- The record contains at most MAX_IN_RECORD holders. The older ones move to the overflow: a hash by attempt
+-- (`keys.holders`) and a sorted set by expiry (`keys.expiries`). They come back when their lease changes.
+--
+-- The record decides which entries count, so its SET still commits every change:
+--
+--   * A holder is copied to the overflow before that SET. The copy is ignored while it is in the record.
+--   * A holder leaves the overflow by being listed in `record.hidden`. Its entry is deleted after the SET.
+--   * While `record.overflow_weight` is 0, both keys are ignored.
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+local Lifetimes = require('locks.lifetimes')
+local Limits = require('locks.limits')
+local NewKey = require('locks.new-key')
+
+local Overflow = {}
+
+local MAX_IN_RECORD = 8
+-- How many stay in the record when some must move, so that not every grant moves one.
+local LEFT_IN_RECORD = 4
+local MAX_HIDDEN = 16
+
+local ENTRY = {
+  separator = ' ',
+  fields = {
+    { 'expires_at', tonumber },
+    { 'fence', tonumber },
+    { 'owner', tostring },
+    { 'weight', tonumber },
+    { 'mode', tostring },
+    { 'lock_delay_ms', tonumber },
+    { 'metadata', tostring },
+  },
+}
+
+local function decode(attempt, entry)
+  local holder = Form.decode(ENTRY, entry)
+  holder.attempt = attempt
+  return holder
+end
+
+local function is_ignored(record, attempt)
+  for _, holder in ipairs(record.holders) do
+    if holder.attempt == attempt then return true end
+  end
+  return record.overflow_weight == 0 or record.hidden[attempt] == true
+end
+
+function Overflow.find(lock, attempt)
+  if is_ignored(lock.record, attempt) then return nil end
+  local entry = redis.call('HGET', lock.keys.holders, attempt)
+  if not entry then return nil end
+  return decode(attempt, entry)
+end
+
+-- Reads `count` entries in the order of their expiry, without the first `offset`, up to `max_expiry`.
+-- Returns the holders among them, and whether there may be more entries.
+function Overflow.read(lock, max_expiry, offset, count)
+  if lock.record.overflow_weight == 0 then return {}, false end
+  local attempts = redis.call('ZRANGEBYSCORE', lock.keys.expiries, '-inf', max_expiry, 'LIMIT', offset, count)
+  if #attempts == 0 then return {}, false end
+  local entries = redis.call('HMGET', lock.keys.holders, unpack(attempts))
+  local holders = {}
+  for i, attempt in ipairs(attempts) do
+    if entries[i] and not is_ignored(lock.record, attempt) then
+      table.insert(holders, decode(attempt, entries[i]))
+    else
+      lock.obsolete_holders[attempt] = true
+    end
+  end
+  return holders, #attempts == count
+end
+
+-- The earliest expiry from this time on, or nil.
+function Overflow.next_expiry(lock, from)
+  if lock.record.overflow_weight == 0 then return nil end
+  local key = lock.keys.expiries
+  local earliest = redis.call('ZRANGEBYSCORE', key, Form.digits(from), '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
+  if #earliest == 0 then return nil end
+  return tonumber(earliest[2])
+end
+
+function Overflow.clear(lock)
+  if lock.record.overflow_weight == 0 then return end
+  lock.record.overflow_weight = 0
+  lock.record.hidden = {}
+  lock.is_overflow_cleared = true
+end
+
+function Overflow.find_expired(lock)
+  local earliest = Overflow.next_expiry(lock, 0)
+  -- If the keys were lost, their weight would otherwise be held for ever.
+  if not earliest then Overflow.clear(lock) end
+  if not earliest or earliest > Clock.now() then return {} end
+  local expired, has_more = Overflow.read(lock, Form.digits(Clock.now()), 0, Limits.expiries)
+  if has_more then lock.is_unfinished = true end
+  return expired
+end
+
+-- From now on, an entry of this attempt does not count.
+function Overflow.hide(lock, attempt)
+  if lock.record.overflow_weight > 0 then lock.record.hidden[attempt] = true end
+end
+
+function Overflow.remove(lock, holder)
+  local record = lock.record
+  if holder.weight >= record.overflow_weight then return Overflow.clear(lock) end
+  record.overflow_weight = record.overflow_weight - holder.weight
+  record.hidden[holder.attempt] = true
+  lock.obsolete_holders[holder.attempt] = true
+end
+
+local function delete_entries(lock, attempts)
+  redis.call('HDEL', lock.keys.holders, unpack(attempts))
+  redis.call('ZREM', lock.keys.expiries, unpack(attempts))
+end
+
+-- Shortens `record.hidden`, before the record is saved. A stopped script may have left their entries, so
+-- these are deleted first. Entries that the saved record still counts must stay.
+function Overflow.forget_hidden(lock)
+  local attempts = {}
+  for attempt in pairs(lock.record.hidden) do
+    if not lock.obsolete_holders[attempt] then table.insert(attempts, attempt) end
+  end
+  if #attempts <= MAX_HIDDEN then return end
+  delete_entries(lock, attempts)
+  for _, attempt in ipairs(attempts) do
+    lock.record.hidden[attempt] = nil
+  end
+end
+
+local function copy_oldest(lock, count)
+  local keys = lock.keys
+  local entries, expiries = {}, {}
+  for i = 1, count do
+    local holder = lock.record.holders[i]
+    table.insert(entries, holder.attempt)
+    table.insert(entries, Form.encode(ENTRY, holder))
+    table.insert(expiries, Form.digits(holder.expires_at))
+    table.insert(expiries, holder.attempt)
+  end
+  local ttl_ms = Lifetimes.renew_other_keys(lock)
+  if lock.record.overflow_weight > 0 then
+    redis.call('HSET', keys.holders, unpack(entries))
+    redis.call('ZADD', keys.expiries, unpack(expiries))
+  else
+    redis.call('DEL', keys.holders, keys.expiries)
+    NewKey.hset(keys.holders, ttl_ms, unpack(entries))
+    NewKey.zadd(keys.expiries, ttl_ms, unpack(expiries))
+  end
+end
+
+-- Moves the oldest holders out of a full record, before it is saved.
+function Overflow.make_room(lock)
+  local record = lock.record
+  -- Cleared keys are deleted after the SET, so the next script has to move the holders.
+  if #record.holders <= MAX_IN_RECORD or lock.is_overflow_cleared then return end
+  local count = #record.holders - LEFT_IN_RECORD
+  copy_oldest(lock, count)
+  for _ = 1, count do
+    local holder = table.remove(record.holders, 1)
+    record.overflow_weight = record.overflow_weight + holder.weight
+    record.hidden[holder.attempt] = nil
+    lock.obsolete_holders[holder.attempt] = nil
+  end
+end
+
+-- Deletes what no longer counts, after the record is saved.
+function Overflow.clean_up(lock)
+  local attempts = {}
+  for attempt in pairs(lock.obsolete_holders) do
+    table.insert(attempts, attempt)
+  end
+  if lock.is_overflow_cleared then
+    redis.call('DEL', lock.keys.holders, lock.keys.expiries)
+  elseif #attempts > 0 then
+    delete_entries(lock, attempts)
+  end
+  lock.is_overflow_cleared = false
+  lock.obsolete_holders = {}
+end
+
+return Overflow

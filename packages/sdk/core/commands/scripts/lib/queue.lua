@@ -1,0 +1,155 @@
+-- The waiters of a lock, in the order of their tickets. The first one is in the record, because every
+-- handover needs it. The others are in a sorted set of queue entries (`keys.queue`), where the score is
+--
+--   greater than the first waiter's ticket   for a waiter behind it: its ticket
+--   from 0 up to that ticket                 for a leftover of a waiter that has reached the front
+--   negative                                 for a waiter that was skipped: minus its ticket (join.lua)
+--
+-- So the queue advances with the SET of the record alone, and leftovers are deleted afterwards.
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+local Lifetimes = require('locks.lifetimes')
+local NewKey = require('locks.new-key')
+local Waiter = require('locks.waiter')
+
+local Queue = {}
+
+-- How long after joining a skipped waiter can get its place back.
+local SKIPPED_MS = 3600000
+
+-- The lower bound of the scores behind the first waiter.
+local function behind_first(record)
+  return '(' .. Form.digits(record.first.ticket)
+end
+
+-- `...`: the arguments of ZADD after the key. Returns the reply of ZADD.
+function Queue.add(lock, ...)
+  local key_exists = lock.record.waiting > 0 and lock.record.keys_until > Clock.now()
+  if key_exists then return redis.call('ZADD', lock.keys.queue, ...) end
+  return NewKey.zadd(lock.keys.queue, Lifetimes.renew_other_keys(lock), ...)
+end
+
+-- The score of the waiter's entry, or nil.
+function Queue.score(lock, waiter)
+  local score = redis.call('ZSCORE', lock.keys.queue, waiter.entry)
+  if not score then return nil end
+  return tonumber(score)
+end
+
+function Queue.is_behind_first(record, score)
+  return score ~= nil and record.first ~= nil and score > record.first.ticket
+end
+
+-- Counts the waiters behind the first, up to this ticket. Without one, it counts all of them.
+function Queue.count_behind(lock, ticket)
+  local max_score = '+inf'
+  if ticket then max_score = Form.digits(ticket) end
+  return redis.call('ZCOUNT', lock.keys.queue, behind_first(lock.record), max_score)
+end
+
+-- Up to `count` waiters behind the first, without the next `offset`.
+function Queue.read_behind(lock, offset, count)
+  if lock.record.waiting == 0 then return {} end
+  local key, from = lock.keys.queue, behind_first(lock.record)
+  local reply = redis.call('ZRANGEBYSCORE', key, from, '+inf', 'WITHSCORES', 'LIMIT', offset, count)
+  local waiters = {}
+  for i = 1, #reply, 2 do
+    local entry, ticket = reply[i], tonumber(reply[i + 1])
+    if entry ~= lock.left_entry then table.insert(waiters, Waiter.decode(entry, ticket)) end
+  end
+  return waiters
+end
+
+-- Up to `count` of the waiters that joined last.
+function Queue.read_last(lock, count)
+  local waiters = {}
+  for _, entry in ipairs(redis.call('ZREVRANGE', lock.keys.queue, 0, count - 1)) do
+    table.insert(waiters, Waiter.decode(entry))
+  end
+  return waiters
+end
+
+-- `waiter`: nil if nobody waits any more.
+function Queue.set_first(record, waiter)
+  record.first = waiter
+  if not waiter then
+    record.roll_call_since = 0
+    return
+  end
+  record.last_ticket = math.max(record.last_ticket, math.floor(waiter.ticket))
+  -- A waiter that is notified gets its own time to answer a roll call.
+  if record.roll_call_since > 0 and waiter.channel then record.roll_call_since = Clock.now() end
+end
+
+-- Removes the first waiter. The next one takes its place.
+function Queue.advance(lock)
+  local record = lock.record
+  -- The next waiter, one more to know whether it is the last, and one in case an entry has just left.
+  local behind = Queue.read_behind(lock, 0, 3)
+  if record.waiting > 0 then lock.has_queue_advanced = true end
+  if #behind > 1 then
+    record.waiting = math.max(record.waiting - 1, 1)
+  else
+    record.waiting = 0
+  end
+  Queue.set_first(record, behind[1])
+end
+
+-- Removes the waiter, wherever it is. Its entry is deleted after the record is saved: deleting the last
+-- entry deletes the key, which must exist for as long as the saved record counts waiters in it.
+function Queue.leave(lock, waiter)
+  local record = lock.record
+  if record.first and record.first.entry == waiter.entry then return Queue.advance(lock) end
+  local score = Queue.score(lock, waiter)
+  if not score then return end
+  lock.left_entry = waiter.entry
+  if record.waiting > 0 and Queue.is_behind_first(record, score) then
+    record.waiting = Queue.count_behind(lock) - 1
+  end
+end
+
+-- Skips the first waiter and those right behind it. `waiters`: all of these, in their order.
+function Queue.skip(lock, waiters)
+  local record = lock.record
+  local entries = {}
+  for _, waiter in ipairs(waiters) do
+    table.insert(entries, Form.digits(-math.floor(waiter.ticket)))
+    table.insert(entries, waiter.entry)
+  end
+  Queue.add(lock, unpack(entries))
+  if record.waiting > 0 then record.waiting = math.max(record.waiting - (#waiters - 1), 1) end
+  Queue.advance(lock)
+  lock.has_skipped = true
+end
+
+-- Deletes the entries with a score from 0 up to this ticket. The record must be saved before.
+function Queue.delete_leftovers(lock, ticket)
+  redis.call('ZREMRANGEBYSCORE', lock.keys.queue, 0, Form.digits(ticket))
+end
+
+local function second_of(ticket)
+  return math.floor(ticket / 1000000)
+end
+
+-- Leftovers are harmless and every command is billed, so those that joined in one second go together.
+local function delete_leftovers_if_due(lock)
+  local record = lock.record
+  if record.waiting == 0 then
+    Queue.delete_leftovers(lock, record.last_ticket)
+  elseif second_of(record.first.ticket) ~= second_of(lock.outlook_before.first.ticket) then
+    Queue.delete_leftovers(lock, record.first.ticket)
+  end
+end
+
+-- Deletes what no longer counts, after the record is saved.
+function Queue.clean_up(lock)
+  local key = lock.keys.queue
+  if lock.left_entry then redis.call('ZREM', key, lock.left_entry) end
+  if lock.has_queue_advanced then delete_leftovers_if_due(lock) end
+  if lock.has_skipped then
+    local oldest_ticket = (Clock.now() - SKIPPED_MS) * 1000
+    redis.call('ZREMRANGEBYSCORE', key, Form.digits(-oldest_ticket), -1)
+  end
+end
+
+return Queue

@@ -1,0 +1,174 @@
+-- The record of a name is one string, so that one SET changes the state of a lock and its TTL. Only this
+-- file and those that it requires know the text. All other code sees these fields:
+--
+--   kind, capacity    "mutex", "semaphore", "readwrite" or "unused" (no kind yet); the weight that fits
+--   resized_at        when the capacity was last changed, or 0
+--   fence             the fencing token of the latest grant
+--   first_fence       the token of the first grant that this record remembers, or 0
+--   holders           a list of { attempt, owner, fence, expires_at, weight, mode, lock_delay_ms,
+--                     metadata, renewed_at }
+--   overflow_weight   the weight of further holders, which are in other keys (overflow.lua)
+--   hidden            the set of attempts whose entries in those keys no longer count
+--   closed_until      nobody is granted the name before this time (lock-delay)
+--   released, broken  the latest attempts that released their lease, and that lost it (attempts.lua)
+--   cancelled_until   until when there may be cancelled attempts (attempts.lua)
+--   first             the first waiter (waiter.lua), or nil
+--   waiting           about how many waiters are behind it (queue.lua); 0 if there are none
+--   last_ticket       the latest ticket given to a waiter
+--   roll_call_since   since when the first waiter has had to ask for the lock (roll-call.lua), or 0
+--   keys_until        until when the other keys of the name live (lifetimes.lua)
+local ExtraFields = require('locks.extra-fields')
+local FirstRelease = require('locks.first-release')
+local Form = require('locks.form')
+local SharedField = require('locks.shared-field')
+local Waiter = require('locks.waiter')
+
+local Record = {}
+
+local STORED = {
+  separator = ' ',
+  fields = {
+    { 'kind', tostring },
+    { 'capacity', tonumber },
+    -- A mutex: 1 if it is held. A shared lock: the overflow's weight.
+    { 'used', tonumber },
+    { 'fence', tonumber },
+    { 'first_fence', tonumber },
+    -- The expiry of a mutex's holder. Without one: `roll_call_since`.
+    { 'time', tonumber },
+    -- The holder of a mutex; otherwise "-", "-" and 0.
+    { 'owner', tostring },
+    { 'attempt', tostring },
+    { 'lock_delay_ms', tonumber },
+    -- The metadata of a mutex's holder, or the holders of a shared lock (shared-field.lua), or "-".
+    { 'details', tostring },
+    { 'released', tostring },
+    { 'broken', tostring },
+    { 'cancelled_until', tonumber },
+    { 'closed_until', tonumber },
+    { 'keys_until', tonumber },
+    { 'waiting', tonumber },
+    { 'last_ticket', tonumber },
+    -- "ticket entry", or "-".
+    { 'first', tostring },
+  },
+}
+
+local FIRST = { separator = ' ', fields = { { 'ticket', tonumber }, { 'entry', tostring } } }
+
+-- The fields that are stored as they are.
+local PLAIN_FIELDS = {
+  'kind',
+  'capacity',
+  'fence',
+  'first_fence',
+  'released',
+  'broken',
+  'cancelled_until',
+  'closed_until',
+  'keys_until',
+  'waiting',
+  'last_ticket',
+}
+
+local function copy_plain_fields(from, to)
+  for _, name in ipairs(PLAIN_FIELDS) do
+    to[name] = from[name]
+  end
+  return to
+end
+
+local function is_shared(record)
+  return record.kind ~= 'mutex' and record.kind ~= 'unused'
+end
+
+local function decode_mutex(record, stored)
+  if stored.attempt == '-' then return end
+  record.holders[1] = {
+    attempt = stored.attempt,
+    owner = stored.owner,
+    fence = stored.fence,
+    expires_at = stored.time,
+    weight = 1,
+    mode = 'exclusive',
+    lock_delay_ms = stored.lock_delay_ms,
+    metadata = stored.details,
+  }
+end
+
+local function encode_mutex(record, stored)
+  local holder = record.holders[1]
+  if not holder then return end
+  stored.used = 1
+  stored.attempt = holder.attempt
+  stored.owner = holder.owner
+  stored.time = holder.expires_at
+  stored.lock_delay_ms = holder.lock_delay_ms
+  stored.details = holder.metadata
+end
+
+local function decode_shared(record, stored, shared)
+  record.holders = shared.holders
+  record.closed_until = shared.closed_until
+  record.resized_at = shared.resized_at
+  FirstRelease.decode_shared(record, stored, shared)
+  if record.overflow_weight > 0 then record.hidden = shared.hidden end
+end
+
+local function encode_shared(record, stored)
+  local shared = {
+    holders = record.holders,
+    closed_until = record.closed_until,
+    resized_at = record.resized_at,
+    has_overflow = math.min(record.overflow_weight, 1),
+    hidden = record.hidden,
+  }
+  stored.used = record.overflow_weight
+  FirstRelease.encode_shared(record, stored, shared)
+  stored.details = SharedField.encode(shared)
+end
+
+-- Returns the record. Otherwise nil and "newer" for a later version's format, or nil and "foreign".
+function Record.decode(text)
+  if string.find(text, '^v%d') then return nil, 'newer' end
+  local tab = string.find(text, '\t', 1, true) or #text + 1
+  local stored = Form.decode(STORED, string.sub(text, 1, tab - 1))
+  if not stored or not string.find(stored.kind, '^%l+$') then return nil, 'foreign' end
+
+  local record = { holders = {}, overflow_weight = 0, hidden = {}, resized_at = 0, roll_call_since = 0 }
+  copy_plain_fields(stored, record)
+  if is_shared(record) then
+    local shared = SharedField.decode(stored.details)
+    if not shared then return nil, 'newer' end
+    decode_shared(record, stored, shared)
+  else
+    decode_mutex(record, stored)
+  end
+  local first = Form.decode(FIRST, stored.first)
+  if first then record.first = Waiter.decode(first.entry, first.ticket) end
+  if record.first and stored.attempt == '-' then record.roll_call_since = stored.time end
+  FirstRelease.decode_cancelled(record, stored)
+  ExtraFields.decode(record, string.sub(text, tab))
+  return record
+end
+
+function Record.encode(record)
+  local stored = { used = 0, owner = '-', attempt = '-', lock_delay_ms = 0, details = '-', first = '-' }
+  copy_plain_fields(record, stored)
+  stored.time = record.roll_call_since
+  if is_shared(record) then
+    encode_shared(record, stored)
+  else
+    encode_mutex(record, stored)
+  end
+  if record.first then stored.first = Form.encode(FIRST, record.first) end
+  FirstRelease.encode_cancelled(record, stored)
+  return Form.encode(STORED, stored) .. ExtraFields.encode(record)
+end
+
+-- The text of a record without holders, waiters or history.
+function Record.blank_text(kind, capacity)
+  return kind .. ' ' .. capacity .. ' 0 0 0 0 - - 0 - - - 0 0 0 0 0 -'
+end
+
+return Record

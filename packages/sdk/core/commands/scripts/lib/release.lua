@@ -1,0 +1,38 @@
+-- Ends a lease for its owner, and passes the lock on.
+local Commit = require('locks.commit')
+local Handover = require('locks.handover')
+local Holders = require('locks.holders')
+local Recent = require('locks.recent')
+local Save = require('locks.save')
+
+local Release = {}
+
+-- For a lease that is gone. Beyond the attempts that it lists, the record knows which tokens it has granted:
+-- such a lease was released unless it was broken.
+function Release.was_released(record, lease)
+  if Recent.has(record.released, lease.attempt) then return true end
+  local is_known = record.first_fence > 0
+    and record.first_fence <= lease.fence
+    and lease.fence <= record.fence
+  return is_known and not Recent.has(record.broken, lease.attempt)
+end
+
+-- `lease`: { attempt, owner, fence }. Commits the lock. Returns whether the lease was released, now or by
+-- an earlier execution. An expired lease that no script has noticed yet is released like any other.
+function Release.run(lock, lease)
+  local holder = Holders.find(lock, lease.attempt)
+  local is_held = holder ~= nil and holder.owner == lease.owner
+  local is_repetition = holder == nil and Release.was_released(lock.record, lease)
+  if is_held then Holders.release(lock, holder) end
+
+  if lock.record.first then
+    -- Also for a repetition: the earlier execution may have reached a limit, or been stopped.
+    Handover.catch_up(lock)
+    Commit.run(lock)
+  elseif is_held then
+    Save.keeping_ttl(lock)
+  end
+  return is_held or is_repetition
+end
+
+return Release

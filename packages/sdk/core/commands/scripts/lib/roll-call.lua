@@ -1,0 +1,106 @@
+-- Finds dead waiters, so that many of them cost about as much time as one.
+--
+-- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so after
+-- one such reservation no further one is made blindly. Instead there is a roll call: the first waiter is
+-- told to ask, and gets the lock when it does. Absent waiters are skipped meanwhile. They get their place
+-- back if they ask again (join.lua), so a wrong guess costs them one turn.
+local Clock = require('locks.clock')
+local Limits = require('locks.limits')
+local Notifications = require('locks.notifications')
+local Queue = require('locks.queue')
+local Waiter = require('locks.waiter')
+
+local RollCall = {}
+
+-- The share of its claim window in which a live waiter asks. One that polls pauses for 5/8 at most.
+local ANSWER_SHARE = 3 / 4
+
+-- A confirmed lease is longer than a claim window. Mistaking a short lease for a reservation is harmless.
+local function was_unconfirmed(holder, claim_ms)
+  return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
+end
+
+-- Starts a roll call if the lease of this holder, which has expired, gives a reason for one.
+function RollCall.consider(record, holder)
+  local first = record.first
+  if not first then return end
+  local is_unconfirmed = was_unconfirmed(holder, first.claim_ms)
+  if is_unconfirmed and not first.channel then
+    -- It polls, so it could have asked ever since.
+    record.roll_call_since = math.max(record.roll_call_since, holder.expires_at)
+  elseif is_unconfirmed or not first.channel then
+    -- A waiter that polls has to ask anyway, so for it every expiry is reason enough.
+    if record.roll_call_since == 0 then record.roll_call_since = Clock.now() end
+  end
+end
+
+-- Milliseconds that the first waiter has left to ask.
+function RollCall.remaining_ms(record)
+  local ends_at = record.roll_call_since + math.ceil(record.first.claim_ms * ANSWER_SHARE)
+  return math.max(ends_at - Clock.now(), 0)
+end
+
+-- The client that sent this request is alive, and so are all its waiters.
+function RollCall.is_present(lock, waiter)
+  return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
+end
+
+local function has_no_subscriber(lock, search, waiter)
+  if not Notifications.expects_subscriber(waiter) then return false end
+  if search.silent_channels[waiter.channel] then return true end
+  if search.probes == Limits.probes then
+    lock.is_unfinished = true
+    return false
+  end
+  search.probes = search.probes + 1
+  if Notifications.tell_to_ask(waiter, 0) then return false end
+  search.silent_channels[waiter.channel] = true
+  return true
+end
+
+local function is_absent(lock, search, waiter)
+  if RollCall.is_present(lock, waiter) then return false end
+  if search.is_overdue then
+    -- Its client was asked, and has not answered.
+    if Waiter.is_same_client(lock.record.first, waiter) then return true end
+    -- It polls, and would have passed the first waiter by now, as the caller does.
+    if not waiter.channel then return search.is_caller_queued end
+  end
+  return has_no_subscriber(lock, search, waiter)
+end
+
+-- The first waiter and those right behind it, for as long as they are absent.
+local function find_absent(lock)
+  local record = lock.record
+  local search = { is_overdue = RollCall.remaining_ms(record) == 0, silent_channels = {}, probes = 0 }
+  if not is_absent(lock, search, record.first) then return {} end
+  if search.is_overdue and lock.caller then
+    search.is_caller_queued = Queue.is_behind_first(record, Queue.score(lock, lock.caller))
+  end
+  local absent = { record.first }
+  for _, waiter in ipairs(Queue.read_behind(lock, 0, Limits.reads)) do
+    if not is_absent(lock, search, waiter) then return absent end
+    table.insert(absent, waiter)
+  end
+  if #absent > Limits.reads then lock.is_unfinished = true end
+  return absent
+end
+
+-- Skips the absent waiters at the front. Returns whether there were any.
+function RollCall.skip_absent(lock)
+  local record = lock.record
+  local since = record.roll_call_since
+  local absent = find_absent(lock)
+  if #absent == 0 then return false end
+  Queue.skip(lock, absent)
+  if not record.first then return true end
+  if lock.is_unfinished and Waiter.is_same_client(absent[1], record.first) then
+    -- The next script continues with the same client, which gets no more time.
+    record.roll_call_since = since
+  elseif not lock.is_unfinished then
+    record.roll_call_since = Clock.now()
+  end
+  return true
+end
+
+return RollCall

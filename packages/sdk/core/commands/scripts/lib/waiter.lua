@@ -1,0 +1,49 @@
+-- A waiter is an attempt with everything that is needed to grant it the lock. Its text, the queue entry,
+-- is both the argument of acquire.lua and what the queue stores. The client encodes it (target.ts).
+local Form = require('locks.form')
+
+local Waiter = {}
+
+local ENTRY = {
+  separator = ' ',
+  fields = {
+    { 'attempt', tostring },
+    { 'owner', tostring },
+    { 'ttl_ms', tonumber },
+    { 'weight', tonumber },
+    { 'mode', tostring },
+    { 'lock_delay_ms', tonumber },
+    -- How long it has to confirm a reservation.
+    { 'claim_ms', tonumber },
+    -- How long it may stay in the queue; 0 for no limit.
+    { 'max_queue_ms', tonumber },
+    -- The channel of its client, or "-" if it only polls.
+    { 'channel', tostring },
+    -- "nonce" or "nonce~[capacity][!]". The nonce identifies the waiter in messages. The capacity of a
+    -- shared lock is the one that this client passed. "!": PUBLISH may miss subscribers, as in a cluster.
+    { 'tag', tostring },
+    { 'metadata', tostring },
+  },
+}
+
+-- `ticket`: its place in the queue, if it has one. A ticket is the time of joining, in microseconds.
+function Waiter.decode(entry, ticket)
+  local waiter = Form.decode(ENTRY, entry)
+  if not waiter then return nil end
+  local nonce, capacity, mark = string.match(waiter.tag, '^([^~]*)~?(%d*)(.*)$')
+  waiter.entry = entry
+  waiter.ticket = ticket
+  waiter.nonce = nonce
+  waiter.capacity = tonumber(capacity)
+  waiter.counts_subscribers = mark ~= '!'
+  if waiter.channel == '-' then waiter.channel = nil end
+  return waiter
+end
+
+-- As far as the server can tell: all waiters of a client have the same channel.
+function Waiter.is_same_client(one, other)
+  if one.channel then return one.channel == other.channel end
+  return one.entry == other.entry
+end
+
+return Waiter

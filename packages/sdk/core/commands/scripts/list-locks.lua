@@ -1,0 +1,76 @@
+-- Lists locks, one row each, without changing anything: expired leases are left out, but no waiter is
+-- served. Keys that are no locks, or were written by a later version, are left out, too.
+--
+-- KEYS   five keys for each name (lib/lock.lua); none to search for names
+-- ARGV   for a search: 1 cursor  2 pattern  3 about how many locks to find
+-- reply  {next cursor, now, rows}
+--
+--        rows  {key, kind, capacity, used, holders, waiters, fence, and of the lease that ends first:
+--               SHA-1 of the attempt or "", expiry, fence, mode, metadata, renewed at or 0, ...}
+--@plain
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+local Holders = require('locks.holders')
+local Listing = require('locks.listing')
+local Lock = require('locks.lock')
+
+local cursor, pattern, wanted_count = ARGV[1], ARGV[2], tonumber(ARGV[3])
+
+local MAX_SCANS = 10
+
+local rows, row_count, seen_keys = {}, 0, {}
+
+local function read_lock(key)
+  local text = redis.pcall('GET', key)
+  -- Other errors must reach the client: the server may forbid keys that are not in KEYS.
+  if type(text) == 'table' and not string.find(text.err, 'WRONGTYPE', 1, true) then error(text.err) end
+  if type(text) ~= 'string' then return nil end
+  return (Lock.from_text({ record = key, holders = key .. ':holders', expiries = key .. ':expiries' }, text))
+end
+
+local function count_holders(lock)
+  if lock.record.overflow_weight == 0 then return #lock.record.holders end
+  local after_now = '(' .. Form.digits(Clock.now())
+  return #lock.record.holders + redis.call('ZCOUNT', lock.keys.expiries, after_now, '+inf')
+end
+
+local function count_waiters(record)
+  if not record.first then return 0 end
+  return record.waiting + 1
+end
+
+local function holder_columns(holder)
+  if not holder then return { '', 0, 0, '', '-', 0 } end
+  local hash = redis.sha1hex(holder.attempt)
+  return { hash, holder.expires_at, holder.fence, holder.mode, holder.metadata, holder.renewed_at or 0 }
+end
+
+local function add_row(key)
+  if seen_keys[key] then return end
+  seen_keys[key] = true
+  local lock = read_lock(key)
+  if not lock or lock.record.kind == 'unused' then return end
+  local record = lock.record
+  Holders.expire(lock)
+  Listing.append(rows, { key, record.kind, record.capacity, Holders.used_weight(record) })
+  Listing.append(rows, { count_holders(lock), count_waiters(record), record.fence })
+  Listing.append(rows, holder_columns(Listing.holders(lock, 1)[1]))
+  row_count = row_count + 1
+end
+
+local function search()
+  for _ = 1, MAX_SCANS do
+    local keys
+    cursor, keys = unpack(redis.call('SCAN', cursor, 'MATCH', pattern, 'COUNT', wanted_count))
+    for _, key in ipairs(keys) do
+      add_row(key)
+    end
+    if cursor == '0' or row_count >= wanted_count then return end
+  end
+end
+
+if #KEYS == 0 then search() end
+for i = 1, Lock.count() do
+  add_row(Lock.keys(i).record)
+end
+return { cursor, Clock.now(), rows }

@@ -1,0 +1,65 @@
+-- Withdraws this server's vote, and blocks a late request for it.
+--
+-- KEYS   five keys for each name (lib/lock.lua)
+-- ARGV   1 attempt
+--        2 "try": only this try ends | "final": the attempt ends, with all its tries
+--        3 owner of a try (lib/tries.lua); for "final" it may also be the owner of the attempt
+-- reply  for each name 1: it had the vote until now, or until an earlier execution of "final" | 0: it had not
+--        | -1: a later version wrote the record
+--
+-- One step, because the vote must not be given between the check and the cancellation.
+local Attempts = require('locks.attempts')
+local Commit = require('locks.commit')
+local Handover = require('locks.handover')
+local Holders = require('locks.holders')
+local Limits = require('locks.limits')
+local Lock = require('locks.lock')
+local Recent = require('locks.recent')
+local Tries = require('locks.tries')
+
+local attempt, scope, owner = ARGV[1], ARGV[2], ARGV[3]
+
+local HAD_VOTE, HAD_NO_VOTE, UNREADABLE = 1, 0, -1
+
+-- The attempt may try again, so only the try's owner is blocked.
+local function end_try(lock)
+  local holder = Holders.find_own(lock, attempt, owner)
+  if holder and not Tries.is_shared(lock, owner) then Holders.remove(lock, holder) end
+  Attempts.cancel(lock, owner)
+  if holder then return HAD_VOTE end
+  return HAD_NO_VOTE
+end
+
+local function end_attempt(lock)
+  local holder = Holders.find(lock, attempt)
+  if holder and (holder.owner == owner or Tries.belongs_to(holder.owner, owner)) then
+    Holders.release(lock, holder)
+    return HAD_VOTE
+  end
+  -- The request for the vote may still be on its way.
+  Attempts.cancel(lock, attempt)
+  if Recent.has(lock.record.released, attempt) then return HAD_VOTE end
+  return HAD_NO_VOTE
+end
+
+local function withdraw(keys)
+  local lock, refusal = Lock.read(keys, 'mutex', 1)
+  if Lock.is_newer(refusal) then return UNREADABLE end
+  if not lock then return HAD_NO_VOTE end
+  local result
+  if scope == 'final' then
+    result = end_attempt(lock)
+  else
+    result = end_try(lock)
+  end
+  Handover.catch_up(lock)
+  Commit.run(lock)
+  return result
+end
+
+Limits.divide(Lock.count())
+local reply = {}
+for i = 1, Lock.count() do
+  reply[i] = withdraw(Lock.keys(i))
+end
+return reply

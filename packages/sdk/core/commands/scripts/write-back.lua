@@ -1,0 +1,40 @@
+-- Records the fencing tokens that a quorum has decided on, for the try that has this server's vote. All
+-- later tokens of these names will be greater.
+--
+-- KEYS   five keys for each name (lib/lock.lua); last, the membership (lib/membership.lua)
+-- ARGV   1 attempt  2 owner of the try  3 "lossy" or "durable": what a restart does to the data
+--        then the fence of each name
+-- reply  1: done
+--        0: nothing has changed. The try has lost the vote, a record has a greater token, or the server may
+--        have forgotten one
+--
+-- One step, because a token counts only if it was written while the try had the vote, and no greater one
+-- was there.
+--@acknowledged raised
+local Clock = require('locks.clock')
+local Holders = require('locks.holders')
+local Lock = require('locks.lock')
+local Membership = require('locks.membership')
+local Save = require('locks.save')
+
+local attempt, owner, restarts = ARGV[1], ARGV[2], ARGV[3]
+local fences = { unpack(ARGV, 4) }
+
+local member = Membership.read_if_voting(restarts)
+if not member then return 0 end
+
+local votes = {}
+for i = 1, Lock.count() do
+  local lock, fence = Lock.read(Lock.keys(i)), tonumber(fences[i])
+  if not lock or lock.record.fence > fence then return 0 end
+  local holder = Holders.find_own(lock, attempt, owner)
+  if not holder or holder.expires_at <= Clock.now() then return 0 end
+  votes[i] = { lock = lock, holder = holder, fence = fence }
+end
+
+for _, vote in ipairs(votes) do
+  Membership.note_fence(member, vote.fence)
+  Holders.raise_fence(vote.lock, vote.holder, vote.fence)
+  Save.record(vote.lock)
+end
+return 1
