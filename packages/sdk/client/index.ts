@@ -1,4 +1,5 @@
-export { type Client, createClient } from "./create-client.ts";
+export type { Client } from "./client.ts";
+export { createClient } from "./create-client.ts";
 export { keepInPage } from "./keep-in-page.ts";
 export type { ClientOptions } from "./options.ts";
 export type { GetToken } from "./tokens.ts";

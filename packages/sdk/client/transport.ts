@@ -1,6 +1,5 @@
-import type { ProblemBody } from "../../service/protocol/index.ts";
 import { atMost } from "../core/clock.ts";
-import { type RunOptions, UnacknowledgedError } from "../core/commands/index.ts";
+import type { RunOptions } from "../core/commands/index.ts";
 import { hasCode, invalid } from "../core/errors.ts";
 import {
   type Clock,
@@ -12,6 +11,7 @@ import {
   type TryOutcome,
   withRetries,
 } from "../core/store/index.ts";
+import { isTemporary, ownTitle, type Problem, problemError } from "./problems.ts";
 import type { Tokens } from "./tokens.ts";
 
 export interface Call {
@@ -58,13 +58,13 @@ export function createTransport({
   /** After a call without a response, calls are sent only once, so as not to overload a service that recovers. */
   let unreachable = false;
 
-  const headersOf = (token: string, call: Call): Record<string, string> => ({
+  const buildHeaders = (token: string, call: Call): Record<string, string> => ({
     authorization: `Bearer ${token}`,
     ...(tenant !== undefined && { "holdfast-tenant": tenant }),
     ...(call.body && { "content-type": "application/json" }),
   });
 
-  function urlOf({ path }: Call): string {
+  function resolveUrl({ path }: Call): string {
     if (url.startsWith("/"))
       throw invalid(
         `there is no page that the url ${JSON.stringify(url)} is relative to. On a server, pass the whole URL to createClient, or use the client in the browser only.`,
@@ -73,7 +73,7 @@ export function createTransport({
   }
 
   const post = (call: Call, init: RequestInit) =>
-    fetch(urlOf(call), { method: "POST", body: JSON.stringify(call.body), redirect: "manual", ...init });
+    fetch(resolveUrl(call), { method: "POST", body: JSON.stringify(call.body), redirect: "manual", ...init });
 
   /** Returns the token, or a failure if the provider throws or takes too long. */
   async function getTokenWithin(limitMs: number, { signal }: RunOptions): Promise<string | TryFailure> {
@@ -92,7 +92,7 @@ export function createTransport({
     mayRefresh: boolean,
   ): Promise<TryOutcome<T>> {
     const startedAt = clock.now();
-    const to = urlOf(call);
+    const to = resolveUrl(call);
     const token = await getTokenWithin(limitMs, options);
     if (typeof token !== "string") return token;
     options.onSend?.();
@@ -100,7 +100,7 @@ export function createTransport({
     const asked = call.body && JSON.stringify(call.body);
     const method = call.method ?? "POST";
     const send: typeof fetch = (input, init) => fetch(input, { ...init, method, body: asked ?? null });
-    const sent = await exchange(clock, send, to, headersOf(token, call), asked ?? "", leftMs, options);
+    const sent = await exchange(clock, send, to, buildHeaders(token, call), asked ?? "", leftMs, options);
     if ("retry" in sent) return sent;
 
     originAllowed = true;
@@ -108,7 +108,7 @@ export function createTransport({
     const body = parseJson(text) ?? {};
     if (status === 401 && tokens.refuse(token) && mayRefresh)
       return tryOnce(call, options, read, limitMs - (clock.now() - startedAt), false);
-    if (mayPass(status, body))
+    if (isTemporary(status, body))
       return {
         retry: "status",
         text: `HTTP ${status}${ownTitle(body)}`,
@@ -153,7 +153,7 @@ export function createTransport({
       for (let tries = 1; ; tries++) {
         const token = await getTokenWithin(timeoutMs, { signal });
         if (typeof token !== "string") throw new Error(token.text);
-        const headers = { ...headersOf(token, call), accept: "text/event-stream" };
+        const headers = { ...buildHeaders(token, call), accept: "text/event-stream" };
         const response = await post(call, { headers, signal });
         if (response.status !== 401 || !tokens.refuse(token) || tries > 1) return response;
         await response.body?.cancel();
@@ -164,7 +164,7 @@ export function createTransport({
       const token = tokens.current;
       if (token === undefined) return;
       try {
-        await post(call, { headers: headersOf(token, call), keepalive: true });
+        await post(call, { headers: buildHeaders(token, call), keepalive: true });
       } catch {}
     },
   };
@@ -191,57 +191,4 @@ async function refusedOrigin(fetch: typeof globalThis.fetch, url: string): Promi
   } catch {
     return undefined;
   }
-}
-
-/** The body of an error response (RFC 9457), as far as it could be parsed. */
-type Problem = Partial<ProblemBody>;
-
-/** Returns the title if the service sent the response. Another server's response may repeat the request. */
-function ownTitle({ type, title }: Problem): string {
-  return typeof type === "string" && type.startsWith("urn:holdfast:problem:") && typeof title === "string"
-    ? ` (${title})`
-    : "";
-}
-
-/** Returns the reasons for a 422: the invalid fields, or a text. The service repeats no values. */
-function faultsOf(problem: Problem): string {
-  const { errors, detail } = problem;
-  if (ownTitle(problem) === "") return "";
-  if (!Array.isArray(errors)) return typeof detail === "string" ? detail : "";
-  return errors.map(({ field, detail }) => `${field} ${detail}`).join("; ");
-}
-
-/** Not retried, although their status is 503. After `under-replicated`, the service has released the lease. */
-const FINAL: readonly Problem["code"][] = ["refused", "misconfigured", "under-replicated"];
-
-function mayPass(status: number, { code }: Problem): boolean {
-  return status === 429 || (status >= 500 && !FINAL.includes(code));
-}
-
-/** Creates the error for a response that a retry cannot change. `name` is the lock's name, if the request had one. */
-function problemError(status: number, problem: Problem, name: string | undefined): HoldfastError {
-  const about = name === undefined ? "" : ` for ${JSON.stringify(name)}`;
-  const title = ownTitle(problem);
-  const answered = `the lock service answered HTTP ${status}${title}${about}`;
-  if (status === 401 || status === 403)
-    return new HoldfastError("unauthorized", `${answered}: check the token and what it allows.`);
-  if (problem.code === "kind-mismatch")
-    return new HoldfastError(
-      "kind-mismatch",
-      `${name === undefined ? "a name" : JSON.stringify(name)} is in use as another kind of lock; choose another name.`,
-    );
-  if (status === 422)
-    return new HoldfastError(
-      "invalid-argument",
-      `the lock service refused the request${about}: ${faultsOf(problem) || `HTTP 422${title}.`}`,
-    );
-  if (title !== "" && problem.code !== "not-found")
-    return problem.code === "under-replicated"
-      ? new UnacknowledgedError("unavailable", `${answered}.`)
-      : new HoldfastError("refused", `${answered}.`);
-  const what = status === 0 || (status >= 300 && status < 400) ? "a redirect" : `HTTP ${status}`;
-  return new HoldfastError(
-    "refused",
-    `the lock service answered ${what}: check that the URL is that of a Holdfast lock service, and that no proxy in front of it asks to sign in.`,
-  );
 }

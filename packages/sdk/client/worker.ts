@@ -1,7 +1,7 @@
 import { invalid } from "../core/errors.ts";
 import type { Clock } from "../core/index.ts";
 import type { Open, OpenListener } from "./attempts.ts";
-import type { Client } from "./create-client.ts";
+import type { Client } from "./client.ts";
 import { internalsOf } from "./internals.ts";
 
 type FromWorker =

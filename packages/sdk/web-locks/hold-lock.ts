@@ -2,7 +2,7 @@ import { atMost } from "../core/clock.ts";
 import { guardSignal, keepAlive } from "../core/commands/index.ts";
 import { type Lease, systemClock } from "../core/index.ts";
 import type { RequestArguments } from "./arguments.ts";
-import type { Contender, ManagerQueue, Settle } from "./request-lock.ts";
+import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";
 
 /** The argument of the callback. Its members are getters of the class, as in interfaces of the web platform. */

@@ -2,7 +2,8 @@ import { perRequest } from "../core/commands/index.ts";
 import type { Inspection } from "../core/index.ts";
 import { checkArguments, convertArguments, nameInLocks, nameOfRequest } from "./arguments.ts";
 import { checkManagerOptions, type LockManagerOptions, type LocksBelow } from "./manager-options.ts";
-import { createQueue, type ManagerContext, requestLock } from "./request-lock.ts";
+import { type ManagerContext, requestLock } from "./request-lock.ts";
+import { createQueue } from "./task-queue.ts";
 import type { LockInfo, LockManager, LockManagerSnapshot, LockMode } from "./types.ts";
 
 /** The class of the specification's `LockManager`. Its methods reject instead of throwing. */

@@ -3,6 +3,7 @@ import type { Lease } from "../core/index.ts";
 import type { RequestArguments } from "./arguments.ts";
 import { holdLock, invoke } from "./hold-lock.ts";
 import type { LocksBelow, ManagerOptions } from "./manager-options.ts";
+import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
 
 /** Runs one request. `nameInLocks` is the name of its lock in `locks`. */
 export function requestLock(
@@ -98,18 +99,6 @@ export function requestLock(
   }
 }
 
-/** A request of this manager that is not settled yet. It holds its lock or waits for it. */
-export interface Contender {
-  readonly name: string;
-  /**
-   * The greatest fencing token of a request of this manager that stole the lock, or 0. It can be known before this
-   * request's own grant arrives.
-   */
-  stolenBy: number;
-  /** Called when `stolenBy` has changed. Missing until the lock is held. */
-  onStolen?: () => void;
-}
-
 /** What all requests of one manager share. */
 export interface ManagerContext {
   readonly locks: LocksBelow;
@@ -119,14 +108,6 @@ export interface ManagerContext {
    * may end with the request that added it.
    */
   readonly queue: () => ManagerQueue;
-}
-
-export type ManagerQueue = ReturnType<typeof createQueue>;
-
-/** Settles the promise of a request. Only the first call counts. */
-export interface Settle {
-  resolve(value: unknown): void;
-  reject(reason: unknown): void;
 }
 
 type Deferred<T> = ReturnType<typeof deferred<T>>;
@@ -139,21 +120,4 @@ function deferred<T>() {
     [resolve, reject] = settlers;
   });
   return { promise, resolve, reject };
-}
-
-/**
- * The specification's lock task queue. Concurrent requests could overtake each other, so each task lasts until its
- * response has arrived. For a waiting request, the task ends once it is in the store's queue.
- */
-export function createQueue() {
-  let last: Promise<unknown> = Promise.resolve();
-  return {
-    contenders: new Set<Contender>(),
-    /** Runs tasks one at a time. Settles like the task. A failed task does not stop the following ones. */
-    add<T>(task: () => T | Promise<T>): Promise<T> {
-      const done = last.then(task);
-      last = done.catch(() => {});
-      return done;
-    },
-  };
 }

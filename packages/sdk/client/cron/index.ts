@@ -1,6 +1,6 @@
 import { invalid } from "../../core/errors.ts";
 import type { BeginReply, CronCommands, FinishReply, Reopened } from "../../cron/index.ts";
-import type { Client } from "../create-client.ts";
+import type { Client } from "../client.ts";
 import { internalsOf } from "../internals.ts";
 import { fits, pagePath, segment } from "../requests.ts";
 import type { Answer } from "../transport.ts";

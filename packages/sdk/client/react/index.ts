@@ -1,7 +1,7 @@
 "use client";
 
+export type { LockState } from "./run-lock.ts";
 export {
-  type LockState,
   LocksProvider,
   type LocksProviderProps,
   type UseLock,

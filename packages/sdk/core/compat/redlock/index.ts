@@ -1,27 +1,21 @@
 import { chance, sleep, systemClock } from "../../clock.ts";
 import { createLocksFor, type Locks } from "../../create-locks.ts";
-import { type ErrorCode, HoldfastError, hasCode, invalid } from "../../errors.ts";
+import { invalid } from "../../errors.ts";
 import { checkNames } from "../../kinds/acquire-all.ts";
 import { checkTtl } from "../../lease/options.ts";
 import { locksOf, tryThenWait } from "../shared.ts";
 import { ErrorEmitter } from "./emitter.ts";
+import { type Attempts, ExecutionError, lostVoteError, ResourceLockedError } from "./errors.ts";
 import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./holding.ts";
 import { parseSettings, pauseOf, type Settings, waitOf } from "./settings.ts";
+import { collectVotes, countMajority, type Vote } from "./vote.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
 export type { Client, ClientExecutionResult, ExecutionStats, RedlockAbortSignal } from "./holding.ts";
 export type { Settings } from "./settings.ts";
-export { Redlock as default };
+export { ExecutionError, Redlock as default, ResourceLockedError };
 
 type Routine<T> = (signal: RedlockAbortSignal) => Promise<T>;
-type Attempts = Promise<ExecutionStats>[];
-
-interface Vote {
-  readonly won: boolean;
-  /** The errors of the servers that had voted against it when the result was decided. */
-  readonly reasons: readonly Error[];
-  readonly stats: Promise<ExecutionStats>;
-}
 
 /**
  * `Redlock` of `redlock` 5 over Holdfast. With one client, a lock waits in the queue, first come, first served. With
@@ -52,7 +46,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     super();
     this.clients = new Set(clients);
     this.settings = parseSettings(settings);
-    this.#quorum = Math.floor(this.clients.size / 2) + 1;
+    this.#quorum = countMajority(this.clients);
     if (this.clients.size === 0) throw invalid("Redlock needs at least one client.");
     for (const client of this.clients) {
       const locks = locksOf("Redlock", client, createLocksFor);
@@ -180,7 +174,7 @@ export class Redlock extends ErrorEmitter<"error"> {
       const { won, reasons, stats } = await tryOnce(leftMs());
       attempts.push(stats);
       if (won) return attempts;
-      const failed = failure(reasons, attempts);
+      const failed = lostVoteError(reasons, attempts);
       const again = whileBusy
         ? retryCount === -1 || attempts.length <= retryCount
         : failed.code === "unavailable" && leftMs() > 0;
@@ -189,59 +183,9 @@ export class Redlock extends ErrorEmitter<"error"> {
     }
   }
 
-  /**
-   * Asks all servers at once. Resolves as soon as no further vote can change the result, so it does not wait for slow
-   * servers. Their votes still appear in `stats`.
-   */
   #vote(request: (client: Client) => Promise<void>): Promise<Vote> {
-    const membershipSize = this.clients.size;
-    const quorumSize = this.#quorum;
-    const votesFor = new Set<Client>();
-    const votesAgainst = new Map<Client, Error>();
-    const refused = (client: Client, thrown: Error) => {
-      const isBusy = hasCode(thrown, "timeout");
-      const error = isBusy ? new ResourceLockedError(thrown.message, { cause: thrown }) : thrown;
-      votesAgainst.set(client, error);
-      this.emit("error", error);
-    };
-    return new Promise((decide) => {
-      const stats = new Promise<ExecutionStats>((all) => {
-        const count = () => {
-          const won = votesFor.size >= quorumSize;
-          if (won || votesAgainst.size > membershipSize - quorumSize)
-            decide({ won, reasons: [...votesAgainst.values()], stats });
-          if (votesFor.size + votesAgainst.size === membershipSize)
-            all({ membershipSize, quorumSize, votesFor, votesAgainst });
-        };
-        for (const client of this.clients)
-          request(client)
-            .then(
-              () => void votesFor.add(client),
-              (error) => refused(client, error),
-            )
-            .then(count);
-      });
-    });
+    return collectVotes(this.clients, request, (error) => this.emit("error", error));
   }
-}
-
-/**
- * Creates the error for a lost vote, with the code that most of the servers' errors have, otherwise `unavailable`.
- *
- * @throws the error from outside this library, if most servers failed with one.
- */
-function failure(reasons: readonly Error[], attempts: Attempts): ExecutionError {
-  const codes = reasons.map((error) => (error instanceof HoldfastError ? error.code : "foreign"));
-  const isMost = (code: unknown) => 2 * codes.filter((other) => other === code).length > codes.length;
-  if (isMost("foreign")) throw reasons[codes.indexOf("foreign")];
-  const code = codes.find(isMost) as ErrorCode | undefined;
-  const [cause] = reasons;
-  return new ExecutionError(
-    code ?? "unavailable",
-    `no majority of the servers: ${cause?.message ?? "too slow."}`,
-    attempts,
-    { cause },
-  );
 }
 
 /** The result of a release. */
@@ -298,33 +242,5 @@ export class Lock {
   replace(attempts: ReadonlyArray<Promise<ExecutionStats>>): Lock {
     this.#replaced = true;
     return new Lock(this.redlock, this.resources, attempts, this.holding);
-  }
-}
-
-/** A server did not vote for the lock because a resource is busy. The `code` is `timeout`. */
-export class ResourceLockedError extends HoldfastError {
-  constructor(message: string, options?: ErrorOptions) {
-    super("timeout", message, options);
-    this.name = "ResourceLockedError";
-  }
-}
-
-/**
- * No majority of the servers agreed. Unlike the original, it has a `code`: `timeout` if the resources were busy, `lost`
- * if the lock has ended, `unavailable` if servers did not answer.
- */
-export class ExecutionError extends HoldfastError {
-  /** The servers' votes in each try. */
-  readonly attempts: ReadonlyArray<Promise<ExecutionStats>>;
-
-  constructor(
-    code: ErrorCode,
-    message: string,
-    attempts: ReadonlyArray<Promise<ExecutionStats>>,
-    options?: ErrorOptions,
-  ) {
-    super(code, message, options);
-    this.name = "ExecutionError";
-    this.attempts = attempts;
   }
 }

@@ -1,0 +1,18 @@
+import type { Locks } from "../core/index.ts";
+
+/**
+ * The locks of `holdfast` over the lock service. Code written for `createLocks` runs unchanged. Every call may
+ * also reject with `unauthorized`, if the service refuses the token.
+ */
+export interface Client extends Locks, AsyncDisposable {
+  /**
+   * Releases all leases of this client, after marking them as lost (`taken`), except those whose JSON was taken.
+   * Waits continue. Rejects with `unavailable` if the service does not answer; the leases then expire.
+   */
+  releaseAll(): Promise<void>;
+  /**
+   * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`.
+   * A lease whose JSON was taken is left to its adopter. `await using` does the same. Calling it again has no effect.
+   */
+  close(): Promise<void>;
+}

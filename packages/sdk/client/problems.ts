@@ -1,0 +1,55 @@
+import type { ProblemBody } from "../../service/protocol/index.ts";
+import { HoldfastError, UnacknowledgedError } from "../core/errors.ts";
+
+/** The body of an error response (RFC 9457), as far as it could be parsed. */
+export type Problem = Partial<ProblemBody>;
+
+/** Returns the title if the service sent the response. Another server's response may repeat the request. */
+export function ownTitle({ type, title }: Problem): string {
+  return typeof type === "string" && type.startsWith("urn:holdfast:problem:") && typeof title === "string"
+    ? ` (${title})`
+    : "";
+}
+
+/** Returns the reasons for a 422: the invalid fields, or a text. The service repeats no values. */
+function describeFaults(problem: Problem): string {
+  const { errors, detail } = problem;
+  if (ownTitle(problem) === "") return "";
+  if (!Array.isArray(errors)) return typeof detail === "string" ? detail : "";
+  return errors.map(({ field, detail }) => `${field} ${detail}`).join("; ");
+}
+
+/** Not retried, although their status is 503. After `under-replicated`, the service has released the lease. */
+const FINAL: readonly Problem["code"][] = ["refused", "misconfigured", "under-replicated"];
+
+export function isTemporary(status: number, { code }: Problem): boolean {
+  return status === 429 || (status >= 500 && !FINAL.includes(code));
+}
+
+/** Creates the error for a response that a retry cannot change. `name` is the lock's name, if the request had one. */
+export function problemError(status: number, problem: Problem, name: string | undefined): HoldfastError {
+  const about = name === undefined ? "" : ` for ${JSON.stringify(name)}`;
+  const title = ownTitle(problem);
+  const answered = `the lock service answered HTTP ${status}${title}${about}`;
+  if (status === 401 || status === 403)
+    return new HoldfastError("unauthorized", `${answered}: check the token and what it allows.`);
+  if (problem.code === "kind-mismatch")
+    return new HoldfastError(
+      "kind-mismatch",
+      `${name === undefined ? "a name" : JSON.stringify(name)} is in use as another kind of lock; choose another name.`,
+    );
+  if (status === 422)
+    return new HoldfastError(
+      "invalid-argument",
+      `the lock service refused the request${about}: ${describeFaults(problem) || `HTTP 422${title}.`}`,
+    );
+  if (title !== "" && problem.code !== "not-found")
+    return problem.code === "under-replicated"
+      ? new UnacknowledgedError("unavailable", `${answered}.`)
+      : new HoldfastError("refused", `${answered}.`);
+  const what = status === 0 || (status >= 300 && status < 400) ? "a redirect" : `HTTP ${status}`;
+  return new HoldfastError(
+    "refused",
+    `the lock service answered ${what}: check that the URL is that of a Holdfast lock service, and that no proxy in front of it asks to sign in.`,
+  );
+}
