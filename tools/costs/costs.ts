@@ -3,8 +3,9 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { type LockServiceOptions, lockService } from "../../packages/service/hono/index.ts";
 import type { CreatedKey, LeaseAnswer } from "../../packages/service/protocol/index.ts";
 import { markdownTable } from "../support/markdown.ts";
+import { type Month, measureMonths } from "./months.ts";
 
-// `npm run tool -- costs`: prints the table of docs/service/costs.md.
+// `npm run tool -- costs`: prints the tables of docs/service/costs.md.
 
 /** The database's cost of 1,000 repetitions. */
 export interface Cost {
@@ -173,4 +174,15 @@ function costTable(costs: readonly Cost[]): string {
   return markdownTable(["1,000 times", "requests", "billed commands", "Upstash"], rows);
 }
 
-if (process.argv[1] === import.meta.filename) process.stdout.write(`${costTable(await measureCosts())}\n`);
+function monthTable(months: readonly Month[]): string {
+  const rows = months.map(({ what, billed, maxRequests }) => [
+    what,
+    String(maxRequests),
+    billed.toLocaleString("en"),
+    `$${((billed / 100_000) * USD_PER_100_000).toFixed(2)}`,
+  ]);
+  return markdownTable(["30 days", "most requests at once", "billed commands", "Upstash"], rows);
+}
+
+if (process.argv[1] === import.meta.filename)
+  process.stdout.write(`${costTable(await measureCosts())}\n\n${monthTable(await measureMonths())}\n`);

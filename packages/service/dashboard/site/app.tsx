@@ -18,8 +18,9 @@ import { plain, ZONE } from "./parts/format.ts";
 import { type Colour, Mark } from "./parts/marks.tsx";
 import { Text } from "./parts/text.tsx";
 import { Empty } from "./parts/view.tsx";
+import { isUnused } from "./state/attention.ts";
 import { type LiveState, liveState } from "./state/live.ts";
-import { type Route, route } from "./state/route.ts";
+import { choices, choose, type Route, route } from "./state/route.ts";
 import {
   chooseTenant,
   outage,
@@ -56,6 +57,13 @@ function App() {
   useEffect(() => {
     document.title = signedIn === null ? "Sign in · Holdfast" : titleOf(at);
   }, [at, signedIn]);
+  // The link of an alert names its tenant.
+  const { tenant: linked } = choices.value;
+  useEffect(() => {
+    if (linked === undefined || signedIn === null) return;
+    if (signedIn.me.via === "operator" && linked !== signedIn.tenant) void chooseTenant(linked).catch(() => {});
+    choose({ tenant: "" });
+  }, [linked, signedIn]);
   if (signedIn === null) return outage.value === null ? <SignInView /> : <Waiting error={outage.value} />;
   const { version } = signedIn.me;
   return (
@@ -67,6 +75,11 @@ function App() {
       <main id="main" tabIndex={-1}>
         <View session={signedIn} at={at} />
       </main>
+      {isUnused.value && (
+        <p class="notice unused" data-tone="warn" role="status">
+          This tab is not being used, so what it shows can be 10 minutes old. Move the pointer to refresh it.
+        </p>
+      )}
       <footer class="page-foot muted small">
         Holdfast{version !== undefined && ` ${version}`} · Times are in the time zone {ZONE}.
       </footer>
@@ -129,7 +142,7 @@ const LIVE: Readonly<Record<LiveState, readonly [word: string, about: string, to
   live: ["Live", "Changes appear at once.", "good"],
   reconnecting: ["Reconnecting", "The event stream broke. Missed events appear when it is back.", "warn"],
   offline: ["Offline", "There is no network. Missed events appear when it is back.", "bad"],
-  paused: ["Paused", "Nothing is read while this tab is hidden.", "muted"],
+  paused: ["Paused", "Events are not followed while this tab is hidden or not used.", "muted"],
   off: ["Not live", "This service has no event stream, so this page refreshes from time to time.", "muted"],
 };
 

@@ -1,4 +1,3 @@
-import { useEffect } from "preact/hooks";
 import type { LockEventBody, LockRow, StuckBody } from "../../../protocol/index.ts";
 import { nameInMetadata } from "../../../protocol/plain.ts";
 import { now } from "../state/clock.ts";
@@ -11,21 +10,18 @@ import { Text } from "./text.tsx";
 import { since } from "./values.tsx";
 
 const ROWS = 5;
+const OLD_MS = 60_000;
 const RECENT_MS = 86_400_000;
 const PACE = { everyMs: 15_000, gapMs: 3000 };
 
 export function Stuck({ session }: { session: Session }) {
   const stuck = useAnswer<StuckBody>(session, "/v1/stuck", {}, PACE);
   const data = stuck.data.value;
-  // The first time, jobs are read in the background.
-  const isReading = data !== null && !data.jobs.complete;
-  useEffect(() => {
-    if (isReading) stuck.poke();
-  }, [data]);
   if (data === null) return null;
   const losses = data.losses.filter(({ at }) => now.value - at < RECENT_MS);
   const { mostWaited, longestHeld, waiting } = data.locks;
-  if (longestHeld.length + mostWaited.length + losses.length + data.jobs.inTrouble === 0) return null;
+  if (longestHeld.length + mostWaited.length + losses.length + data.jobs.inTrouble === 0 && data.jobs.complete)
+    return null;
   return (
     <section class="stuck" aria-label="Problems">
       <Card
@@ -60,14 +56,8 @@ export function Stuck({ session }: { session: Session }) {
       />
       <Card
         title="Jobs with problems"
-        about={data.jobs.inTrouble > ROWS ? plural(data.jobs.inTrouble, "job") : ""}
-        none={
-          isReading
-            ? "Reading the jobs…"
-            : data.jobs.total === 0
-              ? "There are no jobs."
-              : "No job has failed or is overdue."
-        }
+        about={describeJobs(data)}
+        none={data.jobs.total === 0 ? "There are no jobs." : "No job has failed or is overdue."}
         lines={data.jobs.worst.map((job) => ({
           name: job.job,
           kind: "jobs",
@@ -78,6 +68,14 @@ export function Stuck({ session }: { session: Session }) {
       />
     </section>
   );
+}
+
+function describeJobs({ asOf, jobs: { inTrouble, complete, readAt } }: StuckBody): string {
+  return [
+    ...(inTrouble > ROWS ? [plural(inTrouble, "job")] : []),
+    ...(complete ? [] : ["incomplete"]),
+    ...(asOf - readAt > OLD_MS ? [`as of ${since(readAt)} ago`] : []),
+  ].join(", ");
 }
 
 function queueOf({ waitingSince, gone = 0 }: LockRow): string {

@@ -1,4 +1,3 @@
-import { useRef } from "preact/hooks";
 import { now } from "../state/clock.ts";
 import { age, left, time, ZONE } from "./format.ts";
 
@@ -9,14 +8,10 @@ interface TimeLeftProps {
   readonly full?: boolean;
 }
 
-/** A holder that has died does not renew. If the service does not know, the page notices it by the lease's end. */
-export function TimeLeft({ since, expiresAt, renewedAt, full = false }: TimeLeftProps) {
-  const seen = useRef({ expiresAt, movedAt: 0 });
-  // The end also moves by some milliseconds, since clocks differ.
-  if (expiresAt > seen.current.expiresAt + 1000) seen.current = { expiresAt, movedAt: now.peek() };
-  const at = renewedAt !== undefined && renewedAt > since ? renewedAt : seen.current.movedAt;
-  const none = renewedAt === undefined ? "no renewal seen yet" : "not renewed yet";
-  const renewed = at > 0 ? `renewed ${age(now.value - at)} ago` : full ? none : undefined;
+/** A holder that has died does not renew. */
+export function TimeLeft({ since, expiresAt, renewedAt = since, full = false }: TimeLeftProps) {
+  const never = full ? "not renewed yet" : undefined;
+  const renewed = renewedAt > since ? `renewed ${age(now.value - renewedAt)} ago` : never;
   return (
     <span class="time-left">
       {left(expiresAt - now.value)}

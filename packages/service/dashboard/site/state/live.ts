@@ -2,6 +2,7 @@ import { type Signal, signal } from "@preact/signals";
 import { createParser } from "eventsource-parser";
 import type { LockEventBody } from "../../../protocol/index.ts";
 import { type Api, ApiError } from "../api/client.ts";
+import { attention, isUnused } from "./attention.ts";
 import { until } from "./refresher.ts";
 
 const FIRST_RETRY_MS = 500;
@@ -37,9 +38,9 @@ async function run(watching: Watching, ended: AbortSignal): Promise<void> {
   let failures = 0;
   liveState.value = "connecting";
   while (!ended.aborted) {
-    if (document.hidden) {
+    if (document.hidden || isUnused.peek()) {
       liveState.value = "paused";
-      await until(ended, Number.POSITIVE_INFINITY, [document, "visibilitychange"]);
+      await until(ended, Number.POSITIVE_INFINITY, [document, "visibilitychange"], [attention, "used"]);
       continue;
     }
     const cut = new AbortController();
@@ -60,6 +61,7 @@ async function run(watching: Watching, ended: AbortSignal): Promise<void> {
       }
     } catch (error) {
       if (ended.aborted) return;
+      if (isUnused.peek()) continue;
       if (error instanceof ApiError) serviceWaitMs = error.retryAfterMs ?? 0;
       if (error instanceof ApiError && (error.status === 403 || error.status === 404)) {
         liveState.value = "off";
@@ -102,7 +104,7 @@ async function read(
   }
 }
 
-/** Ends the stream with its view, when the network is lost, and when the tab has been hidden for a while. */
+/** Ends the stream with its view, when the network is lost, and when the tab has been hidden or unused for a while. */
 function cutWhen(cut: AbortController, ended: AbortSignal): () => void {
   const over = new AbortController();
   const { signal } = over;
@@ -110,6 +112,7 @@ function cutWhen(cut: AbortController, ended: AbortSignal): () => void {
   let hidden: ReturnType<typeof setTimeout> | undefined;
   ended.addEventListener("abort", now, { signal });
   addEventListener("offline", now, { signal });
+  attention.addEventListener("unused", now, { signal });
   document.addEventListener(
     "visibilitychange",
     () => {

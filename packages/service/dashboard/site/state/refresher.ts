@@ -1,10 +1,12 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { ApiError, type Query } from "../api/client.ts";
+import { attention, unusedMsAt } from "./attention.ts";
+import { slowDown } from "./pace.ts";
 import type { Session } from "./session.ts";
 
 export interface Pace {
-  /** The longest time between two requests while the page is visible. */
+  /** The longest time between two requests while the page is used. */
   readonly everyMs: number;
   /** The shortest time between two requests. */
   readonly gapMs: number;
@@ -51,12 +53,13 @@ export class Refresher<T> {
         failures += 1;
         pauseMs = error.retryAfterMs ?? Math.min(30_000, 1000 * 2 ** failures);
       }
-      const dueAt = Date.now() + pauseMs;
+      const endedAt = Date.now();
       for (;;) {
+        const dueAt = endedAt + slowDown(pauseMs, unusedMsAt(startedAt));
         const leftMs = (this.#poked ? Math.min(dueAt, startedAt + gapMs) : dueAt) - Date.now();
         if (leftMs <= 0 && !document.hidden) break;
         const ms = leftMs <= 0 ? Number.POSITIVE_INFINITY : leftMs;
-        await until(ended, ms, [document, "visibilitychange"], [this.#pokes, "poke"]);
+        await until(ended, ms, [document, "visibilitychange"], [this.#pokes, "poke"], [attention, "used"]);
         if (ended.aborted) return;
       }
     }

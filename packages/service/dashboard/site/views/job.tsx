@@ -52,7 +52,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
                 <Runs runs={data.runs} session={session} />
               </>
             )}
-            <p class="muted small">Refreshes every 10 s while this tab is visible.</p>
+            <p class="muted small">Refreshes every 10 s while this tab is used.</p>
           </>
         )}
       </Loaded>

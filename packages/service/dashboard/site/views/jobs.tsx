@@ -51,7 +51,7 @@ export function JobsView({ session }: { session: Session }) {
                 {data.rows.length > 0 && summary(data, pages.before)}
               </p>
               <Pager pages={pages} cursor={data.cursor} />
-              <p class="muted small">Refreshes every 30 s while this tab is visible.</p>
+              <p class="muted small">Refreshes every 30 s while this tab is used.</p>
             </footer>
           </>
         )}

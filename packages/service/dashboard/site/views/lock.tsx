@@ -106,7 +106,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
             {lock.nodes !== undefined && <NodeVotes nodes={lock.nodes} />}
             <EventList events={events} error={history.error.value} />
             <p class="muted small">
-              Refreshes after each event of this lock, otherwise every 5 s, while this tab is visible.
+              Refreshes after each event of this lock, otherwise every 5 s, while this tab is used.
             </p>
           </>
         )}

@@ -2,6 +2,7 @@ import { useEffect } from "preact/hooks";
 import type { LockPageBody, LockRow } from "../../../protocol/index.ts";
 import { Pager, Search, usePages } from "../parts/fields.tsx";
 import { age, count, plural } from "../parts/format.ts";
+import { Freshness } from "../parts/freshness.tsx";
 import { HeldBy } from "../parts/held-by.tsx";
 import { Stuck } from "../parts/stuck.tsx";
 import { Text, Who } from "../parts/text.tsx";
@@ -77,10 +78,11 @@ export function LocksView({ session }: { session: Session }) {
         </label>
       </search>
       {!isNarrow(filter) && sort === "name" && from === undefined && <Stuck session={session} />}
+      {data !== null && <Freshness page={data} />}
       <Loaded from={page} rows={8}>
-        {({ locks }) =>
+        {({ locks, complete = true }) =>
           locks.length === 0 ? (
-            <NothingFound filter={filter} first={from === undefined} />
+            complete && <NothingFound filter={filter} first={from === undefined} />
           ) : (
             <LockTable rows={locks} sort={sort} />
           )
@@ -95,7 +97,7 @@ export function LocksView({ session }: { session: Session }) {
           <Pager pages={pages} cursor={data.cursor} />
           <p class="muted small">
             Refreshes after events of these locks (at most every 2 s), otherwise every 10 s, while this tab is
-            visible.
+            used.
           </p>
         </footer>
       )}
@@ -105,7 +107,7 @@ export function LocksView({ session }: { session: Session }) {
 
 function summary(page: LockPageBody, isSearch: boolean, before: number): string {
   const { locks, total = locks.length, cursor, complete = true } = page;
-  const among = complete ? "" : " of those that could be sorted";
+  const among = complete ? "" : " as far as known";
   if (isSearch && before === 0) return `${plural(total, "match", "matches")} among the locks in use${among}.`;
   if (before === 0 && cursor === undefined) return `${plural(total, "lock")} in use${among}.`;
   return `Page ${count(before + 1)}: ${plural(locks.length, "lock")} of ${count(total)}${among}${cursor === undefined ? ", the last page" : ""}.`;

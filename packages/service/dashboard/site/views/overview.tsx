@@ -113,7 +113,7 @@ function Plots({ data }: { data: OverviewBody }) {
           <Plot {...plot} minutes={data.minutes} key={plot.title} />
         ))}
       </div>
-      <p class="muted small">Refreshes every 30 s while this tab is visible.</p>
+      <p class="muted small">Refreshes every 30 s while this tab is used.</p>
     </>
   );
 }

@@ -1,0 +1,23 @@
+import type { LockPageBody } from "../../../protocol/index.ts";
+import { since } from "./values.tsx";
+
+/** A younger scan is not worth a note. */
+const RECENT_MS = 30_000;
+
+/** Says if the list may lack locks. */
+export function Freshness({ page: { complete = true, scannedAt, asOf } }: { page: LockPageBody }) {
+  if (!complete)
+    return (
+      <p class="notice" data-tone="warn">
+        This list is incomplete: the database is still being searched for locks that were taken directly with the SDK,
+        or it has more than 50,000 locks.
+      </p>
+    );
+  if (scannedAt === undefined || asOf - scannedAt < RECENT_MS) return null;
+  return (
+    <p class="muted small">
+      The database was last searched {since(scannedAt)} ago. Locks that were taken directly with the SDK since then
+      may be missing.
+    </p>
+  );
+}

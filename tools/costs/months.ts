@@ -1,0 +1,114 @@
+import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { slowDown } from "../../packages/service/dashboard/site/state/pace.ts";
+import { lockService } from "../../packages/service/hono/index.ts";
+
+/** What a service that is left on is billed in 30 days. */
+export interface Month {
+  readonly what: string;
+  readonly billed: number;
+  /** The most requests to the database that one request to the service has caused. */
+  readonly maxRequests: number;
+}
+
+interface Scenario {
+  /** Its name in docs/service/costs.md. */
+  readonly what: string;
+  readonly otherKeys: number;
+  readonly locks?: number;
+  readonly jobs?: number;
+  /** The paths that are requested together. */
+  readonly paths: readonly string[];
+  /** The pause until they are requested again. */
+  pauseMs(elapsedMs: number): number;
+}
+
+const MINUTE_MS = 60_000;
+/** This much time is counted, from the start of the service, and multiplied. */
+const MEASURED_MS = 6 * 60 * MINUTE_MS;
+const MONTH_MS = 30 * 24 * 60 * MINUTE_MS;
+const OPERATOR_KEY = "operator-key-of-the-cost-test-0001";
+
+const alerting = { paths: ["/healthz"], pauseMs: () => MINUTE_MS };
+const beside = { otherKeys: 200_000, locks: 10, jobs: 10 };
+
+/** In the order of their other keys, which stay. */
+const SCENARIOS: readonly Scenario[] = [
+  { what: "alerts on, nothing stored", otherKeys: 0, ...alerting },
+  { what: "alerts on, 10 jobs", otherKeys: 0, jobs: 10, ...alerting },
+  { what: "alerts on, 10 jobs, 200,000 other keys", otherKeys: 200_000, jobs: 10, ...alerting },
+  {
+    what: "a tab left open, 10 locks, 10 jobs, 200,000 other keys",
+    ...beside,
+    paths: ["/v1/locks?sort=name&limit=50", "/v1/stuck"],
+    pauseMs: (elapsedMs) => slowDown(10_000, elapsedMs),
+  },
+  { what: "`/metrics` once a minute, the same data", ...beside, paths: ["/metrics"], pauseMs: () => MINUTE_MS },
+  { what: "alerts on, 10 jobs, 800,000 other keys", otherKeys: 800_000, jobs: 10, ...alerting },
+];
+
+export async function measureMonths(): Promise<Month[]> {
+  const gateway = await startGateway({ port: 0 });
+  try {
+    const months: Month[] = [];
+    let stored = 0;
+    for (const scenario of SCENARIOS) {
+      for (; stored < scenario.otherKeys; stored += 10_000) {
+        const pairs = Array.from({ length: 10_000 }, (_, i) => [`session:${stored + i}`, "x"]);
+        await gateway.command("MSET", ...pairs.flat());
+      }
+      months.push(await measure(gateway, scenario, `months-${months.length}`));
+    }
+    return months;
+  } finally {
+    await gateway.close();
+  }
+}
+
+async function measure(gateway: Gateway, scenario: Scenario, namespace: string): Promise<Month> {
+  const { what, locks = 0, jobs = 0, paths, pauseMs } = scenario;
+  const redis = { url: gateway.url, token: "local-token" };
+  const store = restStore(redis);
+  for (let i = 0; i < locks; i++)
+    await createLocks({ store, namespace }).acquire(`lock-${i}`, { ttlMs: 3_600_000, renew: false });
+  for (let i = 0; i < jobs; i++)
+    await createCron({ store, namespace }).run({ job: `job-${i}`, occurrence: "first" }, () => {});
+
+  // There is nothing to report. If there were, the gateway would refuse it, and the measurement fail.
+  const webhooks = [{ kind: "slack", url: `${gateway.url}/webhook` }] as const;
+  const alerts = { webhooks, dashboardUrl: "https://locks.example.com", allowInside: true };
+  const failures: unknown[] = [];
+  const app = lockService({
+    redis,
+    namespace,
+    operatorKey: OPERATOR_KEY,
+    ...(paths.includes("/healthz") && { alerts }),
+    onEvent: (event) => event.type === "trouble" && !event.reason?.includes("scan") && failures.push(event),
+  });
+  const works: Promise<unknown>[] = [];
+  const context = { waitUntil: (work: Promise<unknown>) => void works.push(work), passThroughOnException() {}, props: {} };
+
+  // The service sets no timers for this, so moving its clock is enough.
+  const { now } = Date;
+  let elapsedMs = 0;
+  Date.now = () => now() + elapsedMs;
+  try {
+    await gateway.meter.reset();
+    let counted = 0;
+    let maxRequests = 0;
+    for (; elapsedMs < MEASURED_MS; elapsedMs += pauseMs(elapsedMs))
+      for (const path of paths) {
+        await app.request(path, { headers: { authorization: `Bearer ${OPERATOR_KEY}` } }, {}, context);
+        while (works.length > 0) await Promise.allSettled(works.splice(0));
+        const { requests } = await gateway.meter.read();
+        maxRequests = Math.max(maxRequests, requests - counted);
+        counted = requests;
+      }
+    if (failures.length > 0) throw new Error(`${what}: ${JSON.stringify(failures[0])}`);
+    const { billedCommands } = await gateway.meter.read();
+    return { what, billed: Math.round((billedCommands * MONTH_MS) / elapsedMs / 1000) * 1000, maxRequests };
+  } finally {
+    Date.now = now;
+  }
+}
