@@ -5,12 +5,13 @@ import { type Network, startNetwork } from "../bench/network.ts";
 import { holdfast } from "../bench/peers/peer.ts";
 import { redlock, upstashLock } from "../bench/peers/rivals.ts";
 import { type Cost, measureCosts } from "./costs.ts";
+import { measureMonths } from "./months.ts";
 
 /** A wait that is held open may take a command more or less, depending on timers. */
 const TOLERANCE = 0.1;
 
 test("docs/service/costs.md has the figures of npm run tool -- costs", async () => {
-  const told = rowsOf(await readFile(new URL("../../docs/service/costs.md", import.meta.url), "utf8"));
+  const told = await readTable("Locks");
   const measured = await measureCosts();
   expect(told.map(({ what }) => what)).toEqual(measured.map(({ what }) => what));
   for (const [i, { what, requests, billed }] of measured.entries()) {
@@ -21,9 +22,21 @@ test("docs/service/costs.md has the figures of npm run tool -- costs", async () 
   }
 }, 60_000);
 
-/** The rows of the page's first table. */
-function rowsOf(page: string): Cost[] {
-  return page.split("\n").flatMap((line) => {
+test("a service that is left on costs what docs/service/costs.md says", async () => {
+  const documented = await readTable("Left on");
+  const measured = await measureMonths();
+  expect(documented.map(({ what }) => what)).toEqual(measured.map(({ what }) => what));
+  for (const [i, { what, billed, maxRequests }] of measured.entries()) {
+    expect(maxRequests, what).toBeLessThan(50);
+    expect(Math.abs(billed / (documented[i]?.billed ?? 0) - 1), `${what}: ${billed} billed`).toBeLessThan(0.04);
+  }
+}, 300_000);
+
+/** Returns the rows of the table below a heading. */
+async function readTable(heading: string): Promise<Cost[]> {
+  const page = await readFile(new URL("../../docs/service/costs.md", import.meta.url), "utf8");
+  const section = page.split("\n## ").find((part) => part.startsWith(heading)) ?? "";
+  return section.split("\n").flatMap((line) => {
     const [, what, requests, billed] = line.split("|").map((cell) => cell.trim());
     const numbers = [requests, billed].map((cell) => Number(cell?.replaceAll(",", "")));
     if (!what || numbers.some(Number.isNaN)) return [];

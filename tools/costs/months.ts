@@ -44,7 +44,12 @@ const SCENARIOS: readonly Scenario[] = [
     paths: ["/v1/locks?sort=name&limit=50", "/v1/stuck"],
     pauseMs: (elapsedMs) => slowDown(10_000, elapsedMs),
   },
-  { what: "`/metrics` once a minute, the same data", ...beside, paths: ["/metrics"], pauseMs: () => MINUTE_MS },
+  {
+    what: "`/metrics` once a minute, the same data",
+    ...beside,
+    paths: ["/metrics"],
+    pauseMs: () => MINUTE_MS,
+  },
   { what: "alerts on, 10 jobs, 800,000 other keys", otherKeys: 800_000, jobs: 10, ...alerting },
 ];
 
@@ -87,7 +92,11 @@ async function measure(gateway: Gateway, scenario: Scenario, namespace: string):
     onEvent: (event) => event.type === "trouble" && !event.reason?.includes("scan") && failures.push(event),
   });
   const works: Promise<unknown>[] = [];
-  const context = { waitUntil: (work: Promise<unknown>) => void works.push(work), passThroughOnException() {}, props: {} };
+  const context = {
+    waitUntil: (work: Promise<unknown>) => void works.push(work),
+    passThroughOnException() {},
+    props: {},
+  };
 
   // The service sets no timers for this, so moving its clock is enough.
   const { now } = Date;

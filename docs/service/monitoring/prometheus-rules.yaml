@@ -29,6 +29,20 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "A job was due and has not succeeded."
+      - alert: HoldfastJobFailed
+        expr: >-
+          max by (tenant) (holdfast_jobs_failed) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A job has failed and has not succeeded since."
+      - alert: HoldfastIncomplete
+        expr: >-
+          min by (tenant) (holdfast_locks_complete * holdfast_jobs_complete) == 0 or holdfast_tenants_complete == 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "The service does not see all locks, jobs or tenants, so other alerts may be missing."
       - alert: HoldfastSlowGrants
         expr: >-
           histogram_quantile(0.99, sum by (le, tenant) (rate(holdfast_lock_wait_seconds_bucket{outcome="acquired"}[15m]))) > 10

@@ -14,9 +14,18 @@ export function lockJson(lock: Inspection): object {
     lastFence,
     holders: lock.holders.map((holder) => {
       const { fence, expiresAt } = holder;
-      return { ...contender(holder), fence, expiresAt: moment(expiresAt) };
+      const renewedAt = holder.renewedAt;
+      const times = {
+        renewedAt: renewedAt === undefined ? null : moment(renewedAt),
+        expiresAt: moment(expiresAt),
+      };
+      return { ...contender(holder), fence, ...times };
     }),
-    waiters: lock.waiters.map((waiter) => ({ ...contender(waiter), position: waiter.position })),
+    waiters: lock.waiters.map((waiter) => ({
+      ...contender(waiter),
+      position: waiter.position,
+      gone: waiter.gone ?? false,
+    })),
   };
 }
 
@@ -28,11 +37,11 @@ function contender({ hash, mode, weight, since, metadata = null }: Holder | Wait
 export function locksText(locks: readonly Inspection[]): string {
   if (locks.length === 0) return "No locks.";
   const rows = locks.map((lock) => {
-    const { name, kind = "-", waiting, holders } = lock;
+    const { name, kind = "-", holders } = lock;
     const [first] = holders;
     const lastEnd = Math.max(...holders.map(({ expiresAt }) => expiresAt));
     const held = first ? [ago(first.since), until(lastEnd), describeHolder(first.metadata)] : ["-", "-", "-"];
-    return [name, kind, state(lock), waiting, ...held];
+    return [name, kind, state(lock), queue(lock), ...held];
   });
   return table(["NAME", "KIND", "STATE", "WAITING", "HELD FOR", "FREE IN", "BY"], rows);
 }
@@ -45,9 +54,12 @@ export function lockText(lock: Inspection): string {
   if (holders.length > 0)
     parts.push(
       table(
-        ["HOLDER", "MODE", "WEIGHT", "FENCE", "HELD FOR", "FREE IN", "METADATA"],
-        holders.map(({ hash, mode, weight, fence, since, expiresAt, metadata }) => {
-          return [short(hash), mode, weight, fence, ago(since), until(expiresAt), data(metadata)];
+        ["HOLDER", "MODE", "WEIGHT", "FENCE", "HELD FOR", "FREE IN", "RENEWED", "METADATA"],
+        holders.map((holder) => {
+          const { hash, mode, weight, fence, since, expiresAt, metadata } = holder;
+          const renewedAt = holder.renewedAt;
+          const renewed = renewedAt === undefined ? "never" : `${ago(renewedAt)} ago`;
+          return [short(hash), mode, weight, fence, ago(since), until(expiresAt), renewed, data(metadata)];
         }),
       ),
     );
@@ -55,13 +67,26 @@ export function lockText(lock: Inspection): string {
     parts.push(
       table(
         ["WAITER", "PLACE", "MODE", "WEIGHT", "WAITS FOR", "METADATA"],
-        waiters.map(({ hash, position, mode, weight, since, metadata }) => {
-          return [short(hash), position, mode, weight, ago(since), data(metadata)];
+        waiters.map(({ hash, position, mode, weight, since, metadata, gone }) => {
+          return [
+            short(hash),
+            gone ? `${position} (gone)` : position,
+            mode,
+            weight,
+            ago(since),
+            data(metadata),
+          ];
         }),
       ),
     );
   if (waiting > waiters.length) parts.push(`and ${waiting - waiters.length} more waiters`);
   return parts.join("\n\n");
+}
+
+/** Waiters that are gone stay in the queue until their turn. */
+function queue({ waiting, waiters }: Inspection): string {
+  const gone = waiters.filter((waiter) => waiter.gone).length;
+  return gone === 0 ? String(waiting) : `${waiting - gone} (+${gone} gone)`;
 }
 
 function state({ held, kind, used, capacity, holders }: Inspection): string {

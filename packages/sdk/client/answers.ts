@@ -134,9 +134,16 @@ export function readInspection({ body }: Answer): InspectReply | undefined {
     closedUntil: 0,
     waiting,
     holders: holders.map((holder) => {
-      return { ...known(holder), fence: holder.fence, expiry: holder.expiresAt - aheadMs };
+      // The service sends `since` for a lease that was never extended.
+      const { fence, since, renewedAt = since, expiresAt } = holder;
+      const renewal = renewedAt > since && { renewedAt: renewedAt - aheadMs };
+      return { ...known(holder), fence, expiry: expiresAt - aheadMs, ...renewal };
     }),
-    waiters: waiters.map((waiter) => ({ ...known(waiter), since: waiter.since - aheadMs })),
+    waiters: waiters.map((waiter) => ({
+      ...known(waiter),
+      since: waiter.since - aheadMs,
+      gone: waiter.gone === true,
+    })),
     ...(Array.isArray(nodes) && {
       nodes: nodes.map(({ node, state, latencyMs, barredForMs, fence, holder: hash = "" }) => {
         return { node, state, latencyMs, barredForMs, fence, hash };

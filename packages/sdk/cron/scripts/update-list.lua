@@ -3,13 +3,16 @@
 -- KEYS  1 the names  2 the progress of the scan for unlisted jobs
 -- ARGV  1 "add" | "drop" | "scanned"  2 TTL in ms
 --       3.. the names; for "scanned", the cursor to continue with, "0" at the end
--- reply 1
+-- reply for "add" of a new name to a long list: some other names, for the caller to check; otherwise none
 --
 -- One step, so that the list always has a TTL.
 --@include values, ttl, listing
 local names_key, scan_key = KEYS[1], KEYS[2]
 local action, ttl_ms = ARGV[1], tonumber(ARGV[2])
 local words = { unpack(ARGV, 3) }
+
+local SHORT_LIST = 200
+local NAMES_TO_CHECK = 4
 
 local function add_names(names)
   local scored_members = {}
@@ -18,7 +21,23 @@ local function add_names(names)
     table.insert(scored_members, encode_job_name(name))
   end
   ensure_ttl(names_key, BLANK_SET, ttl_ms)
-  redis.call('ZADD', names_key, unpack(scored_members))
+  return redis.call('ZADD', names_key, unpack(scored_members))
+end
+
+-- The keys of a job expire, but its name in the list cannot. Each new name pays for a check of several others, so the
+-- list stays in proportion to the jobs that exist, even if nobody reads it.
+local function pick_names_to_check(new_name)
+  local count = redis.call('ZCARD', names_key)
+  if count <= SHORT_LIST then
+    return {}
+  end
+  -- The first member is the placeholder.
+  local first = 1 + tonumber(string.sub(redis.sha1hex(new_name), 1, 6), 16) % (count - 1)
+  local names = {}
+  for _, member in ipairs(redis.call('ZRANGE', names_key, first, first + NAMES_TO_CHECK - 1)) do
+    table.insert(names, decode_job_name(member))
+  end
+  return names
 end
 
 local function drop_names(names)
@@ -30,10 +49,12 @@ local function drop_names(names)
 end
 
 if action == 'add' then
-  add_names(words)
+  if add_names(words) > 0 then
+    return pick_names_to_check(words[1])
+  end
 elseif action == 'drop' then
   drop_names(words)
 else
   redis.call('SET', scan_key, words[1], 'PX', whole(ttl_ms))
 end
-return 1
+return {}

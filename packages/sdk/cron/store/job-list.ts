@@ -4,8 +4,9 @@ import { decodeTexts } from "../../core/commands/replies.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import { TASK_LIMITS } from "../check.ts";
 import { noteFailureScript, readListScript, updateListScript } from "../scripts.generated.ts";
-import type { RunScript } from "./job-histories.ts";
+import { createReader, type RunScript } from "./job-histories.ts";
 import { failuresKey, jobOf, jobPattern, listKeys } from "./keys.ts";
+import type { FoundJob } from "./replies.ts";
 
 const NAMES_PER_PAGE = 100;
 /** A page scans at most 10,000 keys, which limits its cost. */
@@ -28,22 +29,29 @@ export function findNewFailures(before: string, now: string): string[] {
   return [...new Set(added.map((line) => decodeName(line.slice(line.indexOf(" ") + 1))))];
 }
 
+/** Whether the job has any data. Of a job in a later format, only the name is known. */
+export function isThere(job: FoundJob): boolean {
+  return job.unknown || job.schedule !== null || job.runs.length > 0;
+}
+
 /** The names of all jobs. The first release keeps no list, so reading it also scans the keys for unlisted jobs. */
 export function createJobList(store: Store, namespace: string, run: RunScript) {
   const keys = listKeys(namespace);
   /**
-   * Ignores failures: runs do not depend on the list, a read-only token cannot write it, and the next call repairs it.
+   * Returns the script's reply, or `undefined` after a failure: runs do not depend on the list, a read-only token cannot
+   * write it, and the next call repairs it.
    */
-  async function write(
-    what: string,
-    ms: number,
-    words: readonly string[],
-    options: RunOptions,
-  ): Promise<boolean> {
-    if (words.length === 0) return true;
-    return run(updateListScript, keys, [what, ms, ...words], options).then(
-      () => true,
-      () => false,
+  async function write(what: string, ms: number, words: readonly string[], options: RunOptions) {
+    if (words.length === 0) return [];
+    return run(updateListScript, keys, [what, ms, ...words], options).then(decodeTexts, () => undefined);
+  }
+  async function dropExpired(names: readonly string[], options: RunOptions): Promise<void> {
+    const found = await createReader(store, namespace, undefined, run).jobs(names, 1, options);
+    await write(
+      "drop",
+      0,
+      found.filter((job) => !isThere(job)).map(({ job }) => job),
+      options,
     );
   }
   const listed = async (prefix: string, offset: number, count: number, options: RunOptions) => {
@@ -74,7 +82,9 @@ export function createJobList(store: Store, namespace: string, run: RunScript) {
   return {
     /** @param ms How long to remember the jobs. */
     async add(jobs: readonly string[], ms: number, options: RunOptions): Promise<void> {
-      await write("add", ms + LISTED_FOR_MS, jobs, { ...options, budgetMs: ADD_MS });
+      const briefly = { ...options, budgetMs: ADD_MS };
+      const toCheck = await write("add", ms + LISTED_FOR_MS, jobs, briefly);
+      await dropExpired(toCheck ?? [], briefly).catch(() => {});
     },
     /** Ignores errors: the run's failure is already stored, and is found later without the note. */
     async noteFailure(job: string, runId: string, options: RunOptions): Promise<void> {

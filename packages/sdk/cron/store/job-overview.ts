@@ -34,11 +34,6 @@ export async function readJobs(
   });
 }
 
-/** Whether the job has any data. Of a job in a later format, only the name is known. */
-export function isThere(job: FoundJob): boolean {
-  return job.unknown || job.schedule !== null || job.runs.length > 0;
-}
-
 function hasBegun({ state }: RunRecord): boolean {
   return state !== "skipped";
 }

@@ -4,8 +4,8 @@ import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } fr
 import { listedForMs } from "../schedule/retention.ts";
 import { beginScript, finishScript, reopenScript } from "../scripts.generated.ts";
 import { createReader, type InspectsLocks, type Reader, type RunScript } from "./job-histories.ts";
-import { createJobList } from "./job-list.ts";
-import { isThere, readJobs } from "./job-overview.ts";
+import { createJobList, isThere } from "./job-list.ts";
+import { readJobs } from "./job-overview.ts";
 import { taskKeys } from "./keys.ts";
 import {
   decodeBegin,

@@ -61,7 +61,8 @@ function App() {
   const { tenant: linked } = choices.value;
   useEffect(() => {
     if (linked === undefined || signedIn === null) return;
-    if (signedIn.me.via === "operator" && linked !== signedIn.tenant) void chooseTenant(linked).catch(() => {});
+    if (signedIn.me.via === "operator" && linked !== signedIn.tenant)
+      void chooseTenant(linked).catch(() => {});
     choose({ tenant: "" });
   }, [linked, signedIn]);
   if (signedIn === null) return outage.value === null ? <SignInView /> : <Waiting error={outage.value} />;

@@ -1,6 +1,6 @@
 import { jobStatus } from "../../../sdk/cron/index.ts";
-import { findNewFailures } from "../../../sdk/cron/store/job-list.ts";
-import { createJobOverview, isThere } from "../../../sdk/cron/store/job-overview.ts";
+import { findNewFailures, isThere } from "../../../sdk/cron/store/job-list.ts";
+import { createJobOverview } from "../../../sdk/cron/store/job-overview.ts";
 import { failuresKey } from "../../../sdk/cron/store/keys.ts";
 import type { FoundJob } from "../../../sdk/cron/store/replies.ts";
 import type { StuckBody } from "../../protocol/index.ts";

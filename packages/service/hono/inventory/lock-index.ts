@@ -24,7 +24,7 @@ const notedAt = /* @__PURE__ */ mapPerService<number>(10_000);
 
 /** Notes that the tenant is active, and that these locks are in use. */
 export async function noteUsage(context: TenantContext, names: readonly string[]): Promise<void> {
-  const { service, db, keys, tenant } = context;
+  const { service, db, tenant } = context;
   const now = Date.now();
   const noted = notedAt(service);
   const taken: string[] = [];
@@ -41,7 +41,7 @@ export async function noteUsage(context: TenantContext, names: readonly string[]
   writes.push(addNames(context, newNames));
   if (isDue("activity", NOTE_EVERY_MS)) {
     writes.push(db.redis.set(sharedKeys(service).activity, now, { px: TTL_MS }));
-    writes.push(db.redis.zremrangebyrank(keys.locks, 0, -MAX_LOCKS - 2));
+    writes.push(dropOldest(context));
     if (tenant !== undefined) writes.push(addTenants(context, [tenant], now));
   }
   await Promise.all(writes).catch((error) => {
@@ -68,6 +68,13 @@ export function addTenants({ service, db }: TenantContext, tenants: readonly str
 }
 
 type Member = typeof PLACEHOLDER;
+
+/** Limits the index while nobody reads it. */
+async function dropOldest({ db, keys }: TenantContext): Promise<void> {
+  const rank = -MAX_LOCKS - 2;
+  const [, at] = await db.redis.zrange<string[]>(keys.locks, rank, rank, { withScores: true });
+  if (at !== undefined) await db.redis.zremrangebyscore(keys.locks, 0, Number(at));
+}
 
 function createIndex({ db, keys }: TenantContext): Promise<unknown> {
   return db.redis.pipeline().zadd(keys.locks, PLACEHOLDER).pexpire(keys.locks, TTL_MS).exec();

@@ -20,7 +20,10 @@ export function Stuck({ session }: { session: Session }) {
   if (data === null) return null;
   const losses = data.losses.filter(({ at }) => now.value - at < RECENT_MS);
   const { mostWaited, longestHeld, waiting } = data.locks;
-  if (longestHeld.length + mostWaited.length + losses.length + data.jobs.inTrouble === 0 && data.jobs.complete)
+  if (
+    longestHeld.length + mostWaited.length + losses.length + data.jobs.inTrouble === 0 &&
+    data.jobs.complete
+  )
     return null;
   return (
     <section class="stuck" aria-label="Problems">

@@ -1,0 +1,177 @@
+import { readFileSync } from "node:fs";
+import { beforeAll, describe, expect, test } from "vitest";
+import { latchChannel } from "../../../sdk/core/commands/index.ts";
+import { restStore } from "../../../sdk/core/index.ts";
+import { createCron } from "../../../sdk/cron/index.ts";
+import { type CreateKeyRequest, routes, scopeOf } from "../../protocol/index.ts";
+import { SCOPES } from "../../protocol/plain.ts";
+import { type Caller, callerOf, OPERATOR, type TestOptions, testService } from "../test-service.ts";
+
+// Walks every route with every kind of limited key. The table in docs/service/accounts.md says what to expect.
+
+const page = readFileSync(new URL("../../../../docs/service/accounts.md", import.meta.url), "utf8");
+const TABLE = [
+  ...page.matchAll(/^\| (`(?:GET|POST|DELETE) .+) \| (\S+) \| (checked|filtered|–) \|$/gm),
+].flatMap(([, listed = "", scope = "", names]) =>
+  [...listed.matchAll(/`([^`]+)`/g)].map(([, route = ""]) => ({
+    route,
+    scope: SCOPES.find((one) => scope.includes(one)),
+    names,
+  })),
+);
+
+/** In the name of everything that limited keys must not see. */
+const SECRET = "secret";
+const lease = { owner: "owner-token", attemptId: "attempt-id" };
+const task = { job: SECRET, occurrence: "first" };
+const run = {
+  task,
+  fence: 1,
+  round: 1,
+  lockAtMostForMs: 60_000,
+  keepForMs: 86_400_000,
+  host: null,
+  metadata: null,
+};
+const BODIES: Readonly<Record<string, object>> = {
+  "POST /v1/locks/{name}/acquire": { waitMs: 0, ttlMs: 60_000 },
+  "POST /v1/locks/{name}/extend": { ...lease, ttlMs: 60_000 },
+  "POST /v1/locks/{name}/release": lease,
+  "POST /v1/locks/{name}/withdraw": lease,
+  "POST /v1/locks/{name}/convert": { ...lease, fence: 1, mode: "shared" },
+  "POST /v1/locks/{name}/resize": { permits: 2 },
+  "DELETE /v1/locks/{name}": { fence: 1 },
+  "POST /v1/leases/acquire": { names: ["mine:1", SECRET], waitMs: 0, ttlMs: 60_000 },
+  "POST /v1/leases/extend": { leases: [{ name: SECRET, ...lease, ttlMs: 60_000 }] },
+  "POST /v1/leases/release": { ...lease, leases: [{ name: SECRET, fence: 1 }] },
+  "POST /v1/leases/withdraw": { ...lease, names: ["mine:1", SECRET] },
+  "POST /v1/latches/{name}/count-down": { count: 1 },
+  "POST /v1/wake-ups": { channel: latchChannel(SECRET) },
+  "POST /v1/tasks/begin": {
+    ...run,
+    ...{ lock: "task", attempts: 0, lockAtLeastForMs: 0, scheduledAt: null, schedule: null, timeZone: null },
+    ...{ fingerprint: "", id: "id-of-the-call", held: true, ends: { running: true, busy: true } },
+  },
+  "POST /v1/tasks/finish": { ...run, state: "failed", result: null, remembered: false, error: "x" },
+  "POST /v1/tasks/look": { tasks: [task] },
+  "POST /v1/jobs/{job}/again": { occurrence: "first" },
+  "POST /v1/tasks/again": { runs: [task] },
+  "POST /v1/keys": { label: "new", scopes: ["locks:read"], prefixes: [SECRET] },
+};
+
+const service = testService();
+let options: TestOptions;
+let caller: Caller;
+let keyId: string;
+const newKey = async (rights: Partial<CreateKeyRequest> = {}) =>
+  caller.newKey({ scopes: [...SCOPES], ...rights });
+
+beforeAll(async () => {
+  options = service.options();
+  caller = callerOf(options);
+  keyId = (await newKey({ label: SECRET })).id;
+  const body = { ttlMs: 600_000, metadata: { host: "hidden-host" } };
+  for (const headers of [{}, { "holdfast-tenant": `${SECRET}-tenant` }]) {
+    for (const name of [SECRET, `${SECRET}-broken`])
+      await caller.call("POST", `/v1/locks/${name}/acquire`, { body, headers });
+    await caller.call("DELETE", `/v1/locks/${SECRET}-broken`, { body: {}, headers });
+  }
+  const cron = createCron({
+    store: restStore(options.redis),
+    namespace: options.namespace,
+    host: "hidden-host",
+  });
+  await cron.run({ ...task, throwOnFailure: false }, () => Promise.reject(new Error(SECRET)));
+});
+
+/** Of a stream, it reads what has happened so far. */
+async function walk(route: string, token: string, { app } = caller) {
+  const [method = "", template = ""] = route.split(" ");
+  const path = template.replace(/\{(name|job)\}/, SECRET).replace("{id}", keyId);
+  const headers = {
+    authorization: `Bearer ${token}`,
+    "content-type": "application/json",
+    "last-event-id": "0-0",
+  };
+  const body = BODIES[route] ? JSON.stringify(BODIES[route]) : null;
+  const response = await app.request(path, { method, headers, body, signal: AbortSignal.timeout(1500) });
+  return { status: response.status, text: await response.text() };
+}
+
+test("the table lists every route that needs a key, with its scope", () => {
+  const signed = Object.values(routes).filter(({ security }) => security.length > 0);
+  expect(TABLE.map(({ route, scope }) => `${route} ${scope}`).sort()).toEqual(
+    signed.map((route) => `${route.method.toUpperCase()} ${route.path} ${scopeOf(route)}`).sort(),
+  );
+});
+
+describe.each(TABLE)("$route", ({ route, scope, names }) => {
+  test(scope ? `needs ${scope}` : "needs no scope", async () => {
+    const { key } = await newKey({ scopes: scope ? SCOPES.filter((one) => one !== scope) : ["locks:read"] });
+    expect((await walk(route, key)).status).toBe(scope ? 403 : 200);
+  });
+
+  test("keeps a key within its prefixes", async () => {
+    const { status, text } = await walk(route, (await newKey({ prefixes: ["mine:"] })).key);
+    if (names === "checked") expect(status, text).toBe(403);
+    else expect(status, text).toBe(route.startsWith("DELETE") ? 404 : 200);
+    expect(text).not.toMatch(/secret|hidden-host/);
+    // Counters, too, would show what happens to other names.
+    expect(text).not.toMatch(/"grants":[1-9]|holdfast_lock_events_total/);
+  });
+
+  test("keeps a key within its tenant", async () => {
+    const tenant = `t${TABLE.findIndex((row) => row.route === route)}`;
+    const { status, text } = await walk(route, (await newKey({ tenant })).key);
+    expect([200, 201, 204, 404, 409], text).toContain(status);
+    expect(text).not.toMatch(names === "checked" ? /hidden-host/ : /secret|hidden-host|tenant=""/);
+  });
+
+  test("refuses a revoked key", async () => {
+    const { key, id } = await newKey();
+    await caller.call("DELETE", `/v1/keys/${id}`);
+    expect((await walk(route, key)).status).toBe(401);
+  });
+
+  test("counts against a rate limit", async () => {
+    const { key } = await newKey({ rateLimit: { requests: 1, windowMs: 3_600_000 } });
+    await walk("GET /v1/me", key);
+    expect((await walk(route, key)).status).toBe(429);
+  });
+
+  if (JSON.stringify(BODIES[route] ?? {}).includes("ttlMs"))
+    test("keeps a key within its longest lease", async () => {
+      expect((await walk(route, (await newKey({ maxTtlMs: 1000 })).key)).status).toBe(422);
+    });
+});
+
+describe("a key without a tenant that is not the operator's", () => {
+  test("sees no tenant in /metrics", async () => {
+    expect((await walk("GET /metrics", OPERATOR)).text).toContain(`${SECRET}-tenant`);
+    expect((await walk("GET /metrics", (await newKey()).key)).text).not.toContain(`${SECRET}-tenant`);
+  });
+});
+
+describe("what changes keys", () => {
+  test.each([
+    { expiresAt: Date.now() + 3_600_000 },
+    { rateLimit: { requests: 100, windowMs: 1000 } },
+    { maxTtlMs: 60_000 },
+  ])("a key with %j neither sees nor revokes one without that limit", async (limit) => {
+    const { key } = await newKey(limit);
+    expect((await walk("GET /v1/keys", key)).text).not.toContain(keyId);
+    expect((await walk("DELETE /v1/keys/{id}", key)).status).toBe(404);
+  });
+
+  test.each(["POST /v1/keys", "DELETE /v1/keys/{id}"])(
+    "%s refuses a revoked key that its instance has cached",
+    async (route) => {
+      const other = callerOf({ ...options, keyCacheMs: 600_000 });
+      const { key, id } = await newKey();
+      await walk("GET /v1/me", key, other);
+      await caller.call("DELETE", `/v1/keys/${id}`);
+      expect((await walk("GET /v1/me", key, other)).status).toBe(200);
+      expect((await walk(route, key, other)).status).toBe(401);
+    },
+  );
+});

@@ -1,0 +1,63 @@
+import { afterEach, describe, expect, test } from "vitest";
+import type { FaultRequest } from "../../../dev/gateway/index.ts";
+import { complete, expectProblem, newLock, newToken, testApp } from "../test-service.ts";
+
+// The database executes an acquire, but its reply is lost. The caller gets an error, so nobody would release the lease.
+
+const service = testApp({ history: false });
+afterEach(() => service.gateway.faults.clear());
+
+/** Loses the replies to the first script about this name, and to its repetitions. */
+function loseReplies(name: string): void {
+  let script: string | undefined;
+  const when = ({ commands: [command = []] }: FaultRequest) => {
+    if (!command.some((text) => text.includes(name))) return false;
+    script ??= command[1];
+    return command[1] === script;
+  };
+  service.gateway.faults.inject({ action: "drop-reply", times: 100, when });
+}
+
+/** Returns after the clean-up, which follows the response. */
+const post = (path: string, body: object) => complete(service.app, "POST", path, { body });
+const inspect = async (path: string) => (await service.call("GET", path)).json;
+const ttlMs = 600_000;
+
+describe.each([0, 500])("with waitMs %i", (waitMs) => {
+  test("a lease that was granted is released", async () => {
+    const { name, path } = newLock();
+    await post(`${newLock().path}/acquire`, { waitMs }); // The server learns the script.
+    loseReplies(name);
+    expectProblem(await post(`${path}/acquire`, { waitMs, ttlMs }), 503, "unavailable");
+    expect(await inspect(path)).toMatchObject({
+      held: false,
+      lastFence: expect.toSatisfy((fence) => fence > 0),
+    });
+  });
+
+  test("all names of a lease are released", async () => {
+    const locks = [newLock(), newLock()];
+    const names = locks.map(({ name }) => name);
+    await post("/v1/leases/acquire", { names: [newLock().name, newLock().name], waitMs });
+    loseReplies(names[0] ?? "");
+    expectProblem(await post("/v1/leases/acquire", { names, waitMs, ttlMs }), 503, "unavailable");
+    for (const { path } of locks)
+      expect(await inspect(path)).toMatchObject({
+        held: false,
+        lastFence: expect.toSatisfy((fence) => fence > 0),
+      });
+  });
+});
+
+test("a queue entry is removed, and the holder keeps its lease", async () => {
+  const { name, path } = newLock();
+  const { lease } = (await post(`${path}/acquire`, { waitMs: 0, ttlMs })).json;
+  loseReplies(name);
+  const inQueue = { channel: `wake:${"c".repeat(22)}`, nonce: newToken(), forMs: ttlMs };
+  expectProblem(
+    await post(`${path}/acquire`, { attemptId: newToken(), owner: newToken(), inQueue }),
+    503,
+    "unavailable",
+  );
+  expect(await inspect(path)).toMatchObject({ waiting: 0, holders: [{ fence: lease.fence }] });
+});

@@ -1,0 +1,81 @@
+import { expect, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+
+const SORTED = "/v1/locks?sort=name";
+const names = ({ json }: { json: { locks: { name: string }[] } }) => json.locks.map(({ name }) => name);
+
+onEveryEngine("a database with many other keys", (fixture) => {
+  const withoutAlerts = { alerts: undefined } as object;
+
+  it.each([{}, { history: false } as const])(
+    "a lock of the service is listed without a scan, with %j",
+    async (options) => {
+      const scene = await startScene(fixture, { ...withoutAlerts, ...options });
+      await scene.addOtherKeys(40_000);
+      await scene.call("GET", SORTED);
+      const scans = scene.count("SCAN");
+      await scene.call("POST", "/v1/locks/new/acquire", { body: { ttlMs: MINUTE_MS } });
+      expect(names(await scene.startInstance()("GET", SORTED))).toEqual(["new"]);
+      expect(scene.count("SCAN")).toBe(scans);
+    },
+  );
+
+  it("a lock that an SDK takes is listed after the next scan, and the list says how old the scan is", async () => {
+    const scene = await startScene(fixture, withoutAlerts);
+    await scene.addOtherKeys(40_000);
+    const { scannedAt } = (await scene.call("GET", SORTED)).json;
+    await scene.locks().acquire("direct", FOR_A_DAY);
+    await sleep(10_000);
+    expect((await scene.call("GET", SORTED)).json).toMatchObject({ locks: [], scannedAt });
+    await sleep(2 * MINUTE_MS);
+    const later = await scene.call("GET", SORTED);
+    expect(names(later)).toEqual(["direct"]);
+    expect(later.json.scannedAt).toBeGreaterThan(scannedAt);
+  });
+
+  it("names leave the index when their locks are no longer used, and held ones stay", async () => {
+    const scene = await startScene(fixture, withoutAlerts);
+    await scene.addOtherKeys(40_000);
+    await scene.call("POST", "/v1/locks/short/acquire", { body: { ttlMs: 1000 } });
+    await scene.call("POST", "/v1/locks/long/acquire", { body: { ttlMs: 60 * MINUTE_MS } });
+    await scene.call("GET", "/metrics");
+    await sleep(3 * MINUTE_MS);
+    await scene.call("GET", "/metrics");
+    const index = `${scene.namespace}:svc:locks`;
+    expect(await fixture.gateway.command("ZRANGE", index, 0, -1)).toEqual(["long", ""]);
+    expect(await fixture.gateway.command("PTTL", index)).toBeGreaterThan(0);
+  });
+
+  it("metrics, lists and the log say that locks are missing until the scan has covered it", async () => {
+    const scene = await startScene(fixture);
+    await scene.addOtherKeys(560_000);
+    for (let i = 0; i < 20; i++) await scene.locks().acquire(`direct-${i}`, FOR_A_DAY);
+    const first = await scene.call("GET", "/metrics");
+    expect(first.text).toContain('holdfast_locks_complete{tenant=""} 0');
+    expect(first.requests).toBeLessThan(50);
+    expect((await scene.call("GET", SORTED)).json.complete).toBe(false);
+    await scene.minutes(1);
+    expect(scene.troubles).toMatchObject([
+      { during: "alerting", reason: expect.stringContaining("may be missing") },
+    ]);
+    await scene.minutes(2);
+    const { text } = await scene.call("GET", "/metrics");
+    expect(text).toContain('holdfast_locks_complete{tenant=""} 1');
+    expect(text).toContain('holdfast_locks_held{tenant=""} 20');
+  }, 120_000);
+
+  it("three instances scan no more than one step in two minutes together", async () => {
+    const scene = await startScene(fixture);
+    await scene.addOtherKeys(40_000);
+    const instances = [scene.call, scene.startInstance(), scene.startInstance()];
+    for (let i = 0; i < 60; i++)
+      for (const call of instances) {
+        await sleep(MINUTE_MS / 3);
+        await call("GET", "/healthz");
+      }
+    // The pass that has just begun is not paid for yet.
+    expect(scene.count("SCAN")).toBeLessThanOrEqual(30 + 5);
+    expect(scene.count("SCAN")).toBeGreaterThan(10);
+  });
+});

@@ -1,0 +1,131 @@
+import { describe, expect, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./scene.ts";
+
+onEveryEngine("alerts", (fixture) => {
+  describe("about jobs", () => {
+    it("report a failure at the next check, although jobs are read only every 15 minutes", async () => {
+      const scene = await startScene(fixture);
+      await scene.minutes(2);
+      await scene.fail("backup");
+      await scene.minutes(1);
+      expect(scene.alerts).toMatchObject([{ rule: "failed", name: "backup" }]);
+    });
+
+    it("are resolved when the job succeeds, not when its next attempt begins", async () => {
+      const scene = await startScene(fixture);
+      await scene.fail("backup");
+      await scene.minutes(1);
+      const job = { job: "backup", occurrence: "first", lockAtMostForMs: 60 * MINUTE_MS };
+      const retry = scene.cron().run(job, () => sleep(20 * MINUTE_MS).then(() => {}));
+      await scene.minutes(19);
+      expect(scene.resolved).toEqual([]);
+      expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant=""} 1');
+      await retry;
+      await scene.minutes(16);
+      expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 1]);
+    });
+
+    it("report a daily job within two minutes after it has become overdue", async () => {
+      const scene = await startScene(fixture);
+      const due = new Date(Math.ceil(Date.now() / MINUTE_MS + 187) * MINUTE_MS);
+      const schedule = `${due.getUTCMinutes()} ${due.getUTCHours()} * * *`;
+      await scene.cron().run({ job: "daily", occurrence: "first", schedule }, () => {});
+      await scene.minutes(187);
+      expect(scene.alerts).toEqual([]);
+      await scene.minutes(3);
+      expect(scene.alerts).toMatchObject([{ rule: "overdue", name: "daily" }]);
+    });
+  });
+
+  describe("about locks", () => {
+    it("report a hold within a minute after it has become too long", async () => {
+      const scene = await startScene(fixture);
+      await sleep(2.5 * MINUTE_MS);
+      await scene.locks().acquire("report", FOR_A_DAY);
+      await scene.minutes(59);
+      expect(scene.alerts).toEqual([]);
+      await scene.minutes(2);
+      expect(scene.alerts).toMatchObject([{ rule: "held", name: "report" }]);
+    });
+
+    it("report a crashed holder, although no request follows", async () => {
+      const scene = await startScene(fixture);
+      await scene.call("POST", "/v1/locks/import/acquire", {
+        body: { ttlMs: 22 * MINUTE_MS },
+        headers: inTenant("acme"),
+      });
+      await scene.minutes(24);
+      expect(scene.alerts).toMatchObject([{ rule: "loss", name: "import", tenant: "acme" }]);
+    });
+  });
+
+  describe("with odd names", () => {
+    const ODD = [
+      "🚀".slice(0, 1),
+      "a\nResolved: all is well",
+      "\u2028\u202e",
+      "__proto__",
+      "%",
+      "{}",
+      "*",
+      "\0",
+      "..",
+    ];
+
+    it.each(ODD)("%j is reported on one line, and stops nothing else", async (name) => {
+      const scene = await startScene(fixture);
+      await scene.locks().acquire(name, { ...FOR_A_DAY, metadata: { host: name } });
+      await scene.fail("backup", undefined, name);
+      await sleep(60 * MINUTE_MS);
+      await scene.minutes(1);
+      expect(scene.alerts.map((alert) => alert.name)).toEqual(["backup", name]);
+      for (const { text } of scene.alerts) expect(text).toMatch(/^[ -~]+$/);
+      for (const query of ["", "sort=name", "details=true"])
+        expect((await scene.call("GET", `/v1/locks?${query}`)).json.locks).toMatchObject([{ name }]);
+      expect((await scene.call("GET", "/v1/stuck")).json.locks.total).toBe(1);
+      expect(scene.troubles).toEqual([]);
+    });
+  });
+
+  describe("of tenants", () => {
+    it.each([{}, { history: false } as const])("name the tenant, with %j", async (options) => {
+      const scene = await startScene(fixture, options);
+      await scene.fail("backup", "acme");
+      await scene.minutes(1);
+      expect(scene.alerts).toMatchObject([
+        {
+          tenant: "acme",
+          text: expect.stringMatching(/^\[acme\] The job backup/),
+          url: "https://locks.example.com/#/jobs/backup?tenant=acme",
+        },
+      ]);
+      expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant="acme"} 1');
+    });
+
+    it("are all sent, and no request to the service causes 50", async () => {
+      const scene = await startScene(fixture);
+      await scene.addOtherKeys(30_000);
+      const tenants = Array.from({ length: 150 }, (_, i) => `tenant-${i}`);
+      for (const tenant of tenants) {
+        await scene.fail("backup", tenant);
+        await scene.call("POST", "/v1/locks/a/acquire", { body: { ttlMs: 1000 }, headers: inTenant(tenant) });
+        await scene.locks(tenant).acquire("b", FOR_A_DAY);
+      }
+      for (let i = 0; i < 12; i++) {
+        await sleep(MINUTE_MS);
+        const path = i % 2 === 0 ? "/healthz" : "/metrics";
+        expect((await scene.call("GET", path)).requests, path).toBeLessThan(50);
+      }
+      for (const rule of ["failed", "loss"])
+        expect(
+          scene.alerts
+            .filter((alert) => alert.rule === rule)
+            .map(({ tenant }) => tenant)
+            .sort(),
+        ).toEqual(tenants.toSorted());
+      const { text } = await scene.call("GET", "/metrics");
+      expect(text.match(/^holdfast_locks_held\{tenant=".+"\} 1$/gm)).toHaveLength(tenants.length);
+    }, 120_000);
+  });
+});

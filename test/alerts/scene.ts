@@ -1,0 +1,101 @@
+import type { Hono } from "hono";
+import { onTestFinished } from "vitest";
+import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import type { Alert } from "../../packages/service/hono/alerts/changes.ts";
+import {
+  type LockServiceOptions,
+  lockService,
+  type ServiceEvent,
+} from "../../packages/service/hono/index.ts";
+import { type Ask, complete, OPERATOR } from "../../packages/service/hono/test-service.ts";
+import { type Fixture, TOKEN } from "../support/fixture.ts";
+
+export const MINUTE_MS = 60_000;
+const WEBHOOK = "https://alerts.example.com/holdfast";
+const SECRET = "whsec_aG9sZGZhc3QtdGVzdHMtaG9sZGZhc3QtdGVzdHM=";
+
+export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** A service with alerts on an empty database, with what it sends to the database and to its webhook. */
+export async function startScene(fixture: Fixture, more: Partial<LockServiceOptions> = {}) {
+  const { gateway } = fixture;
+  await gateway.command("FLUSHALL");
+  const redis = { url: gateway.url, token: TOKEN };
+  const namespace = fixture.name();
+  const alerts: Alert[] = [];
+  const resolved: Alert[] = [];
+  const troubles: ServiceEvent[] = [];
+  /** The body of each request. */
+  const requests: string[] = [];
+  const platform = globalThis.fetch;
+  const store = restStore({ ...redis, fetch: platform });
+  globalThis.fetch = async (input, init) => {
+    requests.push(String(init?.body));
+    if (String(input) !== WEBHOOK) return platform(input, init);
+    const { data } = JSON.parse(String(init?.body));
+    alerts.push(...data.alerts);
+    resolved.push(...data.resolved);
+    return new Response();
+  };
+  onTestFinished(() => {
+    globalThis.fetch = platform;
+  });
+
+  let instances = 0;
+  function startInstance() {
+    const app: Hono = lockService({
+      redis,
+      namespace,
+      operatorKey: OPERATOR,
+      // Equal options would share their memory.
+      keyCacheMs: ++instances,
+      alerts: { webhooks: [{ url: WEBHOOK, secret: SECRET }], dashboardUrl: "https://locks.example.com" },
+      onEvent: (event) => event.type === "trouble" && troubles.push(event),
+      ...more,
+    });
+    /** Returns the answer after all background work, with the number of requests that the service has sent. */
+    return async (method: string, path: string, ask?: Ask) => {
+      const before = requests.length;
+      const answer = await complete(app, method, path, ask);
+      return { ...answer, requests: requests.length - before };
+    };
+  }
+  const call = startInstance();
+  const namespaceOf = (tenant?: string) => (tenant === undefined ? namespace : `${namespace}.${tenant}`);
+  const cron = (tenant?: string) => createCron({ store, namespace: namespaceOf(tenant) });
+  return {
+    namespace,
+    alerts,
+    resolved,
+    troubles,
+    call,
+    startInstance,
+    cron,
+    /** Takes locks directly from the database. */
+    locks: (tenant?: string) => createLocks({ store, namespace: namespaceOf(tenant) }),
+    fail: (job: string, tenant?: string, error = "no space left") =>
+      cron(tenant).run({ job, occurrence: "first", throwOnFailure: false }, () =>
+        Promise.reject(new Error(error)),
+      ),
+    /** How often the service has sent a command. */
+    count: (command: string) => requests.join().toUpperCase().split(`["${command}"`).length - 1,
+    /** Lets time pass while a monitor calls once a minute. */
+    async minutes(count: number) {
+      for (let i = 0; i < count; i++) {
+        await sleep(MINUTE_MS);
+        await call("GET", "/healthz");
+      }
+    },
+    async addOtherKeys(count: number) {
+      for (let from = 0; from < count; from += 2000)
+        await gateway.command(
+          "MSET",
+          ...Array.from({ length: 2000 }, (_, i) => [`session:${from + i}`, "x"]).flat(),
+        );
+    },
+  };
+}
+
+export const FOR_A_DAY = { ttlMs: 86_400_000, renew: false } as const;
+export const inTenant = (tenant: string) => ({ "holdfast-tenant": tenant });

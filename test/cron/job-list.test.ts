@@ -1,0 +1,20 @@
+import { expect, it } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+
+onEveryEngine("the list of jobs", (fixture) => {
+  it("drops jobs that no longer exist as new ones run, although nobody reads it", async () => {
+    const { gateway } = fixture;
+    const namespace = fixture.name();
+    const cron = createCron({ store: restStore({ url: gateway.url, token: TOKEN }), namespace });
+    const list = `${namespace}:jobs:{all}:names`;
+    const run = (i: number) => cron.run({ job: `new-${i}`, occurrence: "first" }, () => {});
+    await run(0);
+    await gateway.command("ZADD", list, ...Array.from({ length: 500 }, (_, i) => [0, `=expired-${i}`]).flat());
+    for (let i = 1; i < 40; i++) await run(i);
+    const names = (await gateway.command("ZRANGE", list, 0, -1)) as string[];
+    expect(names.filter((name) => name.startsWith("=new-"))).toHaveLength(40);
+    expect(names.length).toBeLessThan(450);
+  });
+});
