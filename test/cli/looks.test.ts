@@ -49,6 +49,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
           ...contender,
           fence: lease.fence,
           since: expect.stringMatching(ISO),
+          renewedAt: null,
           expiresAt: expect.stringMatching(ISO),
           metadata: { job: 1 },
         },

@@ -11,7 +11,11 @@ onEveryEngine("the list of jobs", (fixture) => {
     const list = `${namespace}:jobs:{all}:names`;
     const run = (i: number) => cron.run({ job: `new-${i}`, occurrence: "first" }, () => {});
     await run(0);
-    await gateway.command("ZADD", list, ...Array.from({ length: 500 }, (_, i) => [0, `=expired-${i}`]).flat());
+    await gateway.command(
+      "ZADD",
+      list,
+      ...Array.from({ length: 500 }, (_, i) => [0, `=expired-${i}`]).flat(),
+    );
     for (let i = 1; i < 40; i++) await run(i);
     const names = (await gateway.command("ZRANGE", list, 0, -1)) as string[];
     expect(names.filter((name) => name.startsWith("=new-"))).toHaveLength(40);

@@ -28,7 +28,9 @@ test("a service that is left on costs what docs/service/costs.md says", async ()
   expect(documented.map(({ what }) => what)).toEqual(measured.map(({ what }) => what));
   for (const [i, { what, billed, maxRequests }] of measured.entries()) {
     expect(maxRequests, what).toBeLessThan(50);
-    expect(Math.abs(billed / (documented[i]?.billed ?? 0) - 1), `${what}: ${billed} billed`).toBeLessThan(0.04);
+    expect(Math.abs(billed / (documented[i]?.billed ?? 0) - 1), `${what}: ${billed} billed`).toBeLessThan(
+      0.04,
+    );
   }
 }, 300_000);
 

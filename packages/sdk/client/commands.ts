@@ -138,7 +138,11 @@ export function httpCommands(
             return readAcquire(answer);
           });
         });
-        if (reply.status === "granted") noteGrant(name, claim, reply, reply.fence);
+        if (reply.status === "granted") {
+          noteGrant(name, claim, reply, reply.fence);
+          // This request has reported the wait, also if a wake-up came first.
+          attempts.unreportedWait(name, claim);
+        }
         if (reply.status === "queued")
           attempts.queued(claim, { position: reply.place, freeInMs: reply.freeInMs, hash });
         return reply;

@@ -29,6 +29,37 @@ test("a tenant without locks or jobs sees how to create one", async ({ visit, pa
   await visit.look("jobs-empty");
 });
 
+test("a tab that is not used slows down and says so, until it is used again", async ({ visit, page }) => {
+  await page.clock.install();
+  await visit.signIn({ tenant: "unused" });
+  await page.getByText("Live", { exact: true }).waitFor();
+  const looks = () => visit.requests.filter(({ url }) => url.includes("/v1/locks?")).length;
+  await page.clock.runFor(130_000);
+  await page.getByText(/This tab is not being used/).waitFor();
+  await page.getByText("Paused", { exact: true }).waitFor();
+  await visit.look("unused");
+
+  const before = visit.requests.length;
+  for (let minute = 0; minute < 30; minute++) await page.clock.runFor(60_000);
+  // The list and what is stuck, each at most five times.
+  expect(visit.requests.length - before).toBeLessThanOrEqual(10);
+
+  const slowed = looks();
+  await page.mouse.move(200, 200);
+  await page.getByText("Live", { exact: true }).waitFor();
+  await page.clock.runFor(2000);
+  await expect.poll(looks, SOON).toBeGreaterThan(slowed);
+  expect(await page.getByText(/This tab is not being used/).count()).toBe(0);
+});
+
+test("the link of an alert leads the operator to its tenant", async ({ scene, visit, page }) => {
+  await scene.beside("linked").acquire("report", { ttlMs: 600_000 });
+  await visit.signIn();
+  await visit.goto("#/locks/report?tenant=linked");
+  await page.getByText("Tenant linked").waitFor();
+  await page.getByText("Held", { exact: true }).first().waitFor();
+});
+
 test("only the visible rows of 5,000 locks are loaded", async ({ scene, visit, page }) => {
   const locks = scene.beside("crowd");
   for (let from = 0; from < MANY; from += AT_ONCE) {

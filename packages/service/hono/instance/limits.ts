@@ -8,7 +8,7 @@ export const MAX_REQUEST_MS = 10_000;
 /** The shortest time limit, even for shorter leases and waits, so that a slow reply does not count as a failure. */
 export const MIN_REQUEST_MS = 3000;
 export const ROUND_TRIP_MS = 1000;
-/** The longest time during which undoing a request is retried. */
+/** The longest time during which cancelling a request is retried. */
 export const MAX_CANCEL_MS = 300_000;
 /** How many attempts fit into the time of a lease, unless round trips take longer. */
 const TRIES_PER_LEASE = 3;

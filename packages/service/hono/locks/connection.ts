@@ -1,5 +1,4 @@
 import {
-  type Claim,
   createLocksOver,
   type EventListener,
   type InspectReply,
@@ -8,7 +7,7 @@ import {
   type StoreConnection,
   storeConnection,
 } from "../../../sdk/core/commands/index.ts";
-import type { Lease, Locks, Store } from "../../../sdk/core/index.ts";
+import type { Locks, Store } from "../../../sdk/core/index.ts";
 import { inBackground } from "../context.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import {
@@ -53,44 +52,37 @@ export function createRequestLocks(c: ServiceContext): Locks {
   return createLocksOver(connect(c), { waitUntil: inBackground(c) });
 }
 
-export interface OwnedLocks {
+export interface WaitingLocks {
   readonly locks: Locks;
-  ownerOf(lease: Lease): string;
   /** The store's current time, if it has answered. It includes the reply's travel time, so it is never too early. */
   storeTime(): number | undefined;
 }
 
 /**
- * Returns the SDK for one acquire with a given owner token, which replaces the SDK's random one. The time limit of a
- * wait applies to the queue only, so that a short wait does not fail because the store's reply takes longer.
+ * Returns the SDK for one wait on behalf of a caller. `waitMs` limits only the time in the queue, so that a short wait
+ * does not fail because the store's reply takes longer.
  */
-export function locksOwnedBy(owner: string, c: ServiceContext, onEvent: EventListener): OwnedLocks {
+export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: EventListener): WaitingLocks {
   const { commands, subscribe } = connect(c);
-  let sdkOwner: string | undefined;
-  const own = <T extends Claim>(claim: T): T => {
-    sdkOwner ??= claim.owner;
-    return claim.owner === sdkOwner ? { ...claim, owner } : claim;
-  };
   let ahead: number | undefined;
-  const timed = async <T extends object>(ask: () => Promise<T>): Promise<T> => {
+  async function send<T extends object>(
+    run: RunOptions,
+    command: (run: RunOptions) => Promise<T>,
+  ): Promise<T> {
     const sentAt = performance.now();
-    const reply = await ask();
+    const reply = await command(withUsualLimit(run));
     if ("serverNow" in reply) ahead = Number(reply.serverNow) - sentAt;
     return reply;
-  };
-  const owned: LockCommands = {
+  }
+  const patient: LockCommands = {
     ...commands,
-    acquire: (target, claim, terms, acquireMode, maxWaiters, run) =>
-      timed(() => commands.acquire(target, own(claim), terms, acquireMode, maxWaiters, withUsualLimit(run))),
+    acquire: (target, claim, terms, mode, maxWaiters, run) =>
+      send(run, (run) => commands.acquire(target, claim, terms, mode, maxWaiters, run)),
     acquireAll: (names, claim, terms, run) =>
-      timed(() => commands.acquireAll(names, own(claim), terms, withUsualLimit(run))),
-    extend: (leases, run) => commands.extend(leases.map(own), run),
-    release: (leases, claim, run) => commands.release(leases, own(claim), run),
-    takeBack: (targets, claim, ...rest) => commands.takeBack(targets, own(claim), ...rest),
+      send(run, (run) => commands.acquireAll(names, claim, terms, run)),
   };
   return {
-    locks: createLocksOver({ commands: owned, subscribe }, { waitUntil: inBackground(c), onEvent }),
-    ownerOf: (lease) => (lease.owner === sdkOwner ? owner : lease.owner),
+    locks: createLocksOver({ commands: patient, subscribe, owner }, { waitUntil: inBackground(c), onEvent }),
     storeTime: () => (ahead === undefined ? undefined : Math.ceil(performance.now() + ahead)),
   };
 }

@@ -7,9 +7,9 @@ import { type Recorded, record } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { Problem } from "../problem.ts";
+import { leaseBody } from "./answers.ts";
 import { callName, heldClaim } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
-import { leaseBody } from "./lock-request.ts";
 import { noteInUse } from "./usage.ts";
 
 export const extend: Handler<"extend"> = async (c, { params: { name }, body }) => {

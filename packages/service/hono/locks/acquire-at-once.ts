@@ -1,0 +1,86 @@
+import { type Claim, createCleanUp } from "../../../sdk/core/commands/index.ts";
+import { systemClock } from "../../../sdk/core/index.ts";
+import type { QueuedAnswer } from "../../protocol/index.ts";
+import { nameInMetadata } from "../../protocol/plain.ts";
+import { inBackground } from "../context.ts";
+import { attemptHash } from "../digest.ts";
+import { record } from "../history/record.ts";
+import type { ServiceContext } from "../instance/context.ts";
+import { MAX_CANCEL_MS, timeLimits } from "../instance/limits.ts";
+import type { Granted } from "./answers.ts";
+import { busy, ended } from "./answers.ts";
+import { isNamed } from "./claim.ts";
+import { connect, readHolders } from "./connection.ts";
+import { acquireFields, type LockRequest } from "./lock-request.ts";
+import { getOutage } from "./outage.ts";
+
+/**
+ * Sends one command to the store.
+ *
+ * @returns the grant; a response with the queue entry; or nothing if a single command cannot acquire all names.
+ */
+export async function acquireAtOnce(
+  c: ServiceContext,
+  request: LockRequest,
+  claim: Claim,
+): Promise<Granted | Response | undefined> {
+  const { body, targets, inQueue, steals } = request;
+  const [{ name, kind, mode }] = targets;
+  const { ttlMs } = body;
+  const { attempt } = claim;
+  const { commands } = connect(c);
+  const stolenFrom = steals ? await readOtherHolders(c, name, attempt) : [];
+
+  let tries = 0;
+  // A request without a reply may still be executed later. Its effects are undone after the response.
+  const cancelLater = () =>
+    createCleanUp({ clock: systemClock, background: inBackground(c) }).add(
+      Math.min(ttlMs, MAX_CANCEL_MS),
+      [],
+      (run) => commands.takeBack(targets, claim, acquireFields(body), run),
+    );
+  const run = { ...timeLimits(ttlMs), onSend: () => tries++ };
+  const reply = await getOutage(c.get("service"))
+    .watch(() => request.tryOnce(commands, claim, run))
+    .catch((error) => {
+      if (tries > 0) void cancelLater();
+      throw error;
+    });
+  // On several nodes, a client with inQueue repeats its request with the same attempt, so the attempt must not end.
+  const keepsAttempt = ["granted", "queued"].includes(reply.status) || (reply.status === "held" && inQueue);
+  // A client that knows the attempt's id may retry with it.
+  const leftVotes = reply.status === "held" && reply.unsettled === true && !isNamed(c, body);
+  if (!keepsAttempt && (tries > 1 || leftVotes)) void cancelLater();
+
+  if (reply.status === "apart") return undefined;
+  if (reply.status === "ended") throw ended(name, isNamed(c, body));
+  if (reply.status === "queued") {
+    const holderName = nameInMetadata(body.metadata);
+    if (inQueue?.waitedMs === 0) record(c, { type: "queued", name, kind, mode, attempt, holderName });
+    const { place: position, freeInMs, heldForMs, serverNow: storeTime } = reply;
+    const queued = { position, hash: await attemptHash(attempt), freeInMs, heldForMs, storeTime };
+    return c.json({ queued } satisfies QueuedAnswer, 202);
+  }
+  if (reply.status !== "granted") throw busy(request, reply);
+
+  return {
+    rows: targets.map((target, i) => ({ name: target.name, fence: reply.fences[i] ?? 0 })),
+    claim: { attempt, owner: reply.owner },
+    remainingMs: reply.remainingMs,
+    storeTime: reply.serverNow,
+    contendedMs: inQueue?.waitedMs ?? 0,
+    before: stolenFrom.map((holder) => ({ ...holder, type: "broken", name, kind, reason: "stolen" })),
+  };
+}
+
+/** The store does not return whose leases a steal has ended, so this is the state just before. */
+async function readOtherHolders(c: ServiceContext, name: string, attempt: string) {
+  const own = await attemptHash(attempt);
+  return (await readHolders(c, name))
+    .filter(({ hash }) => hash !== own)
+    .map(({ hash: holder, fence, mode }) => ({
+      holder,
+      fence,
+      mode: mode === "shared" ? ("shared" as const) : ("exclusive" as const),
+    }));
+}

@@ -1,0 +1,89 @@
+import type { Claim } from "../../../sdk/core/commands/index.ts";
+import { HoldfastError, type LockTimeoutError } from "../../../sdk/core/index.ts";
+import type { LeaseBody } from "../../protocol/index.ts";
+import type { Recorded } from "../history/record.ts";
+import { held } from "../instance/errors.ts";
+import type { Problem } from "../problem.ts";
+import type { LockRequest, NotFree } from "./lock-request.ts";
+
+export interface Grant {
+  /** In the order of the request. */
+  readonly rows: readonly { readonly name: string; readonly fence: number }[];
+  readonly claim: Claim;
+  readonly remainingMs: number;
+  /** How long the service worked on the request before the store answered. */
+  readonly waitedMs?: number;
+  readonly storeTime?: number | undefined;
+}
+
+/** A new lease, before it is sent to the client. */
+export interface Granted extends Grant {
+  /** How long the request waited for its names; 0 if they were free. */
+  readonly contendedMs: number;
+  /** Events for other leases that the grant ended. */
+  readonly before?: readonly Recorded[];
+}
+
+export function leaseBody(grant: Grant & Pick<LeaseBody, "mode" | "ttlMs">): LeaseBody {
+  const { rows, claim, mode, ttlMs, remainingMs, waitedMs = 0, storeTime } = grant;
+  const fences = rows.map(({ fence }) => fence);
+  return {
+    name: rows[0]?.name ?? "",
+    ...(rows.length > 1 && { names: rows.map(({ name }) => name), fences }),
+    owner: claim.owner,
+    attemptId: claim.attempt,
+    fence: Math.max(...fences),
+    mode,
+    expiresAt: Math.floor(Date.now() + remainingMs),
+    remainingMs: Math.max(0, Math.floor(remainingMs)),
+    waitedMs,
+    ttlMs,
+    storeTime,
+  };
+}
+
+/**
+ * The response if the lock is not free and the request does not wait. On several nodes it contains the time of the next
+ * retry.
+ */
+export function busy(request: LockRequest, reply: NotFree & { readonly blocked: number }): Problem {
+  const { status, freeInMs, heldForMs, place, serverNow: storeTime, retryInMs, blocked } = reply;
+  const { name } = request.targets[blocked] ?? request.targets[0];
+  const lock = JSON.stringify(name);
+  const again = request.inQueue && retryInMs !== undefined && { retryInMs };
+  const others = { ...again, storeTime, ...blockedBy(request, name) };
+  const state = { freeInMs, heldForMs, position: 0 };
+  if (status === "full")
+    return held("queue-full", `${place} others are already waiting for ${lock}.`, state, others);
+  return held("held", `${lock} is not free; it was last granted ${heldForMs} ms ago.`, state, others);
+}
+
+export function tooLong(
+  request: LockRequest,
+  error: LockTimeoutError,
+  storeTime: number | undefined,
+): Problem {
+  const turnedAway =
+    request.maxWaiters !== undefined && error.position === 0 && error.waitedMs < request.body.waitMs;
+  const others = { storeTime, ...blockedBy(request, error.lock) };
+  return held(turnedAway ? "queue-full" : "held", error.message, error, others);
+}
+
+/** The index of the name that was not free, from 0. */
+function blockedBy({ body }: LockRequest, name: string) {
+  return "names" in body && { blocked: Math.max(0, body.names.indexOf(name)) };
+}
+
+/** If the client did not name the attempt, the service has repeated the request: the lease ended before the response. */
+export function ended(name: string, named: boolean): HoldfastError {
+  const lock = JSON.stringify(name);
+  if (!named)
+    return new HoldfastError(
+      "unavailable",
+      `the lease on ${lock} ended before the response arrived; retry, or use a longer ttlMs.`,
+    );
+  return new HoldfastError(
+    "attempt-ended",
+    `this attempt's lease on ${lock} has already ended; use a new attemptId.`,
+  );
+}

@@ -1,0 +1,93 @@
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { KEY, type RunningService, startService } from "./service.ts";
+
+// A lease that the service hands out is on the server for its whole TTL, although nothing further happens for that.
+
+let service: RunningService;
+beforeAll(async () => {
+  service = await startService({ history: {} });
+});
+afterAll(() => service[Symbol.asyncDispose]());
+
+const ttlMs = 600_000;
+const SOON = { timeout: 20_000 };
+
+async function request(path: string, body?: object) {
+  const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };
+  const init = body ? { method: "POST", headers, body: JSON.stringify(body) } : { headers };
+  return JSON.parse(await (await fetch(`${service.url}/v1/${path}`, init)).text());
+}
+
+/** Lets `wait` queue behind a holder, and returns its result after the handover. */
+async function afterWaiting<T>(
+  name: string,
+  wait: () => Promise<T>,
+  hold = () => service.beside.acquire(name),
+) {
+  const holder = await hold();
+  const waiting = wait();
+  await vi.waitFor(async () => expect((await service.beside.inspect(name)).waiting).toBe(1), SOON);
+  await holder.release();
+  return waiting;
+}
+
+async function expectWholeLease(name: string): Promise<void> {
+  const { holders } = await service.beside.inspect(name);
+  expect(holders).toHaveLength(1);
+  expect((holders[0]?.expiresAt ?? 0) - Date.now()).toBeGreaterThan(ttlMs - 30_000);
+}
+
+describe("a request that waits gets the whole TTL", () => {
+  it.each([
+    [{ kind: "mutex" }, (name: string) => service.beside.acquire(name)],
+    [{ kind: "read" }, (name: string) => service.beside.readWrite(name).write.acquire()],
+    [
+      { kind: "semaphore", permits: 1 },
+      (name: string) => service.beside.semaphore(name, { permits: 1 }).acquire(),
+    ],
+  ])("with %j, under the caller's owner token", async (kind, lock) => {
+    const name = service.name();
+    const owner = "the-callers-own-token";
+    const wait = () => request(`locks/${name}/acquire`, { ...kind, ttlMs, owner, waitMs: 25_000 });
+    const { lease } = await afterWaiting(name, wait, () => lock(name));
+    expect(lease).toMatchObject({ owner, remainingMs: expect.toSatisfy((ms) => ms > ttlMs - 30_000) });
+    await expectWholeLease(name);
+    expect(await request(`locks/${name}/release`, { owner })).toEqual({ outcome: "released" });
+  });
+
+  it("on each of several names", async () => {
+    const names = [service.name(), service.name()];
+    await afterWaiting(names[1] ?? "", () => request("leases/acquire", { names, ttlMs, waitMs: 25_000 }));
+    for (const name of names) await expectWholeLease(name);
+  });
+});
+
+describe("a client that waits", () => {
+  it("has the whole TTL when it gets the lease, even if its network then fails", async () => {
+    const name = service.name();
+    let isCut = false;
+    const { client } = service.client({
+      fetch: (...args) => (isCut ? Promise.reject(new TypeError("cut")) : fetch(...args)),
+    });
+    await afterWaiting(name, () => client.acquire(name, { ttlMs, waitMs: 60_000, renew: false }));
+    isCut = true;
+    await expectWholeLease(name);
+    isCut = false;
+  });
+
+  it.each([ttlMs, 10_000])(
+    "appears once in the history, with a TTL of %i and a claim window of 10 s",
+    async (ttlMs) => {
+      const name = service.name();
+      const { client } = service.client();
+      const lease = await afterWaiting(name, () =>
+        client.acquire(name, { ttlMs, claimMs: 10_000, waitMs: 60_000 }),
+      );
+      await lease.release();
+      const types = async () =>
+        (await request(`history?name=${name}`)).events.map(({ type }: { type: string }) => type);
+      await vi.waitFor(async () => expect(await types()).toContain("released"), SOON);
+      expect(await types()).toEqual(["queued", "acquired", "released"]);
+    },
+  );
+});
