@@ -2,7 +2,7 @@ import { abortedBy } from "../core/abort.ts";
 import { backgroundTimer } from "../core/clock.ts";
 import type { Subscribe } from "../core/commands/index.ts";
 import type { Clock } from "../core/index.ts";
-import { subscribeBy } from "../core/store/create-store.ts";
+import { subscribeBy } from "../core/store/subscribe.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
 import type { Attempts } from "./attempts.ts";
 import type { Session } from "./commands.ts";

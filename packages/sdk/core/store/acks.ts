@@ -1,8 +1,9 @@
 import { checkFlag, checkKnown, checkMs, checkWhole } from "../check.ts";
 import { HoldfastError, invalid, UnacknowledgedError } from "../errors.ts";
-import type { CommandReply, NextCommand, SendCommand, ServerTraits } from "./script-runner.ts";
+import type { CommandReply, NextCommand, SendCommand } from "./replies.ts";
 import { serverError } from "./server-error.ts";
 import type { RunOptions, Subscribe } from "./store.ts";
+import type { ServerTraits } from "./traits.ts";
 
 /** How many servers must have a write before its answer counts. */
 export interface AcksOptions {

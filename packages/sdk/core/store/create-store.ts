@@ -1,24 +1,17 @@
-import { onAbort } from "../abort.ts";
 import { checkKnown, checkMs } from "../check.ts";
 import { type Clock, checkClock, type Instant, instant, MAX_TIMER_MS, systemClock } from "../clock.ts";
-import { HoldfastError, withCaller } from "../errors.ts";
+import { withCaller } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
 import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
-import { parseRetryPolicy, type RetryPolicy, type TryFailure, withRetries } from "./retry.ts";
-import { type CommandReply, type NextCommand, runScript, type ServerTraits } from "./script-runner.ts";
+import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./replies.ts";
+import { parseRetryPolicy, type RetryPolicy, withRetries } from "./retry.ts";
+import { runScript } from "./script-runner.ts";
 import { outcomeOf, serverError } from "./server-error.ts";
 import { shareRequests } from "./share-requests.ts";
-import type { RunOptions, Store, Subscribe } from "./store.ts";
+import type { RunOptions, Store } from "./store.ts";
+import { type Listen, subscribeBy } from "./subscribe.ts";
 import { withTimeLimit } from "./time-limit.ts";
-
-/** What became of one command: the server's reply, or the reason why there is none. */
-export type SendOutcome = CommandReply | TryFailure;
-
-/** Sends commands in this order on one connection, and returns what became of each. See {@link Transport.send}. */
-export type SendCommands = (
-  commands: readonly (readonly string[])[],
-  signal: () => AbortSignal,
-) => Promise<readonly SendOutcome[]>;
+import type { ServerTraits } from "./traits.ts";
 
 /**
  * Sends commands to a server and returns its replies. `createStore` adds what all stores have in common: retries, time
@@ -170,46 +163,4 @@ export function parseTiming(maker: string, options: StoreTiming, acksOf: typeof 
   checkClock(clock);
   checkMs("timeoutMs", timeoutMs, 1, MAX_TIMER_MS);
   return { timeoutMs, retry: parseRetryPolicy(retry), acks: acksOf(acks, timeoutMs), clock };
-}
-
-export interface ListenEvents {
-  /** Call this when the server has confirmed the subscription, so that no message is missed from now on. */
-  ready(): void;
-  /** Call this for each message. */
-  heard(message: string): void;
-}
-
-/**
- * Listens to a channel until the signal aborts. The promise must settle as soon as messages may be missed, whether it
- * resolves or rejects.
- */
-export type Listen = (channel: string, events: ListenEvents, signal: AbortSignal) => Promise<unknown>;
-
-/** Creates the `subscribe` of a store. It fails if the server does not confirm the subscription within `timeoutMs`. */
-export function subscribeBy(clock: Clock, timeoutMs: number, listen: Listen): Subscribe {
-  return (channel, onMessage, signal) =>
-    new Promise((resolve, reject) => {
-      if (signal.aborted) return reject(signal.reason);
-      const controller = new AbortController();
-      let close = () => {};
-      const closed = new Promise<void>((done) => {
-        close = done;
-      });
-      const end = () => {
-        clock.clearTimeout(timer);
-        unsubscribe();
-        controller.abort();
-        close();
-        reject(new HoldfastError("unavailable", "the lock store did not accept the subscription."));
-      };
-      const timer = clock.setTimeout(end, timeoutMs);
-      const unsubscribe = onAbort(signal, end);
-      const ready = () => {
-        clock.clearTimeout(timer);
-        resolve({ closed });
-      };
-      // Call `listen` now, not in a microtask: the signal could abort before `listen` has added its listener. The async
-      // function turns a synchronous error into a rejection.
-      (async () => listen(channel, { ready, heard: onMessage }, controller.signal))().then(end, end);
-    });
 }

@@ -1,12 +1,8 @@
 import { type Clock, elapsedMs, type Instant, systemClock } from "../clock.ts";
 import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
+import type { CommandReply as AnyReply, NextCommand } from "./replies.ts";
 import type { TryFailure as Failure } from "./retry.ts";
-import {
-  type CommandReply as AnyReply,
-  type NextCommand,
-  runScript,
-  type ScriptServer,
-} from "./script-runner.ts";
+import { runScript, type ScriptServer } from "./script-runner.ts";
 import { retryOf } from "./server-error.ts";
 import type { Reply, RunOptions, Script, Subscribe } from "./store.ts";
 

@@ -4,19 +4,17 @@ export { type ErrorCode, HoldfastError } from "../errors.ts";
 export type { RetryReason, StoreNotice } from "../events.ts";
 export type { AcksOptions } from "./acks.ts";
 export { wrongClient } from "./adapters.ts";
-export type { Listen, ListenEvents, StoreTiming } from "./create-store.ts";
-export {
-  type Ask,
-  createStore,
-  type SendOutcome,
-  /** @deprecated Use `SendOutcome`. */
-  type SendOutcome as Heard,
-  scanBy,
-  type Transport,
-} from "./create-store.ts";
+export type { StoreTiming } from "./create-store.ts";
+export { type Ask, createStore, scanBy, type Transport } from "./create-store.ts";
 export { checkEncrypted } from "./credentials.ts";
 export { type Answer, exchange, retryAfterMs } from "./exchange.ts";
 export { fetchFailure, type Sent } from "./fetch-failure.ts";
+export type {
+  CommandReply,
+  SendOutcome,
+  /** @deprecated Use `SendOutcome`. */
+  SendOutcome as Heard,
+} from "./replies.ts";
 export { restListen, restReplies } from "./rest-protocol.ts";
 export {
   parseRetryPolicy,
@@ -25,9 +23,10 @@ export {
   type TryOutcome,
   withRetries,
 } from "./retry.ts";
-export type { CommandReply, ServerTraits } from "./script-runner.ts";
-export { traitsOf } from "./script-runner.ts";
 export { serverError } from "./server-error.ts";
 export type { Reply, RetryInfo, RunOptions, Store, Subscribe, Subscription } from "./store.ts";
 export { KEY_LOCKING, type Script } from "./store.ts";
+export type { Listen, ListenEvents } from "./subscribe.ts";
 export { within } from "./time-limit.ts";
+export type { ServerTraits } from "./traits.ts";
+export { traitsOf } from "./traits.ts";

@@ -1,4 +1,4 @@
-import type { SendOutcome } from "./create-store.ts";
+import type { SendOutcome } from "./replies.ts";
 
 const WORDS = /[\p{L}\p{N}_-]+/gu;
 const MAX_SHOWN_LENGTH = 200;

@@ -1,8 +1,8 @@
 import { perRequest } from "../request-scope.ts";
-import type { Listen } from "./create-store.ts";
 import { postRequest } from "./exchange.ts";
-import type { CommandReply } from "./script-runner.ts";
+import type { CommandReply } from "./replies.ts";
 import type { Reply } from "./store.ts";
+import type { Listen } from "./subscribe.ts";
 
 /** The most streams of a store at a time, each with its own connection. Further waiters poll. */
 const MAX_STREAMS = 500;

@@ -4,7 +4,6 @@ import { HoldfastError, invalid } from "../errors.ts";
 import {
   type ParsedTiming,
   parseStoreTiming,
-  type SendOutcome,
   type StoreTiming,
   scanBy,
   storeOver,
@@ -14,10 +13,11 @@ import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
 import { withoutToken } from "./redact.ts";
+import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
-import { traitsOf } from "./script-runner.ts";
 import { isQuotaError } from "./server-error.ts";
 import type { Store } from "./store.ts";
+import { traitsOf } from "./traits.ts";
 import { findCredentials, notConfigured, UPSTASH_VARIABLES } from "./variables.ts";
 
 export interface RestStoreOptions extends StoreTiming {

@@ -1,21 +1,10 @@
 import { atMost, type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import { withCaller } from "../errors.ts";
 import type { Acks } from "./acks.ts";
-import { UPSTASH } from "./credentials.ts";
+import type { NextCommand, Replies } from "./replies.ts";
 import { serverError } from "./server-error.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
-
-/** The answer to a command: its result, or the server's error line. */
-export type CommandReply = { readonly result: Reply } | { readonly error: string };
-
-/** The replies to a command and to the one that was sent right after it. */
-export type Replies = readonly [reply: CommandReply, next?: CommandReply | undefined];
-
-/** Returns the command to send right after another one, on the same connection, in a try of `limitMs`. */
-export type NextCommand = (limitMs: number) => readonly string[];
-
-/** Sends a command, and `next` right after it. Rejects if there is no answer. */
-export type SendCommand = (command: readonly string[], next?: NextCommand) => Promise<Replies>;
+import type { ServerTraits } from "./traits.ts";
 
 /** What running a script needs to know of its server. */
 export interface ScriptServer {
@@ -41,20 +30,6 @@ const REFUSES_KEY_LOCKING = /unexpected flag in script shebang|error compiling s
 
 /** How Upstash refuses a key that is not in KEYS, whether or not it shares a hash tag with one that is. */
 const REFUSES_KEY = /dynamic keys are not allowed/i;
-
-/** What is known about a server. Stores for the same server can share it. */
-export interface ServerTraits {
-  /** The server refuses the line {@link KEY_LOCKING}. */
-  refusesKeyLocking?: boolean;
-  /** @deprecated Use `refusesKeyLocking`. */
-  readonly plain?: boolean;
-  /** Digests of scripts that use keys which the server refuses under key locking. */
-  unlocked?: ReadonlySet<string>;
-  /** Digests of scripts that the server has run, and probably still has. */
-  loaded?: Set<string>;
-  /** The server runs all commands of a request on the same connection. */
-  joined?: boolean;
-}
 
 /** How long a call waits for another one to load a script, since that one may never be answered. */
 const MAX_LOAD_WAIT_MS = 1000;
@@ -159,19 +134,4 @@ function noteKeyLockingRefusal(traits: ServerTraits, script: Script, error: stri
   else if (REFUSES_KEY_LOCKING.test(error)) traits.refusesKeyLocking = true;
   else return false;
   return true;
-}
-
-const known = new Map<string, ServerTraits>();
-
-/**
- * What is known about the server at a URL, shared by all stores of this process that use the platform's `fetch`. If
- * each request creates its own store, as in a Worker, only the first one has to find out.
- *
- * @param url - Without credentials.
- */
-export function traitsOf(url: string): ServerTraits {
-  // On Upstash, WAIT covers the writes of all connections.
-  const traits = known.get(url) ?? { joined: UPSTASH.test(url) };
-  known.set(url, traits);
-  return traits;
 }

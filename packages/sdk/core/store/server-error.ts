@@ -5,10 +5,9 @@ import {
   type RefusalReason,
   UnacknowledgedError,
 } from "../errors.ts";
-import type { SendOutcome } from "./create-store.ts";
 import { redact } from "./redact.ts";
+import type { Replies, SendOutcome } from "./replies.ts";
 import type { TryOutcome } from "./retry.ts";
-import type { Replies } from "./script-runner.ts";
 
 /** What an error line of the server means. */
 interface Rule {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { HoldfastError } from "../errors.ts";
 import { type CountingClock, countingClock } from "../test-clock.ts";
-import type { SendOutcome } from "./create-store.ts";
+import type { SendOutcome } from "./replies.ts";
 import { shareRequests } from "./share-requests.ts";
 
 let clock: CountingClock;

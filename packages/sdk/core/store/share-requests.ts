@@ -2,7 +2,7 @@ import { onAbort } from "../abort.ts";
 import { backgroundTimer, type Clock } from "../clock.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
-import type { SendCommands, SendOutcome } from "./create-store.ts";
+import type { SendCommands, SendOutcome } from "./replies.ts";
 import { refusesAllCommands } from "./server-error.ts";
 
 /** The most requests of a store at a time. Each has its own connection, and a process has few file descriptors. */

@@ -1,0 +1,46 @@
+import { onAbort } from "../abort.ts";
+import type { Clock } from "../clock.ts";
+import { HoldfastError } from "../errors.ts";
+import type { Subscribe } from "./store.ts";
+
+export interface ListenEvents {
+  /** Call this when the server has confirmed the subscription, so that no message is missed from now on. */
+  ready(): void;
+  /** Call this for each message. */
+  heard(message: string): void;
+}
+
+/**
+ * Listens to a channel until the signal aborts. The promise must settle as soon as messages may be missed, whether it
+ * resolves or rejects.
+ */
+export type Listen = (channel: string, events: ListenEvents, signal: AbortSignal) => Promise<unknown>;
+
+/** Creates the `subscribe` of a store. It fails if the server does not confirm the subscription within `timeoutMs`. */
+export function subscribeBy(clock: Clock, timeoutMs: number, listen: Listen): Subscribe {
+  return (channel, onMessage, signal) =>
+    new Promise((resolve, reject) => {
+      if (signal.aborted) return reject(signal.reason);
+      const controller = new AbortController();
+      let close = () => {};
+      const closed = new Promise<void>((done) => {
+        close = done;
+      });
+      const end = () => {
+        clock.clearTimeout(timer);
+        unsubscribe();
+        controller.abort();
+        close();
+        reject(new HoldfastError("unavailable", "the lock store did not accept the subscription."));
+      };
+      const timer = clock.setTimeout(end, timeoutMs);
+      const unsubscribe = onAbort(signal, end);
+      const ready = () => {
+        clock.clearTimeout(timer);
+        resolve({ closed });
+      };
+      // Call `listen` now, not in a microtask: the signal could abort before `listen` has added its listener. The async
+      // function turns a synchronous error into a rejection.
+      (async () => listen(channel, { ready, heard: onMessage }, controller.signal))().then(end, end);
+    });
+}
