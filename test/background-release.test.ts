@@ -55,6 +55,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
     tryAcquire: (locks, name) => locks.tryAcquire(name),
     "acquire without waiting": (locks, name) => locks.acquire(name, { waitMs: 0 }),
     acquireAll: (locks, name) => locks.acquireAll([name, `${name}-too`], { waitMs: 0 }),
+    update: (locks, name) => locks.update(name, () => "value", { waitMs: 0 }),
     inspect: async (locks, name) => (await locks.inspect(name)).holders.length === 0,
   };
 

@@ -72,6 +72,15 @@ describe("a clustered database behind a single address", () => {
       expect(await held(locks, all)).toEqual([false, false, false]);
     });
 
+    test("updates a key, and says what a key in another slot than its lock needs", async () => {
+      const { locks } = await client();
+      expect(await locks.update(`${kind}-cart`, () => "full")).toBe("full");
+      await expect(locks.update(`{${kind}}:cart`, () => "full")).rejects.toMatchObject({
+        code: "invalid-argument",
+        message: expect.stringContaining("{ lock:"),
+      });
+    });
+
     test("lists names and jobs", async () => {
       const { store } = await client();
       const namespace = `one-${kind}`;

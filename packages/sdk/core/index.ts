@@ -28,6 +28,7 @@ export type { CountDownOptions, Latch, LatchOptions, LatchWaitOptions } from "./
 export type { Mutexes } from "./kinds/mutexes.ts";
 export type { ReadWriteLock } from "./kinds/read-write.ts";
 export type { Semaphore, Weight } from "./kinds/semaphore.ts";
+export type { UpdateFunction, UpdateOptions } from "./kinds/update.ts";
 export type { AdoptOptions } from "./lease/adopt.ts";
 export type { Lease, LeaseJSON } from "./lease/lease.ts";
 export type {

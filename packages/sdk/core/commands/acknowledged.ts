@@ -8,6 +8,12 @@ type Rule = (reply: Reply, args: readonly string[]) => boolean;
 
 export const granted: Rule = (reply) => first(reply) === "granted";
 
+/** The lock's reply is the first of a pair: see `work.ts`. */
+export const grantedWithWork: Rule = (reply) => Array.isArray(reply) && first(reply[0]) === "granted";
+
+/** Also for a repetition, whose first execution may not have reached the replicas. */
+export const written: Rule = (reply) => first(reply) === 1;
+
 /** The vote of a quorum's node. */
 export const voted: Rule = (reply) => Array.isArray(reply) && reply[1] === "granted";
 

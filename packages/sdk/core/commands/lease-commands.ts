@@ -1,17 +1,16 @@
 import type { Emit } from "../events.ts";
 import type { RunOptions, Store } from "../store/store.ts";
+import { type AcquireMode, encodeAcquire } from "./acquire-arguments.ts";
 import { isCommandStore } from "./connection.ts";
 import { type AcquireReply, decodeAcquire, decodeNumbers } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
 import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
 import { forSeveral, hasOneSlot, MAX_CHANGED_NAMES, perSlot, type SlotOf, slotsOf } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UNQUEUED } from "./target.ts";
+import { type ValueCommands, valueCommands } from "./value-commands.ts";
+import { workScripts } from "./work.ts";
 
-/**
- * How to acquire. `try` takes a free name if nobody waits for it, `wait` joins the queue. `barge` and `barge-try` do the
- * same, but take free capacity ahead of the queue. `barge-steal` also ends the current leases.
- */
-export type AcquireMode = "try" | "wait" | "barge" | "barge-try" | "barge-steal";
+export type { AcquireMode };
 
 /**
  * The commands that every kind of lock needs. Each can be executed any number of times for one call. They reject with a
@@ -65,6 +64,8 @@ export interface Leftover {
 export interface LeaseCommandsOfStore extends LeaseCommands {
   /** Cancels many attempts in one request. */
   readonly giveBack?: (leftovers: readonly Leftover[], options: RunOptions) => Promise<void>;
+  /** The commands of `update`, if the store keeps values. */
+  readonly values?: ValueCommands;
 }
 
 /** A script ends at most 250 expired leases (limits.lua). A call that does not wait sends up to this many. */
@@ -113,15 +114,11 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
 
   return {
     slotOf,
-    async acquire(target, claim, terms, acquireMode, maxWaiters, options) {
-      const { name, kind, capacity } = target;
-      const args = [kind, capacity, entryOf(target, claim, terms), acquireMode, maxWaiters];
-      // A call that waits for the lock also waits for a busy server.
-      const patienceMs = acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0;
+    async acquire(...request) {
+      const [{ name }] = request;
+      const { args, options } = encodeAcquire(store, namespace, ...request);
       for (let round = 1; ; round++) {
-        const reply = decodeAcquire(
-          await run(acquireScript, "acquire", [name], args, { ...options, patienceMs }),
-        );
+        const reply = decodeAcquire(await run(acquireScript, "acquire", [name], args, options));
         if (!hasExpiredLeasesLeft(reply) || round === MAX_EXPIRY_ROUNDS) return reply;
       }
     },
@@ -147,5 +144,6 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
       return giveBack(leftovers, options);
     },
     giveBack,
+    values: valueCommands(store, namespace, workScripts(store, namespace, emit, run)),
   };
 }

@@ -6,7 +6,7 @@ import { decodeKind, decodeWhole } from "./replies.ts";
 
 /**
  * Runs a script on the keys of names, reports retries and notices as events, and refuses names that are in use as
- * something else.
+ * something else. `moreKeys` follow the keys of the names.
  */
 export type ScriptCaller = (
   script: Script,
@@ -14,14 +14,13 @@ export type ScriptCaller = (
   names: readonly string[],
   args: readonly (string | number)[],
   options: RunOptions,
+  moreKeys?: readonly string[],
 ) => Promise<Reply>;
 
 export function scriptCaller(store: Store, namespace: string, emit: Emit): ScriptCaller {
   let muted = false;
-  return async (script, during, names, args, options) => {
-    const [only = ""] = names;
-    const keys =
-      names.length === 1 ? keysOf(namespace, only) : names.flatMap((name) => keysOf(namespace, name));
+  return async (script, during, names, args, options, moreKeys = []) => {
+    const keys = [...names.flatMap((name) => keysOf(namespace, name)), ...moreKeys];
     let reply: Reply;
     try {
       reply = await store.run(script, keys, args.map(String), reporting(options, emit, names, during));

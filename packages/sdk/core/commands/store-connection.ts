@@ -40,7 +40,7 @@ export function storeConnection(
   checkNamespace(namespace);
   if (onEvent !== undefined && typeof onEvent !== "function") throw invalid("onEvent must be a function.");
   // Omitted, since a service that changes claims must see the command of each attempt.
-  const { giveBack: _, ...commands } = lockCommands(store, namespace, emitter(onEvent));
+  const { giveBack: _, values: _values, ...commands } = lockCommands(store, namespace, emitter(onEvent));
   return {
     commands,
     subscribe: subscribeTo(store, namespace),

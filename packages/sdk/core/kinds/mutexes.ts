@@ -6,6 +6,7 @@ import {
   tryAcquireLock,
 } from "../client/calls.ts";
 import { type ClientContext, connectionOf, createContext, type LocksOptions } from "../client/context.ts";
+import { allowWork } from "../client/work.ts";
 import { leaseCommands } from "../commands/lease-commands.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
@@ -13,6 +14,7 @@ import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
 import type { AcquireOptions, RequestOptions, TryAcquireOptions } from "../lease/options.ts";
 import { checkName } from "../names.ts";
+import { type UpdateFunction, type UpdateOptions, update } from "./update.ts";
 
 /** Exclusive locks by name. Arguments are checked before any request is sent. */
 export interface Mutexes extends AsyncDisposable {
@@ -45,6 +47,20 @@ export interface Mutexes extends AsyncDisposable {
    */
   request<T>(name: string, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
   request<T>(name: string, options: RequestOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
+  /**
+   * Changes one Redis string under the lock of that name, in two round trips, and returns what it then holds. It is
+   * written only if the lease is still held, so `fn` needs no fencing token.
+   *
+   * @param key - 1 to 512 UTF-16 units, as it is in Redis: no namespace is added.
+   * @throws HoldfastError `unknown-outcome` if the key may have been written. After any other error it was not: those of
+   * `acquire` and of `fn`, LockLostError, `kind-mismatch` for another data type, and `invalid-argument` for a store that
+   * keeps no values.
+   * @example
+   * ```ts
+   * const balance = await locks.update("balance:42", (value) => String(Number(value) + 10));
+   * ```
+   */
+  update(key: string, fn: UpdateFunction, options?: UpdateOptions): Promise<string | null>;
   /**
    * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`, and
    * current leases are lost (`taken`). A lease whose JSON was taken is left to its adopter, and no longer renewed here. For
@@ -85,12 +101,14 @@ export function createMutexesFor(maker: string, options: LocksOptions): Mutexes 
 /** The exclusive locks of a client. */
 export function mutexes(context: ClientContext): Mutexes {
   const close = () => context.closing.close();
+  if ("values" in context.commands) allowWork({ close }, context);
   return disposable<Omit<Mutexes, typeof Symbol.asyncDispose>>(
     {
       acquire: (name, given) => acquireLock(context, mutexTarget(name), given),
       tryAcquire: (name, given) => tryAcquireLock(context, mutexTarget(name), given),
       request: <T>(name: string, ...args: RequestArguments<RequestOptions, T>) =>
         requestLock(context, mutexTarget(name), args, "request(name, options, fn)"),
+      update: (key, fn, given) => update(context, key, fn, given),
       close,
     },
     // What could not be released expires.

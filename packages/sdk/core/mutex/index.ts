@@ -11,6 +11,7 @@ export {
 } from "../errors.ts";
 export type { EventListener, LockEvent, NodeVote, RetryReason, StoreNotice } from "../events.ts";
 export { createMutexes, type Mutexes } from "../kinds/mutexes.ts";
+export type { UpdateFunction, UpdateOptions } from "../kinds/update.ts";
 export type { Lease, LeaseJSON } from "../lease/lease.ts";
 export type {
   AcquireOptions,

@@ -1,0 +1,68 @@
+import type { Emit } from "../events.ts";
+import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
+import { type AcquireArguments, encodeAcquire } from "./acquire-arguments.ts";
+import { type AcquireReply, decodeAcquire, decodeFlag, list } from "./replies.ts";
+import { checkReadable, type ScriptCaller, scriptCaller } from "./script-caller.ts";
+import type { Claim } from "./target.ts";
+
+export type { AcquireArguments };
+
+export type ReleaseArguments = [
+  lease: { readonly name: string; readonly fence: number },
+  claim: Claim,
+  options: RunOptions,
+];
+
+/** The reply to an acquire with work. `skipped`: the work had its answer without the lock. */
+export interface AcquiredWith<T> {
+  readonly lock: AcquireReply | "skipped";
+  readonly work: T;
+}
+
+/** The reply to a release with work. */
+export interface ReleasedWith<T> {
+  readonly wasHeld: boolean;
+  readonly work: T;
+}
+
+/**
+ * Work that travels with a grant or a release, and so costs no round trip of its own. Its script calls the lock's own
+ * acquire or release, and replies with a pair: the lock's reply and its own.
+ */
+export interface Work {
+  readonly script: Script;
+  /** They follow the keys of the lock, and must be in the same cluster slot. */
+  readonly keys: readonly string[];
+  /** They follow the arguments of `acquire.lua`, or those of `release.lua` for one lease. */
+  readonly args: readonly (string | number)[];
+}
+
+export interface WorkScripts {
+  acquire(work: Work, ...acquire: AcquireArguments): Promise<AcquiredWith<Reply>>;
+  release(work: Work, ...release: ReleaseArguments): Promise<ReleasedWith<Reply>>;
+}
+
+/** Runs scripts with work on the locks of a namespace. `client/work.ts` takes and releases leases with them. */
+export function workScripts(
+  store: Store,
+  namespace: string,
+  emit: Emit,
+  run: ScriptCaller = scriptCaller(store, namespace, emit),
+): WorkScripts {
+  return {
+    async acquire({ script, keys, args }, ...acquire) {
+      const [{ name }] = acquire;
+      const own = encodeAcquire(store, namespace, ...acquire);
+      const reply = await run(script, "acquire", [name], [...own.args, ...args], own.options, keys);
+      const [ofLock = null, work = null] = list(reply);
+      const lock = list(ofLock);
+      checkReadable(name, lock);
+      return { lock: lock[0] === "skipped" ? "skipped" : decodeAcquire(lock), work };
+    },
+    async release({ script, keys, args }, { name, fence }, { attempt, owner }, options) {
+      const reply = await run(script, "release", [name], [attempt, owner, fence, ...args], options, keys);
+      const [released = null, work = null] = list(reply);
+      return { wasHeld: decodeFlag(released), work };
+    },
+  };
+}

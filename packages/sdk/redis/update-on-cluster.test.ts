@@ -1,0 +1,38 @@
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { type RedisCluster, realRedis, startRedisCluster } from "../../dev/testing/node/index.ts";
+import { createLocks } from "../core/index.ts";
+import { clusterStores, testClients } from "./test-clients.ts";
+
+const clients = testClients();
+let cluster: RedisCluster;
+if (realRedis()) {
+  beforeAll(async () => {
+    cluster = await startRedisCluster({ masters: 3 });
+  });
+  afterAll(() => cluster?.stop());
+}
+
+const increment = (value: string | null) => String(Number(value) + 1);
+
+describe.each(Object.entries(clusterStores(clients)))("update over %s on a cluster", (kind, make) => {
+  if (!realRedis()) return;
+  const another = async () => createLocks({ store: await make(cluster) });
+  const prefix = kind.replaceAll(/\W/g, "-");
+
+  test("loses no change of keys on any master", async () => {
+    const all = await Promise.all([another(), another(), another()]);
+    const keys = Array.from({ length: 12 }, (_, i) => `${prefix}:cart:${i}`);
+    await Promise.all(all.flatMap((locks) => keys.map((key) => locks.update(key, increment))));
+    expect(await Promise.all(keys.map((key) => all[0].update(key, () => {})))).toEqual(keys.map(() => "3"));
+  });
+
+  test("a key with a hash tag needs the lock of that tag, and the error says so", async () => {
+    const locks = await another();
+    const key = `{${prefix}}:items`;
+    await expect(locks.update(key, increment)).rejects.toMatchObject({
+      code: "invalid-argument",
+      message: expect.stringContaining("{ lock:"),
+    });
+    expect(await locks.update(key, increment, { lock: prefix })).toBe("1");
+  });
+});

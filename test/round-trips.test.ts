@@ -1,0 +1,68 @@
+import { describe, expect, inject, it } from "vitest";
+import { type Client, onEveryEngine } from "./support/fixture.ts";
+
+// Under virtual time, a duration is a count of round trips. `npm run bench` measures the same in real time.
+
+const RTT_MS = 50;
+const increment = (value: string | null) => String(Number(value) + 1);
+
+onEveryEngine("round trips", (fixture) => {
+  /** Runs the calls at once, each with a new client. Returns the cost of one. */
+  async function measure(count: number, call: (client: Client, name: string) => Promise<unknown>) {
+    await call(fixture.client(), fixture.name());
+    const clients = Array.from({ length: count }, () => fixture.client());
+    // These tests run on a server without key locking, which a client has to find out.
+    for (const client of clients) await call(client, fixture.name());
+    for (const { locks } of clients) await locks.inspect(fixture.name());
+    for (const { network } of clients) network.clear();
+    // The virtual gateway adds a millisecond.
+    fixture.gateway.faults.latency({ requestMs: RTT_MS / 2 - 1, replyMs: RTT_MS / 2 });
+    const name = fixture.name();
+    const started = performance.now();
+    await Promise.all(clients.map((client) => call(client, name)));
+    const roundTrips = (performance.now() - started) / RTT_MS / count;
+    await Promise.all(clients.map(({ locks }) => locks.close()));
+    const requests = clients.reduce((sum, { network }) => sum + network.requests.length, 0) / count;
+    return { roundTrips, requests };
+  }
+
+  describe.runIf(inject("time") === "virtual")("until the answer", () => {
+    it.each([
+      ["await", 2],
+      ["background", 1],
+    ] as const)("a free lock with release: %s takes %i", async (release, expected) => {
+      const cost = await measure(1, ({ locks }, name) => locks.request(name, { release }, () => {}));
+      expect(cost).toEqual({ roundTrips: expect.closeTo(expected, 1), requests: 2 });
+    });
+
+    it("an update takes 2", async () => {
+      const cost = await measure(1, ({ locks }, key) => locks.update(key, increment));
+      expect(cost).toEqual({ roundTrips: expect.closeTo(2, 1), requests: 2 });
+    });
+
+    it("an update that leaves the value takes 1, with the release in the background", async () => {
+      const cost = await measure(1, ({ locks }, key) =>
+        locks.update(key, () => {}, { release: "background" }),
+      );
+      expect(cost).toEqual({ roundTrips: expect.closeTo(1, 1), requests: 2 });
+    });
+
+    it.each([30_000, 1000])("each of 20 updates at once takes 2.3 (ttlMs: %i)", async (ttlMs) => {
+      const cost = await measure(20, ({ locks }, key) => locks.update(key, increment, { ttlMs }));
+      expect(cost.roundTrips).toBeLessThanOrEqual(2.3);
+      expect(cost.requests).toBeLessThanOrEqual(4.5);
+    });
+
+    it.each([
+      [30_000, 2.3, 4.1],
+      [2000, 1.3, 3.1],
+    ])(
+      "each of 20 grants of %i ms takes at most %f, and %f requests",
+      async (ttlMs, roundTrips, requests) => {
+        const cost = await measure(20, ({ locks }, name) => locks.request(name, { ttlMs }, () => {}));
+        expect(cost.roundTrips).toBeLessThanOrEqual(roundTrips);
+        expect(cost.requests).toBeLessThanOrEqual(requests);
+      },
+    );
+  });
+});

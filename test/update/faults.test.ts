@@ -1,0 +1,212 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it, vi } from "vitest";
+import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
+import type { Lease } from "../../packages/sdk/core/index.ts";
+import { type Client, onEveryEngine } from "../support/fixture.ts";
+
+const increment = (value: string | null) => String(Number(value) + 1);
+const isWrite = (commands: readonly (readonly string[])[]) => commands.flat().includes("mine");
+const ALWAYS = Number.POSITIVE_INFINITY;
+const UNKNOWN = { code: "unknown-outcome", message: expect.stringContaining("may or may not") };
+
+onEveryEngine("update under faults", (fixture) => {
+  const read = (key: string) => fixture.gateway.command("GET", key);
+  const successor = (key: string) => fixture.client().locks.update(key, () => "theirs");
+
+  /** A client whose server has the scripts of `update`. */
+  async function client(fetch?: typeof globalThis.fetch): Promise<Client> {
+    const warm = fixture.client(fetch && { fetch });
+    await warm.locks.update(fixture.name(), increment);
+    warm.network.clear();
+    return warm;
+  }
+
+  /** A network that executes the first write, does something else, and then loses its reply. */
+  function losingReply(meanwhile: () => Promise<unknown>): typeof fetch {
+    let isLost = false;
+    return async (url, init) => {
+      const response = await fetch(url, init);
+      if (isLost || !String(init?.body).includes('"mine"')) return response;
+      isLost = true;
+      await meanwhile();
+      throw new TypeError("fetch failed");
+    };
+  }
+
+  describe("a lease that is not held writes nothing", () => {
+    it("after a forced release that the holder has not noticed", async () => {
+      const key = fixture.name();
+      const late = (await client()).locks.update(key, async () => {
+        await fixture.client().locks.forceRelease(key);
+        await successor(key);
+        return "mine";
+      });
+      await expect(late).rejects.toMatchObject({ code: "lost", reason: "taken", lock: key });
+      expect(await read(key)).toBe("theirs");
+    });
+
+    it("after the database has lost the lock", async () => {
+      const key = fixture.name();
+      const late = (await client()).locks.update(key, async () => {
+        await fixture.gateway.command("DEL", `holdfast:{${key}}`);
+        return "mine";
+      });
+      await expect(late).rejects.toMatchObject({ code: "lost" });
+      expect(await read(key)).toBeNull();
+    });
+
+    it("after it has expired during the function", async () => {
+      const key = fixture.name();
+      const late = (await client()).locks.update(key, () => sleep(600, "mine"), { ttlMs: 500, renew: false });
+      await expect(late).rejects.toMatchObject({ code: "lost", reason: "expired" });
+      expect(await read(key)).toBeNull();
+    });
+
+    it("after it has expired while the write was on its way, however often that arrives", async () => {
+      const key = fixture.name();
+      const { locks, network } = await client();
+      network.fail({ action: "delay-request", delayMs: 700, when: isWrite });
+      network.fail({ action: "duplicate", when: isWrite });
+      const late = locks.update(key, () => "mine", { ttlMs: 500, renew: false });
+      await expect(late).rejects.toMatchObject({ code: "lost", reason: "expired" });
+      expect(await read(key)).toBeNull();
+    });
+
+    it("after the function has released it", async () => {
+      const key = fixture.name();
+      const release = (_: unknown, lease: Lease) => lease.release().then(() => "mine");
+      await expect((await client()).locks.update(key, release)).rejects.toMatchObject({
+        code: "invalid-argument",
+      });
+      expect(await read(key)).toBeNull();
+    });
+  });
+
+  describe("P3 a repeated request does not write over a successor", () => {
+    it("when a lost reply is retried", async () => {
+      const key = fixture.name();
+      const { locks } = await client(losingReply(() => successor(key)));
+      expect(await locks.update(key, () => "mine")).toBe("mine");
+      expect(await read(key)).toBe("theirs");
+    });
+
+    it("when the network delivers both requests again later", async () => {
+      const key = fixture.name();
+      const { locks, network } = await client();
+      await locks.update(key, () => "mine");
+      await successor(key);
+      expect(network.requests).toHaveLength(2);
+      for (const request of network.requests as RecordedRequest[]) await fixture.deliver(request);
+      expect(await read(key)).toBe("theirs");
+    });
+  });
+
+  describe("an unknown outcome is reported as unknown", () => {
+    it.each([
+      ["drop-reply", "mine"],
+      ["drop-request", null],
+    ] as const)("without any answer (%s), and the lock is released", async (action, value) => {
+      const key = fixture.name();
+      const { locks, network } = await client();
+      network.fail({ action, times: ALWAYS, when: isWrite });
+      await expect(locks.update(key, () => "mine")).rejects.toMatchObject({ ...UNKNOWN, lock: key });
+      expect(await read(key)).toBe(value);
+      await vi.waitFor(async () => expect((await locks.inspect(key)).holders).toEqual([]));
+    });
+
+    it("when the lock has forgotten the lease before the retry arrives", async () => {
+      const key = fixture.name();
+      const others = async () => {
+        const { locks } = fixture.client();
+        for (let i = 0; i < 16; i++) await locks.update(key, () => "theirs");
+      };
+      const { locks } = await client(losingReply(others));
+      await expect(locks.update(key, () => "mine")).rejects.toMatchObject(UNKNOWN);
+      expect(await read(key)).toBe("theirs");
+    });
+
+    it("when an adopter has released the lease, which looks like an earlier write", async () => {
+      const key = fixture.name();
+      const handedOver = (await client()).locks.update(key, async (_, lease) => {
+        await fixture.client().locks.adopt(lease.toJSON()).release();
+        return "mine";
+      });
+      await expect(handedOver).rejects.toMatchObject(UNKNOWN);
+      expect(await read(key)).toBeNull();
+    });
+
+    it("when the release of close() has overtaken the write", async () => {
+      const key = fixture.name();
+      const { locks, network } = await client();
+      network.fail({ action: "delay-request", delayMs: 500, when: isWrite });
+      const failed = expect(locks.update(key, () => "mine")).rejects.toMatchObject(UNKNOWN);
+      await vi.waitFor(() => expect(network.requests).toHaveLength(2), { interval: 1 });
+      await Promise.all([locks.close(), failed]);
+      expect(await read(key)).toBeNull();
+    });
+
+    it("but a refusal of the only try is passed on", async () => {
+      const { locks, network } = await client();
+      network.fail({ action: "status", status: 413, when: isWrite });
+      await expect(locks.update(fixture.name(), () => "mine")).rejects.toMatchObject({ reason: "too-large" });
+    });
+  });
+
+  describe("P13 stopped after each of its commands", () => {
+    /** Runs the scene with a script that is stopped after 0, 1, 2 … commands. Returns the number of those points. */
+    async function atEveryPoint(scene: (key: string, stop: (mark: string) => void) => Promise<void>) {
+      const { faults } = fixture.gateway;
+      for (let afterCalls = 0; ; afterCalls++) {
+        await scene(fixture.name(), (mark) =>
+          faults.inject({
+            action: "stop-script",
+            afterCalls,
+            when: ({ commands }) => commands.flat().some((part) => part.includes(mark)),
+          }),
+        );
+        if (!faults.lastScript?.stopped) return afterCalls;
+      }
+    }
+
+    it("the acquire still reads the value", async () => {
+      const { locks } = await client();
+      const points = await atEveryPoint(async (key, stop) => {
+        await fixture.gateway.command("SET", key, "1");
+        stop(key);
+        expect(await locks.update(key, increment)).toBe("2");
+      });
+      expect(points).toBeGreaterThanOrEqual(4);
+    });
+
+    it("the write happens once, and a waiter reads it", async () => {
+      const { locks } = await client();
+      const points = await atEveryPoint(async (key, stop) => {
+        let waiter: Promise<unknown> | undefined;
+        await locks.update(key, async () => {
+          waiter = fixture.client().locks.update(key, (value) => `${value}, then theirs`);
+          await vi.waitFor(async () => expect((await locks.inspect(key)).waiting).toBe(1));
+          stop("mine");
+          return "mine";
+        });
+        await waiter;
+        expect(await read(key)).toBe("mine, then theirs");
+      });
+      expect(points).toBeGreaterThanOrEqual(5);
+    });
+
+    it("a write whose lease is broken before the retry is never reported as not written", async () => {
+      const values = new Set<unknown>();
+      await atEveryPoint(async (key, stop) => {
+        const { locks } = await client(async (url, init) => {
+          const response = await fetch(url, init);
+          if (response.status !== 200) await fixture.client().locks.forceRelease(key);
+          return response;
+        });
+        stop("mine");
+        const outcome = await locks.update(key, () => "mine").catch((error) => error.code);
+        values.add(`${outcome}: ${await read(key)}`);
+      });
+      expect([...values]).toEqual(["unknown-outcome: null", "unknown-outcome: mine", "mine: mine"]);
+    });
+  });
+});

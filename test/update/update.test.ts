@@ -1,0 +1,158 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it, vi } from "vitest";
+import { createLocks, quorumStore, restStore } from "../../packages/sdk/core/index.ts";
+import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+
+const increment = (value: string | null) => String(Number(value) + 1);
+
+onEveryEngine("update", (fixture) => {
+  const redis = (...args: (string | number)[]) => fixture.gateway.command(...args);
+  const isFree = async (name: string) => (await fixture.client().locks.inspect(name)).holders.length === 0;
+
+  describe("changes one string", () => {
+    it("creates, changes and deletes it, and returns what it holds afterwards", async () => {
+      const { locks } = fixture.client();
+      const key = fixture.name();
+      const seen: (string | null)[] = [];
+      for (const next of ["a", "", '{"é":"😀"}', null]) {
+        const change = (value: string | null) => {
+          seen.push(value);
+          return next;
+        };
+        expect(await locks.update(key, change)).toBe(next);
+        expect(await redis("GET", key)).toBe(next);
+      }
+      expect(seen).toEqual([null, "a", "", '{"é":"😀"}']);
+    });
+
+    it("leaves it if the function returns undefined", async () => {
+      const key = fixture.name();
+      await redis("SET", key, "kept");
+      expect(await fixture.client().locks.update(key, () => {}, { valueTtlMs: 1000 })).toBe("kept");
+      expect([await redis("GET", key), await redis("PTTL", key)]).toEqual(["kept", -1]);
+      expect(await isFree(key)).toBe(true);
+    });
+
+    it("writes nothing and releases the lock if the function throws", async () => {
+      const key = fixture.name();
+      const failure = new Error("no funds");
+      await expect(fixture.client().locks.update(key, () => Promise.reject(failure))).rejects.toBe(failure);
+      expect(await redis("GET", key)).toBeNull();
+      expect(await isFree(key)).toBe(true);
+    });
+
+    it("is part of holdfast/mutex", async () => {
+      const locks = createMutexes({ store: restStore({ url: fixture.gateway.url, token: TOKEN }) });
+      expect(await locks.update(fixture.name(), increment)).toBe("1");
+    });
+  });
+
+  describe("holds the lock of the key", () => {
+    it("waits for a holder of that name, and reads what it wrote", async () => {
+      const key = fixture.name();
+      const holder = await fixture.client().locks.acquire(key);
+      const { locks, events } = fixture.client();
+      const updated = locks.update(key, increment);
+      await vi.waitFor(() => expect(events).toContainEqual(expect.objectContaining({ type: "contended" })));
+      await redis("SET", key, "41");
+      await holder.release();
+      expect(await updated).toBe("42");
+    });
+
+    it("or the one that the option lock names", async () => {
+      const [key, lock] = [fixture.name(), fixture.name()];
+      const named = await fixture.client().locks.update(key, (_, lease) => lease.name, { lock });
+      expect([named, await redis("GET", key)]).toEqual([lock, lock]);
+    });
+
+    it.each([30_000, 1000])("loses none of 20 concurrent changes, with leases of %i ms", async (ttlMs) => {
+      const key = fixture.name();
+      const changes = Array.from({ length: 20 }, () =>
+        fixture.client().locks.update(key, increment, { ttlMs }),
+      );
+      expect(new Set(await Promise.all(changes)).size).toBe(20);
+      expect(await redis("GET", key)).toBe("20");
+    });
+
+    it("renews the lease while the function runs", async () => {
+      const slow = () => sleep(1500, "done");
+      expect(await fixture.client().locks.update(fixture.name(), slow, { ttlMs: 900 })).toBe("done");
+    });
+  });
+
+  describe("the TTL of the value", () => {
+    it.each([
+      ["stays", {}, 50_000, 60_000],
+      ["is replaced by valueTtlMs", { valueTtlMs: 5000 }, 1, 5000],
+    ])("%s", async (_, options, min, max) => {
+      const key = fixture.name();
+      await redis("SET", key, "1", "PX", 60_000);
+      await fixture.client().locks.update(key, increment, options);
+      expect(await redis("GET", key)).toBe("2");
+      expect(await redis("PTTL", key)).toSatisfy((ms: number) => ms >= min && ms <= max);
+    });
+
+    it("ends the value also if it is over while the function runs", async () => {
+      const key = fixture.name();
+      await redis("SET", key, "1", "PX", 60_000);
+      await fixture.client().locks.update(key, async (value) => {
+        await redis("PEXPIRE", key, 0);
+        return increment(value);
+      });
+      expect(await redis("EXISTS", key)).toBe(0);
+    });
+  });
+
+  describe("refuses", () => {
+    it("a key of another type, and releases the lock", async () => {
+      const key = fixture.name();
+      await redis("HSET", key, "field", "1");
+      const change = vi.fn(increment);
+      await expect(fixture.client().locks.update(key, change)).rejects.toMatchObject({
+        code: "kind-mismatch",
+        lock: key,
+      });
+      expect(change).not.toHaveBeenCalled();
+      expect(await isFree(key)).toBe(true);
+    });
+
+    it.each([42, { total: 1 }, "\ud83d"])("the result %j, and releases the lock", async (result) => {
+      const key = fixture.name();
+      await expect(fixture.client().locks.update(key, () => result as string)).rejects.toMatchObject({
+        code: "invalid-argument",
+        message: expect.stringContaining("nothing was written"),
+      });
+      expect([await redis("GET", key), await isFree(key)]).toEqual([null, true]);
+    });
+
+    it.each([
+      ["an empty key", ["", increment], "needs a key"],
+      ["a lone surrogate", ["\ud83d", increment], "needs a key"],
+      ["a key of a lock", ["holdfast:{a}", increment], "belong to Holdfast"],
+      ["options before the function", ["key", {}, increment], "update(key, fn, options)"],
+      ["a misspelt option", ["key", increment, { valueTtl: 1 }], "valueTtlMs"],
+      ["a TTL of 0", ["key", increment, { valueTtlMs: 0 }], "valueTtlMs"],
+      ["an attemptId", ["key", increment, { attemptId: "shared-attempt" }], "attemptId"],
+    ])("P12 %s before any request", async (_, args, text) => {
+      const { locks, network } = fixture.client();
+      await expect(locks.update(...(args as Parameters<typeof locks.update>))).rejects.toMatchObject({
+        code: "invalid-argument",
+        message: expect.stringContaining(text),
+      });
+      expect(network.requests).toEqual([]);
+    });
+
+    it("a quorum, which keeps no values", async () => {
+      const fetch = vi.fn();
+      const nodes = [1, 2, 3].map((n) => restStore({ url: `http://127.0.0.1:${n}`, token: TOKEN, fetch }));
+      await expect(createLocks({ store: quorumStore(nodes) }).update("key", increment)).rejects.toMatchObject(
+        {
+          code: "invalid-argument",
+          message: expect.stringContaining("one database"),
+        },
+      );
+      expect(fetch).not.toHaveBeenCalled();
+    });
+  });
+});
