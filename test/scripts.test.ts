@@ -46,6 +46,22 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
     last: [["granted", 1, 1, "owner", 1]],
     not: [...busy, ["ended"], ["kind", "semaphore", 2]],
   },
+  {
+    name: "acquire-and-read",
+    last: [[["granted", 1, 1, "owner", 1], ["missing"]]],
+    not: [...busy.map((reply) => [reply, []]), ["kind", "semaphore", 2]],
+  },
+  {
+    name: "write-and-release",
+    last: [
+      [1, "written"],
+      [1, "repeated"],
+    ],
+    not: [
+      [0, "lost"],
+      ["newer", 1],
+    ],
+  },
   { name: "acquire-all", last: [["granted", 1, "owner", 1, 1, 1]], not: busy },
   { name: "extend", last: [[1], [0, 5]], not: [[0, 0], []] },
   { name: "convert", last: [["converted", 1, 1]], not: [["refused"], ["lost"]] },
@@ -63,6 +79,7 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
     ],
   },
   { name: "write-back", last: [1], not: [0] },
+  { name: "forget", last: [["forgotten", 1]], not: [["running", 1]] },
   { name: "begin", last: [["began", 1, 1, ""]], not: [["running", 1, 1]] },
   { name: "finish", args: "1 1 succeeded", last: [["recorded", 1]], not: [["stale", 1]] },
   { name: "finish", args: "1 1 failed", last: [["recorded", 1]] },

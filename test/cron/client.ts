@@ -39,7 +39,9 @@ function running(script: Script): NonNullable<FetchFault["when"]> {
     );
 }
 
-export const BEGIN: NonNullable<FetchFault["when"]> = running(beginScript);
+/** Matches the `begin` that starts an attempt: its first argument, the fencing token, is not 0. */
+export const BEGIN: NonNullable<FetchFault["when"]> = (commands, count) =>
+  running(beginScript)(commands, count) && commands.some((words) => words[3 + Number(words[2])] !== "0");
 export const FINISH: NonNullable<FetchFault["when"]> = running(finishScript);
 
 /** A function for a run that fails. */

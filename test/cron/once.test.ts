@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
-import type { OnceOptions } from "../../packages/sdk/cron/index.ts";
+import type { OnceOptions, OnceRun } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
-import { cronClient } from "./client.ts";
+import { cronClient, fails } from "./client.ts";
 
 onEveryEngine("once", (f) => {
   it("runs the first call, and returns its result to concurrent and later ones", async () => {
@@ -52,59 +52,109 @@ onEveryEngine("once", (f) => {
     expect(await once(key, ({ attempt }) => attempt)).toMatchObject({ outcome: "ran", result: 3 });
   });
 
-  describe("a result", () => {
-    const cyclic: { self?: unknown } = {};
-    cyclic.self = cyclic;
-    it.each([
-      ["too long", "x".repeat(8191), /8193 characters of JSON, of at most 8192/],
-      ["no JSON", cyclic, /not a JSON value/],
-      ["a function", () => 1, /not a JSON value/],
-      ["a Response", new Response('{"id":"ch_1"}'), /the Response in it: return only the values/],
-      ["a library's Response", new (class NodeResponse extends Response {})(), /the Response in it/],
-      ["a Map", { charges: new Map([["id", "ch_1"]]) }, /the Map in it/],
-      ["a Set", [new Set(["ch_1"])], /the Set in it/],
-      ["an Error", Object.assign(new TypeError("declined"), { code: "card" }), /the TypeError in it/],
-      ["bytes", new Uint8Array(2), /the Uint8Array in it/],
-    ])("that is %s is refused, and the function does not run again", async (_, result, text) => {
+  it("accepts another fingerprint after a failure, and is then tied to that one", async () => {
+    const key = f.name();
+    const { once } = cronClient(f);
+    await expect(once(key, fails("declined"), { fingerprint: "card-1" })).rejects.toThrow("declined");
+    expect(await once(key, () => "paid", { fingerprint: "card-2" })).toMatchObject({ outcome: "ran" });
+    await expect(once(key, () => 1, { fingerprint: "card-1" })).rejects.toMatchObject({
+      code: "kind-mismatch",
+    });
+  });
+
+  it("a waiting call runs after a crash, and learns that an attempt was interrupted", async () => {
+    const key = f.name();
+    const crashing = cronClient(f);
+    const began = gate();
+    const hang = ({ interrupted }: OnceRun) => {
+      expect(interrupted).toBe(false);
+      crashing.crash();
+      began.open();
+      return new Promise(() => {});
+    };
+    crashing.once(key, hang, { ttlMs: 500, graceMs: 0 }).catch(() => {});
+    await began.opened;
+    const { result } = await cronClient(f).once(key, ({ attempt, interrupted }) => ({
+      attempt,
+      interrupted,
+    }));
+    expect(result).toEqual({ attempt: 2, interrupted: true });
+  });
+
+  it("a start whose replies are all lost does not count as an attempt", async () => {
+    const key = f.name();
+    const work: Promise<unknown>[] = [];
+    const { once, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
+    await once(f.name(), () => "loads the scripts");
+    network.fail({ action: "status", afterExecuting: true, times: 4 });
+    await expect(once(key, () => expect.unreachable())).rejects.toMatchObject({ code: "unavailable" });
+    await Promise.all(work);
+    const { result } = await once(key, ({ attempt, interrupted }) => ({ attempt, interrupted }));
+    expect(result).toEqual({ attempt: 1, interrupted: false });
+  });
+
+  describe("while the function fails", () => {
+    async function fiveCalls(optionsOf: (i: number) => OnceOptions) {
       const key = f.name();
-      const { once } = cronClient(f);
-      const fn = vi.fn(() => result);
-      await expect(once(key, fn)).rejects.toMatchObject({
-        code: "invalid-argument",
-        message: expect.stringMatching(text),
+      const origin = vi.fn(async () => {
+        await new Promise((resolve) => setTimeout(resolve, 300));
+        throw new TypeError("origin down");
       });
-      await expect(once(key, fn)).rejects.toMatchObject({ code: "invalid-argument" });
-      expect(fn).toHaveBeenCalledOnce();
+      const call = (i: number) => cronClient(f).once(key, origin, optionsOf(i)).catch(String);
+      const errors = await Promise.all([0, 1, 2, 3, 4].map(call));
+      expect(errors).toEqual(Array(5).fill("TypeError: origin down"));
+      return origin.mock.calls.length;
+    }
+
+    it("each waiting call tries in turn", async () => {
+      expect(await fiveCalls(() => ({}))).toBe(5);
     });
 
-    it("can be an instance of a class, or a Date, which becomes its ISO time", async () => {
-      class Charge {
-        readonly id = "ch_1";
-        readonly at = new Date(0);
-      }
-      const key = f.name();
-      const { once } = cronClient(f);
-      await once(key, () => new Charge());
-      const { result } = await once(key, () => "again");
-      expect(result).toEqual({ id: "ch_1", at: "1970-01-01T00:00:00.000Z" });
+    it("calls with shareFailure get the failure instead", async () => {
+      expect(await fiveCalls(() => ({ shareFailure: true }))).toBe(1);
     });
 
-    it.each([["x".repeat(8190)], [null], [""], [0], [["ü", "😀", "\n"]]])("can be %j", async (result) => {
+    it("a call with shareFailure does not get a failure from before it came", async () => {
       const key = f.name();
       const { once } = cronClient(f);
-      await once(key, () => result);
-      expect(await once(key, () => "again")).toEqual({ outcome: "remembered", result });
+      await expect(once(key, fails("down"))).rejects.toThrow("down");
+      const slow = () => new Promise((resolve) => setTimeout(resolve, 300, "up"));
+      const both = await Promise.all([1, 2].map(() => once(key, slow, { shareFailure: true })));
+      expect(both).toMatchObject([{ result: "up" }, { result: "up" }]);
+    });
+  });
+
+  describe("forget", () => {
+    it("lets the next call run again, with any fingerprint", async () => {
+      const key = f.name();
+      const { once } = cronClient(f);
+      await once(key, () => new Date(0), { fingerprint: "a" });
+      expect(await once.forget(key)).toBe(true);
+      expect(await once(key, () => "new", { fingerprint: "b" })).toMatchObject({ outcome: "ran" });
+      expect(await once(key, () => "newer")).toEqual({ outcome: "remembered", result: "new" });
     });
 
-    it("may be as long as maxResultLength, and expires after keepForMs", async () => {
+    it("is not undone by delayed requests of the forgotten call", async () => {
       const key = f.name();
+      const { once, network } = cronClient(f);
+      await once(f.name(), () => "loads the scripts");
+      network.clear();
+      await once(key, () => "old");
+      const requests = [...network.requests];
+      await once.forget(key);
+      for (const request of requests) await f.deliver(request);
+      expect(await once(key, ({ interrupted }) => interrupted)).toMatchObject({
+        outcome: "ran",
+        result: false,
+      });
+    });
+
+    it("leaves a running call alone, and stores nothing for an unknown key", async () => {
+      const [key, unknown] = [f.name(), f.name()];
       const { once } = cronClient(f);
-      const long = "x".repeat(100_000);
-      await once(key, () => long, { maxResultLength: 200_000, keepForMs: 1000 });
-      expect(await once(key, () => "again")).toMatchObject({ result: long });
-      const ttl = Number(await f.gateway.command("PTTL", `holdfast:{once:${key}}:task`));
-      expect(ttl).toBeGreaterThan(0);
-      expect(ttl).toBeLessThanOrEqual(1000);
+      expect(await once(key, () => once.forget(key))).toMatchObject({ result: false, recorded: true });
+      expect(await once.forget(unknown)).toBe(true);
+      expect(await f.gateway.command("KEYS", `*${unknown}}*`)).toEqual([]);
     });
   });
 

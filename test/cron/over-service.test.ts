@@ -1,8 +1,10 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
 import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
+import { onceChannel } from "../../packages/sdk/cron/store/keys.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
+import { gate } from "../support/order.ts";
 
 // The same jobs over the lock service, for handlers without the database's token.
 
@@ -71,6 +73,33 @@ describe("jobs over the lock service", () => {
       outcome: "remembered",
       result: [1, "two"],
     });
+  });
+
+  it("once keeps the types of a result, and can forget it", async () => {
+    const key = service.name();
+    const { once } = cronOf();
+    const row = { id: 7n, at: new Date(0) };
+    await once(key, () => row);
+    expect(await once(key, () => expect.unreachable())).toEqual({ outcome: "remembered", result: row });
+    expect(await once.forget(key)).toBe(true);
+    expect(await once(key, () => "new")).toMatchObject({ outcome: "ran" });
+  });
+
+  it("calls that wait for once are notified, and may share its failure", async () => {
+    const key = service.name();
+    const channel = `holdfast:${onceChannel(`once:${key}`)}`;
+    const began = gate();
+    const failing = cronOf().once(key, async () => {
+      began.open();
+      const listeners = () => service.gateway.command("PUBSUB", "NUMSUB", channel);
+      await vi.waitFor(async () => expect(await listeners()).not.toEqual([channel, 0]), 10_000);
+      throw new RangeError("origin down");
+    });
+    await began.opened;
+    const waiting = cronOf().once(key, () => "ran", { shareFailure: true });
+    expect(await Promise.all([failing.catch(String), waiting.catch(String)])).toEqual(
+      Array(2).fill("RangeError: origin down"),
+    );
   });
 
   it("a result that is too long for a request is not stored, but the success is", async () => {

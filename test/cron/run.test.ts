@@ -174,12 +174,20 @@ onEveryEngine("cron.run", (f) => {
       expect(await cron.run({ ...options, occurrence: "a" }, () => 1)).toMatchObject({ outcome: "ran" });
     });
 
-    it("also delays queued occurrences", async () => {
+    it("also keeps the starts of queued occurrences apart", async () => {
+      const options = { job: f.name(), overlap: "queue", lockAtLeastForMs: 300 } as const;
       const { cron } = cronClient(f);
-      const options = { job: f.name(), lockAtLeastForMs: 150, overlap: "queue" } as const;
+      const pause = () => new Promise((resolve) => setTimeout(resolve, 500));
+      const long = await startRun(cron, { ...options, occurrence: "long" });
       const began: number[] = [];
-      const note = () => void began.push(performance.now());
-      await Promise.all(["a", "b"].map((occurrence) => cron.run({ ...options, occurrence }, note)));
+      const queued: Promise<unknown>[] = [];
+      for (const occurrence of ["a", "b"]) {
+        await pause();
+        queued.push(cron.run({ ...options, occurrence }, () => void began.push(performance.now())));
+      }
+      await pause();
+      long.end();
+      await Promise.all(queued);
       expect((began[1] ?? 0) - (began[0] ?? 0)).toBeGreaterThan(100);
     });
   });

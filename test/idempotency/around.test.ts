@@ -1,16 +1,23 @@
-import type { MiddlewareHandler } from "hono";
+import { Hono, type MiddlewareHandler } from "hono";
 import { every } from "hono/combine";
 import { cors } from "hono/cors";
 import { HTTPException } from "hono/http-exception";
 import { timeout } from "hono/timeout";
-import { expect, it, vi } from "vitest";
-import { lockRoute } from "../../packages/service/hono/middleware/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
-import { type AppOptions, appOver, told } from "./app.ts";
+import { validator } from "hono/validator";
+import { describe, expect, it, vi } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { type AppOptions, appOver, byAnn, told } from "./app.ts";
 
 type Around = NonNullable<AppOptions["around"]>;
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+const tryAgain = () =>
+  new HTTPException(503, {
+    res: new Response("try again", { status: 503, headers: { "retry-after": "1" } }),
+  });
+const validate = validator("json", (body, c) => (body.bad ? c.text("bad", 400) : body)) as MiddlewareHandler;
 const PATIENCE = { timeout: 15_000, interval: 250 };
 
 onEveryEngine("one payment per key, with other middleware before and after", (fixture) => {
@@ -28,13 +35,16 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     ["before it", (guard) => [timeout(500), guard]],
     ["behind", (guard) => [guard, timeout(500)]],
     ["after it, with its own error", (guard) => [guard, timeout(500, new HTTPException(408))]],
+    ["after it, with 503 and Retry-After", (guard) => [guard, timeout(500, tryAgain)]],
+    ["before it, with 503 and Retry-After", (guard) => [timeout(500, tryAgain), guard]],
+    ["combined with it", (guard) => [every(guard, timeout(500))]],
     ["before it, without Hono's timeout()", (guard) => [racing, guard]],
   ])("a timeout %s: a retry gets the handler's own response", async (_where, around) => {
     const { runs, send } = payments(
       around,
       late(() => Response.json({ paid: true }, { status: 201, headers: { location: "/payments/1" } })),
     );
-    expect([408, 504]).toContain((await send()).status);
+    expect([408, 503, 504]).toContain((await send()).status);
     expect(await told(await send())).toBe("409 in-progress, retry after 5 s");
     const again = await vi.waitFor(async () => {
       const answer = await send();
@@ -76,16 +86,77 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, runs.count]).toEqual([201, 2]);
   });
 
-  it("a 504 that the handler throws is its own response", async () => {
-    const { runs, send } = payments(
-      (guard) => [guard],
-      () => {
-        throw new HTTPException(504, { message: "the bank did not answer" });
-      },
-    );
-    const answers = [await send(), await send()];
-    expect(answers.map(({ status }) => status)).toEqual([504, 504]);
-    expect([await answers[1]?.text(), runs.count]).toEqual(["the bank did not answer", 1]);
+  it("timeoutMs: the caller gets 504, and a retry gets the handler's response", async () => {
+    const work = late(() => Response.json({ paid: true }, { status: 201 }));
+    const { runs, send } = payments((guard) => [guard], work, { timeoutMs: 500, waitMs: 5000 });
+    expect(await told(await send())).toBe("504 timeout");
+    expect([await (await send()).json(), runs.count]).toEqual([{ paid: true }, 1]);
+  });
+
+  it("a late 500 does not free the key with the Retry-After that it inherits from a timeout", async () => {
+    const work: AppOptions["work"] = (c) => pause(1000).then(() => c.text("half done", 500));
+    const { runs, send } = payments((guard) => [guard, timeout(200, tryAgain)], work);
+    expect((await send()).status).toBe(503);
+    await pause(1500);
+    expect([await (await send()).text(), runs.count]).toEqual(["half done", 1]);
+  });
+
+  describe.each(["a validator", "a catch-all route", "a mounted app with onError"])("with %s", (shape) => {
+    it.each([
+      [504, "is stored at once", 504],
+      [408, "frees the key at once", 201],
+    ] as const)("a %i that the handler throws %s", async (status, _, retried) => {
+      const [app, mounted] = [new Hono(), new Hono()];
+      mounted.onError((error) => (error as HTTPException).getResponse());
+      const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+      let runs = 0;
+      (shape.includes("mounted") ? mounted : app).post("/pay", idempotency({ store }), validate, (c) => {
+        if (++runs === 1) throw new HTTPException(status);
+        return c.json({}, 201);
+      });
+      app.route("/", mounted);
+      if (shape.includes("catch-all")) app.all("*", (c) => c.text("no such page", 404));
+      const request = { method: "POST", headers: byAnn(), body: "{}" };
+      const send = async () => (await app.request("/pay", request)).status;
+      expect([await send(), await send()]).toEqual([status, retried]);
+    });
+  });
+
+  it("a corrected request that is sent twice at once runs once, and both get its response", async () => {
+    const work: AppOptions["work"] = (c) => pause(50).then(() => c.json({}, 201));
+    const { runs, send } = payments((guard) => [guard, validate], work, { waitMs: 5000 });
+    expect((await send({ body: '{"bad":true}' })).status).toBe(400);
+    const both = await Promise.all([send(), send()]);
+    expect([both.map(({ status }) => status), runs.count]).toEqual([[201, 201], 1]);
+  });
+
+  it.each(["before", "after"])(
+    "an audit log %s it reads the response, and may take its time",
+    async (where) => {
+      const logged: string[] = [];
+      const audit: MiddlewareHandler = async (c, next) => {
+        await next();
+        if (c.finalized) logged.push(await c.res.clone().text());
+        await pause(20);
+      };
+      const { send } = payments((guard) => (where === "before" ? [audit, guard] : [guard, audit]));
+      const response = await send();
+      expect([response.status, await response.text()]).toEqual([201, '{"paid":true}']);
+      expect(logged).toEqual(['{"paid":true}']);
+    },
+  );
+
+  it.each<[string, MiddlewareHandler[], { timeoutMs?: number }]>([
+    ["timeout() behind it", [timeout(300)], {}],
+    ["timeoutMs", [], { timeoutMs: 300 }],
+  ])("lockRoute with %s holds the lock until the handler ends", async (_, behind, options) => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const lock = lockRoute(fixture.name(), { store, ...options }) as MiddlewareHandler;
+    const work: AppOptions["work"] = (c) => pause(runs.count === 1 ? 1500 : 0).then(() => c.json({}, 201));
+    const { runs, send } = payments(() => [lock, ...behind], work);
+    expect([(await send()).status, (await send()).status]).toEqual([504, 409]);
+    await vi.waitFor(async () => expect((await send()).status).toBe(201), PATIENCE);
+    expect(runs.count).toBe(2);
   });
 
   it.each<[string, () => Response | Promise<Response>]>([
@@ -165,30 +236,21 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     network.clear();
   });
 
-  it.each([
-    ["whose caller disconnects", [], 409],
-    ["whose caller got a 504", [timeout(500)], 504],
-  ])(
-    "a Worker %s is ended 30 seconds later: the payment is not repeated",
-    async (_what, around, status) => {
-      const ctx = { waitUntil: vi.fn(), passThroughOnException() {}, props: {} } as never;
-      const { runs, send } = payments(
-        (guard) => [...around, guard],
-        () => new Promise(() => {}),
-      );
-      const caller = new AbortController();
-      const first = send({ signal: caller.signal }, ctx);
-      await vi.waitFor(() => expect(runs.count).toBe(1), PATIENCE);
-      if (around.length === 0) caller.abort();
-      expect((await first).status).toBe(status);
-      await vi.waitFor(async () => expect(await told(await send())).toBe("409 answer-not-kept"), {
-        timeout: 40_000,
-        interval: 1000,
-      });
-      expect(runs.count).toBe(1);
-    },
-    60_000,
-  );
+  it("a Worker that is ended after its caller got a 504: the payment is not repeated", async () => {
+    const ctx = { waitUntil: vi.fn(), passThroughOnException() {}, props: {} } as never;
+    const options = { ttlMs: 1000, timeoutMs: 500 };
+    const worker = payments(
+      (guard) => [guard],
+      () => new Promise(() => {}),
+      options,
+    );
+    expect((await worker.send({}, ctx)).status).toBe(504);
+    worker.network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+    const other = appOver(fixture, { runs: worker.runs });
+    const retry = async () => told(await other.send({ key: worker.key }));
+    await vi.waitFor(async () => expect(await retry()).toBe("409 answer-not-kept"), PATIENCE);
+    expect(worker.runs.count).toBe(1);
+  });
 });
 
 /** A timeout that returns a response. Hono's throws an error. */

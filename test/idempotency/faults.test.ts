@@ -6,7 +6,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
 import { waitingFor } from "../../packages/service/hono/test-service.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { type AppOptions, appOver, busyApp, byAnn, told } from "./app.ts";
+import { type AppOptions, appOver, busyApp, byAnn, type Sent, told } from "./app.ts";
 
 const SHORT = { ttlMs: 800, waitMs: 0 };
 const isEval = (commands: readonly (readonly string[])[]) => /^EVAL/i.test(commands[0]?.[0] ?? "");
@@ -16,7 +16,7 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     const calm = appOver(fixture);
     await calm.send();
     const requests = calm.network.requests.filter(({ commands }) => isEval(commands)).length;
-    expect(requests).toBeGreaterThanOrEqual(3);
+    expect(requests).toBeGreaterThanOrEqual(2);
     for (let lost = 0; lost < requests; lost++) {
       const app = appOver(fixture);
       let seen = 0;
@@ -35,22 +35,36 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     expect((await app.send()).status).toBe(201);
   });
 
-  it("can run again after a crash, once the first run's lease has expired", async () => {
+  /** A request has begun, its process has lost the store, and the key's lease has expired. */
+  async function afterCrash(options: AppOptions["options"]) {
     const runs = { count: 0 };
-    const crashing = await busyApp(fixture, { runs, options: SHORT });
-    const { key } = crashing;
-    // From now on, the store gets no more requests from this process.
-    crashing.network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
-    const other = appOver(fixture, { runs, options: SHORT });
-    expect(await told(await other.send({ key }))).toBe("409 in-progress, retry after 1 s");
-    await vi.waitFor(async () => expect((await other.send({ key })).status).toBe(201), 5000);
-    expect(runs.count).toBe(2);
-    // The process was only paused, not crashed. Its caller must not get a success.
-    crashing.network.clear();
-    crashing.open();
-    expect(await told(await crashing.first)).toBe("503 lost, retry after 1 s");
-    expect(await (await crashing.send()).json()).toEqual({ paid: true });
-    expect(runs.count).toBe(2);
+    const crashed = await busyApp(fixture, { runs, options: { ...SHORT, ...options } });
+    crashed.network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+    const other = appOver(fixture, { runs, options: { ...SHORT, ...options } });
+    const retry = (request?: Sent) => other.send({ key: crashed.key, ...request });
+    expect(await told(await retry())).toBe("409 in-progress, retry after 1 s");
+    await new Promise((resolve) => setTimeout(resolve, SHORT.ttlMs + 100));
+    return { runs, retry };
+  }
+
+  it("is remembered as unknown after a crash, and does not run again", async () => {
+    const { runs, retry } = await afterCrash({});
+    expect(await told(await retry({ body: "[]" }))).toBe("422 key-reused");
+    for (let i = 0; i < 2; i++) expect(await told(await retry())).toBe("409 answer-not-kept");
+    expect(runs.count).toBe(1);
+  });
+
+  it("runs again after a crash if the app does not remember failures", async () => {
+    const { runs, retry } = await afterCrash({ remember: ({ ok }) => ok });
+    expect([(await retry()).status, runs.count]).toEqual([201, 2]);
+  });
+
+  it("is remembered as unknown if its handler outlives lockAtMostForMs", async () => {
+    const app = await busyApp(fixture, { options: { lockAtMostForMs: 1000 } });
+    expect(await told(await app.first)).toBe("503 lost, retry after 1 s");
+    expect(await told(await app.send())).toBe("409 answer-not-kept");
+    expect(app.runs.count).toBe(1);
+    app.open();
   });
 
   it("continues after a disconnect, and a retry gets the response", async () => {

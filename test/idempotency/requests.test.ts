@@ -121,6 +121,14 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect(got).toEqual(["who are you?", "ask for the right first", "slow down", "not yet", "done", "done"]);
   });
 
+  it.each([
+    ["by default", {}],
+    ["whatever remember says", { remember: () => false }],
+  ])("stores a 202 with Retry-After, %s", async (_, options) => {
+    const app = appOver(fixture, { options, work: (c) => c.json({}, 202, { "retry-after": "5" }) });
+    expect([(await app.send()).status, (await app.send()).status, app.runs.count]).toEqual([202, 202, 1]);
+  });
+
   it("stores refusals and failures, whose effects are unknown, unless the app decides otherwise", async () => {
     const failures: [number, () => Response][] = [
       [404, () => Response.json({ error: "no such account" }, { status: 404 })],
@@ -234,7 +242,8 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
 
   it("has its options checked when the app starts", () => {
     const bad = (options: object) => () => idempotency(options as never);
-    expect(bad({})).toThrow("needs a store");
+    expect(bad({ store: undefined })).toThrow("store must be");
+    expect(bad({ timeoutMs: 0 })).toThrow("timeoutMs");
     expect(bad({ store: {} })).toThrow("store must be");
     expect(bad({ once: () => {}, keepHeaders: ["Set-Cookie"] })).toThrow("cookies are never stored");
     expect(bad({ once: () => {}, maxAnswerBytes: 600_000 })).toThrow("maxAnswerBytes");

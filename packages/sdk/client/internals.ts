@@ -1,9 +1,11 @@
+import type { Subscribe } from "../core/commands/index.ts";
 import type { Open, Place } from "./attempts.ts";
 import type { Transport } from "./transport.ts";
 
 /** What the rest of this package uses of a client. It is not part of the public API. */
 export interface ClientInternals {
   readonly transport: Transport;
+  readonly subscribe: Subscribe;
   /** Each returns what a worker has, when the page ends. `persisted`: the page may come back. */
   readonly workers: Set<(persisted: boolean) => readonly Open[]>;
   send(open: readonly Open[]): Promise<void>;

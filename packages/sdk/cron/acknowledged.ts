@@ -9,3 +9,5 @@ export const began: Rule = (reply) => Array.isArray(reply) && reply[0] === "bega
 /** A withdrawn attempt never ran, so a failover may forget it. */
 export const recorded: Rule = (reply, [, , state]) =>
   Array.isArray(reply) && reply[0] === "recorded" && state !== "withdrawn";
+
+export const forgotten: Rule = (reply) => Array.isArray(reply) && reply[0] === "forgotten";

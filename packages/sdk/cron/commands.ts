@@ -1,3 +1,4 @@
+import type { Subscribe } from "../core/commands/index.ts";
 import type { Json, RunOptions } from "../core/index.ts";
 
 // Commands on the state of tasks. Their arguments are JSON, so that they work over a store and over HTTP. Repeating a
@@ -28,6 +29,7 @@ export interface BeginAsk {
   /** The maximum number of attempts of the task; 0 for no limit. */
   readonly attempts: number;
   readonly lockAtMostForMs: number;
+  /** Without a lease, it applies to arrivals: of the new occurrences that ask within it, only the first may go on. */
   readonly lockAtLeastForMs: number;
   readonly keepForMs: number;
   readonly scheduledAt: number | null;
@@ -37,7 +39,7 @@ export interface BeginAsk {
   readonly missedAfterMs?: number;
   readonly host: string | null;
   readonly metadata: Json | null;
-  /** The task is refused if it was started with another fingerprint. Empty: no check. */
+  /** The task is refused if it was started with another fingerprint. Empty: no check. A key of `once` forgets it when it fails. */
   readonly fingerprint: string;
   /** The id under which the history lists this call if it is skipped. */
   readonly id: string;
@@ -53,6 +55,8 @@ export type BeginReply = { readonly now: number } & (
       readonly attempt: number;
       /** The latest scheduled time of the job that was started before this one, if known. */
       readonly previousAt: number | null;
+      /** Set if an earlier attempt was cut off. */
+      readonly interrupted?: true;
     }
   | {
       readonly state: "succeeded";
@@ -60,6 +64,7 @@ export type BeginReply = { readonly now: number } & (
       readonly endedAt: number;
       /** JSON; `null` without a result. */
       readonly result: string | null;
+      readonly resultTypes?: string;
       readonly remembered: boolean;
     }
   | { readonly state: "running"; readonly endsAt: number }
@@ -83,6 +88,8 @@ export interface FinishAsk {
   readonly state: AttemptEnd;
   /** JSON; `null` for none. */
   readonly result: string | null;
+  /** JSON that says which values of the result are not what JSON makes of them. Stored and returned as it is. */
+  readonly resultTypes?: string;
   /** False: the result could not be stored. */
   readonly remembered: boolean;
   readonly error: string | null;
@@ -178,4 +185,8 @@ export interface CronCommands {
     ask: { readonly job: string; readonly occurrence: string; readonly force: boolean },
     options: RunOptions,
   ): Promise<Reopened>;
+  /** Forgets the result, the attempts and the fingerprint of a key of `once`. Returns false if it is running. */
+  forget?(task: { readonly once: string }, options: RunOptions): Promise<boolean>;
+  /** Subscribes to the channel on which `finish` announces the end of an attempt of `once`. Without it, calls poll. */
+  readonly subscribe?: Subscribe | undefined;
 }

@@ -27,14 +27,8 @@ export { type Cron, createCron, createCronOver } from "./cron.ts";
 export type { Run } from "./job/deliver.ts";
 export type { CronRunOptions } from "./job/options.ts";
 export type { Outcome } from "./job/outcome.ts";
-export {
-  createOnce,
-  createOnceOver,
-  type Once,
-  type OnceOptions,
-  type OnceOutcome,
-  type OnceRun,
-} from "./once.ts";
+export { createOnce, createOnceOver, type Once } from "./once/create-once.ts";
+export type { OnceOptions, OnceOutcome, OnceRun } from "./once/options.ts";
 export type { Attempt, Backoff } from "./run/plan.ts";
 export type { ScheduleDialect } from "./schedule/expression.ts";
 export type { StatusOptions, StatusPage } from "./status/list.ts";

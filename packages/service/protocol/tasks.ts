@@ -55,16 +55,27 @@ export const beginBody = z
 
 const now = { now: moment.describe("The database's clock.") };
 const result = z.string().nullable().describe("JSON.");
+const resultTypes = z
+  .string()
+  .optional()
+  .describe("What the client needs to restore values that JSON lacks.");
 
 export const beginAnswer = z
   .union([
-    z.object({ state: z.literal("began"), ...now, attempt: z.int(), previousAt: moment.nullable() }),
+    z.object({
+      state: z.literal("began"),
+      ...now,
+      attempt: z.int(),
+      previousAt: moment.nullable(),
+      interrupted: z.literal(true).optional().describe("An earlier attempt was cut off."),
+    }),
     z.object({
       state: z.literal("succeeded"),
       ...now,
       attempt: z.int(),
       endedAt: moment,
       result,
+      resultTypes,
       remembered: z.boolean(),
     }),
     z.object({ state: z.literal("running"), ...now, endsAt: moment }),
@@ -86,6 +97,7 @@ export const finishBody = z
     ...attempt,
     state: z.enum(["succeeded", "failed", "abandoned", "withdrawn"]),
     result,
+    resultTypes,
     remembered: z.boolean(),
     error: z.string().max(LIMITS.errorLength).nullable(),
   })
@@ -94,6 +106,12 @@ export const finishBody = z
 export const finishAnswer = z
   .object({ state: z.enum(["recorded", "stale"]), ...now })
   .openapi("TaskFinished");
+
+const forgetBody = z.strictObject({ once: text(LIMITS.keyLength) }).openapi("ForgetTask");
+
+const forgetAnswer = z
+  .object({ forgotten: z.boolean().describe("False while a call with this key is running.") })
+  .openapi("TaskForgotten");
 
 export const lookBody = z
   .strictObject({
@@ -268,6 +286,11 @@ export const jobRoutes = {
     ...needs("locks:acquire", "Jobs"),
     request: { body: body(finishBody) },
     responses: { 200: json(finishAnswer, "Whether the outcome was recorded.") },
+  }),
+  forgetTask: route("post", "/v1/tasks/forget", "forgetTask", "Forget the result of a key of once", {
+    ...needs("locks:acquire", "Jobs"),
+    request: { body: body(forgetBody) },
+    responses: { 200: json(forgetAnswer, "Whether the next call with this key runs again.") },
   }),
   lookAtTasks: route("post", "/v1/tasks/look", "lookAtTasks", "Read the records of occurrences", {
     ...needs("locks:read", "Jobs"),

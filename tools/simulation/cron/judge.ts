@@ -13,8 +13,8 @@ interface Call {
 export type Judge = ReturnType<typeof createJudge>;
 
 /** Scripts are identified by their arguments, since a mutant's script has another digest. */
-const BEGIN_ARGUMENTS = 17;
-const FINISH_ARGUMENTS = 9;
+const BEGIN_ARGUMENTS = 19;
+const FINISH_ARGUMENTS = 11;
 
 /**
  * Receives all events and reports broken promises.

@@ -1,5 +1,5 @@
-import { invalid } from "../../core/errors.ts";
-import type { BeginReply, CronCommands, FinishReply, Reopened } from "../../cron/index.ts";
+import { hasCode, invalid } from "../../core/errors.ts";
+import type { BeginReply, CronCommands, FinishAsk, FinishReply, Reopened } from "../../cron/index.ts";
 import type { Client } from "../client.ts";
 import { internalsOf } from "../internals.ts";
 import { fits, pagePath, segment } from "../requests.ts";
@@ -21,14 +21,23 @@ import type { Answer } from "../transport.ts";
  * ```
  */
 export function cronCommands(client: Client): CronCommands {
-  const transport = internalsOf.get(client)?.transport;
-  if (!transport) throw invalid("cronCommands needs a client created by createClient.");
+  const internals = internalsOf.get(client);
+  if (!internals) throw invalid("cronCommands needs a client created by createClient.");
+  const { transport, subscribe } = internals;
   return {
+    subscribe,
     begin: (ask, options) =>
       transport.call({ path: "v1/tasks/begin", body: ask }, options, readState<BeginReply>(BEGUN)),
     finish(ask, options) {
-      const body = fits(ask) ? ask : { ...ask, result: null, remembered: false };
-      return transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISHED));
+      const send = (body: FinishAsk) =>
+        transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISHED));
+      const { resultTypes, ...plain } = ask;
+      if (!fits(ask)) return send({ ...plain, result: null, remembered: false });
+      return send(ask).catch((error: unknown) => {
+        // An earlier service refuses `resultTypes`. The success matters more: without it, the work is done again.
+        if (resultTypes !== undefined && hasCode(error, "invalid-argument")) return send(plain);
+        throw error;
+      });
     },
     look: (ask, options) =>
       transport.call({ path: "v1/tasks/look", body: ask }, options, (answer) => {
@@ -51,6 +60,10 @@ export function cronCommands(client: Client): CronCommands {
         { path: `v1/jobs/${segment("job", job)}/again`, body: { occurrence, ...(force && { force }) } },
         options,
         ({ body }) => REOPENED.find((state) => state === body.state),
+      ),
+    forget: (task, options) =>
+      transport.call({ path: "v1/tasks/forget", body: task }, options, ({ body }) =>
+        typeof body.forgotten === "boolean" ? body.forgotten : undefined,
       ),
   };
 }

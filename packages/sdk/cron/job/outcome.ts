@@ -1,6 +1,6 @@
 import { MINUTE_MS } from "../check.ts";
-import { rememberedResult } from "../run/attempt.ts";
 import type { Ending } from "../run/plan.ts";
+import { decodeResult } from "../run/result.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
 interface Named {
@@ -25,7 +25,7 @@ export type Outcome<T> = Named &
         /** Set if this call fits no time of `schedule`: how long after the latest one it came. */
         readonly lateMs?: number;
       }
-    | /** An earlier delivery succeeded. `result` is its result, after a round trip through JSON, if `remembered`. */ {
+    | /** An earlier delivery succeeded. `result` is its result, as a copy, if `remembered`. */ {
         readonly outcome: "skipped";
         readonly why: "succeeded";
         readonly result: T | undefined;
@@ -94,7 +94,7 @@ export function toOutcome<T>(ending: Ending<T>, run: ParsedRun, wallMs: number):
     }
     case "succeeded": {
       const { remembered, attempt, endedAt, waited } = ending;
-      const result = rememberedResult(ending.result) as T | undefined;
+      const result = decodeResult(ending.result, ending.resultTypes) as T | undefined;
       if (waited) return { outcome: "waited", result, remembered, attempt };
       // A call that fits no time but has an occurrence of its own can only have met its own success.
       const isRepetition =

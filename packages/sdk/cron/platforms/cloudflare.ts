@@ -42,9 +42,9 @@ const CLOUDFLARE = {
   defaults: {
     // Cloudflare ends a trigger after this time.
     lockAtMostForMs: 15 * MINUTE_MS,
-    // The free plan allows 50 subrequests. A waiter polls about every 5 s, and a lease is renewed after a third of its TTL.
     waitMs: MINUTE_MS,
-    ttlMs: 3 * MINUTE_MS,
+    // The free plan allows 50 subrequests. The rest is for the work.
+    maxRequests: 36,
   },
 };
 

@@ -2,6 +2,7 @@ import { checkMs, checkSignal, checkWhole, LIMITS } from "../../core/commands/in
 import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../check.ts";
 import type { Task } from "../commands.ts";
 import { taskLock } from "../store/keys.ts";
+import { splitBudget, ttlWithin } from "./budget.ts";
 import type { Plan } from "./plan.ts";
 
 const DEFAULT_RESULT_LENGTH = 8192;
@@ -24,8 +25,14 @@ export interface CommonOptions {
    * 86,400,000 ms; default 5,000.
    */
   readonly graceMs?: number;
-  /** The longest result to store, in characters of JSON. 0 to 1,000,000; default 8,192. */
+  /** The longest result to store, in characters of JSON. 0 to 1,000,000; default 8,192 for a job, 1,000,000 for `once`. */
   readonly maxResultLength?: number;
+  /**
+   * The most requests of this call, for platforms that limit them. Polls are spread over `waitMs`, the default `ttlMs`
+   * grows until its renewals fit, and there are fewer retries with `backoff`. Requests that are repeated after a fault,
+   * or that load a script, come on top. 21 to 1,000,000; default no limit.
+   */
+  readonly maxRequests?: number;
   /** Cancels a wait, which rejects with the signal's reason, and aborts `run.signal`. */
   readonly signal?: AbortSignal;
 }
@@ -35,6 +42,7 @@ export const COMMON: readonly (keyof CommonOptions)[] = [
   "ttlMs",
   "graceMs",
   "maxResultLength",
+  "maxRequests",
   "signal",
 ];
 
@@ -50,10 +58,12 @@ export function planOf(
 ): Plan {
   const { lockAtMostForMs = HOUR_MS, lockAtLeastForMs = 0, keepForMs, signal } = given;
   checkMs("lockAtMostForMs", lockAtMostForMs, TASK_LIMITS.lockAtMostForMs.min, DAY_MS);
-  const { ttlMs = Math.min(DEFAULT_TTL_MS, lockAtMostForMs), waitMs = lockAtMostForMs } = given;
+  const budget = splitBudget(given.maxRequests);
+  const { waitMs = lockAtMostForMs } = given;
   const { graceMs = DEFAULT_GRACE_MS, maxResultLength = DEFAULT_RESULT_LENGTH } = given;
   const most = " (at most lockAtMostForMs)";
   checkSignal(signal);
+  if (given.ttlMs !== undefined) checkMs("ttlMs", given.ttlMs, MIN_TTL_MS, lockAtMostForMs, most);
   return {
     ask: {
       task,
@@ -69,7 +79,8 @@ export function planOf(
       fingerprint: "",
     },
     lockName: taskLock(task),
-    ttlMs: checkMs("ttlMs", ttlMs, MIN_TTL_MS, lockAtMostForMs, most),
+    ttlMs: ttlWithin(budget, lockAtMostForMs, given.ttlMs, DEFAULT_TTL_MS),
+    budget,
     graceMs: checkMs("graceMs", graceMs, 0, DAY_MS),
     waitMs: checkMs("waitMs", waitMs, LIMITS.waitMs.min, LIMITS.waitMs.max),
     waits: { running: true, busy: true },

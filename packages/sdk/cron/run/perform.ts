@@ -1,20 +1,45 @@
 import { abortedBy } from "../../core/abort.ts";
-import { chance, sleep, token } from "../../core/commands/index.ts";
-import { type AcquireOptions, HoldfastError, type Lease } from "../../core/index.ts";
+import { chance, sleep } from "../../core/commands/index.ts";
+import { hasCode } from "../../core/errors.ts";
+import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
-import type { BeginReply } from "../commands.ts";
 import type { Context } from "../context.ts";
-import { runAttempt, withdraw } from "./attempt.ts";
+import { runAttempt } from "./attempt.ts";
 import type { Attempt, AttemptEnding, Ending, Plan } from "./plan.ts";
+import { encodeResult } from "./result.ts";
+import {
+  type Began,
+  createStartRequests,
+  leaseOptions,
+  MAX_STALE_LEASES,
+  mismatchError,
+  type Refusal,
+  type StartRequests,
+  unknownStateError,
+} from "./start.ts";
+import { ThrownSuccess } from "./thrown-success.ts";
 
-/** Only a server whose clock was set back refuses a new lease as stale, and no more than twice. */
-const MOST_STALE = 3;
-const SHORTEST_WAIT_MS = 500;
+const MIN_WAIT_MS = 500;
 /** How often to check for the end of a run that holds another lock. */
 const CHECK_MS = 1000;
+/** Acquire, begin, release. */
+const REQUESTS_PER_CHECK = 3;
+
+/** One delivery of an occurrence. */
+interface Delivery<T> {
+  readonly context: Context;
+  readonly plan: Plan;
+  readonly requests: StartRequests;
+  readonly fn: (run: Attempt) => T | Promise<T>;
+  remainingWaitMs(): number;
+  /** What is left of the plan's budget for waiting. */
+  waitRequests: number;
+  /** Whether the occurrence was found running elsewhere. */
+  sawItRunning: boolean;
+}
 
 /**
- * Runs the function for a task once. Takes the lock, lets the store check whether the task may start, and runs it.
+ * Runs the function for an occurrence once: asks whether there is anything to do, takes the lock, begins, and runs.
  * Otherwise returns the reason, after waiting if the plan says so.
  */
 export async function perform<T>(
@@ -22,149 +47,143 @@ export async function perform<T>(
   plan: Plan,
   fn: (run: Attempt) => T | Promise<T>,
 ): Promise<Ending<T>> {
-  const { clock, locks } = context;
-  const { ask, lockName, signal, waits } = plan;
-  const requests = createStartRequests(context, plan);
+  const { clock } = context;
   const until = clock.now() + plan.waitMs;
-  const remainingWaitMs = () => Math.max(Math.floor(until - clock.now()), 0);
-  const acquireOptions: AcquireOptions = {
-    ttlMs: plan.ttlMs,
-    renew: { maxHoldMs: ask.lockAtMostForMs },
-    ...(signal && { signal }),
-    ...("job" in ask.task && { metadata: { occurrence: ask.task.occurrence } }),
+  const delivery: Delivery<T> = {
+    context,
+    plan,
+    requests: createStartRequests(context, plan),
+    fn,
+    remainingWaitMs: () => Math.max(Math.floor(until - clock.now()), 0),
+    waitRequests: plan.budget.waiting,
+    sawItRunning: false,
   };
-  let waitedForRun = false;
+  const arrival = await delivery.requests.askOnArrival();
+  // Only the lock shows whether a run that is recorded as running is still alive.
+  if (arrival.state !== "running" && arrival.state !== "busy") return endWith(delivery, arrival);
 
-  /** Gets the reason why the lock is busy, and waits for the lock if that can help. */
-  async function waitForLock(): Promise<Ending<T> | Lease> {
-    const reply = await requests.whyNot(false);
-    waitedForRun ||= reply.state === "running";
-    const canWait = (reply.state === "running" || reply.state === "busy") && waits[reply.state];
-    if (!canWait) return refusal(reply);
-    try {
-      // A request with a very short wait could end as `unavailable` before it is answered. So wait first, and then ask
-      // with 0, which gives the request its usual time limit.
-      if (remainingWaitMs() < SHORTEST_WAIT_MS) await sleep(clock, remainingWaitMs(), signal);
-      return await locks.acquire(lockName, { ...acquireOptions, waitMs: remainingWaitMs() });
-    } catch (error) {
-      if ((error as { code?: string }).code !== "timeout") throw error;
-      return refusal(await requests.whyNot(true), error);
-    }
-  }
-
-  async function runUnder(lease: Lease, isFinal: boolean): Promise<AttemptEnding<T> | BeginReply> {
-    const endsMs = clock.now() + ask.lockAtMostForMs;
-    let failure: AttemptEnding<T> | undefined;
-    for (let round = 1; ; round++) {
-      const reply = await requests.begin(lease, round, isFinal).catch((error: unknown) => {
-        // An error of the store would say that the function has not run.
-        if (failure) return failure;
-        throw error;
-      });
-      if (reply.state !== "began") return reply;
-      if (round === 1 && reply.previousAt !== null) plan.onPrevious?.(reply.previousAt);
-      const { attempt } = reply;
-      const ending = await runAttempt(context, plan, { lease, round, attempt }, fn);
-      const pauseMs = pauseAfter(plan, round, chance(clock));
-      const retry =
-        ending.state === "failed" &&
-        ending.attemptsLeft > 0 &&
-        round < plan.rounds &&
-        clock.now() + pauseMs < endsMs &&
-        isActive(lease);
-      if (!retry) return ending;
-      const abort = abortedBy(lease.signal, signal);
-      await sleep(clock, pauseMs, abort.signal).catch(() => {});
-      abort.stop();
-      if (!isActive(lease)) return ending;
-      failure = ending;
-    }
-  }
-
-  function isActive(lease: Lease): boolean {
-    return !lease.signal.aborted && !signal?.aborted;
-  }
-
-  function refusal(reply: BeginReply, timeout?: unknown): Ending<T> {
-    switch (reply.state) {
-      case "succeeded":
-        return { ...reply, waited: waitedForRun };
-      case "running":
-        return { state: "running", timeout, retryAfterMs: Math.max(reply.endsAt - reply.now, 0) };
-      case "busy":
-        return { ...reply, timeout };
-      case "too-soon":
-      case "exhausted":
-        return reply;
-      case "mismatch":
-        throw new HoldfastError(
-          "kind-mismatch",
-          `${lockName} was used with another fingerprint, for a different request.`,
-        );
-      default:
-        throw new HoldfastError("unavailable", "the store did not return the state of the task.");
-    }
-  }
-
-  for (let stale = 0; ; ) {
-    const lease = (await locks.tryAcquire(lockName, acquireOptions)) ?? (await waitForLock());
+  for (let staleLeases = 0; ; ) {
+    const lease =
+      (await context.locks.tryAcquire(plan.lockName, leaseOptions(plan))) ?? (await waitForLock(delivery));
     if ("state" in lease) return lease;
-    const isFinal = remainingWaitMs() === 0;
-    const found = await runUnder(lease, isFinal).finally(() => leave(lease));
+    const isFinal = delivery.remainingWaitMs() === 0 || delivery.waitRequests < REQUESTS_PER_CHECK;
+    const found = await runUnder(delivery, lease, isFinal).finally(() => leave(lease));
     if (found.state === "ran" || found.state === "failed") return found;
-    if (found.state === "stale" && ++stale < MOST_STALE) continue;
-    // The run holds another lock: some callers of this job allow overlap, and others do not.
-    waitedForRun ||= found.state === "running";
-    let pauseMs: number | undefined;
-    if (found.state === "running" && waits.running) pauseMs = CHECK_MS;
-    if (found.state === "too-soon" && waits.busy) pauseMs = found.retryAfterMs;
-    if (pauseMs === undefined || isFinal) return refusal(found);
-    await sleep(clock, Math.min(pauseMs, remainingWaitMs()), signal);
+    if (found.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
+    const pauseMs = isFinal ? undefined : pauseBeforeCheck(delivery, found);
+    if (pauseMs === undefined) return endWith(delivery, found);
+    delivery.sawItRunning ||= found.state === "running";
+    delivery.waitRequests -= REQUESTS_PER_CHECK;
+    await sleep(clock, Math.min(pauseMs, delivery.remainingWaitMs()), plan.signal);
   }
 }
 
-function pauseAfter({ backoff }: Plan, round: number, jitter: number): number {
-  if (!backoff) return Number.POSITIVE_INFINITY;
+/** Asks why the lock is busy, and waits for it if that can help. */
+async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease> {
+  const { context, plan, requests, remainingWaitMs } = delivery;
+  const askWhy = async (isFinal: boolean) => requests.askWhyBusy(await isHeldForTask(context, plan), isFinal);
+  const maxRequests = delivery.waitRequests;
+  const hasRequests = maxRequests >= REQUESTS_PER_CHECK;
+  const reason = await askWhy(!hasRequests);
+  delivery.sawItRunning ||= reason.state === "running";
+  const canWait = (reason.state === "running" || reason.state === "busy") && plan.waits[reason.state];
+  if (!canWait || !hasRequests) return endWith(delivery, reason);
+  const isLimited = Number.isFinite(maxRequests);
+  if (isLimited) delivery.waitRequests = 0;
+  try {
+    // A request with a very short wait could end as `unavailable` before it is answered. So wait first, and then ask
+    // with 0, which gives the request its usual time limit.
+    if (remainingWaitMs() < MIN_WAIT_MS) await sleep(context.clock, remainingWaitMs(), plan.signal);
+    const options = { ...leaseOptions(plan), waitMs: remainingWaitMs(), ...(isLimited && { maxRequests }) };
+    return await context.locks.acquire(plan.lockName, options);
+  } catch (error) {
+    if (!hasCode(error, "timeout")) throw error;
+    return endWith(delivery, await askWhy(true));
+  }
+}
+
+/** Whether the lock is held for this very occurrence. Its attempt may not have started yet. */
+async function isHeldForTask({ locks }: Context, { ask, lockName }: Plan): Promise<boolean> {
+  if (ask.lock === "task") return true;
+  const { holders } = await locks.inspect(lockName);
+  const metadata = holders[0]?.metadata as { occurrence?: unknown } | null | undefined;
+  return "job" in ask.task && metadata?.occurrence === ask.task.occurrence;
+}
+
+/** Returns when to try again after a refusal under the lease, or `undefined` if the call ends with it. */
+function pauseBeforeCheck<T>(delivery: Delivery<T>, refusal: Refusal): number | undefined {
+  const { waits } = delivery.plan;
+  if (refusal.state === "too-soon" && waits.busy) return refusal.retryAfterMs;
+  // The run holds another lock: some callers of this job allow overlap, and others do not.
+  if (refusal.state !== "running" || !waits.running) return undefined;
+  const checksLeft = Math.floor(delivery.waitRequests / REQUESTS_PER_CHECK);
+  return Math.max(CHECK_MS, delivery.remainingWaitMs() / checksLeft);
+}
+
+/** Begins and runs an attempt, and more of them after failures if the plan has a backoff. */
+async function runUnder<T>(
+  delivery: Delivery<T>,
+  lease: Lease,
+  isFinal: boolean,
+): Promise<AttemptEnding<T> | Refusal> {
+  const { context, plan, requests } = delivery;
+  const leaseEndsAt = context.clock.now() + plan.ask.lockAtMostForMs;
+  const first = await requests.begin(lease, 1, isFinal);
+  if (first.state !== "began") return first;
+  if (first.previousAt !== null) plan.onPrevious?.(first.previousAt);
+  let ending = await runOnce(delivery, first);
+  for (let round = 2; round <= Math.min(plan.rounds, plan.budget.rounds); round++) {
+    if (ending.state !== "failed" || ending.attemptsLeft === 0) break;
+    if (!(await pauseBeforeRetry(delivery, lease, round, leaseEndsAt))) break;
+    // An error of the store would say that the function has not run, so the call ends with the function's error.
+    const next = await requests.begin(lease, round, isFinal).catch(() => undefined);
+    if (next === undefined) break;
+    if (next.state !== "began") return next;
+    ending = await runOnce(delivery, next);
+  }
+  return ending;
+}
+
+async function runOnce<T>({ context, plan, fn }: Delivery<T>, began: Began): Promise<AttemptEnding<T>> {
+  const ending = await runAttempt(context, plan, began, fn, (result) =>
+    encodeResult(result instanceof ThrownSuccess ? undefined : result, plan.maxResultLength),
+  );
+  if (ending.state === "failed") return ending;
+  const { result } = ending;
+  if (result instanceof ThrownSuccess) throw result.thrown;
+  return { ...ending, result };
+}
+
+/** Returns false if there is to be no retry: the plan has no backoff, or the lease would not last. */
+async function pauseBeforeRetry<T>(
+  { context: { clock }, plan: { backoff, signal } }: Delivery<T>,
+  lease: Lease,
+  round: number,
+  leaseEndsAt: number,
+): Promise<boolean> {
+  if (!backoff) return false;
   const { firstMs, factor, maxMs } = backoff;
-  return Math.min(firstMs * factor ** (round - 1), maxMs) * (0.75 + jitter / 2);
+  const pauseMs = Math.min(firstMs * factor ** (round - 2), maxMs) * (0.75 + chance(clock) / 2);
+  if (clock.now() + pauseMs >= leaseEndsAt) return false;
+  const abort = abortedBy(lease.signal, signal);
+  await sleep(clock, pauseMs, abort.signal).catch(() => {});
+  abort.stop();
+  return !lease.signal.aborted && !signal?.aborted;
 }
 
-/** The requests with which one call tries to start its task. */
-function createStartRequests(context: Context, plan: Plan) {
-  const { clock, locks, commands, host } = context;
-  const { ask, lockName, waits, signal } = plan;
-  const request = { ...ask, host, id: token(clock) };
-  /** `isFinal`: the call ends with the reply, so a refusal is recorded. */
-  const endsIf = (isFinal: boolean) => ({ running: isFinal || !waits.running, busy: isFinal || !waits.busy });
-
-  /** Whether the job's lock is held for this very occurrence. Its attempt may not have started yet. */
-  async function heldForThis(): Promise<boolean> {
-    const { holders } = await locks.inspect(lockName);
-    const occurrence = (holders[0]?.metadata as { occurrence?: unknown } | null | undefined)?.occurrence;
-    return "job" in ask.task && occurrence === ask.task.occurrence;
+function endWith<T>({ plan, sawItRunning }: Delivery<T>, refusal: Refusal): Ending<T> {
+  switch (refusal.state) {
+    case "succeeded":
+      return { ...refusal, waited: sawItRunning };
+    case "running":
+      return { state: "running", retryAfterMs: Math.max(refusal.endsAt - refusal.now, 0) };
+    case "busy":
+    case "too-soon":
+    case "exhausted":
+      return refusal;
+    case "mismatch":
+      throw mismatchError(plan);
+    default:
+      throw unknownStateError();
   }
-
-  return {
-    /** Starts an attempt under this lease, or returns why it cannot. */
-    async begin(lease: Lease, round: number, isFinal: boolean): Promise<BeginReply> {
-      try {
-        const beginRequest = { ...request, fence: lease.fence, round, held: false, ends: endsIf(isFinal) };
-        const reply = await commands.begin(beginRequest, { signal: lease.signal });
-        if (reply.state === "began") {
-          signal?.throwIfAborted();
-          lease.signal.throwIfAborted();
-        }
-        return reply;
-      } catch (error) {
-        // The store may have started the attempt all the same. It would count, although the function never ran.
-        context.background(withdraw(context, plan, lease.fence, round));
-        throw error;
-      }
-    },
-    /** Returns why the task cannot start while another client holds the lock. */
-    async whyNot(isFinal: boolean): Promise<BeginReply> {
-      const held = ask.lock === "task" || (await heldForThis());
-      return commands.begin({ ...request, fence: 0, round: 1, held, ends: endsIf(isFinal) }, { signal });
-    },
-  };
 }

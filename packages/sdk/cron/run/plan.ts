@@ -1,5 +1,7 @@
 import type { Lease } from "../../core/index.ts";
 import type { BeginAsk, BeginReply } from "../commands.ts";
+import type { RequestBudget } from "./budget.ts";
+import type { StoredResult } from "./result.ts";
 
 /** Pauses between attempts within one call. */
 export interface Backoff {
@@ -25,6 +27,7 @@ export interface Plan {
   readonly rounds: number;
   readonly backoff: Required<Backoff> | undefined;
   readonly maxResultLength: number;
+  readonly budget: RequestBudget;
   readonly signal: AbortSignal | undefined;
   /** Called when an attempt starts, with the latest scheduled time that was started before. */
   readonly onPrevious?: (previousAt: number) => void;
@@ -34,6 +37,8 @@ export interface Plan {
 export interface Attempt {
   /** The number of the attempt, from 1, over all calls. */
   readonly attempt: number;
+  /** Whether an earlier attempt was cut off, by a crash or a lost lease. It may have done some or all of the work. */
+  readonly interrupted: boolean;
   /** The fencing token: greater than that of every earlier run, so guarded writes refuse late ones. A safe integer. */
   readonly fence: number;
   /** The lease, for guarded writes. */
@@ -56,6 +61,7 @@ export type AttemptEnding<T> =
       readonly recorded: boolean;
       /** Why the result cannot be stored. */
       readonly refusal: string | undefined;
+      readonly stored: StoredResult;
       readonly startedAt: Date;
       readonly durationMs: number;
     }
@@ -73,8 +79,6 @@ export type Ending<T> =
   | (Extract<BeginReply, { state: "succeeded" }> & { readonly waited: boolean })
   | {
       readonly state: "running" | "busy";
-      /** The error that ended the wait, if the call waited. */
-      readonly timeout?: unknown;
       /** The time until the run elsewhere must have ended, and until this call's turn comes. */
       readonly retryAfterMs?: number | undefined;
     };

@@ -3,8 +3,9 @@
 --
 -- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
 -- ARGV  see `args`
--- reply {"began", now, attempt, previous scheduled time or "", 1 if the job must be added to the job list}
---       | {"succeeded", now, attempt, end time, 1 if the result is stored, result}
+-- reply {"began", now, attempt, previous scheduled time or "", 1 if the job must be added to the job list,
+--       1 if an earlier attempt was cut off}
+--       | {"succeeded", now, attempt, end time, 1 if the result is stored, result, its types}
 --       | {"running", now, latest end time}
 --       | {"soon", now, earliest start time}
 --       | {"exhausted", now, attempts, error}
@@ -61,7 +62,8 @@ local task = read_task(KEYS[1])
 if not task then
   return { 'newer', now }
 end
-if has_other_fingerprint(task, args.fingerprint) then
+local is_once = not KEYS[2]
+if has_other_fingerprint(task, args.fingerprint) and not (is_once and is_free(task)) then
   return { 'mismatch', now }
 end
 local job = read_job(KEYS[2], KEYS[3], KEYS[4])
@@ -98,7 +100,8 @@ local function refuse_as_succeeded()
     end_run(job, run_id(task), { state = 'succeeded', ended_at = task.ended_at })
   end
   record_skip('succeeded')
-  return { 'succeeded', now, task.attempts, task.ended_at, task.result_stored, task.result }
+  local types = task.result_types or ''
+  return { 'succeeded', now, task.attempts, task.ended_at, task.result_stored, task.result, types }
 end
 
 local function refuse_as_running(deadline)
@@ -190,9 +193,13 @@ local function start_attempt()
     deadline = now + args.lock_at_most_ms,
     lock = args.lock,
     previous_time = task.previous_time or find_previous_time(),
+    interrupted = was_interrupted(task) and 1 or 0,
     fingerprint = args.fingerprint,
-    error = '',
   }
+  -- A key of `once` keeps the previous error for the calls that waited for that attempt.
+  if not is_once then
+    attempt.error = ''
+  end
   -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
   -- the other order, another occurrence could start too early.
   reserve_job()
@@ -230,7 +237,7 @@ end
 -- Does the writes that follow the start of an attempt, and returns the reply.
 local function report_start(attempt, must_be_listed)
   if not job then
-    return { 'began', now, attempt.attempts, attempt.previous_time, 0 }
+    return { 'began', now, attempt.attempts, attempt.previous_time, 0, attempt.interrupted }
   end
   update_job(attempt, must_be_listed)
   local run = {
@@ -242,7 +249,48 @@ local function report_start(attempt, must_be_listed)
     details = args.details,
   }
   add_run(job, run_id(attempt), run, history_ttl_ms)
-  return { 'began', now, attempt.attempts, attempt.previous_time, must_be_listed and 1 or 0 }
+  local listing = must_be_listed and 1 or 0
+  return { 'began', now, attempt.attempts, attempt.previous_time, listing, attempt.interrupted }
+end
+
+-- Without a lease
+
+local function has_no_attempt_left()
+  return args.max_attempts > 0 and task.attempts >= args.max_attempts
+end
+
+local function refuse_as_exhausted()
+  record_skip('exhausted')
+  return { 'exhausted', now, task.attempts, task.error or '' }
+end
+
+-- Lets only the first of the new occurrences that arrive within lockAtLeastForMs go on. The others are the
+-- same tick under another name, and would run after it if they queued.
+local function claim_arrival()
+  if not job or task.state or args.lock_at_least_ms == 0 then
+    return true
+  end
+  if now < job.arrival_until then
+    return job.arrival_of == args.occurrence
+  end
+  write_job(job, { arrival_until = now + args.lock_at_least_ms, arrival_of = args.occurrence }, ttl_ms)
+  return true
+end
+
+local function answer_without_lease()
+  if args.held_for_task then
+    return refuse_as_running(now + args.lock_at_most_ms)
+  end
+  -- An attempt that is still recorded as running is closed under the lease.
+  if task.state ~= 'running' and has_no_attempt_left() then
+    close_previous_attempt()
+    return refuse_as_exhausted()
+  end
+  if not claim_arrival() then
+    record_skip('too-soon')
+    return { 'soon', now, next_turn(job.arrival_until) }
+  end
+  return refuse_as_busy()
 end
 
 -- The decision
@@ -250,7 +298,7 @@ end
 if task.state == 'succeeded' then
   return refuse_as_succeeded()
 end
-if KEYS[2] and not job then
+if not is_once and not job then
   return { 'newer', now }
 end
 if task.state == 'running' and is_same_attempt(args, task) then
@@ -261,18 +309,14 @@ if may_still_run() then
   return refuse_as_running(task.deadline)
 end
 if args.fence == 0 then
-  if args.held_for_task then
-    return refuse_as_running(now + args.lock_at_most_ms)
-  end
-  return refuse_as_busy()
+  return answer_without_lease()
 end
 if not is_later_attempt(args, task) then
   return { 'stale', now }
 end
 close_previous_attempt()
-if args.max_attempts > 0 and task.attempts >= args.max_attempts then
-  record_skip('exhausted')
-  return { 'exhausted', now, task.attempts, task.error or '' }
+if has_no_attempt_left() then
+  return refuse_as_exhausted()
 end
 if is_reserved_for_other() then
   return refuse_as_too_soon()

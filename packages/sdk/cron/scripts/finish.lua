@@ -20,6 +20,9 @@ local args = {
   keep_ms = tonumber(ARGV[7]),
   details = ARGV[8],
   lock_at_most_ms = tonumber(ARGV[9]),
+  result_types = ARGV[10],
+  -- Where the calls that wait for a key of `once` listen. Empty for a job.
+  channel = ARGV[11],
 }
 
 local now = server_time()
@@ -72,6 +75,7 @@ local function record_in_task()
     round = args.round,
     ended_at = now,
     result = args.result,
+    result_types = args.result_types,
     result_stored = args.result_stored,
     error = args.error,
   })
@@ -86,9 +90,17 @@ local function record_in_job(ended_at)
   end_run(job, run_id(args), { state = args.state, ended_at = ended_at, details = args.details })
 end
 
+-- The user may have no right to the channel. Waiters then find the result by polling.
+local function notify_waiters()
+  if args.channel ~= '' then
+    redis.pcall('PUBLISH', args.channel, 'ask')
+  end
+end
+
 if has_begun and task.state == args.state then
   -- A repeated request. Its first execution may have been stopped before it updated the job.
   record_in_job(task.ended_at)
+  notify_waiters()
   return { 'recorded', task.ended_at }
 end
 -- The attempt has ended in another way. Only a success counts even then.
@@ -98,6 +110,7 @@ end
 if args.state ~= 'withdrawn' then
   record_in_task()
   record_in_job(now)
+  notify_waiters()
 elseif has_begun then
   withdraw_begun_attempt()
 else

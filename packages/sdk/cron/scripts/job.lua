@@ -15,6 +15,9 @@ local JOB_FIELDS = {
   -- lockAtLeastForMs: until `reserved_until`, only the occurrence `reserved_for` may start.
   number_field('reserved_until', 'held', 0),
   text_field('reserved_for', 'holder'),
+  -- The same between the arrivals of deliveries that queue.
+  number_field('arrival_until', 'arrival_until', 0),
+  text_field('arrival_of', 'arrival_of'),
   -- The fencing token of the latest run under the job's lock.
   number_field('fence', 'fence', 0),
   -- The id of the latest run that started. Skipped deliveries do not push it out of the history.

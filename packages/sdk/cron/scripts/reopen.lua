@@ -29,5 +29,5 @@ if task.state == 'running' then
   local job = read_job(KEYS[2], KEYS[3], KEYS[4])
   end_run(job, run_id(task), { state = 'abandoned', ended_at = now })
 end
-write_task(task, { state = 'idle', attempts = 0, result = '' })
+write_task(task, { state = 'idle', attempts = 0, result = '', result_types = '' })
 return { 'reopened', now }

@@ -25,9 +25,12 @@ local TASK_FIELDS = {
   text_field('lock', 'lock'),
   -- The latest scheduled time of the job that was started before this task, or "".
   text_field('previous_time', 'before'),
+  -- 1 if an attempt before the latest one was cut off.
+  number_field('interrupted', 'interrupted', 0),
   text_field('fingerprint', 'print'),
-  -- The result as JSON, and 1 if it could be stored.
+  -- The result as JSON, the types of its values that are not JSON, and 1 if it could be stored.
   text_field('result', 'result'),
+  text_field('result_types', 'types'),
   number_field('result_stored', 'kept'),
   text_field('error', 'fault'),
 }
@@ -80,6 +83,16 @@ local function is_later_attempt(one, other)
     return one.round > other.round
   end
   return one.fence > other.fence
+end
+
+-- For an attempt that starts now: whether an earlier one was cut off, so that its effects are unknown.
+local function was_interrupted(task)
+  return task.state == 'running' or task.state == 'abandoned' or task.interrupted == 1
+end
+
+-- Whether every attempt has ended with an error of its own. A key of `once` is then free for another request.
+local function is_free(task)
+  return task.state ~= 'succeeded' and not was_interrupted(task)
 end
 
 -- An empty fingerprint matches every other one.

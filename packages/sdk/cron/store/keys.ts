@@ -1,4 +1,4 @@
-import { decodeName, encodeName } from "../../core/commands/index.ts";
+import { decodeName, encodeName, latchChannel } from "../../core/commands/index.ts";
 import type { Task, TaskLock } from "../commands.ts";
 
 /** The name of the lock that all runs of a job share. */
@@ -8,6 +8,14 @@ export function jobLock(job: string): string {
 
 export function taskLock(task: Task): string {
   return "once" in task ? `once:${task.once}` : `cron:${task.job}@${task.occurrence}`;
+}
+
+/**
+ * The channel for the calls that wait for a key of `once`, without the namespace. It is that of a latch with the lock's
+ * name, which cannot exist beside the lock. So the lock service relays it, and checks the caller's right to the name.
+ */
+export function onceChannel(lockName: string): string {
+  return latchChannel(lockName);
 }
 
 export function lockOf(task: Task, lock: TaskLock): string {

@@ -12,14 +12,28 @@ import type {
 } from "../commands.ts";
 
 export function decodeBegin(reply: Reply): BeginReply {
-  const [state, at, a, b, c, d] = list(reply);
+  const [state, at, a, b, c, d, e] = list(reply);
   const now = whole(at);
   switch (state) {
     case "began":
-      return { state, now, attempt: whole(a), previousAt: maybeWhole(b) };
+      return {
+        state,
+        now,
+        attempt: whole(a),
+        previousAt: maybeWhole(b),
+        ...(d === 1 && { interrupted: true }),
+      };
     case "succeeded": {
       const remembered = whole(c) === 1;
-      return { state, now, attempt: whole(a), endedAt: whole(b), result: maybeText(d), remembered };
+      return {
+        state,
+        now,
+        attempt: whole(a),
+        endedAt: whole(b),
+        result: maybeText(d),
+        ...(e && { resultTypes: text(e) }),
+        remembered,
+      };
     }
     case "running":
       return { state, now, endsAt: whole(a) };
@@ -56,6 +70,12 @@ export function decodeReopen(reply: Reply): Reopened {
   const [state] = list(reply);
   if (state === "reopened" || state === "succeeded" || state === "running" || state === "unknown")
     return state;
+  throw state === "newer" ? newerFormat() : garbage();
+}
+
+export function decodeForget(reply: Reply): boolean {
+  const [state] = list(reply);
+  if (state === "forgotten" || state === "running") return state === "forgotten";
   throw state === "newer" ? newerFormat() : garbage();
 }
 

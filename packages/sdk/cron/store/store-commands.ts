@@ -1,15 +1,18 @@
+import { storedChannel } from "../../core/commands/channels.ts";
+import { subscribeTo } from "../../core/commands/connection.ts";
 import { checkKeepsValues, checkNamespace } from "../../core/commands/index.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
 import { listedForMs } from "../schedule/retention.ts";
-import { beginScript, finishScript, reopenScript } from "../scripts.generated.ts";
+import { beginScript, finishScript, forgetScript, reopenScript } from "../scripts.generated.ts";
 import { createReader, type InspectsLocks, type Reader, type RunScript } from "./job-histories.ts";
 import { createJobList, isThere } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
-import { taskKeys } from "./keys.ts";
+import { onceChannel, taskKeys, taskLock } from "./keys.ts";
 import {
   decodeBegin,
   decodeFinish,
+  decodeForget,
   decodeReopen,
   type FoundJob,
   isUnlisted,
@@ -50,7 +53,7 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
     async finish(ask, options) {
       const { task, state, fence, round } = ask;
       const reply = decodeFinish(
-        await run(finishScript, taskKeys(namespace, task), finishArguments(ask), options),
+        await run(finishScript, taskKeys(namespace, task), finishArguments(namespace, ask), options),
       );
       if ("job" in task && state === "failed") await list.noteFailure(task.job, `${fence}.${round}`, options);
       return reply;
@@ -75,6 +78,9 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
       };
     },
     reopen: async ({ force, ...task }, options) => reopen(reader, run, namespace, { task, force }, options),
+    forget: async (task, options) =>
+      decodeForget(await run(forgetScript, taskKeys(namespace, task), [], options)),
+    subscribe: subscribeTo(store, namespace),
   };
 }
 
@@ -104,7 +110,7 @@ function beginArguments(ask: BeginAsk, listedMs: number): unknown[] {
   ];
 }
 
-function finishArguments(ask: FinishAsk): unknown[] {
+function finishArguments(namespace: string, ask: FinishAsk): unknown[] {
   return [
     ask.fence,
     ask.round,
@@ -115,6 +121,8 @@ function finishArguments(ask: FinishAsk): unknown[] {
     ask.keepForMs,
     detailsOf(ask.task, ask.host, ask.metadata, ask.error),
     ask.lockAtMostForMs,
+    ask.resultTypes ?? "",
+    "once" in ask.task ? storedChannel(namespace, onceChannel(taskLock(ask.task))) : "",
   ];
 }
 

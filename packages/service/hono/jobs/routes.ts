@@ -34,6 +34,10 @@ export const jobHandlers = {
       200,
     );
   },
+  forgetTask: async (c, { body }) => {
+    checkName(c, taskLock(body));
+    return c.json({ forgotten: (await cronCommands(c).forget?.(body, timeLimits())) === true }, 200);
+  },
   lookAtTasks: async (c, { body: { tasks, results } }) => {
     for (const task of tasks) checkName(c, taskLock(task));
     // Each key of `once` counts as a job of its own.
@@ -96,12 +100,10 @@ async function reopen(
   { force = false, reason }: { readonly force?: boolean | undefined; readonly reason?: string | undefined },
 ): Promise<RunManyAgainAnswer["runs"][number]["state"]> {
   const { service, principal } = c.var;
-  const state = await reopenTask(
-    tenantContext(c).db.store,
-    service.namespaceOf(principal),
-    task,
-    { ...timeLimits(), force },
-  );
+  const state = await reopenTask(tenantContext(c).db.store, service.namespaceOf(principal), task, {
+    ...timeLimits(),
+    force,
+  });
   if (state === "reopened") audit(c, { action: "job-reopened", target: taskLock(task), reason });
   return state;
 }

@@ -1,4 +1,3 @@
-import type { Context } from "hono";
 import { isStream, readUpTo } from "../bodies.ts";
 import { Refusal } from "./refusal.ts";
 
@@ -8,7 +7,7 @@ import { Refusal } from "./refusal.ts";
  */
 export type StoredResponse = {
   readonly status: number;
-  /** The fingerprint of its request, if an earlier request with the key was refused and this one differs from it. */
+  /** Written by earlier versions, after a refused request with the same key: the fingerprint of this one. */
   readonly request?: string;
 } & (
   | {
@@ -21,36 +20,40 @@ export type StoredResponse = {
 
 const DESCRIBING = ["content-type", "content-encoding", "content-language"];
 /** Base64 needs four characters for three bytes. The rest is for headers. */
-const LONGEST_HEADERS = 16_384;
+const MAX_HEADERS_LENGTH = 16_384;
 
 export function maxStoredLength(maxAnswerBytes: number): number {
-  return Math.ceil(maxAnswerBytes / 3) * 4 + LONGEST_HEADERS;
+  return Math.ceil(maxAnswerBytes / 3) * 4 + MAX_HEADERS_LENGTH;
 }
 
-/** The caller gets the response unchanged, even if it is a stream or too large to store. */
-export async function keep(
-  c: Context,
-  headers: readonly string[],
-  maxAnswerBytes: number,
-): Promise<StoredResponse> {
-  const { status } = c.res;
-  if (isStream(c.res)) return { status, notKept: "streamed" };
-  const response = c.res;
+/** What of a response is stored. */
+export interface StoredParts {
+  readonly keepHeaders: readonly string[];
+  readonly maxAnswerBytes: number;
+}
+
+/** Reads a response. `unread` replaces it for the caller, even if it is a stream or too large to store. */
+export async function readResponse(
+  response: Response,
+  { keepHeaders, maxAnswerBytes }: StoredParts,
+): Promise<{ readonly stored: StoredResponse; readonly unread: Response }> {
+  const { status } = response;
+  if (isStream(response)) return { stored: { status, notKept: "streamed" }, unread: response };
   const body = await readUpTo(response.body, maxAnswerBytes);
+  const tooLarge = { status, notKept: "too-large" } as const;
+  if ("longer" in body) return { stored: tooLarge, unread: new Response(body.longer, response) };
   // 204 and similar responses must have no body, not even an empty one.
-  const whole = "whole" in body && response.body !== null ? body.whole : null;
-  c.res = new Response("longer" in body ? body.longer : whole, response);
-  if ("longer" in body) return { status, notKept: "too-large" };
-  const storedHeaders = [...DESCRIBING, ...headers].flatMap((name) => {
+  const unread = new Response(response.body === null ? null : body.whole, response);
+  const headers = [...DESCRIBING, ...keepHeaders].flatMap((name) => {
     const value = response.headers.get(name);
     return value === null ? [] : [[name, value] as const];
   });
-  if (JSON.stringify(storedHeaders).length > LONGEST_HEADERS / 2) return { status, notKept: "too-large" };
-  return { status, headers: storedHeaders, ...encoded(body.whole) };
+  if (JSON.stringify(headers).length > MAX_HEADERS_LENGTH / 2) return { stored: tooLarge, unread };
+  return { stored: { status, headers, ...encodeBody(body.whole) }, unread };
 }
 
 /** Returns the body as text if it is valid UTF-8 and not longer that way, otherwise as base64. */
-function encoded(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: string } {
+function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: string } {
   if (bytes.length === 0) return {};
   try {
     const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
@@ -68,7 +71,7 @@ const WHY_NOT_KEPT: ReadonlyMap<string, string> = new Map([
   ["too-large", "was too large to store"],
 ]);
 
-/** Stored instead of the response of a handler that exceeded its time limit. Earlier versions return this status. */
+/** Stored if the handler has begun, but its response is not known. Earlier versions return this status. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
 /** @throws Refusal 409 if the response was not stored. */
@@ -87,9 +90,10 @@ export function replay(kept: StoredResponse): Response {
           "Check whether it took effect, and use a new key if not.",
       );
     const why = WHY_NOT_KEPT.get(kept.notKept) ?? "was not stored";
+    const withStatus = kept.status > 0 ? ` with status ${kept.status}` : "";
     throw new Refusal(
       "answer-not-kept",
-      `The request with this key was completed with status ${kept.status}. Its response ${why}, so it cannot be repeated.`,
+      `The request with this key was completed${withStatus}. Its response ${why}, so it cannot be repeated.`,
     );
   }
   const { status, text, base64 } = kept;

@@ -2,6 +2,7 @@ import type { Context, Env } from "hono";
 import { atMost, systemClock } from "../../../sdk/core/clock.ts";
 import { invalid } from "../../../sdk/core/errors.ts";
 import type { Store } from "../../../sdk/core/index.ts";
+import { isWorkerd } from "../../../sdk/core/request-scope.ts";
 import { waitUntilOf } from "../context.ts";
 
 /** The store for the middleware's state. */
@@ -15,34 +16,53 @@ export interface StoreOptions<E extends Env> {
   readonly namespace?: string;
 }
 
-export interface MadeOf {
-  readonly store: Store;
+/** Without a store, `restStore()` finds the usual variables: in a Worker, those of `c.env`. */
+export type DefaultStoreOptions = Pick<StoreOptions<Env>, "namespace"> & { readonly store?: never };
+
+interface ClientOptions {
+  readonly store?: Store;
+  readonly env?: object;
   readonly namespace?: string;
   readonly waitUntil?: (work: Promise<unknown>) => void;
 }
 
-/** On Workers, each request needs a client, since requests cannot share connections. Elsewhere all waiters share one. */
+/**
+ * On Workers, each request needs a client, since requests cannot share connections. Elsewhere all waiters share one.
+ *
+ * @param maker - The public function that was called.
+ */
 export function clientFor<E extends Env, T>(
-  { store, namespace }: StoreOptions<E>,
-  make: (options: MadeOf) => T,
+  maker: string,
+  options: StoreOptions<E> | DefaultStoreOptions,
+  create: (options: ClientOptions) => T,
 ): (c: Context<E>) => T {
+  const { store, namespace } = options;
   const common = namespace === undefined ? {} : { namespace };
-  const shared = new WeakMap<Store, T>();
+  const shared = new WeakMap<object, T>();
   // Check the options when the app starts, unless the store depends on the request.
-  if (typeof store !== "function") shared.set(checked(store), make({ store, ...common }));
+  if (typeof store !== "function" && "store" in options)
+    shared.set(checkStore(maker, store), create({ store: store as Store, ...common }));
+
+  function databaseOf(c: Context<E>): Pick<ClientOptions, "store" | "env"> {
+    if (store !== undefined)
+      return { store: checkStore(maker, typeof store === "function" ? store(c) : store) };
+    return isWorkerd() ? { env: c.env as object } : {};
+  }
+
   return (c) => {
-    const used = checked(typeof store === "function" ? store(c) : store);
+    const database = databaseOf(c);
     const waitUntil = waitUntilOf(c);
-    if (waitUntil) return make({ store: used, ...common, waitUntil });
-    const client = shared.get(used) ?? make({ store: used, ...common });
-    shared.set(used, client);
+    if (waitUntil) return create({ ...database, ...common, waitUntil });
+    const identity = database.store ?? database.env ?? options;
+    const client = shared.get(identity) ?? create({ ...database, ...common });
+    shared.set(identity, client);
     return client;
   };
 }
 
-function checked(store: Store): Store {
+function checkStore(maker: string, store: Store | undefined): Store {
   if (typeof store?.run === "function") return store;
-  throw invalid("store must be a store, such as restStore({ url, token }).");
+  throw invalid(`${maker}: store must be a store, such as restStore({ url, token }).`);
 }
 
 /** How long a response waits for the store after the work is done, so that its caller has it within a second. */

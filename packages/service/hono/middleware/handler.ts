@@ -1,200 +1,173 @@
-import type { Context } from "hono";
-import { sleep, systemClock } from "../../../sdk/core/clock.ts";
-import { type MatchedRoute, matchedRoutes, waitUntilOf, withResolvers } from "../context.ts";
-import { INTERRUPTED, keep, type StoredResponse } from "./answer.ts";
-import { Refusal } from "./refusal.ts";
+import type { Context, Next } from "hono";
+import type { HTTPException } from "hono/http-exception";
+import { withResolvers } from "../context.ts";
+import { observeLaterSteps, onErrorResponse, type Step, watchForDroppedResponse } from "./steps.ts";
 
-export interface Keeping {
-  readonly remember: (response: Response) => boolean;
-  readonly keepHeaders: readonly string[];
-  readonly maxAnswerBytes: number;
-  readonly lockAtMostForMs: number;
+/** The work behind a middleware: the handler, and the middleware in between. */
+export interface Handling {
+  /** Settles like `next()`. */
+  readonly returned: Promise<void>;
+  /** Resolves if `next()` has settled while the work goes on: a middleware in between has answered early. */
+  readonly answeredEarly: Promise<void>;
+  /** Resolves when all of the work has ended. */
+  readonly ended: Promise<HandlingEnd>;
 }
 
-/** Thrown if the response is not stored. The caller gets it, and the key is free again. */
-export class NotKept extends Error {}
-
-export interface Handler {
-  /** Runs the handler until its own response exists, even if another middleware has answered the caller earlier. */
-  run(): Promise<StoredResponse>;
-  /** Resolves when a timeout behind the middleware has answered the caller while the handler continues. */
-  readonly overtaken: Promise<undefined>;
-  /** Errors of `next()`, for the caller. Usually Hono has converted them to responses already. */
-  readonly thrown: readonly unknown[];
+export interface HandlingEnd {
+  /** The response of the innermost step that ran, or what `onError` made of its error. `undefined`: not known. */
+  readonly ownResponse: Response | undefined;
+  /** What that step has thrown, if anything. */
+  readonly error: unknown;
+  /** Whether the handler has begun. If not, that step is a middleware, such as a validator. */
+  readonly hasHandlerBegun: boolean;
+  /** Whether other code has set Retry-After. Hono copies it into the responses that are created afterwards. */
+  readonly inheritsRetryAfter: boolean;
+  /** Whether the caller got another response, such as that of a timeout. `c.res` must then be left alone. */
+  readonly isOvertaken: boolean;
+  /** Whether `next()` has rejected, so that `c.res` is not the response yet. */
+  readonly hasRejected: boolean;
+  /** Whether the handler may still be running: a step that may contain both it and a timeout has thrown. */
+  readonly mayStillRun: boolean;
 }
 
-/** Workers end a request's work 30 s after its response or a disconnect. Storing it needs some of that time. */
-const LEFT_ALONE_MS = 25_000;
-/** Stop this long before the lease ends, so that no other request starts meanwhile. */
-const RECORDING_MS = 1000;
+/** What is known about the innermost step that has begun. */
+interface StepRun {
+  readonly isHandler: boolean;
+  /** Whether it may be several in one, as made by `every()`. */
+  readonly mayBeCombined: boolean;
+  inheritsRetryAfter: boolean;
+  isLate: boolean;
+  thrown?: { readonly error: unknown };
+  response?: Response | undefined;
+}
 
-/** If the platform ends the handlers, the request counts as completed: unknown effects must not be repeated. */
-export function handlerBehind(c: Context, next: () => Promise<void>, keeping: Keeping): Handler {
-  const overtaken = withResolvers<undefined>();
-  const thrown: unknown[] = [];
+/** Calls `next`, and follows the steps behind it to their end. */
+export function startHandling(c: Context, next: Next): Handling {
+  const ended = withResolvers<HandlingEnd>();
+  const answeredEarly = withResolvers();
+  /** Any other error in `c.error` is that of a middleware in front, which has replaced the response. */
+  const errorsBehind = new Set<unknown>([c.error]);
+  /** Steps that run, and calls of `next` that have not settled. */
+  let openCalls = 0;
+  let isAnsweredEarly = false;
+  let hasRejected = false;
 
-  async function ownAnswer(answers: Answers, after: After): Promise<StoredResponse> {
-    const endsAt = Date.now() + keeping.lockAtMostForMs - RECORDING_MS;
-    const direct = c.req.routeIndex + 2 >= matchedRoutes(c).length;
+  const hasLaterSteps = observeLaterSteps(c, observe);
+  // Until a later step begins, only what is combined with this middleware runs. If none follows, that is the handler.
+  let innermost = beginRun(c, { takesNext: true, isLast: !hasLaterSteps, isMounted: false });
+  const first = innermost;
+
+  async function observe(step: Step, run: (next: Next) => unknown, given: Next): Promise<unknown> {
+    const current = beginRun(c, step, innermost.isHandler);
+    innermost = current;
+    const wasDropped = step.isMounted ? watchForDroppedResponse(c) : undefined;
+    const errorBefore = c.error;
+    openCalls++;
     try {
-      await next();
+      const result = await run(() => follow(given));
+      if (wasDropped) noteMountedEnd(c, current, wasDropped(), errorBefore);
+      else noteEnd(c, current, result, errorBefore);
+      if (wasDropped && !current.isLate) errorsBehind.add(c.error);
+      return result;
     } catch (error) {
-      thrown.push(error);
-      // Not `instanceof HTTPException`: the app may have another copy of Hono.
-      const { getResponse } = error as { getResponse?: () => Response };
-      const answer = getResponse?.call(error) ?? new Response(null, { status: 500 });
-      if (!keeping.remember(answer)) throw new NotKept();
-      return { ...INTERRUPTED, status: answer.status };
-    }
-    const { status = 0 } = (c.error ?? {}) as { status?: number };
-    // After Hono's `timeout()`, the handler continues, unless it has thrown the error itself.
-    if (!direct && !answers.isLate() && [408, 504].includes(status)) {
-      overtaken.resolve(undefined);
-      const timeUp = after(Math.max(endsAt - Date.now(), 0));
-      const own = await Promise.race([answers.late.then(() => true), timeUp.then(() => false)]);
-      if (!own) return INTERRUPTED;
-    }
-    if (c.error instanceof Refusal && c.error.code === "lost") return INTERRUPTED;
-    try {
-      if (isRefusedEarly(c) || !keeping.remember(c.res)) throw new NotKept();
-      return await keep(c, keeping.keepHeaders, keeping.maxAnswerBytes);
-    } catch (error) {
-      if (error instanceof NotKept) throw error;
-      // The handler has finished, but the body of its response failed, for example that of an upstream server.
-      thrown.push(error);
-      return INTERRUPTED;
+      errorsBehind.add(error);
+      noteError(c, current, error);
+      throw error;
+    } finally {
+      closeCall();
     }
   }
 
+  /** A call of `next` outlasts the next step, until `onError` has answered its error. */
+  async function follow(given: Next): Promise<void> {
+    openCalls++;
+    try {
+      await given();
+    } finally {
+      closeCall();
+    }
+  }
+
+  function closeCall(): void {
+    openCalls--;
+    if (openCalls > 0) return;
+    const { response, isHandler, inheritsRetryAfter, isLate, mayBeCombined, thrown } = innermost;
+    const isReplaced = !errorsBehind.has(c.error) && !errorsBehind.has(c.error?.cause);
+    ended.resolve({
+      ownResponse: response,
+      error: thrown?.error,
+      hasHandlerBegun: isHandler,
+      inheritsRetryAfter,
+      isOvertaken: isAnsweredEarly || isLate || isReplaced,
+      hasRejected,
+      mayStillRun: mayBeCombined && isHttpException(thrown?.error),
+    });
+  }
+
+  async function callNext(): Promise<void> {
+    openCalls++;
+    try {
+      await next();
+      // The response of a handler that is combined with this middleware cannot be told from that of others.
+      if (!innermost.isHandler && innermost === first && c.finalized) first.response = c.res;
+    } catch (error) {
+      hasRejected = true;
+      if (innermost === first) noteError(c, first, error);
+      throw error;
+    } finally {
+      isAnsweredEarly = openCalls > 1;
+      if (isAnsweredEarly) answeredEarly.resolve();
+      closeCall();
+    }
+  }
+
+  const returned = callNext();
+  returned.catch(() => {});
+  return { returned, answeredEarly: answeredEarly.promise, ended: ended.promise };
+}
+
+function beginRun(c: Context, { takesNext, isLast }: Step, isBehindHandler = false): StepRun {
   return {
-    overtaken: overtaken.promise,
-    thrown,
-    async run() {
-      const answers = followAnswers(c);
-      const settled = new AbortController();
-      const after: After = (ms) => sleep(systemClock, ms, settled.signal);
-      try {
-        return await Promise.race([ownAnswer(answers, after), cutOff(c, answers, after)]);
-      } finally {
-        settled.abort();
-        answers.end();
-      }
-    },
+    isHandler: isBehindHandler || isLast || !takesNext,
+    mayBeCombined: isLast && takesNext,
+    inheritsRetryAfter: hasRetryAfter(c),
+    isLate: false,
   };
 }
 
-type After = (ms: number) => Promise<void>;
+function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
+  if (result) {
+    // Hono drops a response if there is one already.
+    run.isLate = c.finalized;
+    run.response = result as Response;
+  } else if (c.finalized && c.error === errorBefore) {
+    run.response = c.res;
+  }
+  if (run.isLate) run.inheritsRetryAfter ||= hasRetryAfter(c);
+}
 
-/** On platforms that end a request's work, resolves shortly before that. */
-async function cutOff(c: Context, { given }: Answers, after: After): Promise<StoredResponse> {
-  if (!waitUntilOf(c)) return new Promise(() => {});
-  const { signal } = c.req.raw;
-  const left = new Promise<void>((resolve) => {
-    if (signal.aborted) resolve();
-    signal.addEventListener("abort", () => resolve(), { once: true });
+function noteMountedEnd(c: Context, run: StepRun, wasDropped: boolean, errorBefore: unknown): void {
+  run.isLate = wasDropped;
+  if (wasDropped) return;
+  run.response = c.res;
+  if (c.error !== errorBefore) run.thrown = { error: c.error };
+}
+
+function noteError(c: Context, run: StepRun, error: unknown): void {
+  run.thrown = { error };
+  onErrorResponse(c, error, (response) => {
+    run.response = response;
   });
-  await Promise.race([given, left]);
-  await after(LEFT_ALONE_MS);
-  return INTERRUPTED;
+  run.isLate = c.finalized;
+  if (run.isLate) run.inheritsRetryAfter ||= hasRetryAfter(c);
 }
 
-/** Whether middleware, such as a validator, refused the request before the handler began. The caller may correct it. */
-function isRefusedEarly(c: Context): boolean {
-  const { routeIndex } = c.req;
-  const routes = matchedRoutes(c);
-  const answering = routes[routeIndex];
-  if (c.res.status < 400 || c.res.status >= 500 || routeIndex >= routes.length - 1) return false;
-  return answering !== undefined && isMiddleware(answering.handler);
+/** Does not read `c.res`: that would create a response, and change how Hono merges headers. */
+function hasRetryAfter(c: Context): boolean {
+  return c.newResponse(null, 200).headers.has("retry-after");
 }
 
-function isMiddleware(handler: MatchedRoute["handler"]): boolean {
-  // Hono wraps the handlers of an app with its own `onError` that is mounted in another one.
-  const { __COMPOSED_HANDLER: own } = handler as { __COMPOSED_HANDLER?: MatchedRoute["handler"] };
-  return own ? isMiddleware(own) : handler.length > 1;
-}
-
-interface Answers {
-  /** Resolves when Hono has taken a response for the caller. */
-  readonly given: Promise<void>;
-  /** Resolves when the handler responds after that. `c.res` then has the handler's response. */
-  readonly late: Promise<void>;
-  /** Whether `c.res` is a response that came too late for the caller. */
-  isLate(): boolean;
-  end(): void;
-}
-
-/**
- * Makes the handler's own response available in `c.res`, even if another middleware has answered first. Hono's
- * `timeout()` returns 504 while the handler continues, and Hono ignores later responses.
- *
- * Hono takes the response for the caller by reading `finalized` and then `res`. After that, the context is reopened for
- * the next response. If Hono ever changes this, the first response stays, as without this function.
- */
-function followAnswers(c: Context): Answers {
-  const [given, late] = [withResolvers(), withResolvers()];
-  const answers = { given: given.promise, late: late.promise };
-  const res = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(c), "res");
-  if (!res?.get || !res.set) return { ...answers, isLate: () => false, end: () => {} };
-
-  let finalized = c.finalized;
-  let asked = false;
-  let state: "open" | "given" | "late" = "open";
-  let opening: ReturnType<typeof setTimeout> | undefined;
-  const open = () => {
-    finalized = false;
-    state = "given";
-    given.resolve();
-  };
-  Object.defineProperties(c, {
-    finalized: {
-      configurable: true,
-      enumerable: true,
-      get() {
-        asked = finalized;
-        queueMicrotask(() => {
-          asked = false;
-        });
-        return finalized;
-      },
-      set(value: boolean) {
-        finalized = value;
-      },
-    },
-    res: {
-      configurable: true,
-      get() {
-        // Other middleware may read both as well, but does so before the next timer. Hono is the last.
-        if (asked && state === "open") {
-          clearTimeout(opening);
-          opening = setTimeout(open, 0);
-        }
-        return res.get?.call(c);
-      },
-      set(value: Response | undefined) {
-        asked = false;
-        if (state === "given" && value) {
-          // Otherwise Hono would add the headers of the previous response.
-          res.set?.call(c, undefined);
-          state = "late";
-          // Middleware between the handler and this one may still change the response.
-          setTimeout(late.resolve, 0);
-        }
-        res.set?.call(c, value);
-      },
-    },
-  });
-  return {
-    ...answers,
-    isLate: () => state === "late",
-    end() {
-      clearTimeout(opening);
-      Reflect.deleteProperty(c, "res");
-      Object.defineProperty(c, "finalized", {
-        value: finalized,
-        writable: true,
-        configurable: true,
-        enumerable: true,
-      });
-    },
-  };
+/** Not `instanceof`: the app may have another copy of Hono. */
+export function isHttpException(error: unknown): error is HTTPException {
+  return typeof (error as Partial<HTTPException> | undefined)?.getResponse === "function";
 }

@@ -1,15 +1,17 @@
-import type { Context, Env, MiddlewareHandler } from "hono";
+import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import { abortedBy } from "../../../sdk/core/abort.ts";
-import { checkKnown, checkWhole } from "../../../sdk/core/commands/index.ts";
 import { hasCode, invalid } from "../../../sdk/core/errors.ts";
-import { LockTimeoutError } from "../../../sdk/core/index.ts";
-import { createOnce, type Once, type OnceOptions, type OnceRun } from "../../../sdk/cron/index.ts";
+import { createOnce, type OnceOutcome, type OnceRun } from "../../../sdk/cron/index.ts";
+import type { OnceCall, OnceOptions } from "../../../sdk/cron/once/options.ts";
 import { waitUntilOf, withResolvers } from "../context.ts";
-import { maxStoredLength, replay, type StoredResponse } from "./answer.ts";
-import { briefly, clientFor, type StoreOptions } from "./connection.ts";
-import { callerOf, digest, type Fingerprint, fingerprintOf, parseIdempotencyKey } from "./fingerprint.ts";
-import { type Handler, handlerBehind, NotKept } from "./handler.ts";
+import { INTERRUPTED, maxStoredLength, replay, type StoredResponse } from "./answer.ts";
+import { briefly, clientFor } from "./connection.ts";
+import { digest, type Fingerprint, fingerprintOf, parseIdempotencyKey } from "./fingerprint.ts";
+import { type Handling, startHandling } from "./handler.ts";
+import { type CheckedOptions, checkIdempotency, type IdempotencyOptions } from "./idempotency-options.ts";
 import { dropAnswer, Refusal, refusalFor, responseToDisconnected } from "./refusal.ts";
+import { chooseWhatToStore, repeatsAfterCutOff, type Verdict } from "./remember.ts";
+import { withTimeout } from "./time-limit.ts";
 
 /** The current run, for the handler: `c.var.idempotency`. */
 export interface IdempotentRun extends OnceRun {
@@ -23,13 +25,13 @@ export interface IdempotencyVariables {
   idempotency: IdempotentRun | undefined;
 }
 
-const UNTOUCHED = ["GET", "HEAD", "OPTIONS", "TRACE"];
-const NEEDING = ["POST", "PATCH"];
+const SAFE_METHODS = ["GET", "HEAD", "OPTIONS", "TRACE"];
+const METHODS_NEEDING_KEY = ["POST", "PATCH"];
 
 /**
  * Runs each request with an `Idempotency-Key` once (draft-ietf-httpapi-idempotency-key-header). Repeated requests get
- * the status, body and selected headers of the first response, with `Idempotent-Replayed: true`. After a crash, the key
- * is free once `ttlMs` is over.
+ * the status, body and selected headers of the first response, with `Idempotent-Replayed: true`. Once the handler has
+ * begun, only its own response can free the key. A request that was cut off, as by a crash, is not repeated.
  *
  * Add it after the middleware that authenticates the caller. GET, HEAD and OPTIONS are passed on unchanged; for PUT and
  * DELETE the key is optional.
@@ -41,6 +43,7 @@ const NEEDING = ["POST", "PATCH"];
  * - 413 if the request is too large
  * - 422 if the key was used for another request
  * - 503 if the store is unavailable or the lease was lost
+ * - 504 after `timeoutMs`
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
@@ -49,238 +52,138 @@ const NEEDING = ["POST", "PATCH"];
  * ```
  */
 export function idempotency<E extends Env = Env>(
-  options: IdempotencyOptions<E>,
+  options: IdempotencyOptions<E> = {},
 ): MiddlewareHandler<E & { Variables: IdempotencyVariables }> {
   const settings = checkIdempotency(options);
-  const { required, scope, fingerprintHeaders, maxRequestBytes, maxAnswerBytes, times } = settings;
-  const onceFor = onceOf(options);
+  const onceFor = onceClients(options);
 
-  const guard: MiddlewareHandler<E & { Variables: IdempotencyVariables }> = async (given, next) => {
-    const c = given as unknown as Context<E & { Variables: IdempotencyVariables }>;
-    const header = c.req.header("idempotency-key");
-    if (header === undefined) {
-      if (required && NEEDING.includes(c.req.method))
+  return async (given, next) => {
+    const c = given as unknown as Context<E>;
+    // If the middleware is registered twice, for all routes and for this one, the first one handles the key.
+    if (SAFE_METHODS.includes(c.req.method) || given.get("idempotency") !== undefined) return next();
+    try {
+      const header = c.req.header("idempotency-key");
+      if (header !== undefined)
+        return await handleOnce(c, next, parseIdempotencyKey(header), onceFor, settings);
+      if (settings.required && METHODS_NEEDING_KEY.includes(c.req.method))
         throw new Refusal(
           "key-missing",
           "This operation needs an Idempotency-Key header, such as a new UUID in double quotes.",
         );
-      return next();
-    }
-    const key = parseIdempotencyKey(header);
-    const context = c as unknown as Context<E>;
-    const task = `http:${await digest([await scope(context), key])}`;
-    const fingerprint = await fingerprintOf(c, fingerprintHeaders, maxRequestBytes);
-    // A disconnect cancels a wait, but not a run that has started.
-    const waiting = abortedBy(c.req.raw.signal);
-    const handler = handlerBehind(c, next, { ...settings, ...times });
-    const { finalized } = c;
-    const finished = withResolvers<StoredResponse>();
-    const limits = { ...times, maxResultLength: maxStoredLength(maxAnswerBytes), signal: waiting.signal };
-    const outcome = onceForRequest(onceFor(context), task, fingerprint, limits, (run) => {
-      waiting.stop();
-      // A timeout in an outer middleware has answered while this request waited. Do not start it; the caller will retry.
-      if (c.finalized && !finalized) throw new NotKept();
-      c.set("idempotency", { ...run, key });
-      const response = handler.run();
-      finished.resolve(response);
-      return response;
-    });
-    // After a disconnect, the caller retries with the same key and needs the stored response.
-    waitUntilOf(c)?.(outcome.catch(() => {}));
-    const known = Promise.race([outcome, unstored(finished.promise, outcome)]);
-    return Promise.race([answerOf(c, known, handler), handler.overtaken]).finally(waiting.stop);
-  };
-
-  return async (c, next) => {
-    // The middleware is registered twice, for all routes and for this one. The first one handles the key.
-    if (UNTOUCHED.includes(c.req.method) || c.get("idempotency") !== undefined) return next();
-    try {
-      return await guard(c, next);
+      return await next();
     } catch (error) {
       throw error instanceof Refusal ? error.describedBy(settings.documentation) : error;
     }
   };
 }
 
-function onceOf<E extends Env>(options: IdempotencyOptions<E>): (c: Context<E>) => Once {
-  if (options.store !== undefined) return clientFor(options, createOnce);
-  const { once } = options;
-  if (typeof once !== "function")
-    throw invalid("idempotency needs a store, such as restStore({ url, token }), or once.");
-  return once;
+function onceClients<E extends Env>(options: IdempotencyOptions<E>): (c: Context<E>) => OnceCall {
+  if (options.store !== undefined || !("once" in options))
+    return clientFor("idempotency", options, createOnce);
+  if (typeof options.once !== "function") throw invalid("once must be a function: (c) => once.");
+  return options.once;
 }
 
-/** Resolves if the store is silent after the handler has finished. Storing the response continues. */
-async function unstored(finished: Promise<StoredResponse>, stored: Promise<unknown>): Promise<Answered> {
-  await finished.catch(() => {});
-  await briefly(stored);
-  return { outcome: "ran", result: await finished };
+/** Thrown inside `once` to free the key. */
+class NothingDone extends Error {}
+
+/** A request whose key was free, and whose handler has been started. */
+interface Started {
+  readonly handling: Handling;
+  readonly verdict: Promise<Verdict>;
 }
 
-async function answerOf(
-  c: Context,
-  outcome: Promise<Answered>,
-  { thrown }: Handler,
+async function handleOnce<E extends Env>(
+  c: Context<E>,
+  next: Next,
+  key: string,
+  onceFor: (c: Context<E>) => OnceCall,
+  settings: CheckedOptions<E>,
 ): Promise<Response | undefined> {
-  let replayed: Response | undefined;
-  try {
-    const { outcome: how, result } = await outcome;
-    // An interrupted run has no response of its own.
-    if (how === "remembered" || (thrown.length === 0 && !c.finalized)) replayed = replay(result);
-  } catch (error) {
-    if (!(error instanceof NotKept)) return unanswered(c, error);
+  const wasAnswered = c.finalized;
+  const name = `http:${await digest([await settings.scope(c), key])}`;
+  const fingerprint = await fingerprintOf(c, settings.fingerprintHeaders, settings.maxRequestBytes);
+  // A disconnect cancels a wait, but not a run that has started.
+  const waiting = abortedBy(c.req.raw.signal);
+  const started = withResolvers<Started>();
+
+  async function handle(run: OnceRun): Promise<StoredResponse> {
+    waiting.stop();
+    if (run.interrupted && !repeatsAfterCutOff(settings)) return INTERRUPTED;
+    // A timeout in front has answered while this request waited. The caller will try again.
+    if (c.finalized && !wasAnswered) throw new NothingDone();
+    (c as unknown as Context<{ Variables: IdempotencyVariables }>).set("idempotency", { ...run, key });
+    const handling = startHandling(c, next);
+    const verdict = handling.ended.then((end) => chooseWhatToStore(c, end, settings));
+    started.resolve({ handling, verdict });
+    const { stored } = await verdict;
+    if (stored === undefined) throw new NothingDone();
+    return stored;
   }
-  if (thrown.length > 0) throw thrown[0];
-  return replayed;
+
+  const maxResultLength = maxStoredLength(settings.maxAnswerBytes);
+  const onceOptions = { ...settings.times, maxResultLength, signal: waiting.signal };
+  const outcome = callOnce(onceFor(c), name, fingerprint, handle, onceOptions).finally(waiting.stop);
+  // The handler may outlast the response, and a retry needs what it stores.
+  waitUntilOf(c)?.(outcome.catch(() => {}));
+
+  let first: Started | OnceOutcome<StoredResponse>;
+  try {
+    first = await Promise.race([started.promise, outcome]);
+  } catch (error) {
+    if (error instanceof NothingDone) return undefined;
+    const response = responseToDisconnected(c, error);
+    if (response) return response;
+    throw refusalFor(error, "in-progress");
+  }
+  if ("handling" in first) return awaitResponse(c, first, outcome, settings.timeoutMs);
+  return replay(first.resultDropped ? TOO_LARGE : first.result);
 }
 
-/** It is thrown, unless the caller has disconnected. */
-function unanswered(c: Context, error: unknown): Response {
-  const disconnectedResponse = responseToDisconnected(c, error);
-  if (disconnectedResponse) return disconnectedResponse;
-  dropAnswer(c);
-  throw refusalFor(error, "in-progress");
+/** Stands for a response that the lock service could not take. Its status is not known. */
+const TOO_LARGE: StoredResponse = { status: 0, notKept: "too-large" };
+
+/** Resolves when `c.res` can be sent. The handler, or storing its response, may go on. */
+async function awaitResponse(
+  c: Context,
+  { handling, verdict }: Started,
+  outcome: Promise<unknown>,
+  timeoutMs: number | undefined,
+): Promise<undefined> {
+  // `once` gives up before the verdict only if the lease is lost.
+  const lost = outcome.catch((error: unknown) => Promise.reject(refusalFor(error, "in-progress")));
+  try {
+    await withTimeout(timeoutMs, Promise.race([handling.answeredEarly, verdict, lost]));
+  } catch (error) {
+    dropAnswer(c);
+    throw error;
+  }
+  const known = await Promise.race([handling.answeredEarly, verdict]);
+  if (known) await briefly(outcome);
+  await handling.returned;
+  if (known && "bodyError" in known) throw known.bodyError;
+  return undefined;
 }
 
-/** The response of this call, or the stored one of an earlier call. */
-interface Answered {
-  readonly outcome: "ran" | "remembered";
-  readonly result: StoredResponse;
-}
-
-/**
- * The store ties the key to the fingerprint of its first request, even if that was refused and the key is free again.
- * Then another request, such as a corrected form, takes the key without a fingerprint, and its response names it.
- */
-async function onceForRequest(
-  once: Once,
-  task: string,
-  { now, before = now }: Fingerprint,
-  options: OnceOptions,
+/** @throws Refusal 422 if the key belongs to another request. */
+async function callOnce(
+  once: OnceCall,
+  name: string,
+  { now, before }: Fingerprint,
   handle: (run: OnceRun) => Promise<StoredResponse>,
-): Promise<Answered> {
-  const fits = (request: string | undefined) => request === now || request === before;
-  for (const fingerprint of new Set([now, before])) {
+  options: OnceOptions,
+): Promise<OnceOutcome<StoredResponse>> {
+  const fingerprints = before === undefined ? [now] : [now, before];
+  for (const fingerprint of fingerprints) {
     try {
-      const called = await once(task, handle, { ...options, fingerprint });
-      if (fits(called.result.request ?? now)) return called;
-      throw reused();
+      const outcome = await once(name, handle, { ...options, fingerprint });
+      if (fingerprints.includes(outcome.result?.request ?? now)) return outcome;
     } catch (error) {
       if (!hasCode(error, "kind-mismatch")) throw error;
     }
   }
-  const named = async (run: OnceRun) => ({ ...(await handle(run)), request: now });
-  const called = await once(task, named, { ...options, waitMs: 0 }).catch((error) => {
-    throw error instanceof LockTimeoutError ? reused(error) : error;
-  });
-  if (!fits(called.result.request)) throw reused();
-  return called;
-}
-
-function reused(cause?: unknown): Refusal {
-  const text = "This key was used for a request with another method, path or body. Use a new key.";
-  return new Refusal("key-reused", text, { cause });
-}
-
-interface Settings<E extends Env> {
-  /**
-   * Whether POST and PATCH need a key. Without one they get a 400, or if this is false, they run unprotected. Default
-   * true.
-   */
-  readonly required?: boolean;
-  /**
-   * Identifies the caller, who sees only responses to their own keys. Default: the `Authorization` header, and an
-   * error without one. If that changes between two tries, use the user's id instead.
-   */
-  readonly scope?: (c: Context<E>) => string | Promise<string>;
-  /** Request headers that distinguish requests, besides method, path, query and body. Default `content-type`. */
-  readonly fingerprintHeaders?: readonly string[];
-  /** Response headers to store, besides those that describe the body. Default `location`. Never `set-cookie`. */
-  readonly keepHeaders?: readonly string[];
-  /**
-   * Whether to store a response. Otherwise the key is free and the next try runs the handler again, so return `false`
-   * only if nothing was done. Default {@link isFinal}.
-   */
-  readonly remember?: (response: Response) => boolean;
-  /**
-   * The page that describes how your API uses the header: a URL or a path. Errors name it in `Link` and as their
-   * `type`. Default: a link to the IETF draft.
-   */
-  readonly documentation?: string;
-  /** The largest body of a request with a key. 0 to 104,857,600 bytes; default 1,048,576. It is read into memory. */
-  readonly maxRequestBytes?: number;
-  /** The largest response to store. 0 to 524,288 bytes; default 65,536. A larger one reaches only the first caller. */
-  readonly maxAnswerBytes?: number;
-  /** How long to wait for the first request with the key. Default 0: 409 at once, with Retry-After. */
-  readonly waitMs?: number;
-  /** How long to store a response. 1,000 to 31,622,400,000 ms (366 days); default 86,400,000 (24 h). */
-  readonly keepForMs?: number;
-  /**
-   * How long a key is blocked after a crash. Renewed while the handler runs. 100 ms to `lockAtMostForMs`; default
-   * 30,000.
-   */
-  readonly ttlMs?: number;
-  /** The longest time for a request. Then `c.var.idempotency.signal` aborts and the key is free. Default 300,000 ms. */
-  readonly lockAtMostForMs?: number;
-}
-
-/** The store for responses, and how requests are identified. */
-export type IdempotencyOptions<E extends Env = Env> = Settings<E> &
-  (
-    | StoreOptions<E>
-    /** An existing `once` of `holdfast/cron` instead of a store. */
-    | { readonly once: (c: Context<E>) => Once; readonly store?: undefined }
+  throw new Refusal(
+    "key-reused",
+    "This key was used for a request with another method, path or body. Use a new key.",
   );
-
-const KNOWN = [
-  ...["store", "namespace", "once", "required", "scope", "fingerprintHeaders", "keepHeaders", "remember"],
-  ...["maxRequestBytes", "maxAnswerBytes", "waitMs", "keepForMs", "ttlMs", "lockAtMostForMs"],
-  "documentation",
-];
-const MOST_REQUEST_BYTES = 104_857_600;
-const MOST_ANSWER_BYTES = 524_288;
-
-/** How long a handler has to stop after its time limit. Its caller waits meanwhile. */
-const GRACE_MS = 1000;
-
-/** Errors that are returned before anything was done. A retry can succeed, for example later or with other rights. */
-const PASSING = [401, 403, 408, 409, 421, 423, 425, 429];
-
-/**
- * The default of `remember`: stores all responses except 401, 403, 408, 409, 421, 423, 425, 429 and those with
- * Retry-After. A 500 is stored too, as Stripe does, since nobody knows what the handler did before it failed.
- */
-export function isFinal({ status, headers }: Response): boolean {
-  return !PASSING.includes(status) && !headers.has("retry-after");
-}
-
-/** @throws HoldfastError `invalid-argument`. Durations are checked where they are used. */
-function checkIdempotency<E extends Env>(options: IdempotencyOptions<E>) {
-  checkKnown(options, KNOWN, "idempotency option");
-  const { required = true, remember = isFinal, documentation } = options;
-  const scope: NonNullable<Settings<E>["scope"]> = options.scope ?? callerOf;
-  const { fingerprintHeaders = ["content-type"], keepHeaders = ["location"] } = options;
-  const { maxRequestBytes = 1_048_576, maxAnswerBytes = 65_536 } = options;
-  const { waitMs = 0, keepForMs = 86_400_000, ttlMs = 30_000, lockAtMostForMs = 300_000 } = options;
-  checkWhole("maxRequestBytes", maxRequestBytes, 0, MOST_REQUEST_BYTES);
-  checkWhole("maxAnswerBytes", maxAnswerBytes, 0, MOST_ANSWER_BYTES);
-  if (documentation !== undefined && !isLink(documentation))
-    throw invalid("documentation must be a URL, such as https://example.com/api#retries, or a path.");
-  if (keepHeaders.some((name) => /^set-cookie2?$/i.test(name)))
-    throw invalid("keepHeaders: cookies are never stored.");
-  return {
-    required,
-    scope,
-    remember,
-    documentation,
-    maxRequestBytes,
-    maxAnswerBytes,
-    fingerprintHeaders: fingerprintHeaders.map((name) => name.toLowerCase()).sort(),
-    keepHeaders: keepHeaders.map((name) => name.toLowerCase()),
-    times: { waitMs, keepForMs, ttlMs: Math.min(ttlMs, lockAtMostForMs), lockAtMostForMs, graceMs: GRACE_MS },
-  };
-}
-
-function isLink(text: string): boolean {
-  return /^(https?:\/\/|\/)[^\s<>"]*$/.test(text) && URL.canParse(text, "https://example.com");
 }

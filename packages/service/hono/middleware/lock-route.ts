@@ -1,18 +1,25 @@
-import type { Context, Env, MiddlewareHandler } from "hono";
+import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import { checkKnown, checkMs } from "../../../sdk/core/commands/index.ts";
 import { invalid } from "../../../sdk/core/errors.ts";
 import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";
 import { endingWith, isStream, readUpTo } from "../bodies.ts";
 import { waitUntilOf, withResolvers } from "../context.ts";
-import { briefly, clientFor, type StoreOptions } from "./connection.ts";
+import { briefly, clientFor, type DefaultStoreOptions, type StoreOptions } from "./connection.ts";
+import { type Handling, startHandling } from "./handler.ts";
 import { dropAnswer, refusalFor, responseToDisconnected } from "./refusal.ts";
+import { checkTimeout, withTimeout } from "./time-limit.ts";
 
 interface Settings {
   /** The lease time. Renewed until the response has ended. 10 to 86,400,000 ms; default 30,000. */
   readonly ttlMs?: number;
   /** How long to wait for the lock. Default 0: 409 at once, with Retry-After. */
   readonly waitMs?: number;
+  /**
+   * How long the caller waits for the handler. Then it gets a 504, and the handler goes on under the lock. 1 to
+   * 86,400,000 ms; default no limit.
+   */
+  readonly timeoutMs?: number;
   /** The longest time to hold the lock, response body included. At most 86,400,000 ms; default 300,000. */
   readonly maxHoldMs?: number;
 }
@@ -26,6 +33,7 @@ export interface RouteLocks {
 export type LockRouteOptions<E extends Env = Env> = Settings &
   (
     | StoreOptions<E>
+    | DefaultStoreOptions
     /** Existing locks instead of a store, such as those of the lock service. */
     | { readonly locks: RouteLocks | ((c: Context<E>) => RouteLocks); readonly store?: undefined }
   );
@@ -36,7 +44,7 @@ export interface LockRouteVariables {
   lease: Lease;
 }
 
-const KNOWN = ["store", "namespace", "locks", "ttlMs", "waitMs", "maxHoldMs"];
+const KNOWN = ["store", "namespace", "locks", "ttlMs", "waitMs", "timeoutMs", "maxHoldMs"];
 const DAY_MS = 86_400_000;
 /** Shorter responses are collected first, so that the lock is free when their last byte arrives. */
 const COLLECTED_BYTES = 65_536;
@@ -44,11 +52,11 @@ const COLLECTED_BYTES = 65_536;
 /**
  * Runs the following handlers for one request at a time per name. The lock is released before the last byte of the
  * response is sent, so a caller with the response finds the lock free. If the store is silent by then, the response is
- * sent within a second, and releasing continues.
+ * sent within a second, and releasing continues. If a timeout answers first, the lock is held until the handler ends.
  *
  * It throws a Refusal, which Hono returns as a problem (RFC 9457) unless `app.onError` changes that: 409 with
  * Retry-After while another request holds the lock, 503 if the store is unavailable or the lock was lost while the
- * handler ran.
+ * handler ran, 504 after `timeoutMs`.
  *
  * @param name - The lock's name, or a function that returns it for a request.
  * @throws HoldfastError `invalid-argument` for invalid options.
@@ -59,16 +67,18 @@ const COLLECTED_BYTES = 65_536;
  */
 export function lockRoute<E extends Env = Env>(
   name: string | ((c: Context<E>) => string | Promise<string>),
-  options: LockRouteOptions<E>,
+  options: LockRouteOptions<E> = {},
 ): MiddlewareHandler<E & { Variables: LockRouteVariables }> {
   const { ttlMs = 30_000, waitMs = 0, maxHoldMs = 300_000 } = checkKnown(options, KNOWN, "lockRoute option");
   checkMs("maxHoldMs", maxHoldMs, 1, DAY_MS);
   const terms: AcquireOptions = { ttlMs: Math.min(ttlMs, maxHoldMs), waitMs, renew: { maxHoldMs } };
-  const locksFor = locksOf(options);
+  const timeoutMs = checkTimeout(options.timeoutMs);
+  const locksFor = lockClients(options);
 
   return async (given, next) => {
     const c = given as unknown as Context<E & { Variables: LockRouteVariables }>;
     const context = c as unknown as Context<E>;
+    const wasAnswered = c.finalized;
     const chosen = typeof name === "function" ? await name(context) : name;
     let lease: Lease;
     try {
@@ -79,28 +89,65 @@ export function lockRoute<E extends Env = Env>(
       throw refusalFor(error, "held");
     }
     const release = releaseOnce(c, lease);
+    // A timeout in front has answered while this request waited. The caller will try again.
+    if (c.finalized && !wasAnswered) return release();
+    c.set("lease", lease);
     try {
-      c.set("lease", lease);
-      await next();
-      if (lease.signal.aborted) throw lease.signal.reason;
-      await holdUntilSent(c, release);
+      await handleUnderLock(c, next, { lease, release, timeoutMs });
     } catch (error) {
-      await release();
-      if (error instanceof LockLostError && error === lease.signal.reason) {
-        dropAnswer(c);
-        throw refusalFor(error, "held");
-      }
-      throw error;
+      if (!(error instanceof LockLostError && error === lease.signal.reason)) throw error;
+      dropAnswer(c);
+      throw refusalFor(error, "held");
     }
   };
 }
 
-function locksOf<E extends Env>(options: LockRouteOptions<E>): (c: Context<E>) => RouteLocks {
-  if (options.store !== undefined) return clientFor(options, createMutexes);
+interface Hold {
+  readonly lease: Lease;
+  readonly release: () => Promise<void>;
+  readonly timeoutMs: number | undefined;
+}
+
+/** The lock ends with the work, which may be after the caller has a response. */
+async function handleUnderLock(c: Context, next: Next, { lease, release, timeoutMs }: Hold): Promise<void> {
+  let handling: Handling;
+  try {
+    handling = startHandling(c, next);
+  } catch (error) {
+    await release();
+    throw error;
+  }
+  const { answeredEarly, ended, returned } = handling;
+  // A handler whose end cannot be seen keeps the lock for `maxHoldMs`.
+  const releaseAtEnd = () => ended.then(({ mayStillRun }) => (mayStillRun ? undefined : release()));
+  const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
+    void releaseAtEnd();
+    throw error;
+  });
+  if (!end) {
+    void releaseAtEnd();
+    return returned;
+  }
+  if (end.isOvertaken || end.hasRejected || end.mayStillRun) {
+    await releaseAtEnd();
+    return returned;
+  }
+  try {
+    lease.signal.throwIfAborted();
+    await holdUntilSent(c, release);
+  } catch (error) {
+    await release();
+    throw error;
+  }
+}
+
+function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E>) => RouteLocks {
+  if (options.store !== undefined || !("locks" in options))
+    return clientFor("lockRoute", options, createMutexes);
   const { locks } = options;
   if (typeof locks === "function") return locks;
   if (typeof locks?.acquire !== "function")
-    throw invalid("lockRoute needs a store, such as restStore({ url, token }), or locks.");
+    throw invalid("locks must be a client of locks, such as createLocks(), or a function that returns one.");
   return () => locks;
 }
 

@@ -12,14 +12,15 @@ const REFUSALS = {
   held: [409, "The resource is locked by another request"],
   lost: [503, "The lock was lost"],
   unavailable: [503, "The lock store did not answer"],
+  timeout: [504, "The request is taking too long"],
 } as const;
 
 /** Why a request was refused, or its response discarded. */
 export type RefusalCode = keyof typeof REFUSALS;
 
-const PAUSE_S = 1;
+const MIN_PAUSE_S = 1;
 /** Runs usually end long before their lease, which is renewed. */
-const LONGEST_PAUSE_S = 5;
+const MAX_PAUSE_S = 5;
 
 /**
  * The error that the middleware throws: an `HTTPException` of Hono, so that `app.onError` can change its format. By
@@ -70,7 +71,7 @@ interface RefusalExtras {
 /** @param busy - The code if another request has the lock. Errors that are not about the lock are returned unchanged. */
 export function refusalFor(error: unknown, busy: "in-progress" | "held"): unknown {
   if (error instanceof LockTimeoutError) {
-    const retryAfterS = Math.min(Math.max(Math.ceil(error.freeInMs / 1000), PAUSE_S), LONGEST_PAUSE_S);
+    const retryAfterS = Math.min(Math.max(Math.ceil(error.freeInMs / 1000), MIN_PAUSE_S), MAX_PAUSE_S);
     const detail =
       busy === "held"
         ? "Another request has the lock. Try again later."
@@ -78,7 +79,7 @@ export function refusalFor(error: unknown, busy: "in-progress" | "held"): unknow
     return new Refusal(busy, detail, { retryAfterS, cause: error });
   }
   if (!(error instanceof HoldfastError)) return error;
-  const again = { retryAfterS: PAUSE_S, cause: error };
+  const again = { retryAfterS: MIN_PAUSE_S, cause: error };
   const lost = "The lock was lost before the request was completed, so it may or may not have taken effect.";
   if (error.code === "lost") return new Refusal("lost", lost, again);
   if (error.code !== "unavailable") return error;

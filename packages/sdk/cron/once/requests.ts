@@ -1,0 +1,34 @@
+import type { BeginReply } from "../commands.ts";
+import type { StartedAttempt } from "../run/attempt.ts";
+
+/** Another call holds the key's lock. */
+export interface Busy {
+  readonly state: "busy";
+  /** The number of the attempt that it runs, or is about to start. */
+  readonly attempt: number;
+  /** False if its attempt has not started yet, or has ended: the lock is then about to change. */
+  readonly isRunning: boolean;
+  /** When its lease ends unless it is renewed, and how long ago it was granted. */
+  readonly freeInMs: number;
+  readonly heldForMs: number;
+}
+
+export type Succeeded = Pick<
+  Extract<BeginReply, { state: "succeeded" }>,
+  "state" | "result" | "resultTypes" | "remembered"
+>;
+
+export type Start =
+  | (StartedAttempt & { readonly state: "began" })
+  | Succeeded
+  | Busy
+  /** The awaited attempt, or a later one, has failed. */
+  | { readonly state: "failed"; readonly error: string }
+  | { readonly state: "mismatch" | "stale" };
+
+/**
+ * Starts an attempt at the key, or returns why not. Does not wait.
+ *
+ * @param awaitedAttempt - The attempt whose failure ends the call, or 0 for none.
+ */
+export type TryStart = (awaitedAttempt: number) => Promise<Start>;

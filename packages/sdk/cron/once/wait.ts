@@ -1,0 +1,121 @@
+import { atMost, type Clock, elapsedMs, instant } from "../../core/clock.ts";
+import { chance, perRequest, type Subscribe, token } from "../../core/commands/index.ts";
+import { LockTimeoutError } from "../../core/index.ts";
+import { WakeUps } from "../../core/queue/wake-ups.ts";
+import { onceChannel } from "../store/keys.ts";
+import type { OncePlan } from "./options.ts";
+import type { Busy } from "./requests.ts";
+
+// Calls that wait for a key do not queue for its lock: they want its result, and all at once. They listen on the key's
+// channel, on which the end of each attempt is announced. They also poll, since a crash announces nothing.
+
+/** The pauses of one call between its tries. */
+export interface Wait {
+  /**
+   * Resolves when it is worth trying again.
+   *
+   * @throws LockTimeoutError if no time or no request is left; the reason of the call's signal.
+   */
+  pause(busy: Busy): Promise<void>;
+  isOver(): boolean;
+  close(): void;
+}
+
+/** How long to wait for the event stream to open. After that, the call polls meanwhile. */
+const STREAM_GRACE_MS = 500;
+/** The longest pause stays below the shortest time for which a result is kept. */
+const POLLING = { firstMs: 50, factor: 1.5, maxMs: 800 };
+/** In case a notification is lost, or the attempt belongs to an earlier version, which sends none. */
+const LISTENING = { firstMs: 1000, factor: 2, maxMs: 5000 };
+
+/** Returns a function that creates the wait of a call. `requestsPerTry`: what one try takes of `maxRequests`. */
+export function createWaits(
+  clock: Clock,
+  subscribe: Subscribe | undefined,
+  requestsPerTry: number,
+): (plan: OncePlan) => Wait {
+  const streams = perRequest(() => createStreams(clock, subscribe));
+  return (plan) => createWait(clock, streams(), plan, Math.floor((plan.budget.waiting - 1) / requestsPerTry));
+}
+
+function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: number): Wait {
+  const { lockName, waitMs, signal } = plan;
+  const started = instant(clock);
+  const leftMs = () => waitMs - elapsedMs(clock, started);
+  let triesLeft = maxTries;
+  const isOver = () => leftMs() <= 0 || triesLeft <= 0;
+  let listener: Listener | undefined;
+  /** Whether the stream was open before the latest try, so that no notification since then can be missed. */
+  let wasListening = false;
+  let graceMs = STREAM_GRACE_MS;
+  let polls = 0;
+
+  function pauseMs({ isRunning, freeInMs }: Busy): number {
+    const { firstMs, factor, maxMs } = wasListening && isRunning ? LISTENING : POLLING;
+    const pacedMs = Math.min(firstMs * factor ** polls++, maxMs) * (0.75 + chance(clock) / 4);
+    // A limited number of tries is spread over the whole wait.
+    return Math.max(Math.min(pacedMs, Math.max(freeInMs + 1, POLLING.firstMs)), leftMs() / triesLeft);
+  }
+
+  return {
+    isOver,
+    close: () => listener?.close(),
+    async pause(busy) {
+      if (isOver())
+        throw new LockTimeoutError(
+          lockName,
+          {
+            waitedMs: elapsedMs(clock, started),
+            heldForMs: busy.heldForMs,
+            freeInMs: busy.freeInMs,
+            position: 0,
+          },
+          "Another call with this key is still running: try again later, or increase waitMs.",
+        );
+      listener ??= streams.listen(lockName);
+      const { wakeUps, inbox } = listener;
+      if (!wakeUps.open && wakeUps.supported) {
+        wasListening = false;
+        await atMost(clock, Math.min(graceMs, leftMs()), wakeUps.ready(), signal);
+        graceMs = 0;
+      }
+      // The attempt may have ended just before the stream was open.
+      const mayHaveMissed = wakeUps.open && !wasListening;
+      if (!mayHaveMissed && (await inbox.next(Math.min(pauseMs(busy), leftMs()), signal))) polls = 0;
+      signal?.throwIfAborted();
+      wasListening = wakeUps.open;
+      triesLeft--;
+    },
+  };
+}
+
+interface Listener {
+  readonly wakeUps: WakeUps;
+  readonly inbox: ReturnType<WakeUps["listen"]>;
+  close(): void;
+}
+
+interface Streams {
+  listen(lockName: string): Listener;
+}
+
+/** The calls of one client that wait for the same key share an event stream. */
+function createStreams(clock: Clock, subscribe: Subscribe | undefined): Streams {
+  const byName = new Map<string, { readonly wakeUps: WakeUps; listeners: number }>();
+  return {
+    listen(lockName) {
+      const stream = byName.get(lockName) ?? {
+        wakeUps: new WakeUps(clock, subscribe, onceChannel(lockName)),
+        listeners: 0,
+      };
+      byName.set(lockName, stream);
+      stream.listeners++;
+      const inbox = stream.wakeUps.listen(token(clock));
+      const close = () => {
+        inbox.close();
+        if (--stream.listeners === 0) byName.delete(lockName);
+      };
+      return { wakeUps: stream.wakeUps, inbox, close };
+    },
+  };
+}

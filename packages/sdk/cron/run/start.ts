@@ -1,0 +1,91 @@
+import { token } from "../../core/commands/index.ts";
+import { type AcquireOptions, HoldfastError, type Lease } from "../../core/index.ts";
+import type { BeginAsk, BeginReply } from "../commands.ts";
+import type { Context } from "../context.ts";
+import type { StartedAttempt } from "./attempt.ts";
+import type { Plan } from "./plan.ts";
+import { finishCommand, WITHDRAWN, withdraw } from "./record.ts";
+
+/** Why a task cannot start. */
+export type Refusal = Exclude<BeginReply, { state: "began" }>;
+
+export type Began = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
+
+/** The `begin` requests of one call. With `isFinal`, the call ends with a refusal, so the history records it. */
+export interface StartRequests {
+  /**
+   * Asks before the lock is taken. A duplicate that took the lock only to learn that it has nothing to do would make
+   * another occurrence give way.
+   */
+  askOnArrival(): Promise<Refusal>;
+  /** Asks while another client holds the lock. `isHeldForTask`: it holds it for this very task. */
+  askWhyBusy(isHeldForTask: boolean, isFinal: boolean): Promise<Refusal>;
+  /** Starts an attempt under this lease, or returns why it cannot. */
+  begin(lease: Lease, round: number, isFinal: boolean): Promise<Began | Refusal>;
+}
+
+export function createStartRequests(context: Context, plan: Plan): StartRequests {
+  const { clock, commands, host } = context;
+  const { ask, waits, signal } = plan;
+  const request = { ...ask, host, id: token(clock), held: false };
+  const endsIf = (isFinal: boolean) => ({ running: isFinal || !waits.running, busy: isFinal || !waits.busy });
+
+  async function askWithoutLease(
+    more: Pick<BeginAsk, "held" | "ends" | "lockAtLeastForMs">,
+  ): Promise<Refusal> {
+    const reply = await commands.begin({ ...request, fence: 0, round: 1, ...more }, { signal });
+    if (reply.state === "began") throw unknownStateError();
+    return reply;
+  }
+
+  return {
+    askOnArrival: () =>
+      askWithoutLease({
+        held: false,
+        ends: { running: false, busy: false },
+        // A call that queues would outwait the time between two starts, so it is measured between arrivals, too.
+        lockAtLeastForMs: waits.busy ? ask.lockAtLeastForMs : 0,
+      }),
+    askWhyBusy: (held, isFinal) => askWithoutLease({ held, ends: endsIf(isFinal), lockAtLeastForMs: 0 }),
+    async begin(lease, round, isFinal) {
+      const finish = finishCommand(context, plan, lease.fence, round);
+      try {
+        const beginAsk = { ...request, fence: lease.fence, round, ends: endsIf(isFinal) };
+        const reply = await commands.begin(beginAsk, { signal: lease.signal });
+        if (reply.state !== "began") return reply;
+        signal?.throwIfAborted();
+        lease.signal.throwIfAborted();
+        const { attempt, previousAt, interrupted = false } = reply;
+        return { state: "began", lease, attempt, previousAt, interrupted, finish };
+      } catch (error) {
+        // The store may have started the attempt all the same. It would count, although the function never ran.
+        withdraw(context, (options) => finish(WITHDRAWN, options));
+        throw error;
+      }
+    },
+  };
+}
+
+/** The options with which a task's lock is acquired. */
+export function leaseOptions({ ask, ttlMs, signal }: Plan): AcquireOptions {
+  return {
+    ttlMs,
+    renew: { maxHoldMs: ask.lockAtMostForMs },
+    ...(signal && { signal }),
+    ...("job" in ask.task && { metadata: { occurrence: ask.task.occurrence } }),
+  };
+}
+
+/** Only a server whose clock was set back refuses a new lease as stale, and no more than twice. */
+export const MAX_STALE_LEASES = 3;
+
+export function mismatchError({ lockName }: Plan): HoldfastError {
+  return new HoldfastError(
+    "kind-mismatch",
+    `${lockName} was used with another fingerprint, for a different request.`,
+  );
+}
+
+export function unknownStateError(): HoldfastError {
+  return new HoldfastError("unavailable", "the store did not return the state of the task.");
+}

@@ -1,0 +1,92 @@
+// `redirect()` and `notFound()` of web frameworks end a function by throwing. Its work is done, so it must not run
+// again. They are recognized by their shape, since no framework is imported here.
+
+/** A redirect or a 404 that a function has thrown. */
+export interface ThrownAnswer {
+  readonly status: number;
+  /** Where a redirect leads. */
+  readonly location?: string;
+}
+
+/** What is stored of it: enough to throw its like. */
+export type StoredThrow = ThrownAnswer &
+  (
+    | { readonly form: "next"; readonly digest: string }
+    /** React Router and Remix. */
+    | { readonly form: "response" }
+    | { readonly form: "sveltekit" }
+  );
+
+/** Stands for the result of a function that ended in this way. */
+export class ThrownSuccess {
+  readonly thrown: unknown;
+  readonly stored: StoredThrow;
+
+  constructor(thrown: unknown, stored: StoredThrow) {
+    this.thrown = thrown;
+    this.stored = stored;
+  }
+}
+
+const NOT_FOUND = 404;
+const NEXT_REDIRECT = /^NEXT_REDIRECT;\w+;(.*);(3\d\d);$/s;
+/** Next 15 and later, and earlier ones. `unauthorized()` and `forbidden()` say that nothing was done. */
+const NEXT_NOT_FOUND: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;404", "NEXT_NOT_FOUND"];
+
+/** Returns `undefined` for a real failure. */
+export function asThrownSuccess(thrown: unknown): ThrownSuccess | undefined {
+  if (typeof thrown !== "object" || thrown === null) return undefined;
+  const stored = describeNext(thrown) ?? describeResponse(thrown) ?? describeSvelteKit(thrown);
+  return stored && new ThrownSuccess(thrown, stored);
+}
+
+function describeNext({ digest }: { digest?: unknown }): StoredThrow | undefined {
+  if (typeof digest !== "string") return undefined;
+  if (NEXT_NOT_FOUND.includes(digest)) return { form: "next", digest, status: NOT_FOUND };
+  if (!digest.startsWith("NEXT_REDIRECT;")) return undefined;
+  const [, location, status = 307] = NEXT_REDIRECT.exec(digest) ?? [];
+  return { form: "next", digest, status: Number(status), ...(location !== undefined && { location }) };
+}
+
+function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }): StoredThrow | undefined {
+  // React Router's `data(…, { status: 404 })`.
+  if (thrown.type === "DataWithResponseInit" && thrown.init?.status === NOT_FOUND)
+    return { form: "response", status: NOT_FOUND };
+  // A response with a URL came from `fetch`: throwing it reports a failed request.
+  if (!(thrown instanceof Response) || thrown.url !== "") return undefined;
+  const { status, headers } = thrown;
+  const location = headers.get("location");
+  if (isRedirect(status) && location !== null) return { form: "response", status, location };
+  return status === NOT_FOUND ? { form: "response", status } : undefined;
+}
+
+/** Its classes are not errors, and have exactly these fields. Their names do not survive a minifier. */
+function describeSvelteKit(thrown: { status?: unknown; location?: unknown }): StoredThrow | undefined {
+  if (thrown instanceof Error) return undefined;
+  const { status, location } = thrown;
+  const fields = Object.keys(thrown).sort().join();
+  if (fields === "location,status" && isRedirect(status) && typeof location === "string")
+    return { form: "sveltekit", status, location };
+  const isOfClass = Object.getPrototypeOf(thrown) !== Object.prototype;
+  if (fields === "body,status" && status === NOT_FOUND && isOfClass) return { form: "sveltekit", status };
+  return undefined;
+}
+
+function isRedirect(status: unknown): status is number {
+  return typeof status === "number" && status >= 300 && status <= 308;
+}
+
+/** Returns what a repetition throws, so that its caller goes where the first one went. */
+export function recreateThrow(stored: StoredThrow): unknown {
+  const { status, location } = stored;
+  if (stored.form === "next") {
+    const message = location === undefined ? stored.digest : "NEXT_REDIRECT";
+    return Object.assign(new Error(message), { digest: stored.digest });
+  }
+  if (stored.form === "response")
+    return new Response(null, { status, headers: location === undefined ? {} : { location } });
+  const message =
+    "An earlier call with this key ended with SvelteKit's redirect() or error(). SvelteKit accepts only its own " +
+    "objects: pass the option rethrow to once.";
+  return Object.assign(new Error(message), { status, location });
+}

@@ -1,0 +1,31 @@
+-- Forgets the result and the fingerprint of a key of `once`, unless it is running.
+--
+-- KEYS  1 the task
+-- reply {"forgotten" | "running", now}
+--       | {"newer", now}: the record has a later version's format
+--
+-- One step, since an attempt could start between two.
+--@acknowledged forgotten
+--@include values, ttl, hash, task
+local now = server_time()
+local task = read_task(KEYS[1])
+if not task then
+  return { 'newer', now }
+end
+if task.state == 'running' and now < task.deadline then
+  return { 'running', now }
+end
+if task.state and task.state ~= 'idle' then
+  -- The record stays, with a later round, so that delayed requests of the forgotten attempt are stale.
+  write_task(task, {
+    state = 'idle',
+    attempts = 0,
+    round = task.round + 1,
+    interrupted = 0,
+    fingerprint = '',
+    result = '',
+    result_types = '',
+    error = '',
+  })
+end
+return { 'forgotten', now }

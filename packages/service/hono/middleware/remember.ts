@@ -1,0 +1,77 @@
+import type { Context } from "hono";
+import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "./answer.ts";
+import { type HandlingEnd, isHttpException } from "./handler.ts";
+import { Refusal } from "./refusal.ts";
+
+// Decides what an Idempotency-Key remembers of a request. Once the handler has begun, only the handler's own response
+// frees the key, and never one below 400.
+
+export interface StoreRules extends StoredParts {
+  readonly remember: (response: Response) => boolean;
+}
+
+export interface Verdict {
+  /** `undefined`: nothing was done, and the key is free. */
+  readonly stored: StoredResponse | undefined;
+  /** Why the body of the caller's response could not be read. */
+  readonly bodyError?: unknown;
+}
+
+/** Whether the app allows a handler to run again although nobody knows what it has done, as after a 500. */
+export function repeatsAfterCutOff({ remember }: StoreRules): boolean {
+  return asksToForget(remember, new Response(null, { status: 500 }));
+}
+
+/** Never rejects: an error inside `once` would free the key. */
+export async function chooseWhatToStore(c: Context, end: HandlingEnd, rules: StoreRules): Promise<Verdict> {
+  const isSent = !end.isOvertaken && !end.hasRejected;
+  if (wasNothingDone(end, rules) && !(isSent && c.res.status < 400)) return { stored: undefined };
+  if (!isSent) return { stored: await readOwnResponse(end, rules) };
+  // `lockRoute` has discarded the handler's response, or no step has given one.
+  if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
+  try {
+    const response = c.res;
+    const { stored, unread } = await readResponse(response, rules);
+    // A timeout may have answered while the body was read.
+    if (c.res === response && unread !== response) c.res = unread;
+    return { stored };
+  } catch (bodyError) {
+    return { stored: INTERRUPTED, bodyError };
+  }
+}
+
+function wasNothingDone(end: HandlingEnd, { remember }: StoreRules): boolean {
+  const { error, ownResponse, hasHandlerBegun, inheritsRetryAfter, mayStillRun } = end;
+  // Inside `every()`, an error passes the middleware before `onError` sees it.
+  const response = ownResponse ?? (isHttpException(error) ? error.getResponse() : undefined);
+  if (response === undefined || response.status < 400 || mayStillRun) return false;
+  // A validator has refused the request. The caller may correct it.
+  if (!hasHandlerBegun && response.status < 500) return true;
+  return asksToForget(remember, inheritsRetryAfter ? withoutRetryAfter(response) : response);
+}
+
+function asksToForget(remember: StoreRules["remember"], response: Response): boolean {
+  try {
+    return !remember(response);
+  } catch {
+    // A bug in `remember` does not say that nothing was done.
+    return false;
+  }
+}
+
+function withoutRetryAfter(response: Response): Response {
+  const copy = new Response(null, { status: response.status, headers: response.headers });
+  copy.headers.delete("retry-after");
+  return copy;
+}
+
+/** For a caller that got another response. A retry gets the handler's. */
+async function readOwnResponse(end: HandlingEnd, parts: StoredParts): Promise<StoredResponse> {
+  // If a middleware has thrown, it may have meant to withhold the handler's response.
+  if (end.ownResponse === undefined || !end.isOvertaken) return INTERRUPTED;
+  try {
+    return (await readResponse(end.ownResponse.clone(), parts)).stored;
+  } catch {
+    return INTERRUPTED;
+  }
+}

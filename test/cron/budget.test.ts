@@ -1,0 +1,58 @@
+import { expect, inject, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { cronClient, startRun } from "./client.ts";
+
+const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+
+onEveryEngine("maxRequests", (f) => {
+  // The limits of a cron trigger on Cloudflare. In real time, a minute is shortened to 400 ms.
+  const minute = () => (inject("time") === "virtual" ? 60_000 : 400);
+  const limits = () => ({ waitMs: 5 * minute(), lockAtMostForMs: 10 * minute(), maxRequests: 30 });
+
+  /** A client that has run each script, so that none of its requests loads one. */
+  async function warmClient() {
+    const client = cronClient(f);
+    await client.cron.run({ job: f.name(), occurrence: "a", ttlMs: 100 }, () => pause(200));
+    await client.once(f.name(), () => {});
+    client.network.clear();
+    return client;
+  }
+
+  it("covers a job that waits long, fails twice, and runs long", async () => {
+    const job = f.name();
+    const { cron, network } = await warmClient();
+    const other = await startRun(cronClient(f).cron, { job, occurrence: "a" });
+    void pause(4.5 * minute()).then(other.end);
+    const options = {
+      job,
+      occurrence: "b",
+      overlap: "queue",
+      backoff: { firstMs: 10 },
+      ...limits(),
+    } as const;
+    const outcome = await cron.run(options, async ({ attempt, signal }) => {
+      if (attempt < 3) throw new Error("not yet");
+      await pause(9 * minute());
+      return signal.aborted;
+    });
+    expect(outcome).toMatchObject({ outcome: "ran", attempt: 3, result: false });
+    expect(network.requests.length).toBeLessThanOrEqual(30);
+  });
+
+  it("covers a call of once that waits long", async () => {
+    const key = f.name();
+    const { once, network } = await warmClient();
+    const first = cronClient(f).once(key, () => pause(4.5 * minute()).then(() => "done"));
+    await pause(200);
+    expect(await once(key, () => "again", limits())).toEqual({ outcome: "remembered", result: "done" });
+    expect(network.requests.length).toBeLessThanOrEqual(30);
+    await first;
+  });
+
+  it("refuses a ttlMs that needs more renewals, before any request", async () => {
+    const { cron, network } = cronClient(f);
+    const options = { job: "a", occurrence: "a", lockAtMostForMs: 600_000, ttlMs: 30_000, maxRequests: 30 };
+    await expect(cron.run(options, () => {})).rejects.toThrow("use a ttlMs of 257143 or more");
+    expect(network.requests).toEqual([]);
+  });
+});

@@ -1,0 +1,131 @@
+import { describe, expect, it, vi } from "vitest";
+import type { OnceOptions } from "../../packages/sdk/cron/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { cronClient } from "./client.ts";
+
+const DAY_MS = 86_400_000;
+
+onEveryEngine("the result of once", (f) => {
+  /** Calls `once` twice with one key, from two clients. */
+  async function twice<T>(work: () => T, options?: OnceOptions<T>) {
+    const key = f.name();
+    const fn = vi.fn(work);
+    const call = () => cronClient(f).once<T>(key, fn, options);
+    const [first] = await Promise.allSettled([call()]);
+    const [again] = await Promise.allSettled([call()]);
+    expect(fn).toHaveBeenCalledOnce();
+    return [first, again].map((one) => (one.status === "fulfilled" ? one.value : { thrown: one.reason }));
+  }
+
+  it.each<[string, unknown]>([
+    ["null", null],
+    ["an empty text", ""],
+    ["text with any characters", ["ü", "😀", "\n", "\ud800"]],
+    ["100 kB", "x".repeat(100_000)],
+    ["a Date", new Date(0)],
+    ["a row with a Date and a BigInt", { id: 2n ** 70n, at: [new Date(5)], note: undefined }],
+    ["a Map of Sets", new Map([[new Date(1), new Set([1n, undefined])]])],
+    ["bytes", { raw: Uint8Array.of(0, 255), buffer: Buffer.from("ü") }],
+    ["numbers that JSON lacks", [Number.NaN, Number.NEGATIVE_INFINITY]],
+    ["a URL", { at: new URL("https://example.com/a") }],
+    ["text that looks like a Date", "1970-01-01T00:00:00.000Z"],
+    ["a field called __proto__", Object.fromEntries([["__proto__", { at: new Date(0) }]])],
+  ])("is the same for the first call and its repetition: %s", async (_, result) => {
+    const results = (await twice(() => result)).map((outcome) => "result" in outcome && outcome.result);
+    expect(results).toEqual([result, result]);
+  });
+
+  it("has the fields of a class but not its methods, in the first call too", async () => {
+    class Charge {
+      readonly at = new Date(0);
+      readonly amount = { toJSON: () => "4.20" };
+      refund() {}
+    }
+    for (const outcome of await twice(() => new Charge()))
+      expect("result" in outcome && outcome.result).toStrictEqual({ at: new Date(0), amount: "4.20" });
+  });
+
+  const cyclic: { self?: unknown } = {};
+  cyclic.self = cyclic;
+  it.each([
+    ["too long", "x".repeat(99), /101 characters of JSON, of at most 100/],
+    ["cyclic", cyclic, /contains itself/],
+    ["a function", () => 1, /not data/],
+    ["a Response", new Response("{}"), /a Response/],
+    ["an Error", { error: new TypeError("declined") }, /a TypeError/],
+  ])("is dropped if it is %s, and no call fails", async (_, result, why) => {
+    expect(await twice(() => result, { maxResultLength: 100 })).toMatchObject([
+      { outcome: "ran", result, recorded: true, resultDropped: expect.stringMatching(why) },
+      { outcome: "remembered", result: undefined, resultDropped: expect.any(String) },
+    ]);
+  });
+
+  it.each<[string, NonNullable<OnceOptions<{ seconds: number }>["keepForMs"]>, number]>([
+    ["a number", 5000, 5000],
+    ["a function of the result", ({ seconds }) => seconds * 1000, 60_000],
+    ["a function whose time is too short", () => -5, 1000],
+    ["a function that returns no number", () => Number.NaN, DAY_MS],
+    ["a function that throws", () => JSON.parse(""), DAY_MS],
+  ])("is kept for as long as keepForMs says: %s", async (_, keepForMs, expectedMs) => {
+    const key = f.name();
+    await cronClient(f).once(key, () => ({ seconds: 60 }), { keepForMs });
+    const ttlMs = Number(await f.gateway.command("PTTL", `holdfast:{once:${key}}:task`));
+    expect(ttlMs).toBeGreaterThan(expectedMs * 0.1);
+    expect(ttlMs).toBeLessThanOrEqual(expectedMs);
+  });
+
+  describe("a function that ends by throwing", () => {
+    const throwing = (thrown: unknown) => () => {
+      throw thrown;
+    };
+    const nextError = (digest: string) => Object.assign(new Error(digest), { digest });
+
+    it.each(["NEXT_REDIRECT;push;/orders/1;307;", "NEXT_HTTP_ERROR_FALLBACK;404"])(
+      "%s of Next.js has succeeded, and its repetition throws the same",
+      async (digest) => {
+        expect(await twice(throwing(nextError(digest)))).toMatchObject([
+          { thrown: { digest } },
+          { thrown: { digest } },
+        ]);
+      },
+    );
+
+    it("a redirect of React Router has succeeded, and its repetition gets the location but no cookie", async () => {
+      const headers = { location: "/orders/1", "set-cookie": "session=secret" };
+      const [, again] = await twice(throwing(new Response(null, { status: 302, headers })));
+      const { thrown } = again as { thrown: Response };
+      expect([thrown.status, [...thrown.headers]]).toEqual([302, [["location", "/orders/1"]]]);
+    });
+
+    it("a redirect of SvelteKit has succeeded, and rethrow repeats it", async () => {
+      class Redirect {
+        readonly status: number;
+        readonly location: string | undefined;
+        constructor(status: number, location?: string) {
+          this.status = status;
+          this.location = location;
+        }
+      }
+      const rethrow: OnceOptions["rethrow"] = ({ status, location }) =>
+        throwing(new Redirect(status, location))();
+      const thrown = new Redirect(303, "/orders/1");
+      expect(await twice(throwing(thrown), { rethrow })).toStrictEqual([{ thrown }, { thrown }]);
+    });
+
+    it.each([
+      ["forbidden() of Next.js", nextError("NEXT_HTTP_ERROR_FALLBACK;403")],
+      ["Next.js's signal of a dynamic page", nextError("DYNAMIC_SERVER_USAGE")],
+      ["a response with 500", new Response(null, { status: 500 })],
+      [
+        "the 404 of a request",
+        Object.defineProperty(new Response(null, { status: 404 }), "url", { value: "/a" }),
+      ],
+      ["an error with a status", Object.assign(new Error("moved"), { status: 301, location: "/a" })],
+    ])("%s has failed, and runs again", async (_, thrown) => {
+      const key = f.name();
+      const { once } = cronClient(f);
+      await expect(once(key, throwing(thrown))).rejects.toBe(thrown);
+      expect(await once(key, () => 1)).toMatchObject({ outcome: "ran" });
+    });
+  });
+});

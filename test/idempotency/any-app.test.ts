@@ -1,0 +1,174 @@
+import fc from "fast-check";
+import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
+import { every } from "hono/combine";
+import { HTTPException } from "hono/http-exception";
+import { streamText } from "hono/streaming";
+import { timeout } from "hono/timeout";
+import { validator } from "hono/validator";
+import { expect, inject, it } from "vitest";
+import { restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { byAnn } from "./app.ts";
+
+// Apps are drawn at random, and a caller sends one request again and again. The app counts what its handler does.
+
+const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+const LOCK_AT_MOST_MS = 2000;
+const TIMEOUT_MS = 150;
+
+const answer = fc.record({
+  status: fc.constantFrom(200, 201, 202, 303, 400, 401, 404, 408, 409, 429, 500, 503, 504),
+  retryAfter: fc.boolean(),
+});
+type Answer = { readonly status: number; readonly retryAfter: boolean };
+const headersOf = ({ retryAfter }: Answer): Record<string, string> =>
+  retryAfter ? { "retry-after": "1" } : {};
+const responseOf = (given: Answer) =>
+  new Response("other", { status: given.status, headers: headersOf(given) });
+const exceptionOf = (given: Answer) => new HTTPException(given.status as 500, { res: responseOf(given) });
+const errorAnswer = answer.filter(({ status }) => status >= 400);
+
+/** The middleware of others, by what it does. */
+const OTHERS = {
+  timeout: (given) => timeout(TIMEOUT_MS, () => exceptionOf(given)),
+  "a race": (given) => (_, next) => Promise.race([next(), pause(TIMEOUT_MS).then(() => responseOf(given))]),
+  validator: () => validator("json", (value) => value) as MiddlewareHandler,
+  "slow before": () => (_, next) => pause(100).then(next),
+  "slow after": () => (_, next) => next().then(() => pause(100)),
+  "audit log": () => async (c, next) => {
+    await next();
+    if (c.finalized) void c.res.status;
+  },
+  "sets Retry-After": () => (c, next) => {
+    c.header("retry-after", "1");
+    return next();
+  },
+  "throws after": (given) => (_, next) => next().then(() => Promise.reject(exceptionOf(given))),
+  "replaces the response": (given) => async (c, next) => {
+    await next();
+    c.res = responseOf(given);
+  },
+} satisfies Record<string, (given: Answer) => MiddlewareHandler>;
+
+const others = fc.array(
+  fc.record({
+    kind: fc.constantFrom(...(Object.keys(OTHERS) as (keyof typeof OTHERS)[])),
+    answer: errorAnswer,
+  }),
+  { maxLength: 2 },
+);
+const handlerRun = fc.record({
+  answer,
+  how: fc.constantFrom("c.json", "new Response", "throws", "throws an Error", "streams"),
+  durationMs: fc.constantFrom(0, 0, 100, 400, 400, 3500),
+});
+const scene = fc.record({
+  before: others,
+  between: others,
+  after: others,
+  shape: fc.constantFrom("plain", "catch-all", "mounted", "combined", "all combined"),
+  locked: fc.boolean(),
+  timeoutMs: fc.constantFrom(undefined, undefined, TIMEOUT_MS),
+  waitMs: fc.constantFrom(0, 1000),
+  runs: fc.array(handlerRun, { minLength: 5, maxLength: 5 }),
+  gapsMs: fc.array(fc.constantFrom(0, 50, 200, 700, 4000), { minLength: 2, maxLength: 5 }),
+});
+type Scene = typeof scene extends fc.Arbitrary<infer T> ? T : never;
+type HandlerRun = Scene["runs"][number];
+
+/** What the pages say frees a key. Only the handler knows what it did. */
+function saysNothingWasDone({ answer: { status, retryAfter }, how }: HandlerRun): boolean {
+  if (how === "throws an Error" || status < 400) return false;
+  return retryAfter || [401, 408, 409, 429].includes(status);
+}
+
+function respond(c: Context, { answer: given, how }: HandlerRun): Response {
+  if (how === "throws") throw exceptionOf(given);
+  if (how === "throws an Error") throw new Error("broken");
+  if (how === "new Response") return responseOf(given);
+  if (how === "c.json") return c.json({}, given.status as 200, headersOf(given));
+  c.status(given.status as 200);
+  if (given.retryAfter) c.header("retry-after", "1");
+  return streamText(c, async (stream) => void (await stream.write("streamed")));
+}
+
+function createApp(drawn: Scene, store: Store, handler: Handler, guard: MiddlewareHandler | undefined): Hono {
+  const create = (list: Scene["before"]) => list.map(({ kind, answer }) => OTHERS[kind](answer));
+  const limit = drawn.timeoutMs === undefined ? {} : { timeoutMs: drawn.timeoutMs };
+  const lock = lockRoute(crypto.randomUUID(), { store, waitMs: drawn.waitMs, maxHoldMs: 10_000, ...limit });
+  const ours = [...(guard ? [guard] : []), ...create(drawn.between), ...(drawn.locked ? [lock] : [])];
+  const chain = [...ours, ...create(drawn.after)] as MiddlewareHandler[];
+  const onError = (error: Error, c: Context) =>
+    error instanceof HTTPException ? error.getResponse() : c.text("sorry", 500);
+  const app = new Hono().onError(onError);
+  for (const middleware of create(drawn.before)) app.use(middleware);
+  const routes = drawn.shape === "mounted" ? new Hono().onError((error, c) => onError(error, c)) : app;
+  const steps = {
+    combined: [every(...chain), handler],
+    "all combined": [every(...chain, handler as MiddlewareHandler)],
+  }[drawn.shape as string] ?? [...chain, handler];
+  routes.post("/pay", ...(steps as [Handler]));
+  if (drawn.shape === "mounted") app.route("/", routes);
+  if (drawn.shape === "catch-all") app.all("*", (c) => c.text("no such page", 404));
+  return app;
+}
+
+/** Sends the request after each gap, and waits until all handlers have ended. */
+async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler) {
+  const seen = { runs: 0, effects: 0, running: 0, mostAtOnce: 0 };
+  const handler: Handler = async (c) => {
+    const run = drawn.runs[seen.runs++] as HandlerRun;
+    if (!saysNothingWasDone(run)) seen.effects++;
+    seen.mostAtOnce = Math.max(seen.mostAtOnce, ++seen.running);
+    if (run.durationMs > 0) await pause(run.durationMs);
+    seen.running--;
+    return respond(c, run);
+  };
+  const app = createApp(drawn, store, handler, guard);
+  const request = { method: "POST", headers: byAnn(), body: "{}" };
+  const sent: Promise<unknown>[] = [];
+  for (const gapMs of drawn.gapsMs) {
+    await pause(gapMs);
+    sent.push(
+      Promise.resolve(app.request("/pay", request)).then((response) => response.text().catch(() => {})),
+    );
+  }
+  await Promise.all(sent);
+  do await pause(300);
+  while (seen.running > 0);
+  return seen;
+}
+
+onEveryEngine("any app", (fixture) => {
+  const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });
+  // A scene lasts several seconds.
+  const numRuns = inject("time") === "virtual" ? 150 : 4;
+  /** Inside one `every()` nobody can tell the handler's response from that of a middleware, unless that is thrown. */
+  const canBeFollowed = ({ shape, between, after }: Scene) =>
+    shape !== "all combined" ||
+    [...between, ...after].every(({ kind }) => ["timeout", "validator", "audit log"].includes(kind));
+
+  it("has at most one effect for a key, unless its handler said that nothing was done", async () => {
+    let repeated = 0;
+    const property = fc.asyncProperty(scene.filter(canBeFollowed), async (drawn) => {
+      const { waitMs, timeoutMs } = drawn;
+      const limits = { waitMs, lockAtMostForMs: LOCK_AT_MOST_MS, ...(timeoutMs && { timeoutMs }) };
+      const guard = idempotency({ store: store(), scope: () => "ann", ...limits }) as MiddlewareHandler;
+      const { runs, effects } = await play(drawn, store(), guard);
+      expect(effects).toBeLessThanOrEqual(1);
+      if (runs > 1) repeated++;
+    });
+    await fc.assert(property, { numRuns });
+    // Keys are freed, too: never running again would also keep the promise.
+    expect(repeated).toBeGreaterThanOrEqual(Math.floor(numRuns / 20));
+  });
+
+  it("runs one handler at a time behind lockRoute", async () => {
+    const property = fc.asyncProperty(scene.filter(canBeFollowed), async (drawn) => {
+      const { mostAtOnce } = await play({ ...drawn, locked: true }, store());
+      expect(mostAtOnce).toBeLessThanOrEqual(1);
+    });
+    await fc.assert(property, { numRuns });
+  });
+});
