@@ -50,7 +50,7 @@ const TESTS = {
 };
 
 /** Each is a script `check:<name>` in package.json, and a task in turbo.json. */
-const CHECKS = ["lint", "types", "package", "edge", "exports", "size", "unused"];
+const CHECKS = ["lint", "lua", "types", "package", "edge", "exports", "size", "unused"];
 
 /** @type {Record<string, Task>} */
 const TOOLS = {

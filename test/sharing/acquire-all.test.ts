@@ -158,8 +158,9 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     await holder.release();
     const lease = await waiting;
     const asked = namesAsked(network).slice(before);
-    expect(asked.filter((count) => count > 1)).toEqual([30, 29]);
-    expect(asked.length).toBeLessThan(6);
+    // The last request gives all names one fencing token.
+    expect(asked.filter((count) => count > 1)).toEqual([30, 29, 30]);
+    expect(asked.length).toBeLessThan(7);
     expect(await lease.extend()).toBeGreaterThan(0);
     expect(await lease.release()).toBe("released");
   });

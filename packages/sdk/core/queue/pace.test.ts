@@ -16,20 +16,31 @@ const clocks = fc
   .tuple(byte, byte)
   .map((bytes): Clock => ({ ...systemClock, randomBytes: () => Uint8Array.from(bytes) }));
 
-test("with notifications, a thousand idle waiters send less than 17 polls per second in total", () => {
-  for (const freeInMs of [5000, 30_000, 3_600_000]) {
-    const pace = wokenPace(systemClock);
+const DEFAULTS = { claimMs: 2000, ttlMs: 30_000 };
+
+test("with notifications, a thousand waiters behind a renewed lease send about 20 polls per second in total", () => {
+  for (const freeInMs of [25_000, 3_600_000]) {
+    const pace = wokenPace(systemClock, DEFAULTS);
     const pauses = Array.from({ length: 1000 }, (_, i) => pace.next({ position: i + 1, freeInMs }));
     expect(Math.max(...pauses)).toBeLessThanOrEqual(100_000);
     expect(pauses[0]).toBeLessThanOrEqual(5001);
     expect(pauses[5]).toBeLessThanOrEqual(30_001);
-    expect(pauses.reduce((polls, pauseMs) => polls + 1000 / pauseMs, 0)).toBeLessThan(17);
+    expect(pauses.reduce((polls, pauseMs) => polls + 1000 / pauseMs, 0)).toBeLessThan(21);
   }
+});
+
+test("with notifications, every waiter polls at most a TTL and half a claim window after the lease", () => {
+  fc.assert(
+    fc.property(clocks, claims, claims, look, (clock, claimMs, ttlMs, state) => {
+      const pauseMs = wokenPace(clock, { claimMs, ttlMs }).next(state);
+      expect(pauseMs).toBeLessThanOrEqual(state.freeInMs + ttlMs + claimMs / 2 + 2);
+    }),
+  );
 });
 
 test("a waiter whose poll got no answer polls again before the server deletes the queue", () => {
   const state = unanswered({ position: 500, freeInMs: 3_600_000 });
-  expect(wokenPace(systemClock).next(state)).toBeLessThanOrEqual(30_000);
+  expect(wokenPace(systemClock, DEFAULTS).next(state)).toBeLessThanOrEqual(30_000);
 });
 
 test("without notifications, a waiter polls at least every half claim window, +25 %, and the first one when the lease ends", () => {

@@ -3,16 +3,16 @@ import { type Clock, chance } from "../clock.ts";
 /**
  * With notifications, a waiter polls only to keep its place, and in case it missed a notification. The interval is 5 s
  * for the first waiter and grows by 5 s per position, up to 30 s for the sixth. Behind that it grows by 1 s per
- * position, since every poll is billed. The maximum is 100 s: the server deletes a queue that is not polled for two
- * minutes.
+ * position, since every poll is billed. The maximum is 100 s: the server may delete a queue after two
+ * minutes without a request.
  */
 const HEARTBEAT_MS = 5000;
 const FRONT_HEARTBEAT_MS = 30_000;
 const FRONT = FRONT_HEARTBEAT_MS / HEARTBEAT_MS;
 const FAR_HEARTBEAT_MS = 1000;
-const LONGEST_HEARTBEAT_MS = 100_000;
-/** After the end of a lease, each waiter polls this much later than the one ahead of it. */
-const STAGGER_MS = 100;
+const MAX_HEARTBEAT_MS = 100_000;
+/** After the end of a lease, each waiter polls later than the one ahead of it, by this share of a claim window. */
+const STAGGER_SHARE = 1 / 20;
 /** The difference grows with the position: it has doubled at this one. */
 const STAGGER_DOUBLES_AT = 20;
 /**
@@ -22,6 +22,9 @@ const PER_POSITION_MS = 40;
 const PATIENT = { firstMs: PER_POSITION_MS, growth: 1.5 };
 /** The first waiter of a lock polls more often, since only it can be granted the lock. */
 const EAGER = { firstMs: 30, growth: 1.2 };
+
+/** If the lock is free and the queue has moved this far, the server is skipping dead waiters, some with each request. */
+const SKIPPED_AT_ONCE = 100;
 
 export interface QueueState {
   /** From 1. A faulty server may return 0, which must not lead to polling without pauses. */
@@ -36,22 +39,29 @@ export interface Pace {
 
 /**
  * The pace of a waiter with notifications. The first waiter polls when the current lease ends. The others are notified
- * when they become the first. In case that notification is lost, each polls slightly later than the one ahead of it.
+ * when they become the first. In case those ahead have died with the holder, each polls later than the one ahead of it,
+ * but none more than a TTL and half a claim window after the lease.
  */
-export function wokenPace(clock: Clock): Pace {
+export function wokenPace(clock: Clock, { claimMs, ttlMs }: { claimMs: number; ttlMs: number }): Pace {
   return {
     next: ({ position, freeInMs }) => {
-      const behind = Math.max(position - 1, 0);
-      const staggerMs = behind * STAGGER_MS * (1 + behind / STAGGER_DOUBLES_AT);
-      const turnMs = freeInMs + 1 + staggerMs * (1 + chance(clock) / 4);
-      return Math.min(turnMs, heartbeatMs(position) * (0.75 + chance(clock) / 4));
+      const ahead = Math.max(position - 1, 0);
+      const staggerMs = ahead * claimMs * STAGGER_SHARE * (1 + ahead / STAGGER_DOUBLES_AT);
+      const lateMs = Math.min(staggerMs, (ttlMs + claimMs / 2) / MAX_JITTER) * jitter(clock);
+      return Math.min(freeInMs + 1 + lateMs, heartbeatMs(position) * (0.75 + chance(clock) / 4));
     },
   };
 }
 
+const MAX_JITTER = 1.25;
+
+function jitter(clock: Clock): number {
+  return 1 + chance(clock) * (MAX_JITTER - 1);
+}
+
 function heartbeatMs(position: number): number {
   if (position <= FRONT) return HEARTBEAT_MS * Math.max(position, 1);
-  return Math.min(FRONT_HEARTBEAT_MS + FAR_HEARTBEAT_MS * (position - FRONT), LONGEST_HEARTBEAT_MS);
+  return Math.min(FRONT_HEARTBEAT_MS + FAR_HEARTBEAT_MS * (position - FRONT), MAX_HEARTBEAT_MS);
 }
 
 /** The assumed state after a poll without an answer. The next poll must come before the server deletes the queue. */
@@ -86,9 +96,11 @@ export function pollingPace(clock: Clock, claimMs: number, eager: boolean): Pace
   let factor = 1;
   return {
     next({ position, freeInMs }) {
+      const isSkipping = freeInMs === 0 && Number.isFinite(last) && last - position >= SKIPPED_AT_ONCE;
       const { firstMs, growth } = eager && position <= 1 ? EAGER : PATIENT;
       factor = position < last ? 1 : factor * growth;
       last = position;
+      if (isSkipping) return 1;
       const basisMs = position <= 1 ? firstMs : position * PER_POSITION_MS;
       const pauseMs = Math.min(basisMs * factor, claimMs / 2) * (0.75 + chance(clock) / 2);
       return position <= 1 ? Math.min(pauseMs, freeInMs + 1) : pauseMs;

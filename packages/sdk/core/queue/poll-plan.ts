@@ -18,7 +18,7 @@ export class PollPlan {
   constructor(clock: Clock, attempt: Attempt) {
     this.#attempt = attempt;
     this.#polling = pollingPace(clock, attempt.call.options.claimMs, true);
-    this.#notified = wokenPace(clock);
+    this.#notified = wokenPace(clock, attempt.call.options);
   }
 
   /** The pause before the next poll. `retryInMs`: what the store asked for instead. */

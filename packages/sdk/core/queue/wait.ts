@@ -121,8 +121,9 @@ export class Wait {
       if (wakeUp?.type === "granted") return wakeUp;
       if (call.leftMs() <= 0) throw this.#timeoutError();
       if (wakeUp?.type !== "first") break;
-      // This waiter is the first now, and watches the holder.
-      call.noteBusy({ ...(call.busy as BusyAnswer), freeInMs: wakeUp.freeInMs, position: 1 });
+      // This waiter watches the holder now.
+      const busy = call.busy as BusyAnswer;
+      call.noteBusy({ ...busy, freeInMs: wakeUp.freeInMs, position: wakeUp.isDeputy ? busy.position : 1 });
       pauseMs = this.#polls.nextMs({ position: 1, freeInMs: wakeUp.freeInMs }, true);
     }
     // Without requests left, the waiter would never learn that its turn has passed.

@@ -7,19 +7,19 @@ export interface Reservation {
 }
 
 /**
- * A notification of a waiter. `first`: it is now the first in the queue. `poll`: something may have changed without a
- * notification.
+ * A notification of a waiter. `first`: it should poll when the lease ends, as the first in the queue or as its deputy.
+ * `poll`: something may have changed without a notification.
  */
 export type WakeUp =
   | Reservation
-  | { readonly type: "first"; readonly freeInMs: number }
+  | { readonly type: "first"; readonly freeInMs: number; readonly isDeputy?: true }
   | { readonly type: "poll" };
 
 export const POLL: WakeUp = { type: "poll" };
 
 /**
- * Decodes `granted <nonce> <fence> <server time> <lease ms>` or `first <nonce> <free in ms>`. Newer versions may append
- * fields. Returns no wake-up for a damaged message.
+ * Decodes `granted <nonce> <fence> <server time> <lease ms>` or `first <nonce> <free in ms> [deputy]`. Newer versions may
+ * append fields. Returns no wake-up for a damaged message.
  */
 export function decodeWakeUp(message: string): {
   readonly nonce: string;
@@ -31,7 +31,8 @@ export function decodeWakeUp(message: string): {
   if (type === "granted") return { nonce, wakeUp: decodeReservation(fields) };
   if (type === "first") {
     const freeInMs = decodeNumber(fields[0]);
-    return { nonce, wakeUp: freeInMs === undefined ? undefined : { type, freeInMs } };
+    if (freeInMs === undefined) return { nonce, wakeUp: undefined };
+    return { nonce, wakeUp: { type, freeInMs, ...(fields[1] === "deputy" && { isDeputy: true }) } };
   }
   // An unknown type comes from a newer version. It may matter to this waiter.
   return { nonce, wakeUp: POLL };

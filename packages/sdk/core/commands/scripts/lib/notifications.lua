@@ -2,6 +2,7 @@
 --
 --   granted nonce fence time ms   the lock is reserved for the waiter, from this time for so long
 --   first nonce ms                ask again in so many milliseconds
+--   first nonce ms deputy         the same for a waiter that is not the first (watchers.lua)
 --
 -- Waiters also poll, so a lost message only costs time.
 local Clock = require('locks.clock')
@@ -36,6 +37,11 @@ end
 function Notifications.tell_to_ask(waiter, in_ms)
   if not waiter.channel then return true end
   return Notifications.publish(waiter.channel, ask_message(waiter, in_ms))
+end
+
+function Notifications.tell_deputy_to_ask(waiter, in_ms)
+  if not waiter.channel then return true end
+  return Notifications.publish(waiter.channel, ask_message(waiter, in_ms) .. ' deputy')
 end
 
 -- Whether the waiter's channel must show a subscriber by now, if the waiter is alive.

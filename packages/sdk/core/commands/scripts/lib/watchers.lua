@@ -62,9 +62,10 @@ local function tell_any(lock, waiters, in_ms, max_messages)
   local messages = 0
   for _, waiter in ipairs(waiters) do
     if messages == max_messages then return false end
+    -- It polls anyway.
     if not waiter.channel then return true end
     if not told_channels[waiter.channel] then
-      if Notifications.tell_to_ask(waiter, in_ms) then return true end
+      if Notifications.tell_deputy_to_ask(waiter, in_ms) then return true end
       told_channels[waiter.channel] = true
       messages = messages + 1
     end
@@ -75,7 +76,7 @@ end
 local function appoint_deputy(lock)
   if lock.record.waiting == 0 then return end
   local in_ms = deputy_asks_in(lock)
-  if lock.caller_position and Notifications.tell_to_ask(lock.caller, in_ms) then return end
+  if lock.caller_position and Notifications.tell_deputy_to_ask(lock.caller, in_ms) then return end
 
   local max_messages = Limits.probes
   -- Without a count of subscribers, a search would not notice that it has succeeded.
@@ -94,7 +95,9 @@ function Watchers.notify(lock)
     local is_received = Notifications.tell_to_ask(record.first, Holders.free_in(lock))
     if not is_received or record.roll_call_since > 0 then return appoint_deputy(lock) end
   end
-  if is_caller_behind_one_client(lock) then Notifications.tell_to_ask(lock.caller, deputy_asks_in(lock)) end
+  if is_caller_behind_one_client(lock) then
+    Notifications.tell_deputy_to_ask(lock.caller, deputy_asks_in(lock))
+  end
 end
 
 return Watchers

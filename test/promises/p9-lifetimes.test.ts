@@ -1,0 +1,56 @@
+import { expect, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { recordKey } from "../support/server-view.ts";
+import { enqueue, eventually, readState } from "../waiting/queue.ts";
+
+const HOUR_MS = 3_600_000;
+
+onEveryEngine("no key expires before what depends on it", (f) => {
+  const ttlOf = async (name: string, suffix = "") =>
+    Number(await f.gateway.command("PTTL", recordKey(name) + suffix));
+  const pool = (name: string, permits: number) => f.client().locks.semaphore(name, { permits });
+  const times = <T>(count: number, item: T) => Array.from({ length: count }, () => item);
+
+  it("the record outlives a lock-delay, although no script notices the expiry", async () => {
+    const name = f.name();
+    await f.client().locks.acquire(name, { ttlMs: 1000, lockDelayMs: HOUR_MS });
+    expect(await ttlOf(name)).toBeGreaterThan(HOUR_MS + 1000);
+  });
+
+  it("all keys outlive the lock-delay of a holder that has left the record", async () => {
+    const name = f.name();
+    await pool(name, 12).acquire({ lockDelayMs: HOUR_MS });
+    for (const semaphore of times(9, pool(name, 12))) await semaphore.acquire();
+    for (const suffix of ["", ":holders", ":expiries"])
+      expect(await ttlOf(name, suffix), suffix).toBeGreaterThan(HOUR_MS);
+  });
+
+  it("the keys of many holders live as long as the record, when one holder extends it", async () => {
+    const name = f.name();
+    for (const semaphore of times(10, pool(name, 12))) await semaphore.acquire();
+    await (await pool(name, 12).acquire()).extend(HOUR_MS);
+    for (const suffix of [":holders", ":expiries"])
+      expect(await ttlOf(name, suffix), suffix).toBeGreaterThan(HOUR_MS);
+  });
+
+  it("the queue lives as long as the record, behind many holders with long leases", async () => {
+    const name = f.name();
+    for (const semaphore of times(9, pool(name, 9))) await semaphore.acquire({ ttlMs: HOUR_MS });
+    const stop = new AbortController();
+    await enqueue(
+      f,
+      name,
+      times(3, () => pool(name, 9).acquire({ signal: stop.signal })),
+    );
+    expect(await ttlOf(name, ":queue")).toBeGreaterThan(HOUR_MS);
+    stop.abort();
+  });
+
+  it("permits are free again if the keys of their holders are lost, as with earlier versions", async () => {
+    const name = f.name();
+    for (const semaphore of times(10, pool(name, 12))) await semaphore.acquire({ ttlMs: 500 });
+    await f.gateway.command("DEL", `${recordKey(name)}:holders`, `${recordKey(name)}:expiries`);
+    await eventually(async () => (await readState(f, name)).used, 0);
+    expect(await pool(name, 12).tryAcquire({ weight: 12 })).not.toBeNull();
+  });
+});

@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { recordKey, serverMicros } from "../support/server-view.ts";
+import { enqueue } from "../waiting/queue.ts";
+
+onEveryEngine("P2 the fencing token of several names", (f) => {
+  /** Two names, of which the second has had a token from a clock that was an hour ahead. */
+  async function namesWithDifferentClocks(): Promise<[string, string]> {
+    const name = f.name();
+    const fence = (await serverMicros(f)) + 3_600_000_000;
+    const record = `mutex 1 0 ${fence} ${fence} 0 - - 0 - - - 0 0 0 0 0 -`;
+    await f.gateway.command("SET", recordKey(`${name}:b`), record, "PX", 60_000);
+    return [`${name}:a`, `${name}:b`];
+  }
+
+  it("is smaller than the next token of each, if they were free", async () => {
+    const [a, b] = await namesWithDifferentClocks();
+    const both = await f.client().locks.acquireAll([a, b]);
+    expect(await both.release()).toBe("released");
+    expect((await f.client().locks.acquire(a)).fence).toBeGreaterThan(both.fence);
+  });
+
+  it("is smaller than the next token of each, if they were taken one by one", async () => {
+    const [a, b] = await namesWithDifferentClocks();
+    const holder = await f.client().locks.acquire(a);
+    const [waiting] = await enqueue(f, a, [() => f.client().locks.acquireAll([a, b])]);
+    await holder.release();
+    const both = await waiting;
+    expect(await f.client().locks.forceRelease(a, { fence: both.fence })).toBe(true);
+    expect((await f.client().locks.acquire(a)).fence).toBeGreaterThan(both.fence);
+  });
+});

@@ -1,0 +1,77 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, it } from "vitest";
+import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { type Fixture, onEveryEngine } from "../support/fixture.ts";
+import { killableNetwork, restOptions, untilWaiting } from "../waiting/queue.ts";
+
+/** The bounds of P13. */
+const MAX_COMMANDS_FOR_ONE_NAME = 120;
+const MAX_COMMANDS_FOR_MANY_NAMES = 1200;
+
+const COUNTS = /^cmdstat_(?!eval|info|config|subscribe|unsubscribe)\S+:calls=(\d+)/gm;
+
+/** A client that counts the commands of each of its scripts. Nothing else may run meanwhile. */
+function countingClient(f: Fixture) {
+  const store = restStore(restOptions(f));
+  const counts: number[] = [];
+  let turn: Promise<unknown> = Promise.resolve();
+  const count = async (...call: Parameters<Store["run"]>) => {
+    await f.gateway.command("CONFIG", "RESETSTAT");
+    const reply = await store.run(...call);
+    const stats = String(await f.gateway.command("INFO", "commandstats"));
+    counts.push([...stats.matchAll(COUNTS)].reduce((sum, [, calls]) => sum + Number(calls), 0));
+    return reply;
+  };
+  const run: Store["run"] = (...call) => {
+    const reply = turn.then(() => count(...call));
+    turn = reply;
+    return reply;
+  };
+  return { locks: createLocks({ store: { run } }), counts };
+}
+
+onEveryEngine("P13 the work of a script is bounded", (f) => {
+  it("for a writer that leaves 300 dead readers, each with its own client", async () => {
+    const name = f.name();
+    const { locks, counts } = countingClient(f);
+    const writer = await locks.readWrite(name).write.acquire();
+    // With a cancelled attempt, each waiter costs one more command.
+    await f
+      .client()
+      .locks.readWrite(name)
+      .read.acquire({ waitMs: 20 })
+      .catch(() => {});
+    const { fetch, die } = killableNetwork();
+    for (let i = 0; i < 300; i++)
+      f.client({ fetch })
+        .locks.readWrite(name)
+        .read.acquire()
+        .catch(() => {});
+    await untilWaiting(f, name, 300);
+    await sleep(1000);
+    die();
+    await sleep(50);
+    await writer.release();
+    for (let i = 0; i < 10; i++) await locks.inspect(name).then(() => sleep(500));
+    expect(Math.max(...counts)).toBeGreaterThan(40);
+    expect(Math.max(...counts)).toBeLessThanOrEqual(MAX_COMMANDS_FOR_ONE_NAME);
+  });
+
+  it("for the release of 100 names with 5 dead waiters each", async () => {
+    const names = Array.from({ length: 100 }, () => f.name());
+    const { locks, counts } = countingClient(f);
+    const lease = await locks.acquireAll(names);
+    const { fetch, die } = killableNetwork();
+    for (let i = 0; i < 5; i++) {
+      const doomed = f.client({ fetch }).locks;
+      for (const name of names) doomed.acquire(name).catch(() => {});
+    }
+    await sleep(1000);
+    await untilWaiting(f, names[99] ?? "", 5);
+    die();
+    await sleep(50);
+    expect(await lease.release()).toBe("released");
+    expect(Math.max(...counts)).toBeGreaterThan(400);
+    expect(Math.max(...counts)).toBeLessThanOrEqual(MAX_COMMANDS_FOR_MANY_NAMES);
+  });
+});
