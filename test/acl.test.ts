@@ -155,7 +155,8 @@ it("the documentation lists exactly the commands that the scripts call", () => {
   const called = scripts.flatMap((script) => read(script).match(/redis\.p?call\([^,)]+/g) ?? []);
   const commands = called.map((call) => /'([A-Z]+)'$/.exec(call)?.[1]?.toLowerCase() ?? call);
   const listed = [...documented.join(" ").matchAll(/\+(\w+)/g)].map(([, command]) => command);
-  expect([...new Set([...commands, "eval", "evalsha", "subscribe"])].sort()).toEqual(
+  // Earlier releases use MGET, and may run with the same token during an upgrade.
+  expect([...new Set([...commands, "eval", "evalsha", "subscribe", "mget"])].sort()).toEqual(
     [...listed, "info", "scan", "strlen"].sort(),
   );
 });
