@@ -3,6 +3,8 @@ import { Command, CommanderError } from "commander";
 import { Signalled } from "./child/signals.ts";
 import { breakCommand } from "./commands/break.ts";
 import { doctorCommand } from "./commands/doctor.ts";
+import { initCommand } from "./commands/init.ts";
+import { keysCommand } from "./commands/keys.ts";
 import { lockCommand } from "./commands/lock.ts";
 import { runCommand } from "./commands/run.ts";
 import { serveCommand } from "./commands/serve.ts";
@@ -20,6 +22,8 @@ const COMMANDS = [
   historyCommand,
   doctorCommand,
   serveCommand,
+  initCommand,
+  keysCommand,
 ];
 
 const HELP = `

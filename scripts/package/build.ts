@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { argv, env, exit } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -18,7 +18,8 @@ import {
 } from "./entries.ts";
 import { findLibraries, licences } from "./libraries.ts";
 
-// Builds the package at the repository's root: ES modules, CommonJS and types, the two programs, and the dashboard.
+// Builds the package at the repository's root: ES modules, CommonJS and types, the two programs, the dashboard, and the
+// Worker that `holdfast init` writes.
 // npm runs this as the script `prepare` when it installs from git, so it needs only npm and Node 20, not the
 // workspace's tools. Libraries are bundled, except those that users have themselves (`peerDependencies`), so nothing
 // else is installed.
@@ -82,6 +83,7 @@ await Promise.all([
 ]);
 // Programs of this repository import the built package, which finds the libraries of its users here. npm packs no links.
 symlinkSync(relative(DIST, libraries.path(".", ".")), join(DIST, "node_modules"), "junction");
+cpSync(join(ROOT, "apps/worker/template"), join(DIST, "template"), { recursive: true });
 if (withTypes) await writeDeclarations(PACKAGES, libraries, DIST);
 writeFileSync(join(DIST, "LICENCES.txt"), notices.text());
 

@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { cp, rm, writeFile } from "node:fs/promises";
+import { rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -47,8 +47,8 @@ beforeAll(async () => {
   const write = (file: string, text: string) => writeFile(join(project.folder, file), text);
   await write("package.json", '{ "private": true, "type": "module" }');
   await write("tsconfig.json", JSON.stringify({ compilerOptions: COMPILER_OPTIONS, include: ["*.ts"] }));
-  // A program that pages use from a clone.
-  await cp(join(ROOT, "scripts/keys.ts"), join(project.folder, "scripts/keys.ts"));
+  // Programs that pages use from a clone.
+  await symlink(join(ROOT, "scripts"), join(project.folder, "scripts"));
   for (const { snippets } of releases.flatMap(({ pages }) => pages))
     for (const snippet of snippets) await write(fileOf(snippet), reader.textOf(snippet));
 });

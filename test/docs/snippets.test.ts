@@ -1,5 +1,5 @@
 import { globSync } from "node:fs";
-import { cp, mkdir, mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -91,8 +91,6 @@ async function folderOf(
   const platform = Object.keys(OPTIONS).find((name) => libraries.includes(name)) ?? "@types/node";
   const compilerOptions = OPTIONS[platform as keyof typeof OPTIONS];
   await installPackage(folder, [...new Set([...libraries, "@types/node", "vitest"])]);
-  // A program that pages use from a clone.
-  await cp(join(ROOT, "scripts/keys.ts"), join(folder, "scripts/keys.ts"));
   const all = new Map([
     ["package.json", '{ "private": true, "type": "module" }'],
     [

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { installPackage } from "../support/installed.ts";
 import { ROOT } from "./start-run.ts";
 
-// The folder for `npm create cloudflare -- --template`: this repository's Worker with the package `holdfast`.
+// The folder that `holdfast init` and `npm create cloudflare -- --template` copy: this repository's Worker with the package `holdfast`.
 
 const WORKER = join(ROOT, "apps/worker");
 const read = (file: string) => readFileSync(join(WORKER, file), "utf8");

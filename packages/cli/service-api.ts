@@ -1,0 +1,87 @@
+import { environment } from "./environment.ts";
+import { EXIT, Failure } from "./failure.ts";
+import { proxyHint, useProxy } from "./proxy.ts";
+
+/** The options that choose a lock service, and a tenant in it. */
+export interface ServiceOptions {
+  readonly url?: string;
+  readonly connection?: string;
+  readonly tenant?: string;
+}
+
+/** Sends one request, and returns the JSON of its answer. `path` is relative to the service's URL. */
+export type CallService = <T>(method: string, path: string, body?: object) => Promise<T>;
+
+const TIMEOUT_MS = 15_000;
+const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
+
+/**
+ * The routes of a lock service that its client has no methods for. Nothing is repeated: a second request to create a key
+ * would create another one.
+ *
+ * @throws Failure if the service or the key is not set.
+ */
+export function serviceApi({ url, connection, tenant }: ServiceOptions): CallService {
+  const env = environment(connection);
+  const base = checkUrl(url ?? env.HOLDFAST_URL);
+  if (!env.HOLDFAST_API_KEY) throw new Failure(EXIT.config, "Set HOLDFAST_API_KEY to the operator's key.");
+  if (tenant !== undefined && !/^[a-z0-9-]+$/.test(tenant))
+    throw new Failure(EXIT.usage, "--tenant consists of a-z, 0-9 and -.");
+  useProxy(env, true);
+
+  return async (method, path, body) => {
+    const request: RequestInit = {
+      method,
+      // A redirect could take the key to another host.
+      redirect: "error",
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+      headers: {
+        authorization: `Bearer ${env.HOLDFAST_API_KEY}`,
+        ...(body && { "content-type": "application/json" }),
+        ...(tenant !== undefined && { "holdfast-tenant": tenant }),
+      },
+      ...(body && { body: JSON.stringify(body) }),
+    };
+    const { status, text } = await fetch(new URL(path, base), request)
+      .then(async (response) => ({ status: response.status, text: await response.text() }))
+      .catch((error: Error) => {
+        throw unreachable(error, method);
+      });
+    const answer = parseJson(text);
+    if (status === 204 || (status < 300 && answer !== undefined)) return answer;
+    throw new Failure(
+      exitCodeOf(status),
+      `${status}: ${answer?.detail ?? "this is not an answer of the lock service"}`,
+    );
+  };
+}
+
+/** Returns the URL with a slash at its end, since a service may be below a path. */
+function checkUrl(text: string | undefined): URL {
+  if (!text) throw new Failure(EXIT.config, "Set HOLDFAST_URL to the service's URL, or pass --url.");
+  const url = URL.canParse(text) ? new URL(text.replace(/\/*$/, "/")) : undefined;
+  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search)
+    throw new Failure(EXIT.config, "HOLDFAST_URL is not a URL such as https://locks.example.com.");
+  if (url.protocol === "http:" && !LOOPBACK.includes(url.hostname))
+    throw new Failure(EXIT.config, "HOLDFAST_URL must begin with https: the key would be sent unencrypted.");
+  return url;
+}
+
+function unreachable({ message, cause }: Error, method: string): Failure {
+  const reason = cause instanceof Error && cause.message !== "" ? cause.message : message;
+  const advice = method === "GET" ? "" : " The request may have arrived: holdfast keys list shows that.";
+  return new Failure(EXIT.unavailable, `The service cannot be reached: ${reason}.${advice}${proxyHint()}`);
+}
+
+function exitCodeOf(status: number): number {
+  if (status === 401 || status === 403) return EXIT.unauthorized;
+  return status >= 400 && status < 500 && status !== 429 ? EXIT.usage : EXIT.unavailable;
+}
+
+function parseJson(text: string) {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,105 @@
+import { randomBytes } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { usage } from "./failure.ts";
+
+/** The template's folder, seen from the installed package or from the sources. */
+const TEMPLATES = ["./template/", "../../apps/worker/template/"];
+
+type Section = Record<string, string> | undefined;
+interface Manifest {
+  readonly scripts?: Section;
+  readonly dependencies?: Section;
+  readonly devDependencies?: Section;
+}
+
+/**
+ * Returns the files that make a folder a Worker with the lock service, by their relative paths. Those that it has
+ * already are left out, so a second run changes nothing.
+ *
+ * @throws Failure, before anything is written, if something of the user's is in the way.
+ */
+export function planWorkerProject(folder: string): Map<string, string> {
+  const read = (path: string) =>
+    existsSync(join(folder, path)) ? readFileSync(join(folder, path), "utf8") : undefined;
+  const manifest = parseManifest(read("package.json"));
+  const wanted: Manifest = JSON.parse(readTemplate("package.json"));
+  const files = new Map([
+    ["wrangler.jsonc", readTemplate("wrangler.jsonc").replace("<WORKER_NAME>", workerName(folder))],
+    ...["src/index.ts", "dev.mjs", ".dev.vars.example"].map((path) => [path, readTemplate(path)] as const),
+  ]);
+
+  const inTheWay = [
+    ...[...files].filter(([path, text]) => (read(path) ?? text) !== text).map(([path]) => path),
+    ...["wrangler.toml", "wrangler.json"].filter((path) => read(path) !== undefined),
+    ...Object.entries(wanted.scripts ?? {})
+      .filter(([name, script]) => (manifest.scripts?.[name] ?? script) !== script)
+      .map(([name]) => `the script "${name}" of package.json`),
+  ];
+  if (inTheWay.length > 0)
+    throw usage(
+      `Nothing was written, since this folder has its own ${inTheWay.join(", ")}. Use an empty folder.`,
+    );
+
+  files.set("package.json", `${JSON.stringify(addToManifest(manifest, wanted), undefined, 2)}\n`);
+  files.set(".gitignore", addLines(read(".gitignore") ?? "", readTemplate("__dot__gitignore")));
+  files.set(".dev.vars", read(".dev.vars") ?? localSettings());
+  return new Map([...files].filter(([path, text]) => read(path) !== text));
+}
+
+function readTemplate(path: string): string {
+  const files = TEMPLATES.map((folder) => new URL(folder + path, import.meta.url));
+  const file = files.find((candidate) => existsSync(candidate));
+  if (!file) throw new Error(`The package has no template/${path}. Install it again.`);
+  return readFileSync(file, "utf8");
+}
+
+/** The template cannot name the package: only the user knows where it came from. */
+function parseManifest(text = "{}"): Manifest {
+  let manifest: Manifest | null;
+  try {
+    manifest = JSON.parse(text.replace(/^\uFEFF/, ""));
+  } catch {
+    throw usage("package.json of this folder is not valid JSON.");
+  }
+  if (!manifest?.dependencies?.holdfast && !manifest?.devDependencies?.holdfast)
+    throw usage("Install the package holdfast in this folder first: the Worker imports it.");
+  return manifest;
+}
+
+/** Versions that the user has chosen stay. */
+function addToManifest(manifest: Manifest, wanted: Manifest): object {
+  const chosen = { ...manifest.dependencies, ...manifest.devDependencies };
+  const added = (section: Section) =>
+    Object.fromEntries(Object.entries(section ?? {}).filter(([name]) => !chosen[name]));
+  return {
+    private: true,
+    ...manifest,
+    scripts: { ...manifest.scripts, ...wanted.scripts },
+    dependencies: { ...manifest.dependencies, ...added(wanted.dependencies) },
+    devDependencies: { ...manifest.devDependencies, ...added(wanted.devDependencies) },
+  };
+}
+
+function addLines(text: string, lines: string): string {
+  const present = text.split(/\r?\n/);
+  const missing = lines.split("\n").filter((line) => line !== "" && !present.includes(line));
+  if (missing.length === 0) return text;
+  return `${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${missing.join("\n")}\n`;
+}
+
+/** Cloudflare accepts 1 to 63 of a-z, 0-9 and -, without - at the start or end. */
+function workerName(folder: string): string {
+  const name = basename(folder)
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, "-");
+  return name.slice(0, 63).replaceAll(/^-|-$/g, "") || "locks";
+}
+
+function localSettings(): string {
+  const key = `HOLDFAST_API_KEY=${randomBytes(24).toString("base64url")}`;
+  return `${readTemplate(".dev.vars.example").replace(/^HOLDFAST_API_KEY=$/m, key)}
+# For the command line: holdfast keys list --connection .dev.vars
+HOLDFAST_URL=http://localhost:8787
+`;
+}

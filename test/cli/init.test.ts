@@ -1,0 +1,77 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { planWorkerProject } from "../../packages/cli/worker-project.ts";
+
+// What `holdfast init` does with a folder that is not empty. test/install/worker.test.ts runs the project.
+
+const INSTALLED = JSON.stringify({ dependencies: { holdfast: "file:holdfast.tgz" } });
+
+function folderWith(files: Iterable<readonly [string, string]>, name = "locks"): string {
+  const parent = mkdtempSync(join(tmpdir(), "holdfast-init-"));
+  onTestFinished(() => rmSync(parent, { recursive: true }));
+  const folder = join(parent, name);
+  mkdirSync(folder);
+  write(folder, files);
+  return folder;
+}
+
+function write(folder: string, files: Iterable<readonly [string, string]>): void {
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+}
+
+it("has every file of the template", () => {
+  const template = readdirSync("apps/worker/template", { recursive: true, withFileTypes: true });
+  const planned = planWorkerProject(folderWith([["package.json", INSTALLED]]));
+  expect([...planned.keys()].filter((path) => path !== ".dev.vars")).toHaveLength(
+    template.filter((entry) => entry.isFile()).length,
+  );
+});
+
+it("gives each project its own key, and keeps it in a second run", () => {
+  const folders = [1, 2].map(() => folderWith([["package.json", INSTALLED]]));
+  for (const folder of folders) write(folder, planWorkerProject(folder));
+  const keys = folders.map(
+    (folder) => /^HOLDFAST_API_KEY=(.{32})$/m.exec(readFileSync(join(folder, ".dev.vars"), "utf8"))?.[1],
+  );
+  expect(new Set(keys).size).toBe(2);
+  expect(folders.map((folder) => planWorkerProject(folder).size)).toEqual([0, 0]);
+});
+
+it("keeps the user's versions, scripts and ignored files, as Windows saves them", () => {
+  const manifest = { scripts: { test: "vitest" }, devDependencies: { holdfast: "1.0.0", hono: "^5" } };
+  const planned = planWorkerProject(
+    folderWith([
+      ["package.json", `\uFEFF${JSON.stringify(manifest)}`],
+      [".gitignore", "node_modules/\r\nnotes"],
+    ]),
+  );
+  expect(JSON.parse(planned.get("package.json") ?? "")).toMatchObject(manifest);
+  expect(JSON.parse(planned.get("package.json") ?? "").dependencies).not.toHaveProperty("hono");
+  expect(planned.get(".gitignore")).toMatch(/^node_modules\/\r\nnotes\n\.wrangler\/\n\.dev\.vars\*/);
+});
+
+it.each([
+  ["My Locks (2)", "my-locks-2"],
+  ["ロック", "locks"],
+])("names the Worker in the folder %s %s", (folder, name) => {
+  const planned = planWorkerProject(folderWith([["package.json", INSTALLED]], folder));
+  expect(planned.get("wrangler.jsonc")).toContain(`"name": "${name}"`);
+});
+
+it.each<[string, Record<string, string>, RegExp]>([
+  ["no package", {}, /Install the package holdfast in this folder first/],
+  ["a broken package.json", { "package.json": "{" }, /not valid JSON/],
+  [
+    "another Worker",
+    { "package.json": INSTALLED, "src/index.ts": "", "wrangler.toml": "" },
+    /src\/index\.ts, wrangler\.toml/,
+  ],
+  ["a script dev", { "package.json": INSTALLED.replace("{", '{"scripts":{"dev":"next"},') }, /script "dev"/],
+])("refuses a folder with %s", (_, files, text) => {
+  expect(() => planWorkerProject(folderWith(Object.entries(files)))).toThrow(text);
+});
