@@ -1,7 +1,7 @@
-import { createLocks, LockTimeoutError, restStore } from "holdfast";
+import { createLocks, LockTimeoutError } from "holdfast";
 
-const { UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token, PAYMENTS_URL, PORT = 3000 } = Bun.env;
-const locks = createLocks({ store: restStore({ url, token }) });
+const { PAYMENTS_URL, PORT = 3000 } = Bun.env;
+const locks = createLocks();
 
 const server = Bun.serve({
   port: Number(PORT),

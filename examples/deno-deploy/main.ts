@@ -1,13 +1,8 @@
-import { createLocks, LockTimeoutError, restStore } from "holdfast";
+import { createLocks, LockTimeoutError } from "holdfast";
 
-const {
-  UPSTASH_REDIS_REST_URL: url,
-  UPSTASH_REDIS_REST_TOKEN: token,
-  PAYMENTS_URL,
-  PORT,
-} = Deno.env.toObject();
+const { PAYMENTS_URL, PORT } = Deno.env.toObject();
 // An isolate serves many requests: one client for all of them shares one event stream.
-const locks = createLocks({ store: restStore({ url, token }) });
+const locks = createLocks();
 
 const server = Deno.serve({ port: Number(PORT ?? 8000), hostname: "127.0.0.1" }, async (request) => {
   const id = new URLPattern({ pathname: "/invoices/:id/pay" }).exec(request.url)?.pathname.groups.id;

@@ -95,7 +95,10 @@ async function folderOf(
     ["package.json", '{ "private": true, "type": "module" }'],
     [
       "tsconfig.json",
-      JSON.stringify({ compilerOptions, include: ["*.ts", "examples", "vitest", "gateway"] }),
+      JSON.stringify({
+        compilerOptions,
+        include: ["*.ts", "examples", "vitest", "gateway", "first", "recipes"],
+      }),
     ],
     ...files,
   ]);

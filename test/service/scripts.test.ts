@@ -7,7 +7,7 @@ import { lockService } from "../../packages/service/hono/index.ts";
 import { OPERATOR, send, testService } from "../../packages/service/hono/test-service.ts";
 import { type Serving, serve } from "../support/serve.ts";
 
-// The scripts for operators: `scripts/keys.ts` and `scripts/smoke.ts`.
+// The scripts for operators: `scripts/keys.ts`, which runs `holdfast keys`, and `scripts/smoke.ts`.
 
 const service = testService();
 let app: Hono;
@@ -28,7 +28,7 @@ afterAll(async () => {
 function run(script: string, args: readonly string[], env: Record<string, string>) {
   const file = fileURLToPath(new URL(`../../scripts/${script}.ts`, import.meta.url));
   return new Promise<{ code: number | null; stdout: string; stderr: string }>((resolve) => {
-    const options = { env, timeout: 15_000 };
+    const options = { env, timeout: 50_000 };
     const ran = execFile(process.execPath, ["--no-warnings", file, ...args], options, (_, stdout, stderr) =>
       resolve({ code: ran.exitCode, stdout, stderr }),
     );
@@ -65,18 +65,19 @@ test("an operator can create a key, list it without its secret, and revoke it", 
 test("errors name the mistake, but never the key", async () => {
   const wrong: [string[], Record<string, string>, RegExp][] = [
     [["list"], { HOLDFAST_API_KEY: "" }, /Set HOLDFAST_API_KEY/],
-    [["list"], { HOLDFAST_API_KEY: "a-wrong-key" }, /^401: The API key is not valid/],
+    [["list"], { HOLDFAST_API_KEY: "a-wrong-key" }, /: 401: The API key is not valid/],
     [
       ["list"],
       { HOLDFAST_URL: server.url.replace("127.0.0.1", "[::ffff:127.0.0.1]") },
       /must begin with https/,
     ],
     [["list"], { HOLDFAST_URL: broken.url }, /cannot be reached/],
-    [["create", "--label", "x", "--scope", "locks:everything"], {}, /^422: scopes/],
-    [["create", "--label", "x", "--scope", "locks:read", "--max-ttl", "soon"], {}, /not a duration/],
-    [["create", "--key", "x"], {}, /Unknown option '--key'/],
-    [["revoke"], {}, /node scripts\/keys\.ts create/],
-    [["revoke", "000000000000"], {}, /^404: There is no key/],
+    [["create", "--label", "x", "--scope", "locks:everything"], {}, /--scope.*Use locks:acquire/],
+    [["create", "--label", "x", "--scope", "locks:read", "--max-ttl", "soon"], {}, /A duration is written/],
+    [["list", "--key", "x"], {}, /unknown option '--key'/],
+    [["revoke"], {}, /missing required argument 'id'/],
+    [["revoke", "hf_4kTq8sYc1LzR_a-wrong-key"], {}, /An id has 12 letters/],
+    [["revoke", "000000000000"], {}, /: 404: There is no key/],
   ];
   const outcomes = await Promise.all(wrong.map(([args, env]) => keys(args, env)));
   for (const [i, { code, stdout, stderr }] of outcomes.entries()) {

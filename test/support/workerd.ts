@@ -19,6 +19,10 @@ export interface WorkerdOptions {
   readonly inspectorPort?: number;
   /** Whether `/cdn-cgi/local/scheduled?cron=…&time=…` triggers the Worker's schedule. Default false. */
   readonly schedulable?: boolean;
+  /** The binding of a queue that it also consumes. */
+  readonly queue?: string;
+  /** A Workflow that it exports. */
+  readonly workflow?: { readonly binding: string; readonly exportName: string };
   /** Its static files, available through its binding. */
   readonly assets?: {
     readonly binding: string;
@@ -39,6 +43,7 @@ export interface Compatibility {
 /** Starts a Worker on a free port. */
 export async function startWorkerd(options: WorkerdOptions): Promise<RunningWorker> {
   const { name, modules, compatibility, env = {}, assets, inspectorPort, schedulable = false } = options;
+  const { queue, workflow } = options;
   const [mainModule = ""] = modules.keys();
   const miniflare = new Miniflare({
     host: "127.0.0.1",
@@ -64,7 +69,18 @@ export async function startWorkerd(options: WorkerdOptions): Promise<RunningWork
               Object.entries(env).map(([variable, value]) => [variable, { type: "text" as const, value }]),
             ),
             ...(assets && { [assets.binding]: { type: "assets" as const } }),
+            ...(queue && { [queue]: { type: "queue" as const, name } }),
+            ...(workflow && {
+              [workflow.binding]: {
+                type: "workflow" as const,
+                name,
+                worker: name,
+                exportName: workflow.exportName,
+              },
+            }),
           },
+          ...(queue && { triggers: [{ type: "queue" as const, name, maxBatchTimeout: 0 }] }),
+          ...(workflow && { exports: { [workflow.exportName]: { type: "workflow" as const, name } } }),
           ...(assets && { assets: { ...assets.files, hasUserWorker: true } }),
         },
       },

@@ -1,13 +1,10 @@
-import { createLocks, LockTimeoutError, restStore } from "holdfast";
+import { createLocks, LockTimeoutError } from "holdfast";
 
-const { UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token, PAYMENTS_URL } = process.env;
+const { PAYMENTS_URL } = process.env;
 
 // Lambda freezes the process when the handler returns, so the handler waits for background work.
 const background: Promise<unknown>[] = [];
-const locks = createLocks({
-  store: restStore({ url, token }),
-  waitUntil: (work) => void background.push(work),
-});
+const locks = createLocks({ waitUntil: (work) => void background.push(work) });
 
 /** For the route `POST /invoices/{id}/pay` of an HTTP API. */
 export async function handler(

@@ -1,26 +1,22 @@
-import { createLocks, LockTimeoutError, restStore } from "holdfast";
+import { env, waitUntil } from "cloudflare:workers";
+import { createLocks, LockTimeoutError } from "holdfast";
+
+const locks = createLocks({ env, waitUntil });
 
 interface Env {
-  readonly UPSTASH_REDIS_REST_URL: string;
-  readonly UPSTASH_REDIS_REST_TOKEN: string;
   readonly PAYMENTS_URL: string;
 }
 
 export default {
-  async fetch(request, env, ctx) {
+  async fetch(request, { PAYMENTS_URL }) {
     const id = new URLPattern({ pathname: "/invoices/:id/pay" }).exec(request.url)?.pathname.groups.id;
     if (request.method !== "POST" || !id) return new Response("not found", { status: 404 });
-    const locks = createLocks({
-      store: restStore({ url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN }),
-      // Timers stop with the response. `waitUntil` keeps the clean-up of a failed acquire alive.
-      waitUntil: (work) => ctx.waitUntil(work),
-    });
     try {
       const status = await locks.request(
         `invoice:${id}`,
         // The free plan has 50 subrequests. At most 20 for waiting leaves the rest for the work.
         { waitMs: 5000, maxRequests: 20, signal: request.signal },
-        ({ signal }) => pay(`${env.PAYMENTS_URL}/invoices/${id}`, signal),
+        ({ signal }) => pay(`${PAYMENTS_URL}/invoices/${id}`, signal),
       );
       return Response.json({ status });
     } catch (error) {

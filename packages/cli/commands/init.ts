@@ -12,7 +12,7 @@ file.
 `;
 
 const NEXT_STEPS = `
-Try it, with a database on this machine:
+Try it, with a database on this machine. Wrangler needs Node 22 or newer.
   npm run dev              then open http://localhost:8787 and sign in with HOLDFAST_API_KEY of .dev.vars
 
 Deploy it:

@@ -1,5 +1,12 @@
 /** A value that JSON can represent. */
-export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };
+export type Json = string | number | boolean | null | JsonArray | JsonObject;
+
+// Interfaces, which the compiler expands only when needed. It gives up on the recursion of a plain alias where
+// Cloudflare's types check that a value can be serialized, as for a lease's JSON in a Workflow step.
+interface JsonArray extends ReadonlyArray<Json> {}
+interface JsonObject {
+  readonly [key: string]: Json;
+}
 
 /** Whether others can hold the lock at the same time. */
 export type LeaseMode = "exclusive" | "shared";

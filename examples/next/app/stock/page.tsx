@@ -1,4 +1,4 @@
-import { createLocks, restStore } from "holdfast";
+import { createLocks } from "holdfast";
 import { connection } from "next/server";
 import { Suspense } from "react";
 
@@ -13,10 +13,6 @@ export default function Page() {
 async function Stock() {
   // Render for each request. Next.js allows neither a lock nor the clock while it builds a page.
   await connection();
-  const store = restStore({
-    url: process.env.UPSTASH_REDIS_REST_URL ?? "http://127.0.0.1:8079",
-    token: process.env.UPSTASH_REDIS_REST_TOKEN ?? "local-token",
-  });
-  const counted = await createLocks({ store }).request("stock", async (lease) => lease.fence);
+  const counted = await createLocks().request("stock", async (lease) => lease.fence);
   return <p>Counted under fencing token {counted}.</p>;
 }

@@ -1,5 +1,6 @@
-import { createLocks, LockTimeoutError, restStore } from "holdfast";
-import { after } from "next/server";
+import { createLocks, LockTimeoutError } from "holdfast";
+
+const locks = createLocks();
 
 /** Vercel's time limit in seconds: more than the wait and the work together. */
 export const maxDuration = 60;
@@ -9,9 +10,6 @@ export async function POST(
   { params }: { readonly params: Promise<{ readonly id: string }> },
 ) {
   const { id } = await params;
-  const { UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token } = process.env;
-  // `after` is the waitUntil of Next.js: Vercel keeps the function alive for this work.
-  const locks = createLocks({ store: restStore({ url, token }), waitUntil: (work) => after(work) });
   try {
     const status = await locks.request(
       `invoice:${id}`,

@@ -1,0 +1,22 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { afterAll } from "vitest";
+import { blocksOf } from "./markdown.ts";
+
+/**
+ * Writes the modules that pages show below `<!-- app: … -->` into a folder in which they find the package, for the tests
+ * of a file. snippets.test.ts checks their types.
+ */
+export function modulesOf(pages: readonly string[]) {
+  const folder = mkdtempSync(join(import.meta.dirname, ".snippets-"));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const write = (name: string, code: string) => {
+    writeFileSync(join(folder, name), code);
+    return join(folder, name);
+  };
+  const blocks = pages.flatMap((page) =>
+    blocksOf("app", page, readFileSync(join(import.meta.dirname, "../..", page), "utf8")),
+  );
+  for (const { note, code } of blocks) write(basename(note), code);
+  return { blocks, write, path: (name: string) => join(folder, name) };
+}

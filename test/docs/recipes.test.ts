@@ -1,0 +1,134 @@
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { modulesOf } from "./page-modules.ts";
+
+// The recipes of docs/recipes.md, as printed, under virtual time. Those for Workers are in worker-recipes.test.ts.
+
+const { path } = modulesOf(["docs/recipes.md"]);
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+const HOUR_MS = 3_600_000;
+
+onEveryEngine("recipes", (f) => {
+  let loads = 0;
+  /** Loads a recipe as another process would, with the database in its variables. */
+  function load(name: string) {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    return import(`${path(name)}?process=${++loads}`);
+  }
+
+  /** Lets no request through until the returned function is called. */
+  function startOutage(): () => void {
+    f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+    onTestFinished(() => f.gateway.faults.clear());
+    return () => f.gateway.faults.clear();
+  }
+
+  it("a token is fetched once for all callers, and again a minute before it expires", async () => {
+    const processes = [await load("token.ts"), await load("token.ts")];
+    let fetched = 0;
+    const refresh = () => sleep(500).then(() => ({ access_token: `token-${++fetched}`, expires_in: 3600 }));
+    const ask = () =>
+      Promise.all([...processes, ...processes].map(({ accessToken }) => accessToken(refresh)));
+    expect(await ask()).toEqual(Array(4).fill("token-1"));
+    await sleep(HOUR_MS - 90_000);
+    expect(await ask()).toEqual(Array(4).fill("token-1"));
+    await sleep(60_000);
+    expect(await ask()).toEqual(Array(4).fill("token-2"));
+  });
+
+  it("a webhook is fulfilled once over three days of deliveries, and again after a failure", async () => {
+    const { handleEvent } = await load("webhook.ts");
+    const fulfil = vi.fn(async () => {}).mockRejectedValueOnce(new Error("the shop is down"));
+    await expect(handleEvent({ id: "evt_1" }, fulfil)).rejects.toThrow("the shop is down");
+    for (let day = 0; day <= 3; day++) {
+      await handleEvent({ id: "evt_1" }, fulfil);
+      if (day < 3) await sleep(24 * HOUR_MS);
+    }
+    expect(fulfil).toHaveBeenCalledTimes(2);
+  });
+
+  describe("without the lock", () => {
+    it("work runs in an outage", async () => {
+      const { lockedIfPossible } = await load("outage.ts");
+      startOutage();
+      expect(await lockedIfPossible(f.name(), async () => "done")).toBe("done");
+    });
+
+    it("work does not run while the lock is busy", async () => {
+      const [{ lockedIfPossible }, name, work] = [await load("outage.ts"), f.name(), vi.fn()];
+      await using _held = await f.client().locks.acquire(name);
+      await expect(lockedIfPossible(name, work)).rejects.toMatchObject({ code: "timeout" });
+      expect(work).not.toHaveBeenCalled();
+    });
+
+    it("work that fails in an outage is not repeated", async () => {
+      const { lockedIfPossible } = await load("outage.ts");
+      const work = vi.fn(() => {
+        startOutage();
+        return lockedIfPossible(f.name(), () => f.client().locks.tryAcquire("other"));
+      });
+      await expect(lockedIfPossible(f.name(), work)).rejects.toMatchObject({ code: "unavailable" });
+      expect(work).toHaveBeenCalledOnce();
+    });
+  });
+
+  it("one of two candidates leads before an outage of ten minutes, none during it, and one after it", async () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const stop = new AbortController();
+    const leading = new Set<number>();
+    const work = async (signal: AbortSignal, fence: number) => {
+      leading.add(fence);
+      await new Promise((resolve) => signal.addEventListener("abort", resolve));
+      leading.delete(fence);
+    };
+    const loops = [await load("leader.ts"), await load("leader.ts")].map(({ lead }) =>
+      lead(work, stop.signal),
+    );
+    await sleep(5000);
+    const before = [...leading];
+    const endOutage = startOutage();
+    await sleep(600_000);
+    const during = [...leading];
+    endOutage();
+    await sleep(60_000);
+    const after = [...leading];
+    stop.abort();
+    await Promise.all(loops);
+    expect([before.length, during.length, after.length]).toEqual([1, 0, 1]);
+    expect(after[0]).toBeGreaterThan(before[0] ?? Number.NaN);
+  });
+
+  it("only the last call of each burst runs, also if the burst lasts longer than the quiet time", async () => {
+    const [processes, name] = [[await load("debounce.ts"), await load("debounce.ts")], f.name()];
+    const ran: number[] = [];
+    const calls = [0, 400, 800, 1200, 1600, 5000, 5300].map(async (atMs, i) => {
+      await sleep(atMs);
+      await processes[i % 3 === 0 ? 0 : 1].debounce(name, 1000, async () => void ran.push(atMs));
+    });
+    await Promise.all(calls);
+    expect(ran).toEqual([1600, 5300]);
+  });
+
+  it("20 calls to a partner keep 5 bodies streaming at most", async () => {
+    const { callPartner } = await load("partner.ts");
+    const [streaming, toDatabase] = [{ now: 0, most: 0 }, fetch];
+    const slowBody = () =>
+      new ReadableStream({
+        async start(body) {
+          streaming.most = Math.max(streaming.most, ++streaming.now);
+          await sleep(1000);
+          streaming.now--;
+          body.close();
+        },
+      });
+    vi.stubGlobal("fetch", (url: string, init: RequestInit) =>
+      url === "https://partner.test" ? Promise.resolve(new Response(slowBody())) : toDatabase(url, init),
+    );
+    onTestFinished(() => void vi.unstubAllGlobals());
+    await Promise.all(Array.from({ length: 20 }, () => callPartner("https://partner.test")));
+    expect(streaming.most).toBe(5);
+  });
+});

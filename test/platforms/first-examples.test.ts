@@ -1,0 +1,72 @@
+import { execFile } from "node:child_process";
+import { globSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { modulesOf } from "../docs/page-modules.ts";
+import { bundleApp } from "../support/bundle.ts";
+import { deployedCompatibility } from "../support/worker.ts";
+import { startWorkerd } from "../support/workerd.ts";
+import { example } from "./site.ts";
+
+// The example at the top of each platform's page, as printed, in its runtime.
+
+const TOKEN = "test-token";
+const { blocks, path, write } = modulesOf(globSync("docs/platforms/*.md"));
+// The built package, and Express.
+symlinkSync(join(example("node-servers"), "node_modules"), path("node_modules"));
+
+let gateway: Gateway;
+beforeAll(async () => {
+  gateway = await startGateway({ port: 0, tokens: TOKEN });
+});
+afterAll(() => gateway.close());
+
+const variables = () => ({ UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
+const program = (folder: string, name: string) => join(example(folder), "node_modules/.bin", name);
+
+/** Imports an example as `app`, and prints the value of the expression. */
+async function call(file: string, expression: string, [runtime, ...args]: [string, ...string[]]) {
+  const main = write(
+    `call-${file}`,
+    `import * as app from "./${file}";\nconsole.log(${expression});\nprocess.exit();`,
+  );
+  const env = { PATH: process.env.PATH, ...variables() };
+  return (await promisify(execFile)(runtime, [...args, main], { env, timeout: 45_000 })).stdout;
+}
+
+const FETCH = "await (await app.default.fetch()).text()";
+const LISTEN =
+  "await new Promise((resolve) => app.app.listen(0, function () { resolve(this.address().port); }))";
+const RUNS: Record<string, (file: string) => Promise<string>> = {
+  "route.ts": (file) => call(file, "await (await app.POST()).text()", [process.execPath]),
+  "lambda.ts": (file) => call(file, "(await app.handler()).body", [process.execPath]),
+  "express.ts": (file) =>
+    call(file, `await (await fetch("http://localhost:" + ${LISTEN} + "/pay", { method: "POST" })).text()`, [
+      process.execPath,
+    ]),
+  "bun.ts": (file) => call(file, FETCH, [program("bun-server", "bun")]),
+  "deno.ts": (file) =>
+    call(file, FETCH, [program("deno-deploy", "deno"), "run", "--allow-net", "--allow-env"]),
+  async "worker.ts"(file) {
+    const modules = new Map([["index.js", await bundleApp(path(file))]]);
+    const worker = await startWorkerd({
+      name: "first",
+      modules,
+      compatibility: await deployedCompatibility(),
+      env: variables(),
+    });
+    return fetch(worker.url)
+      .then((response) => response.text())
+      .finally(worker.stop);
+  },
+};
+
+it("every platform has one", () => {
+  expect(blocks.map(({ note }) => note.replace("first/", "")).sort()).toEqual(Object.keys(RUNS).sort());
+});
+
+it.each(Object.entries(RUNS))("%s takes a lock", async (file, run) => {
+  expect(await run(file)).toMatch(/^fencing token \d{16}$/m);
+});
