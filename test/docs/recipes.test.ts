@@ -74,7 +74,7 @@ onEveryEngine("recipes", (f) => {
     });
   });
 
-  it("one of two candidates leads before an outage of ten minutes, none during it, and one after it", async () => {
+  it("one of two candidates leads before an outage of three minutes, none during it, and one after it", async () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
     const stop = new AbortController();
@@ -90,7 +90,7 @@ onEveryEngine("recipes", (f) => {
     await sleep(5000);
     const before = [...leading];
     const endOutage = startOutage();
-    await sleep(600_000);
+    await sleep(180_000);
     const during = [...leading];
     endOutage();
     await sleep(60_000);
