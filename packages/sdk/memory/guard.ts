@@ -1,5 +1,6 @@
 import type { GuardReply, GuardRequest } from "../core/commands/guard-command.ts";
-import type { Step } from "./database.ts";
+import { openTable, type Step } from "./database.ts";
+import type { Table } from "./table.ts";
 
 /** A string of the user. */
 export interface Value {
@@ -15,22 +16,31 @@ export interface Fence {
   keptUntil: number;
 }
 
+/** The keys of users are in no namespace. */
+export function values(step: Step): Table<Value> {
+  return openTable({ ...step, namespace: "" }, "values");
+}
+
+export function fences(step: Step): Table<Fence> {
+  return openTable({ ...step, namespace: "" }, "fences");
+}
+
 /** Reads, writes or deletes a key, unless it was used with a greater fencing token. */
-export function guard({ database, now }: Omit<Step, "namespace">, request: GuardRequest): GuardReply {
-  const { key, fence, writer, number, keepMs, action } = request;
-  let seen = database.fences.get(key, now);
+export function guard(step: Step, { key, fence, writer, number, keepMs, action }: GuardRequest): GuardReply {
+  const { now } = step;
+  let seen = fences(step).get(key);
   if (seen && seen.fence > fence) return { fence: seen.fence, value: null };
   if (!seen || seen.fence < fence) {
     seen = { fence, writes: new Map(), keptUntil: now + keepMs };
-    database.fences.set(key, seen, now);
+    fences(step).set(key, seen);
   }
-  if (action.type === "get") return { fence, value: database.values.get(key, now)?.text ?? null };
+  if (action.type === "get") return { fence, value: values(step).get(key)?.text ?? null };
 
   if (number > (seen.writes.get(writer) ?? 0)) {
     seen.writes.set(writer, number);
     seen.keptUntil = now + keepMs;
-    if (action.type === "delete") database.values.delete(key);
-    else database.values.set(key, { text: action.value, keptUntil: now + (action.ttlMs ?? Infinity) }, now);
+    if (action.type === "delete") values(step).delete(key);
+    else values(step).set(key, { text: action.value, keptUntil: now + (action.ttlMs ?? Infinity) });
   }
   return { fence, value: null };
 }

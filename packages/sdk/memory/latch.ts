@@ -1,6 +1,7 @@
 import { latchChannel } from "../core/commands/channels.ts";
 import type { LatchAsk } from "../core/commands/lock-commands.ts";
-import { findName, kindMismatch, publish, type Step, saveName } from "./database.ts";
+import { publish, type Step } from "./database.ts";
+import { kindMismatch, names } from "./names.ts";
 
 /** A latch exists from its first count. At zero it is open, and stays so until it is forgotten. */
 export interface Latch {
@@ -33,7 +34,7 @@ function countDown(step: Step, name: string, latch: Latch, { attempt, n, keepMs 
     latch.remaining = Math.max(latch.remaining - n, 0);
     latch.counted.set(attempt, latch.remaining);
     keep(step, latch, keepMs);
-    saveName(step, name, latch);
+    names(step).set(name, latch);
   }
   const remaining = latch.counted.get(attempt) ?? 0;
   if (remaining === 0) publish(step, latchChannel(name), "ask");
@@ -47,10 +48,10 @@ function keep({ now }: Step, latch: Latch, keepMs: number): void {
 
 /** @throws HoldfastError `kind-mismatch` if the name is a lock, or a latch with another count. */
 function findLatch(step: Step, name: string, count: number): Latch | undefined {
-  const found = findName(step, name);
+  const found = names(step).get(name);
   if (!found || found.kind === "unused") return undefined;
   if (found.kind !== "latch" || found.capacity !== count) throw kindMismatch(name, found);
-  return found;
+  return found as Latch;
 }
 
 function newLatch({ count }: LatchAsk): Latch {

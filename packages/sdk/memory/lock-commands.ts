@@ -2,7 +2,8 @@ import { listNames, noLock, type StoreCommands } from "../core/commands/lock-com
 import type { Store } from "../core/store/store.ts";
 import type { Step } from "./database.ts";
 import { latch } from "./latch.ts";
-import { acquire, acquireAll } from "./lock/acquire.ts";
+import { acquire } from "./lock/acquire.ts";
+import { acquireAll } from "./lock/acquire-all.ts";
 import { inspect } from "./lock/inspect.ts";
 import { cancel, convert, extend, release } from "./lock/leases.ts";
 import { forceRelease, resize } from "./lock/operate.ts";
@@ -17,8 +18,7 @@ export function lockCommands(store: Store, namespace: string): StoreCommands {
       run("acquire", options, (step) => acquire(step, { target, claim, terms }, mode, maxWaiters)),
     acquireAll: (names, claim, terms, options) =>
       run("acquire-all", options, (step) => acquireAll(step, names, claim, terms)),
-    extend: (leases, options) =>
-      run("extend", options, (step) => leases.map((lease) => extend(step, lease.name, lease, lease.ttlMs))),
+    extend: (leases, options) => run("extend", options, (step) => leases.map((lease) => extend(step, lease))),
     release: (leases, claim, options) =>
       run("release", options, (step) => leases.map(({ name }) => release(step, name, claim)).every(Boolean)),
     takeBack: (targets, claim, _terms, options) =>

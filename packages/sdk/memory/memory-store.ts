@@ -2,12 +2,14 @@ import { checkKnown } from "../core/check.ts";
 import { type Clock, checkClock, systemClock } from "../core/clock.ts";
 import type { CommandStore } from "../core/commands/connection.ts";
 import type { GuardStore } from "../core/commands/guard-command.ts";
+import { keysOf } from "../core/names.ts";
 import { isWorkerd } from "../core/request-scope.ts";
 import type { Store } from "../core/store/store.ts";
 import { createDatabase, type Database } from "./database.ts";
 import { guard } from "./guard.ts";
 import { summarize } from "./lock/inspect.ts";
 import { lockCommands } from "./lock-commands.ts";
+import { names } from "./names.ts";
 import { runScript, stepRunner } from "./run.ts";
 
 export interface MemoryStoreOptions {
@@ -40,12 +42,11 @@ export function storeOver(database: Database, now: () => number): Store {
     run: (script, _keys, _args, options = {}) => runScript(database, now(), script, options),
     // Under Cloudflare's test runner one request cannot wake another, so waiters poll with their own timers.
     ...(!isWorkerd() && { subscribe: database.channels.subscribe }),
-    // One page has all names.
-    scan: async (_cursor, pattern) => ["0", ...database.names.keys(now()).filter(matches(pattern))],
+    scan: async (_cursor, pattern) => ["0", ...findKeys(database, now(), pattern)],
     lockCommands,
-    surveyNames: (outer, namespace, names, options) =>
+    surveyNames: (outer, namespace, asked, options) =>
       stepRunner(outer, namespace)("survey", options, (step) =>
-        names.flatMap((name) => summarize(step, name) ?? []),
+        asked.flatMap((name) => summarize(step, name) ?? []),
       ),
     guardCommand: (outer) => (request, options) =>
       stepRunner(outer, "")("guard", options, (step) => guard(step, request)),
@@ -53,8 +54,12 @@ export function storeOver(database: Database, now: () => number): Store {
   return store;
 }
 
-/** Tests keys with a pattern of `keyPattern`: an escaped prefix, then `*}`. */
-function matches(pattern: string): (key: string) => boolean {
+/** The keys in Redis of all names that match a pattern of `keyPattern`: an escaped prefix, then `*}`. */
+function findKeys(database: Database, now: number, pattern: string): string[] {
+  const namespace = pattern.slice(0, pattern.indexOf(":{"));
   const prefix = pattern.slice(0, -"*}".length).replace(/\\(.)/g, "$1");
-  return (key) => key.startsWith(prefix);
+  return names({ database, namespace, now })
+    .keys()
+    .map((name) => keysOf(namespace, name)[0] as string)
+    .filter((key) => key.startsWith(prefix));
 }

@@ -24,19 +24,26 @@ export function hasRoom(lock: Lock, weight: number, capacity: number, now: numbe
 
 /** A fencing token is at least the time in microseconds, so tokens still increase after a name was forgotten. */
 export function nextFence(lock: Lock, now: number): number {
-  lock.fence = Math.max(lock.fence + 1, now * 1000);
-  return lock.fence;
+  return Math.max(lock.fence + 1, now * 1000);
+}
+
+/** Gives a lease a token that is at least `fence`. All later grants get a greater one. */
+export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
+  holder.fence = Math.max(holder.fence, fence);
+  lock.fence = Math.max(lock.fence, fence);
 }
 
 export function grant(lock: Lock, { target, claim, terms }: Request, leaseMs: number, now: number): Holder {
+  lock.fence = nextFence(lock, now);
   const holder: Holder = {
     attempt: claim.attempt,
     owner: claim.owner,
-    fence: nextFence(lock, now),
+    fence: lock.fence,
     expiresAt: now + leaseMs,
     weight: target.weight,
     mode: target.mode,
     isReserved: false,
+    renewedAt: undefined,
     terms,
   };
   lock.holders.push(holder);
@@ -49,7 +56,8 @@ export function prolong(holder: Holder, ttlMs: number, now: number): void {
   holder.isReserved = false;
 }
 
-export function endLease(lock: Lock, holder: Holder, outcome: "released" | "broken"): void {
+export function endLease(lock: Lock, holder: Holder, outcome: "released" | "broken", now: number): void {
+  lock.usedAt = Math.max(lock.usedAt, Math.min(holder.expiresAt, now));
   lock.holders = lock.holders.filter((other) => other !== holder);
   remember(lock, holder.attempt, outcome);
 }
@@ -60,14 +68,14 @@ export function expireLeases(lock: Lock, now: number): Holder[] {
   for (const holder of expired) {
     const { lockDelayMs } = holder.terms;
     if (lockDelayMs > 0) lock.closedUntil = Math.max(lock.closedUntil, holder.expiresAt + lockDelayMs);
-    endLease(lock, holder, "broken");
+    endLease(lock, holder, "broken", now);
   }
   return expired;
 }
 
 /** The holders in the order in which their leases end. */
 export function byExpiry(holders: readonly Holder[]): Holder[] {
-  return [...holders].sort((a, b) => a.expiresAt - b.expiresAt);
+  return [...holders].sort((a, b) => a.expiresAt - b.expiresAt || a.fence - b.fence);
 }
 
 /** When there may be more room without a release: the name opens again, or the next lease expires. */

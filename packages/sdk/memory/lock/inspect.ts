@@ -1,32 +1,19 @@
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
-import type { InspectReply } from "../../core/commands/replies.ts";
+import type { HolderReply, InspectReply, WaiterReply } from "../../core/commands/replies.ts";
 import type { SurveyedLock } from "../../core/commands/survey.ts";
 import type { AttemptTerms } from "../../core/commands/target.ts";
 import type { Json } from "../../core/values.ts";
 import type { Step } from "../database.ts";
 import { byExpiry, usedWeight } from "./holders.ts";
-import { findLock, readLock } from "./lock.ts";
-import { advance, queueOf } from "./queue.ts";
+import { findLock, type Holder, readLock, type Waiter } from "./lock.ts";
+import { advance, hasTimedOut, isAbsent, queueOf } from "./queue.ts";
 
 /** The state of a lock, with up to `limit` holders and as many waiters. */
 export function inspect(step: Step, name: string, limit: number): InspectReply {
   const lock = readLock(step, name);
   advance(step, lock);
   const queue = queueOf(lock);
-  const holders = byExpiry(lock.holders).map(({ attempt, expiresAt, fence, weight, mode, terms }) => {
-    return {
-      hash: hashAttempt(attempt),
-      expiry: expiresAt,
-      fence,
-      weight,
-      mode,
-      metadata: parseMetadata(terms),
-    };
-  });
-  const waiters = queue.map(({ claim, since, target: { weight, mode }, terms }) => {
-    return { hash: hashAttempt(claim.attempt), since, weight, mode, metadata: parseMetadata(terms) };
-  });
   return {
     kind: lock.kind,
     capacity: lock.capacity,
@@ -35,8 +22,25 @@ export function inspect(step: Step, name: string, limit: number): InspectReply {
     serverNow: step.now,
     closedUntil: lock.closedUntil > step.now ? lock.closedUntil : 0,
     waiting: queue.length,
-    holders: holders.slice(0, limit),
-    waiters: waiters.slice(0, limit),
+    holders: byExpiry(lock.holders).slice(0, limit).map(describeHolder),
+    waiters: queue.slice(0, limit).map((waiter) => describeWaiter(step, waiter)),
+  };
+}
+
+function describeHolder({ attempt, expiresAt, fence, weight, mode, terms, renewedAt }: Holder): HolderReply {
+  const metadata = parseMetadata(terms);
+  return { hash: hashAttempt(attempt), expiry: expiresAt, fence, weight, mode, metadata, renewedAt };
+}
+
+function describeWaiter(step: Step, waiter: Waiter): WaiterReply {
+  const { claim, since, target, terms } = waiter;
+  return {
+    hash: hashAttempt(claim.attempt),
+    since,
+    weight: target.weight,
+    mode: target.mode,
+    metadata: parseMetadata(terms),
+    gone: hasTimedOut(waiter, step.now) || isAbsent(step, waiter),
   };
 }
 
@@ -60,6 +64,7 @@ export function summarize(step: Step, name: string): SurveyedLock | undefined {
       since: Math.floor(first.fence / 1000),
       expiresAt: first.expiresAt,
       mode: first.mode,
+      renewedAt: first.renewedAt,
       metadata: parseMetadata(first.terms),
     },
   };

@@ -1,23 +1,32 @@
 import type { ConvertReply } from "../../core/commands/replies.ts";
 import type { Claim, Target } from "../../core/commands/target.ts";
 import type { LeaseMode } from "../../core/values.ts";
-import { findName, type Step } from "../database.ts";
-import { endLease, findOwnLease, hasRoom, nextFence, prolong } from "./holders.ts";
-import { findLock, KEEP_MS, openLock, readLock, saveLock } from "./lock.ts";
+import type { Step } from "../database.ts";
+import { names } from "../names.ts";
+import { endLease, expireLeases, findOwnLease, hasRoom, nextFence, prolong, raiseFence } from "./holders.ts";
+import { findLock, type Holder, KEEP_MS, type Lock, openLock, readLock } from "./lock.ts";
 import { advance, leaveQueue } from "./queue.ts";
 
 // What an attempt can do after its `acquire`. Each command may arrive twice, or late.
 
+export interface Extension extends Claim {
+  readonly name: string;
+  readonly ttlMs: number;
+  /** Names that were taken one by one get the token of their common lease this way. */
+  readonly minFence?: number | undefined;
+}
+
 /** Returns the remaining milliseconds of the lease; 0 if it is not held. */
-export function extend(step: Step, name: string, claim: Claim, ttlMs: number): number {
+export function extend(step: Step, { name, ttlMs, minFence, ...claim }: Extension): number {
   const lock = findLock(step, name);
   if (!lock) return 0;
   advance(step, lock);
   const holder = findOwnLease(lock, claim);
   if (!holder) return 0;
   prolong(holder, ttlMs, step.now);
+  if (minFence) raiseFence(lock, holder, minFence);
+  else holder.renewedAt = step.now;
   advance(step, lock);
-  saveLock(step, name, lock);
   return holder.expiresAt - step.now;
 }
 
@@ -29,26 +38,25 @@ export function release(step: Step, name: string, claim: Claim): boolean {
   const lock = findLock(step, name);
   if (!lock) return false;
   const holder = findOwnLease(lock, claim);
-  if (holder) endLease(lock, holder, "released");
+  if (holder) endLease(lock, holder, "released", step.now);
   const isReleased = lock.outcomes.get(claim.attempt) === "released";
-  advance(step, lock);
-  if (holder) saveLock(step, name, lock);
+  if (lock.waiters.length > 0) advance(step, lock);
   return isReleased;
 }
 
 /** Undoes an attempt that gave up: releases its lease, leaves the queue, and refuses its requests that arrive late. */
 export function cancel(step: Step, target: Target, claim: Claim): void {
-  const kind = findName(step, target.name)?.kind ?? "unused";
+  const kind = names(step).get(target.name)?.kind ?? "unused";
   // The attempt was refused, and has nothing here.
   if (kind !== "unused" && kind !== target.kind) return;
   const lock = openLock(step, target);
   const holder = findOwnLease(lock, claim);
-  if (holder) endLease(lock, holder, "released");
+  if (holder) endLease(lock, holder, "released", step.now);
   leaveQueue(lock, claim.attempt);
   lock.cancelled = new Map([...lock.cancelled].filter(([, until]) => until > step.now));
   lock.cancelled.set(claim.attempt, step.now + KEEP_MS);
+  lock.usedAt = step.now;
   advance(step, lock);
-  saveLock(step, target.name, lock);
 }
 
 export interface Conversion {
@@ -59,24 +67,27 @@ export interface Conversion {
 }
 
 /** Turns the writer into a reader, or the only reader into the writer. Nobody gets the lock in between. */
-export function convert(
-  step: Step,
-  name: string,
-  claim: Claim,
-  { fence, mode, weight }: Conversion,
-): ConvertReply {
-  const { now } = step;
+export function convert(step: Step, name: string, claim: Claim, conversion: Conversion): ConvertReply {
   const lock = readLock(step, name);
-  advance(step, lock);
+  expireLeases(lock, step.now);
   const holder = findOwnLease(lock, claim);
-  if (!holder) return { status: "lost" };
+  const reply = holder ? convertLease(lock, holder, conversion, step.now) : ({ status: "lost" } as const);
+  advance(step, lock);
+  return reply;
+}
 
+function convertLease(
+  lock: Lock,
+  holder: Holder,
+  { fence, mode, weight }: Conversion,
+  now: number,
+): ConvertReply {
   if (holder.fence === fence) {
     const moreWeight = weight - holder.weight;
     if (moreWeight > 0 && !hasRoom(lock, moreWeight, lock.capacity, now)) return { status: "refused" };
-    Object.assign(holder, { fence: nextFence(lock, now), mode, weight });
-    advance(step, lock);
-    saveLock(step, name, lock);
+    holder.mode = mode;
+    holder.weight = weight;
+    raiseFence(lock, holder, nextFence(lock, now));
   }
   const isConverted = holder.fence > fence && holder.mode === mode;
   if (!isConverted) return { status: "lost" };

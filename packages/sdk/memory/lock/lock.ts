@@ -1,6 +1,7 @@
 import type { AttemptTerms, Claim, LockKind, Target } from "../../core/commands/target.ts";
 import type { LeaseMode } from "../../core/values.ts";
-import { findName, kindMismatch, type Step, saveName } from "../database.ts";
+import type { Step } from "../database.ts";
+import { kindMismatch, names } from "../names.ts";
 
 // The state of a lock. All kinds are one state machine: a name has a capacity, each holder takes its weight of it, and
 // the others wait in a queue. A mutex has a capacity of 1, a semaphore its permits, and a writer weighs as much as all
@@ -25,8 +26,10 @@ export interface Lock {
   outcomes: Map<string, Outcome>;
   /** Cancelled attempts, and until when a late request of each is refused. */
   cancelled: Map<string, number>;
-  /** After this time the name is forgotten. */
-  keptUntil: number;
+  /** When a lease last ended, or somebody cancelled, resized or force-released. */
+  usedAt: number;
+  /** After this time the name is forgotten: a minute after its last use, lease or lock-delay. */
+  readonly keptUntil: number;
 }
 
 /** What an attempt asks for. All its requests ask for the same. */
@@ -43,6 +46,7 @@ export interface Holder extends Claim {
   mode: LeaseMode;
   /** A grant from the queue that its waiter has not confirmed yet. */
   isReserved: boolean;
+  renewedAt: number | undefined;
   readonly terms: AttemptTerms;
 }
 
@@ -54,7 +58,7 @@ export interface Waiter extends Request {
   askedAt: number;
   /** It seems to be gone. It is not served or counted, but gets its place back when it asks again. */
   isSkipped: boolean;
-  /** When the lock may become free, as this waiter was told since it became the first. */
+  /** When the lock may become free, as this waiter was told, so that it polls then. */
   pollsAt: number | undefined;
 }
 
@@ -70,19 +74,19 @@ const MAX_OUTCOMES = 16;
 
 /** The lock of a name, or `undefined` if the name is unknown or a latch. */
 export function findLock(step: Step, name: string): Lock | undefined {
-  const found = findName(step, name);
-  return found?.kind === "latch" ? undefined : found;
+  const found = names(step).get(name);
+  return found?.kind === "latch" ? undefined : (found as Lock | undefined);
 }
 
 /**
- * The lock of a name. That of an unknown name is new, and is stored by {@link saveLock}.
+ * The lock of a name. That of an unknown name is empty, and is not stored.
  *
  * @throws HoldfastError `kind-mismatch` if the name is a latch.
  */
 export function readLock(step: Step, name: string): Lock {
-  const found = findName(step, name);
+  const found = names(step).get(name);
   if (found?.kind === "latch") throw kindMismatch(name, found);
-  return found ?? unusedLock();
+  return (found as Lock | undefined) ?? unusedLock(step.now);
 }
 
 /**
@@ -92,16 +96,12 @@ export function readLock(step: Step, name: string): Lock {
  */
 export function openLock(step: Step, { name, kind, capacity }: Target): Lock {
   const lock = readLock(step, name);
-  if (lock.kind === "unused") return { ...lock, kind, capacity };
+  if (lock.kind === "unused") {
+    Object.assign(lock, { kind, capacity });
+    names(step).set(name, lock);
+  }
   if (lock.kind !== kind) throw kindMismatch(name, lock);
   return lock;
-}
-
-/** Stores a lock that was used now. The name is kept until a minute after its last lease or lock-delay. */
-export function saveLock(step: Step, name: string, lock: Lock): void {
-  const ends = lock.holders.map(({ expiresAt, terms }) => expiresAt + terms.lockDelayMs);
-  lock.keptUntil = ends.reduce((a, b) => Math.max(a, b), Math.max(step.now, lock.closedUntil)) + KEEP_MS;
-  saveName(step, name, lock);
 }
 
 export function remember(lock: Lock, attempt: string, outcome: Outcome): void {
@@ -113,7 +113,7 @@ export function hasEnded(lock: Lock, attempt: string, now: number): boolean {
   return lock.outcomes.has(attempt) || (lock.cancelled.get(attempt) ?? 0) > now;
 }
 
-function unusedLock(): Lock {
+function unusedLock(now: number): Lock {
   return {
     kind: "unused",
     capacity: 1,
@@ -124,6 +124,12 @@ function unusedLock(): Lock {
     closedUntil: 0,
     outcomes: new Map(),
     cancelled: new Map(),
-    keptUntil: 0,
+    usedAt: now,
+    get keptUntil() {
+      let latest = Math.max(this.usedAt, this.closedUntil);
+      for (const { expiresAt, terms } of this.holders)
+        latest = Math.max(latest, expiresAt + terms.lockDelayMs);
+      return latest + KEEP_MS;
+    },
   };
 }

@@ -1,8 +1,9 @@
 import type { Target } from "../../core/commands/target.ts";
 import type { Step } from "../database.ts";
+import { names } from "../names.ts";
 import { endLease, expireLeases } from "./holders.ts";
 import { hashAttempt } from "./inspect.ts";
-import { type Holder, openLock, readLock, remember, saveLock } from "./lock.ts";
+import { type Holder, openLock, readLock, remember } from "./lock.ts";
 import { advance } from "./queue.ts";
 
 // What an operator can do to a lock. `call` identifies the call, so that a repetition does not undo what came after it.
@@ -19,10 +20,11 @@ export function forceRelease(step: Step, name: string, call: string, only: strin
   const isMeant = ({ attempt, fence }: Holder) =>
     only === undefined || only === String(fence) || only === hashAttempt(attempt);
   const broken = lock.holders.filter(isMeant);
-  for (const holder of broken) endLease(lock, holder, "broken");
+  for (const holder of broken) endLease(lock, holder, "broken", step.now);
   remember(lock, call, broken.length > 0 ? "broke-a-lease" : "broke-nothing");
+  lock.usedAt = step.now;
+  names(step).set(name, lock);
   advance(step, lock);
-  saveLock(step, name, lock);
   return broken.length > 0;
 }
 
@@ -34,6 +36,6 @@ export function resize(step: Step, target: Target, call: string): void {
   lock.capacity = target.capacity;
   lock.isResized = true;
   for (const waiter of lock.waiters) waiter.capacity = target.capacity;
+  lock.usedAt = step.now;
   advance(step, lock);
-  saveLock(step, target.name, lock);
 }

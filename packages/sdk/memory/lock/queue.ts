@@ -5,12 +5,15 @@ import type { Lock, Request, Waiter } from "./lock.ts";
 // The queue, and the handover. A store has no timers: a lease expires when the next command finds it over, and that
 // command also serves the waiters.
 
-/** Brings a lock up to date. Commands call it before they look at a lock, and after they have changed it. */
-export function advance(step: Step, lock: Lock): void {
+/**
+ * Brings a lock up to date. Commands call it before they look at a lock, and after they have changed it. `caller` is the
+ * waiter whose request this is: it learns from its reply what others learn from a notification.
+ */
+export function advance(step: Step, lock: Lock, caller?: Waiter): void {
   const expired = expireLeases(lock, step.now);
-  if (expired.some((holder) => holder.isReserved)) skipAbsentWaiters(step, lock);
-  serveWaiters(step, lock);
-  tellFirstWaiter(step, lock);
+  if (expired.some((holder) => holder.isReserved)) skipAbsentWaiters(step, lock, caller);
+  serveWaiters(step, lock, caller);
+  tellWatchers(step, lock, caller);
 }
 
 /** The waiters in the order in which they are served. */
@@ -32,57 +35,65 @@ export function leaveQueue(lock: Lock, attempt: string): void {
   lock.waiters = lock.waiters.filter((waiter) => waiter.claim.attempt !== attempt);
 }
 
+/** Whether the waiter's `waitMs` is over, although it has not left the queue. */
+export function hasTimedOut({ since, terms }: Waiter, now: number): boolean {
+  return terms.placeMs > 0 && since + terms.placeMs < now;
+}
+
+/** A live waiter has an open stream. Or it has none, and then asks several times in a claim window. */
+export function isAbsent(step: Step, waiter: Waiter): boolean {
+  return !isListening(step, waiter) && step.now - waiter.askedAt >= waiter.terms.claimMs;
+}
+
+function isListening(step: Step, { terms }: Waiter): boolean {
+  return terms.channel !== undefined && hasSubscriber(step, terms.channel);
+}
+
 /** First come, first served, while there is room. A waiter that does not fit blocks those behind it. */
-function serveWaiters(step: Step, lock: Lock): void {
+function serveWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void {
   for (const waiter of queueOf(lock)) {
-    if (lock.closedUntil > step.now) return;
     const { target, claim, terms } = waiter;
-    if (terms.placeMs > 0 && waiter.since + terms.placeMs < step.now) {
-      // Its wait is over.
+    if (hasTimedOut(waiter, step.now) && waiter !== caller) {
       leaveQueue(lock, claim.attempt);
     } else if (target.weight > waiter.capacity) {
       // After a resize it will never fit. It learns that when it asks.
       leaveQueue(lock, claim.attempt);
       notify(step, waiter, "first", 0);
     } else if (hasRoom(lock, target.weight, waiter.capacity, step.now)) {
-      reserve(step, lock, waiter);
+      // It may be dead, so it gets the lock for one claim window only. It confirms this with another `acquire`.
+      const leaseMs = Math.min(terms.ttlMs, terms.claimMs);
+      leaveQueue(lock, claim.attempt);
+      const holder = grant(lock, waiter, leaseMs, step.now);
+      holder.isReserved = true;
+      if (waiter !== caller) notify(step, waiter, "granted", holder.fence, step.now, leaseMs);
     } else {
       return;
     }
   }
 }
 
-/**
- * Grants the lock to a waiter for one claim window only, since it may be dead. A live waiter confirms the reservation
- * with another `acquire`, and then has the whole lease.
- */
-function reserve(step: Step, lock: Lock, waiter: Waiter): void {
-  const leaseMs = Math.min(waiter.terms.ttlMs, waiter.terms.claimMs);
-  leaveQueue(lock, waiter.claim.attempt);
-  const holder = grant(lock, waiter, leaseMs, step.now);
-  holder.isReserved = true;
-  notify(step, waiter, "granted", holder.fence, step.now, leaseMs);
-}
-
-/**
- * Waiters often die together. After one has missed its reservation, skip all that show no sign of life, so that they do
- * not cost a claim window each. A live waiter is subscribed, or polls several times in a claim window.
- */
-function skipAbsentWaiters(step: Step, lock: Lock): void {
-  for (const waiter of lock.waiters) {
-    const { channel, claimMs } = waiter.terms;
-    const isSubscribed = channel !== undefined && hasSubscriber(step, channel);
-    if (!isSubscribed && step.now - waiter.askedAt >= claimMs) waiter.isSkipped = true;
+/** Waiters often die together. After one has missed its reservation, the others must not cost a claim window each. */
+function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void {
+  for (const waiter of queueOf(lock)) {
+    if (waiter === caller) return;
+    if (hasTimedOut(waiter, step.now)) continue;
+    if (!isAbsent(step, waiter)) return;
+    waiter.isSkipped = true;
   }
 }
 
-/** If a holder dies, nobody releases its lease. So the first waiter polls when that lease ends. */
-function tellFirstWaiter(step: Step, lock: Lock): void {
-  const [first] = queueOf(lock);
+/**
+ * If a holder dies, nobody releases its lease. So the first waiter polls when that lease ends. If it may be dead too, so
+ * does the first one that listens.
+ */
+function tellWatchers(step: Step, lock: Lock, caller: Waiter | undefined): void {
+  const queue = queueOf(lock);
   const pollsAt = freeAt(lock, step.now);
-  if (!first || first.pollsAt === pollsAt) return;
-  first.pollsAt = pollsAt;
-  notify(step, first, "first", pollsAt - step.now);
+  for (const watcher of [queue[0], queue.find((waiter) => isListening(step, waiter))]) {
+    if (!watcher || watcher.pollsAt === pollsAt) continue;
+    watcher.pollsAt = pollsAt;
+    if (watcher !== caller || watcher !== queue[0]) notify(step, watcher, "first", pollsAt - step.now);
+  }
 }
 
 function notify(step: Step, { terms }: Waiter, type: "granted" | "first", ...numbers: number[]): void {

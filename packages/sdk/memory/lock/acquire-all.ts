@@ -1,0 +1,50 @@
+import type { AcquireAllReply } from "../../core/commands/replies.ts";
+import { type AttemptTerms, type Claim, mutex } from "../../core/commands/target.ts";
+import type { Step } from "../database.ts";
+import { kindMismatch } from "../names.ts";
+import { describeBusy, findHolder, grant, hasRoom, nextFence, prolong, raiseFence } from "./holders.ts";
+import { hasEnded, openLock, readLock } from "./lock.ts";
+import { advance } from "./queue.ts";
+
+/**
+ * Takes several mutexes if all are free; otherwise none, and it never queues. All get the same fencing token, so the next
+ * grant of any of them has a greater one.
+ */
+export function acquireAll(
+  step: Step,
+  names: readonly string[],
+  claim: Claim,
+  terms: AttemptTerms,
+): AcquireAllReply {
+  const { now } = step;
+  let { owner } = claim;
+  let fence = 0;
+  for (const [index, name] of names.entries()) {
+    const lock = readLock(step, name);
+    if (lock.kind !== "mutex" && lock.kind !== "unused") throw kindMismatch(name, lock);
+    advance(step, lock);
+    if (hasEnded(lock, claim.attempt, now)) return { status: "ended" };
+    const holder = findHolder(lock, claim.attempt);
+    if (!holder && !hasRoom(lock, 1, 1, now))
+      return { status: "held", blocked: index, ...describeBusy(lock, now), serverNow: now };
+    // A repetition, perhaps by another process, continues the lease with its first owner.
+    owner = holder?.owner ?? owner;
+    fence = Math.max(fence, holder?.fence ?? nextFence(lock, now));
+  }
+
+  for (const name of names) {
+    const request = { target: mutex(name), claim: { ...claim, owner }, terms };
+    const lock = openLock(step, request.target);
+    const holder = findHolder(lock, claim.attempt) ?? grant(lock, request, terms.ttlMs, now);
+    prolong(holder, terms.ttlMs, now);
+    raiseFence(lock, holder, fence);
+    advance(step, lock);
+  }
+  return {
+    status: "granted",
+    fences: names.map(() => fence),
+    owner,
+    remainingMs: terms.ttlMs,
+    serverNow: now,
+  };
+}

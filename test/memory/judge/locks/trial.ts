@@ -1,0 +1,122 @@
+import { lockCommands, type StoreCommands } from "../../../../packages/sdk/core/commands/lock-commands.ts";
+import { surveyNames } from "../../../../packages/sdk/core/commands/survey.ts";
+import { hasSubscriber } from "../../../../packages/sdk/memory/database.ts";
+import { findLock, type Lock, type Waiter } from "../../../../packages/sdk/memory/lock/lock.ts";
+import { queueOf } from "../../../../packages/sdk/memory/lock/queue.ts";
+import { names } from "../../../../packages/sdk/memory/names.ts";
+import {
+  BATCH,
+  comparableReply,
+  comparableSummary,
+  finishBatches,
+  forgetOnServer,
+  isComparedMessage,
+} from "../differences.ts";
+import { agree, askBoth } from "../judge.ts";
+import { NAMESPACE, type Side, type Sides } from "../sides.ts";
+
+export const NAMES = ["a", "b"];
+
+/** One sequence of moves on locks and latches. */
+export class LockTrial {
+  readonly sides: Sides;
+  /** The latest fencing token of each attempt that was granted a name, by "name attempt". */
+  readonly fences = new Map<string, number>();
+  /** What the memory store has remembered at any time, as "name attempt", since it last forgot the name. */
+  readonly outcomes = new Set<string>();
+  readonly cancelled = new Set<string>();
+  /** When the server has told each waiter to poll, by its nonce. */
+  readonly #pollsAt = new Map<string, number>();
+  readonly #unreachable = new Set<string>();
+  readonly #arguments = new Map<object, unknown>();
+
+  constructor(sides: Sides) {
+    this.sides = sides;
+  }
+
+  /** The lock as the memory store has it. */
+  lock(name: string): Lock | undefined {
+    return findLock(this.sides.step(), name);
+  }
+
+  queue(name: string): Waiter[] {
+    const lock = this.lock(name);
+    return lock ? queueOf(lock) : [];
+  }
+
+  /** Returns what was `given` when this move was first played: a repetition has the same arguments. */
+  asFirstSent<T>(move: object, given: T): T {
+    if (!this.#arguments.has(move)) this.#arguments.set(move, given);
+    return this.#arguments.get(move) as T;
+  }
+
+  /** Sends a request, and compares its replies, its notifications and the locks after it. `caller`: the nonce of a waiter. */
+  async send(request: (commands: StoreCommands) => Promise<unknown>, caller?: string): Promise<void> {
+    const { sides } = this;
+    const queues = NAMES.map((name) => ({ name, waiters: this.queue(name) }));
+    const [memory, server] = await askBoth(sides, ({ store }) =>
+      request(lockCommands(store, NAMESPACE, undefined)),
+    );
+    const batches = queues.filter(
+      ({ name, waiters }) => waiters.filter((one) => !this.queue(name).includes(one)).length >= BATCH,
+    );
+    if (batches.length === 0) agree("the replies", comparableReply(memory), comparableReply(server));
+
+    const {
+      status,
+      place,
+      freeInMs = 0,
+    } = Object(server) as { status?: string; place?: number; freeInMs?: number };
+    if (caller && status === "queued" && place === 1) this.#pollsAt.set(caller, sides.now + freeInMs);
+    for (const { name, waiters } of batches) await finishBatches(sides, name, waiters.length);
+    await this.#compareNotifications(batches.length > 0);
+    await this.compareLocks();
+    for (const name of NAMES) this.#compareFirstWaiter(name);
+    for (const name of NAMES) this.#note(name);
+  }
+
+  /** Compares the lists of locks, which change nothing. */
+  async compareLocks(): Promise<void> {
+    for (const name of NAMES) {
+      const key = `${NAMESPACE}:{${name}}`;
+      const found = names(this.sides.step()).get(name);
+      agree(`whether ${name} is a latch`, found?.kind === "latch", this.sides.call("TYPE", key) === "hash");
+      if (!found) forgetOnServer(this.sides, `${key}*`);
+    }
+    const summarize = async ({ store }: Side) =>
+      (await surveyNames(store, NAMESPACE, NAMES, {})).map(comparableSummary);
+    agree("the locks", ...(await askBoth(this.sides, summarize)));
+  }
+
+  async #compareNotifications(inAnyOrder: boolean): Promise<void> {
+    const [memory, server] = [await this.sides.memory.received(), await this.sides.server.received()];
+    for (const message of server) {
+      const [, type, nonce = "", freeInMs] = message.split(" ");
+      if (type === "first") this.#pollsAt.set(nonce, this.sides.now + Number(freeInMs));
+    }
+    const compared = (messages: string[]) =>
+      (inAnyOrder ? messages.toSorted() : messages).filter((message) =>
+        isComparedMessage(message.split(" ")[1]),
+      );
+    agree("the notifications", compared(memory), compared(server));
+  }
+
+  /** Both must have told the first waiter the same time to poll, unless its stream was closed or its poll is due. */
+  #compareFirstWaiter(name: string): void {
+    const [first] = this.queue(name);
+    if (!first) return;
+    const { channel, nonce } = first.terms;
+    if (channel === undefined || !hasSubscriber(this.sides.step(), channel)) this.#unreachable.add(nonce);
+    const told = this.#pollsAt.get(nonce);
+    const isDue = told !== undefined && told <= this.sides.now;
+    if (this.#unreachable.has(nonce) || isDue) return;
+    agree(`the times at which ${first.claim.attempt} polls`, first.pollsAt, told);
+  }
+
+  #note(name: string): void {
+    const lock = this.lock(name);
+    for (const { attempt, fence } of lock?.holders ?? []) this.fences.set(`${name} ${attempt}`, fence);
+    for (const attempt of lock?.outcomes.keys() ?? []) this.outcomes.add(`${name} ${attempt}`);
+    for (const attempt of lock?.cancelled.keys() ?? []) this.cancelled.add(`${name} ${attempt}`);
+  }
+}

@@ -1,0 +1,24 @@
+import { beforeAll, expect, it } from "vitest";
+import { judge } from "./judge.ts";
+import { type Sides, startSides } from "./sides.ts";
+import { SUBJECTS } from "./subjects.ts";
+
+/** Registers a test for each subject. `HOLDFAST_PROPERTY_SEED=7` draws other sequences. */
+export function judgeSeeds(count: number, length: number): void {
+  const first = (Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1) - 1) * count + 1;
+  let emptySides: () => Sides;
+  beforeAll(async () => {
+    emptySides = await startSides();
+  });
+
+  it.each(Object.entries(SUBJECTS))(
+    `%s: the scripts agree with the memory store in ${count} sequences of ${length} moves`,
+    { timeout: 600_000 },
+    async (_, subject) => {
+      for (let seed = first; seed < first + count; seed++) {
+        const report = await judge(subject, emptySides, seed, length);
+        if (report) expect.fail(report);
+      }
+    },
+  );
+}

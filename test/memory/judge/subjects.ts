@@ -1,0 +1,11 @@
+import { guard } from "./guard.ts";
+import type { Subject } from "./judge.ts";
+import { locks } from "./locks/draw.ts";
+
+export const SUBJECTS: Readonly<Record<string, Subject<unknown>>> = {
+  mutexes: locks("mutex"),
+  "read/write locks": locks("readwrite"),
+  semaphores: locks("semaphore"),
+  latches: locks("latch"),
+  "guarded keys": guard,
+};
