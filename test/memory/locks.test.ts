@@ -5,7 +5,7 @@ import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { Redlock } from "../../packages/sdk/core/compat/redlock/index.ts";
 import { Redlock as Redlock4 } from "../../packages/sdk/core/compat/redlock-4/index.ts";
 import { Lock } from "../../packages/sdk/core/compat/upstash-lock/index.ts";
-import { createLocks, quorumStore, type Store } from "../../packages/sdk/core/index.ts";
+import { createGuard, createLocks, quorumStore, type Store } from "../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
 import { memoryStore } from "../../packages/sdk/memory/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
@@ -104,6 +104,18 @@ describe("what is built on locks works with it", () => {
   it("holdfast/mutex", async () => {
     await createMutexes({ store }).acquire("order");
     expect(await client().tryAcquire("order")).toBeNull();
+  });
+
+  it("update, on the keys of the guard", async () => {
+    const increment = (value: string | null) => String(Number(value) + 1);
+    await Promise.all([1, 2, 3].map(() => client().update("visits", increment)));
+    expect(await createGuard({ store }).get("visits", { fence: 1 })).toMatchObject({ value: "3" });
+  });
+
+  it("update, which writes nothing after its lease was broken", async () => {
+    const late = client().update("visits", async () => String(await client().forceRelease("visits")));
+    await expect(late).rejects.toMatchObject({ code: "lost" });
+    expect(await client().update("visits", () => undefined)).toBeNull();
   });
 
   it("a latch", async () => {

@@ -1,4 +1,5 @@
 import { listNames, noLock, type StoreCommands } from "../core/commands/lock-commands.ts";
+import { checkValueKey } from "../core/commands/value-commands.ts";
 import type { Store } from "../core/store/store.ts";
 import type { Step } from "./database.ts";
 import { latch } from "./latch.ts";
@@ -8,6 +9,7 @@ import { inspect } from "./lock/inspect.ts";
 import { cancel, convert, extend, release } from "./lock/leases.ts";
 import { forceRelease, resize } from "./lock/operate.ts";
 import { stepRunner } from "./run.ts";
+import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 /** The commands of locks in one namespace. `store` is a memory store, or a wrapper of one. */
 export function lockCommands(store: Store, namespace: string): StoreCommands {
@@ -35,6 +37,19 @@ export function lockCommands(store: Store, namespace: string): StoreCommands {
       run("inspect", options, (step) => names.map((name) => inspectIfLock(step, name, limit))),
     latch: (name, ask, options) => run("latch", options, (step) => latch(step, name, ask)),
     list: (query, options) => listNames(store, namespace, query, options),
+    values: {
+      async acquireAndRead(key, target, claim, terms, mode, maxWaiters, options) {
+        checkValueKey(namespace, key);
+        const request = { target, claim, terms };
+        return run("acquire-and-read", options, (step) =>
+          acquireAndRead(step, key, request, mode, maxWaiters),
+        );
+      },
+      writeAndRelease: (key, write, lease, claim, options) =>
+        run("write-and-release", options, (step) =>
+          writeAndRelease(step, key, write, { ...lease, ...claim }),
+        ),
+    },
   };
 }
 

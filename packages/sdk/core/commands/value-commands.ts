@@ -45,9 +45,7 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
     async acquireAndRead(key, ...acquire) {
       const [{ name }] = acquire;
       const [record = ""] = keysOf(namespace, name);
-      // Such keys hold the locks themselves, and jobs.
-      if (key.startsWith(`${namespace}:{`))
-        throw invalid(`keys that begin with "${namespace}:{" belong to Holdfast; choose another key.`);
+      checkValueKey(namespace, key);
       if (store.slotOf?.(key) !== store.slotOf?.(record)) throw inOtherSlot(key, name);
       try {
         const script = acquireAndReadScript;
@@ -66,6 +64,12 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
       return { wasHeld, work: status };
     },
   };
+}
+
+/** @throws HoldfastError `invalid-argument` for the keys that hold the locks themselves, and jobs. */
+export function checkValueKey(namespace: string, key: string): void {
+  if (key.startsWith(`${namespace}:{`))
+    throw invalid(`keys that begin with "${namespace}:{" belong to Holdfast; choose another key.`);
 }
 
 function decodeRead(reply: Reply): ValueRead {

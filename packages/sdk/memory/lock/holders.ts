@@ -35,6 +35,7 @@ export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
 
 export function grant(lock: Lock, { target, claim, terms }: Request, leaseMs: number, now: number): Holder {
   lock.fence = nextFence(lock, now);
+  lock.firstFence ||= lock.fence;
   const holder: Holder = {
     attempt: claim.attempt,
     owner: claim.owner,

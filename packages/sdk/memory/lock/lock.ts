@@ -18,8 +18,9 @@ export interface Lock {
   holders: Holder[];
   /** In order of arrival. */
   waiters: Waiter[];
-  /** The fencing token of the latest grant. */
+  /** The fencing tokens of the latest grant, and of the first since the name was unknown. */
   fence: number;
+  firstFence: number;
   /** Nobody is granted the lock before this time: an expired lease had a lock-delay. */
   closedUntil: number;
   /** What the latest requests did, oldest first, so that a repetition gets the same answer and changes nothing. */
@@ -121,6 +122,7 @@ function unusedLock(now: number): Lock {
     holders: [],
     waiters: [],
     fence: 0,
+    firstFence: 0,
     closedUntil: 0,
     outcomes: new Map(),
     cancelled: new Map(),

@@ -7,6 +7,7 @@ import {
   mutex,
   type Target,
 } from "../../../../packages/sdk/core/commands/target.ts";
+import type { ValueWrite } from "../../../../packages/sdk/core/commands/value-commands.ts";
 import { DAY_MS, READ_WRITE_CAPACITY } from "../../../../packages/sdk/core/limits.ts";
 import { drawWeighted } from "../judge.ts";
 import type { Attempt } from "./moves.ts";
@@ -54,6 +55,15 @@ export class Callers {
 
   resized(name: string): Target {
     return { ...this.#target(name, "semaphore"), capacity: this.#random.whole(1, this.#permits + 2) };
+  }
+
+  write(value: string): ValueWrite {
+    return this.#random.pick<ValueWrite>([
+      { type: "set", value, ttlMs: undefined },
+      { type: "set", value, ttlMs: this.ttlMs() },
+      { type: "replace", value },
+      { type: "delete" },
+    ]);
   }
 
   latchAsk(id: string): LatchAsk {

@@ -7,6 +7,7 @@ import type { Attempt, LockMove } from "./moves.ts";
 import * as moves from "./moves.ts";
 import { passTime, withPause } from "./pass-time.ts";
 import { LockTrial, NAMES } from "./trial.ts";
+import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 type Kind = LockKind | "latch";
 
@@ -77,6 +78,7 @@ class Drawer {
       [4, () => actor && moves.extend(actor, this.#callers.ttlMs())],
       [3, () => leaver && moves.cancel(leaver)],
       [only("mutex", 1), () => actor && moves.extend(actor, 10, now * 1000 + random.whole(-5, 500))],
+      [only("mutex", 8), () => actor && writeAndRelease(actor, this.#callers.write(this.#newId("value")))],
       [only("readwrite", 4), () => actor && this.#convert(actor)],
       [only("semaphore", 1), () => withPause(moves.resize(this.#callers.resized(name), this.#newId("call")))],
       [1, () => this.#forceRelease(name, actor)],
@@ -93,7 +95,12 @@ class Drawer {
     const kind = random.chance(0.98) ? this.#kind : random.pick(KINDS);
     if (kind === "latch") return moves.latch(name, this.#callers.latchAsk(id));
     const attempt = this.#callers.attempt(id, name, kind);
-    const acquire = moves.acquire(attempt, this.#callers.mode(), random.chance(0.1) ? random.whole(1, 4) : 0);
+    const updates = kind === "mutex" && attempt.names.length === 1 && random.chance(0.3);
+    const acquire = (updates ? acquireAndRead : moves.acquire)(
+      attempt,
+      this.#callers.mode(),
+      random.chance(0.1) ? random.whole(1, 4) : 0,
+    );
     this.#arrived.set(id, { ...attempt, acquire });
     return acquire;
   }

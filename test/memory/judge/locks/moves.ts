@@ -17,7 +17,7 @@ export interface Attempt extends Request {
 }
 
 /** A request with the id of an attempt or a call. It is not sent if it would come too late to be recognized. */
-function request(
+export function request(
   text: string,
   names: readonly string[],
   id: string,

@@ -1,0 +1,43 @@
+import type { AcquireMode } from "../../../../packages/sdk/core/commands/lease-commands.ts";
+import type { ValueWrite } from "../../../../packages/sdk/core/commands/value-commands.ts";
+import { values } from "../../../../packages/sdk/memory/guard.ts";
+import { agree } from "../judge.ts";
+import { type Attempt, acquire, type LockMove, request } from "./moves.ts";
+
+/** The key of an update has the name of its lock. */
+export function acquireAndRead(attempt: Attempt, mode: AcquireMode, maxWaiters: number): LockMove {
+  const { names, target, claim, terms } = attempt;
+  return request(`${acquire(attempt, mode, maxWaiters).text}, and reads`, names, claim.attempt, (trial) =>
+    trial.send(async (commands) => {
+      const reply = await commands.values?.acquireAndRead(
+        target.name,
+        target,
+        claim,
+        terms,
+        mode,
+        maxWaiters,
+        {},
+      );
+      return { ...Object(reply?.lock), read: reply?.work };
+    }, terms.nonce),
+  );
+}
+
+export function writeAndRelease({ target: { name }, claim }: Attempt, write: ValueWrite): LockMove {
+  const text = `${claim.attempt} writes ${JSON.stringify(write)} and releases as ${claim.owner}`;
+  return request(text, [name], claim.attempt, async (trial, move) => {
+    const { sides } = trial;
+    const fence = trial.asFirstSent(move, trial.fences.get(`${name} ${claim.attempt}`));
+    if (!fence) return;
+    await trial.send(async (commands) =>
+      commands.values?.writeAndRelease(name, write, { name, fence }, claim, {}),
+    );
+    const { text = null, keptUntil = Number.POSITIVE_INFINITY } = values(sides.step()).get(name) ?? {};
+    const expiresAt = Number(sides.call("PEXPIRETIME", name));
+    agree(
+      "the value",
+      [text, keptUntil],
+      [sides.call("GET", name), expiresAt < 0 ? Number.POSITIVE_INFINITY : expiresAt],
+    );
+  });
+}
