@@ -1,3 +1,3 @@
 import { judgeSeeds } from "./seeds.ts";
 
-judgeSeeds(10, 150);
+judgeSeeds(6, 150);

@@ -84,18 +84,24 @@ function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): 
 
 /**
  * If a holder dies, nobody releases its lease. So the first waiter polls when that lease ends. If it may be dead too, so
- * does the first one that listens.
+ * does a deputy: the first one that listens.
  */
 function tellWatchers(step: Step, lock: Lock, caller: Waiter | undefined): void {
-  const queue = queueOf(lock);
+  const [first, ...others] = queueOf(lock);
   const pollsAt = freeAt(lock, step.now);
-  for (const watcher of [queue[0], queue.find((waiter) => isListening(step, waiter))]) {
-    if (!watcher || watcher.pollsAt === pollsAt) continue;
-    watcher.pollsAt = pollsAt;
-    if (watcher !== caller || watcher !== queue[0]) notify(step, watcher, "first", pollsAt - step.now);
-  }
+  if (!first || first.pollsAt === pollsAt) return;
+  first.pollsAt = pollsAt;
+  if (first === caller) return;
+  notify(step, first, "first", pollsAt - step.now);
+  const deputy = isListening(step, first) ? undefined : others.find((waiter) => isListening(step, waiter));
+  if (deputy) notify(step, deputy, "first", pollsAt - step.now, "deputy");
 }
 
-function notify(step: Step, { terms }: Waiter, type: "granted" | "first", ...numbers: number[]): void {
-  if (terms.channel !== undefined) publish(step, terms.channel, [type, terms.nonce, ...numbers].join(" "));
+function notify(
+  step: Step,
+  { terms }: Waiter,
+  type: "granted" | "first",
+  ...fields: (number | string)[]
+): void {
+  if (terms.channel !== undefined) publish(step, terms.channel, [type, terms.nonce, ...fields].join(" "));
 }
