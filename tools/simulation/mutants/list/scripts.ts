@@ -38,16 +38,16 @@ export const SCRIPTS: Mistakes = {
     },
     "expired-weight-taken-off-twice": {
       what: "An expired lease returns its permits twice.",
-      find: "    Holders.break_lease(lock, holder)\n",
+      find: "in ipairs(expired) do\n    Holders.break_lease(lock, holder)\n",
       replace:
-        "    Holders.break_lease(lock, holder)\n    if record.kind ~= 'mutex' then table.remove(record.holders) end\n",
+        "in ipairs(expired) do\n    Holders.break_lease(lock, holder)\n    if record.kind ~= 'mutex' then table.remove(record.holders) end\n",
       primitive: "semaphore",
     },
     "expired-weight-kept": {
       what: "An expired lease does not return its permits.",
-      find: "    Holders.break_lease(lock, holder)\n",
+      find: "in ipairs(expired) do\n    Holders.break_lease(lock, holder)\n",
       replace:
-        "    Holders.break_lease(lock, holder)\n    holder.attempt, holder.expires_at = 'lost-' .. holder.attempt, Clock.now() + 86400000\n    table.insert(record.holders, holder)\n",
+        "in ipairs(expired) do\n    Holders.break_lease(lock, holder)\n    holder.attempt, holder.expires_at = 'lost-' .. holder.attempt, Clock.now() + 86400000\n    table.insert(record.holders, holder)\n",
       primitive: "semaphore",
     },
     "one-expiry-for-all-holders": {
