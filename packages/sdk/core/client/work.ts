@@ -1,6 +1,6 @@
 import { mutex } from "../commands/target.ts";
 import type { AcquireArguments, AcquiredWith, ReleaseArguments, ReleasedWith } from "../commands/work.ts";
-import { invalid } from "../errors.ts";
+import { HoldfastError, invalid } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { type ParsedOptions, parseOptions, type TryAcquireOptions } from "../lease/options.ts";
@@ -20,8 +20,12 @@ export interface TakenWith<T> {
   readonly work: T;
 }
 
-/** Ends a call, which then leaves the queue like any that failed. */
-const SKIPPED = Symbol("skipped");
+/** Ends a call like any clear refusal: it is cancelled only if an earlier request may have left something. */
+class SkippedError extends HoldfastError {
+  constructor() {
+    super("refused", "the work needs no lock.");
+  }
+}
 
 /** Takes a mutex by `take`. Every request of the call carries the work, so the one that is granted does, too. */
 export async function takeWith<T>(
@@ -35,14 +39,14 @@ export async function takeWith<T>(
   const sendAcquire: ParsedOptions["sendAcquire"] = async (...acquire) => {
     const reply = await send(...acquire);
     work = reply.work;
-    if (reply.lock === "skipped") throw SKIPPED;
+    if (reply.lock === "skipped") throw new SkippedError();
     return reply.lock;
   };
   try {
     const lease = await takeFromStore(context, mutex(name), { ...options, sendAcquire }, take);
     return { lease, work: work as T };
   } catch (error) {
-    if (error !== SKIPPED) throw error;
+    if (!(error instanceof SkippedError)) throw error;
     return { lease: null, work: work as T };
   }
 }

@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { carriesWork, tryAcquireWith } from "../../packages/sdk/core/client/work.ts";
+import { workScripts } from "../../packages/sdk/core/commands/work.ts";
+import { createLocks, quorumStore, restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+
+onEveryEngine("work that travels with a grant", (fixture) => {
+  it("ends the call without another request if it needs no lock", async () => {
+    const names: string[] = [];
+    const skipping: Store = {
+      async run(script, _keys, _args, options) {
+        names.push(script.name);
+        options?.onSend?.();
+        return [["skipped"], "the result"];
+      },
+    };
+    const locks = createLocks({ store: skipping });
+    const script = { name: "work", source: "", digest: "", keyLockingDigest: "" };
+    const taken = await tryAcquireWith(locks, fixture.name(), {}, (...acquire) =>
+      workScripts(skipping, "holdfast", undefined).acquire({ script, keys: [], args: [] }, ...acquire),
+    );
+    await locks.close();
+    expect(taken).toEqual({ lease: null, work: "the result" });
+    expect(names).toEqual(["work"]);
+  });
+
+  it("is carried by the locks of one database and their copies, not by a quorum", () => {
+    const nodes = [1, 2, 3].map((n) => restStore({ url: `http://127.0.0.1:${n}`, token: TOKEN }));
+    expect(carriesWork({ ...fixture.client().locks })).toBe(true);
+    expect(carriesWork(createLocks({ store: quorumStore(nodes) }))).toBe(false);
+  });
+});
