@@ -69,8 +69,7 @@ local function list_waiters(lock)
 end
 
 local function count_waiters(lock)
-  if not lock.record.first then return 0 end
-  if lock.record.waiting == 0 then return 1 end
+  if lock.record.waiting == 0 or not lock.record.first then return Queue.length(lock.record) end
   return Queue.count_behind(lock) + 1
 end
 

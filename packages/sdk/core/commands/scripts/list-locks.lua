@@ -13,6 +13,7 @@ local Form = require('locks.form')
 local Holders = require('locks.holders')
 local Listing = require('locks.listing')
 local Lock = require('locks.lock')
+local Queue = require('locks.queue')
 
 local cursor, pattern, wanted_count = ARGV[1], ARGV[2], tonumber(ARGV[3])
 
@@ -34,11 +35,6 @@ local function count_holders(lock)
   return #lock.record.holders + redis.call('ZCOUNT', lock.keys.expiries, after_now, '+inf')
 end
 
-local function count_waiters(record)
-  if not record.first then return 0 end
-  return record.waiting + 1
-end
-
 local function holder_columns(holder)
   if not holder then return { '', 0, 0, '', '-', 0 } end
   local hash = redis.sha1hex(holder.attempt)
@@ -53,7 +49,7 @@ local function add_row(key)
   local record = lock.record
   Holders.expire(lock)
   Listing.append(rows, { key, record.kind, record.capacity, Holders.used_weight(record) })
-  Listing.append(rows, { count_holders(lock), count_waiters(record), record.fence })
+  Listing.append(rows, { count_holders(lock), Queue.length(record), record.fence })
   Listing.append(rows, holder_columns(Listing.holders(lock, 1)[1]))
   row_count = row_count + 1
 end

@@ -59,13 +59,8 @@ local function take(lock, waiter)
   return granted(Holders.grant(lock, waiter, waiter.ttl_ms, Holders.next_fence(lock.record)))
 end
 
-local function count_waiters(record)
-  if not record.first then return 0 end
-  return record.waiting + 1
-end
-
 local function wait(lock, request)
-  local waiter, waiters = request.waiter, count_waiters(lock.record)
+  local waiter, waiters = request.waiter, Queue.length(lock.record)
   if not request.waits then return busy(lock, 'held', waiters) end
   if Join.is_full(lock, waiter, request.max_waiters) then return busy(lock, 'full', waiters) end
   lock.caller_position = Join.queue(lock, waiter)

@@ -125,7 +125,8 @@ function Holders.break_all(lock)
   if record.overflow_weight > 0 or #record.holders > Recent.MAX_LENGTH then
     record.first_fence = record.fence + 1
   end
-  for _, holder in ipairs((Overflow.read(lock, '+inf', 0, Recent.MAX_LENGTH))) do
+  local some_of_overflow = Overflow.read(lock, '+inf', 0, Recent.MAX_LENGTH)
+  for _, holder in ipairs(some_of_overflow) do
     Holders.break_lease(lock, holder)
   end
   Overflow.clear(lock)

@@ -33,7 +33,7 @@ local function next_change(record)
   return math.max(earliest or 0, record.closed_until)
 end
 
--- What the first waiter has been told depends on. If any of it changes, it is told again (watchers.lua).
+-- These values decide when the first waiter should ask. If one changes, it is told again (watchers.lua).
 function Lock.outlook(record)
   return {
     first = record.first,
@@ -54,8 +54,9 @@ function Lock.from_text(keys, text)
     -- The record as it is in the database.
     saved_text = text,
     outlook_before = Lock.outlook(record),
-    -- Whether the name had no record.
+    -- Whether the name had no record; whether it had no kind, with or without a record.
     is_new = false,
+    was_unused = false,
     -- The waiter that sent this request, if it is an acquire; and its position, if it is in the queue.
     caller = nil,
     caller_position = nil,
@@ -80,7 +81,8 @@ function Lock.read(keys, kind, capacity)
   local lock, refusal = Lock.from_text(keys, text or Record.blank_text(kind or 'unused', capacity or 1))
   if not lock then return nil, refusal end
   lock.is_new = not text
-  if kind and lock.record.kind == 'unused' then
+  lock.was_unused = lock.is_new or lock.record.kind == 'unused'
+  if kind and lock.was_unused then
     lock.record.kind = kind
     lock.record.capacity = capacity
   end

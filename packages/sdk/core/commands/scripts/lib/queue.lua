@@ -22,7 +22,7 @@ local function behind_first(record)
   return '(' .. Form.digits(record.first.ticket)
 end
 
--- `...`: the arguments of ZADD after the key. Returns the reply of ZADD.
+-- ZADD with these arguments, which creates the set with its TTL if it may not exist.
 function Queue.add(lock, ...)
   local key_exists = lock.record.waiting > 0 and lock.record.keys_until > Clock.now()
   if key_exists then return redis.call('ZADD', lock.keys.queue, ...) end
@@ -38,6 +38,12 @@ end
 
 function Queue.is_behind_first(record, score)
   return score ~= nil and record.first ~= nil and score > record.first.ticket
+end
+
+-- The number of waiters according to the record, which costs no command.
+function Queue.length(record)
+  if not record.first then return 0 end
+  return record.waiting + 1
 end
 
 -- Counts the waiters behind the first, up to this ticket. Without one, it counts all of them.
@@ -117,6 +123,7 @@ function Queue.skip(lock, waiters)
     table.insert(entries, waiter.entry)
   end
   Queue.add(lock, unpack(entries))
+  -- The count is an estimate, so only Queue.advance, which reads the set, may make it 0.
   if record.waiting > 0 then record.waiting = math.max(record.waiting - (#waiters - 1), 1) end
   Queue.advance(lock)
   lock.has_skipped = true
@@ -131,7 +138,8 @@ local function second_of(ticket)
   return math.floor(ticket / 1000000)
 end
 
--- Leftovers are harmless and every command is billed, so those that joined in one second go together.
+-- Leftovers are harmless, and every command is billed. So they are deleted only when the set has no more
+-- waiters, or when the front of the queue reaches those that joined in a later second.
 local function delete_leftovers_if_due(lock)
   local record = lock.record
   if record.waiting == 0 then

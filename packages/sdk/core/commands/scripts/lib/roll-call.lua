@@ -25,12 +25,14 @@ function RollCall.consider(record, holder)
   local first = record.first
   if not first then return end
   local is_unconfirmed = was_unconfirmed(holder, first.claim_ms)
-  if is_unconfirmed and not first.channel then
-    -- It polls, so it could have asked ever since.
+  local first_polls = first.channel == nil
+  -- A waiter that polls has to ask anyway, so for it every expiry is reason enough.
+  if not is_unconfirmed and not first_polls then return end
+  if is_unconfirmed and first_polls then
+    -- It needs no message, so its time has been running since the reservation ended.
     record.roll_call_since = math.max(record.roll_call_since, holder.expires_at)
-  elseif is_unconfirmed or not first.channel then
-    -- A waiter that polls has to ask anyway, so for it every expiry is reason enough.
-    if record.roll_call_since == 0 then record.roll_call_since = Clock.now() end
+  elseif record.roll_call_since == 0 then
+    record.roll_call_since = Clock.now()
   end
 end
 
@@ -45,6 +47,7 @@ function RollCall.is_present(lock, waiter)
   return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
 end
 
+-- `search`: what one search for absent waiters has learned (find_absent).
 local function has_no_subscriber(lock, search, waiter)
   if not Notifications.expects_subscriber(waiter) then return false end
   if search.silent_channels[waiter.channel] then return true end
@@ -63,7 +66,7 @@ local function is_absent(lock, search, waiter)
   if search.is_overdue then
     -- Its client was asked, and has not answered.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- It polls, and would have passed the first waiter by now, as the caller does.
+    -- It polls. If it were alive, its request would probably have come before that of the caller behind it.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
@@ -94,11 +97,12 @@ function RollCall.skip_absent(lock)
   if #absent == 0 then return false end
   Queue.skip(lock, absent)
   if not record.first then return true end
-  if lock.is_unfinished and Waiter.is_same_client(absent[1], record.first) then
+  if not lock.is_unfinished then
+    -- The new first waiter gets its own time to ask.
+    record.roll_call_since = Clock.now()
+  elseif Waiter.is_same_client(absent[1], record.first) then
     -- The next script continues with the same client, which gets no more time.
     record.roll_call_since = since
-  elseif not lock.is_unfinished then
-    record.roll_call_since = Clock.now()
   end
   return true
 end
