@@ -56,7 +56,9 @@ describe.each(Object.entries(clusterStores(clients)))("%s on a cluster", (kind, 
     const waiting = names.map(async (name) => {
       const store = await make(cluster);
       const run: Store["run"] = (...args) => (blockReplies ? new Promise(() => {}) : store.run(...args));
-      return createLocks({ store: { ...store, run } }).acquire(name, { waitMs: 15_000, ttlMs: 15_000 });
+      // A lease within the claim window needs no confirmation.
+      const options = { waitMs: 15_000, ttlMs: 15_000, claimMs: 15_000 };
+      return createLocks({ store: { ...store, run } }).acquire(name, options);
     });
     await vi.waitFor(async () => {
       for (const name of names) expect((await holding.inspect(name)).waiting).toBe(1);

@@ -1,7 +1,8 @@
-import { describe, expect, inject, it } from "vitest";
-import { type Client, onEveryEngine } from "./support/fixture.ts";
+import { describe, expect, it } from "vitest";
+import { type Client, onEveryEngine } from "../support/fixture.ts";
 
-// Under virtual time, a duration is a count of round trips. `npm run bench` measures the same in real time.
+// These run under virtual time only, where a duration is a count of round trips.
+// `npm run bench` measures the same in real time.
 
 const RTT_MS = 50;
 const increment = (value: string | null) => String(Number(value) + 1);
@@ -26,7 +27,7 @@ onEveryEngine("round trips", (fixture) => {
     return { roundTrips, requests };
   }
 
-  describe.runIf(inject("time") === "virtual")("until the answer", () => {
+  describe("until the answer", () => {
     it.each([
       ["await", 2],
       ["background", 1],
