@@ -1,60 +1,72 @@
-import type { CheckOptions, HistoryEvent, Violation } from "../../packages/dev/testing/history/index.ts";
-import type {
-  Machine,
-  Random,
-  SimulatedClient,
-  Simulation,
-  VirtualTime,
-} from "../../packages/dev/testing/simulation/index.ts";
-import type { Choice, PrimitiveName } from "./primitives.ts";
-import type { ClientRecorder, Recorder } from "./recorder.ts";
-import { type Habits, work } from "./worker.ts";
+import type { Violation } from "../../packages/dev/testing/history/index.ts";
+import type { Machine, Simulation, VirtualTime } from "../../packages/dev/testing/simulation/index.ts";
+import type { Caller, Process } from "./caller.ts";
+import type { PrimitiveName } from "./primitives.ts";
+import type { Recorder } from "./recorder.ts";
+import type { Scene } from "./scenes.ts";
+import type { Subject } from "./subject.ts";
+import { work } from "./worker.ts";
 
 /** Everything that a run with clients consists of. */
 export interface Course {
   readonly subject: Subject;
   readonly simulation: Simulation;
   readonly primitive: PrimitiveName;
-  readonly habits: Habits;
+  readonly scene: Scene;
   readonly recorder: Recorder;
-  readonly faultsMs: number;
   /** How long callers continue after the faults. */
   readonly calmMs?: number;
   /** The longest time until all waits end after that. */
   readonly settleMs: number;
   /** A run with more events is stopped, and fails. */
-  readonly mostEvents: number;
-  /** The most clients in a run, and callers per client. */
-  readonly most?: { readonly clients: number; readonly callers: number };
+  readonly maxEvents: number;
 }
+
+/** A run with short pauses ends early: another seed finds more than the rest of it would. */
+const MAX_LEASES = 600;
 
 /** Clients work under faults, and then come to rest. */
 export async function runClients(course: Course) {
-  const { subject, simulation, primitive, habits, recorder, faultsMs, calmMs, settleMs, mostEvents } = course;
-  const { clients, callers } = course.most ?? { clients: 6, callers: 3 };
+  const { subject, simulation, primitive, scene, recorder, calmMs, settleMs, maxEvents } = course;
+  const { habits } = scene;
   const { time } = simulation;
   const random = simulation.random("clients");
   let working = true;
+  const done = () => !working || recorder.granted >= MAX_LEASES;
   /** Errors that no fault explains. */
   const unexpected: unknown[] = [];
-  /** Callers that have not finished. */
-  const open = new Map<string, Machine>();
-  for (const name of "defghijk".slice(0, random.whole(2, clients))) {
-    const client = simulation.addClient(name, { near: habits.hasty });
-    const record = recorder.client(name, client.machine);
-    const choose = subject.connect({ client, primitive, random, record });
-    for (let caller = 1; caller <= random.whole(1, callers); caller++) {
-      const id = `${name}.${caller}`;
-      open.set(id, client.machine);
-      work({ client, choose, habits, random: simulation.random(id), record, done: () => !working })
-        .catch((error) => unexpected.push(error))
-        .finally(() => open.delete(id));
-    }
-  }
-  const atRest = () => [...open.values()].every(({ state }) => state === "dead");
+  /** Work that has not finished. */
+  const open = new Set<{ readonly machine: Machine }>();
+  const atRest = () => [...open].every(({ machine }) => machine.state === "dead");
 
-  const { until, troubles } = limited(time, mostEvents);
-  await until(faultsMs);
+  const spawn: Caller["spawn"] = ({ client: { machine } }, task) => {
+    const running = { machine };
+    open.add(running);
+    machine.deliver(() => {
+      task()
+        .catch((error) => unexpected.push(error))
+        .finally(() => open.delete(running));
+    });
+  };
+
+  const processes = scene.callers.map((_, i): Process => {
+    const name = "defghijk".charAt(i);
+    const platform = scene.serverless ? random.pick(["worker", "lambda"] as const) : "server";
+    const client = simulation.addClient(name, { near: habits.hasty, platform });
+    const record = recorder.client(name, client.machine);
+    return { client, record, library: subject.connect({ client, primitive, random, record }) };
+  });
+  for (const [i, process] of processes.entries()) {
+    const peers = processes.filter((other) => other !== process);
+    const shared = { ...process, habits, time, peers, spawn, done };
+    for (let caller = 1; caller <= (scene.callers[i] ?? 0); caller++)
+      spawn(process, () =>
+        work({ ...shared, random: simulation.random(`${process.client.name}.${caller}`) }),
+      );
+  }
+
+  const { until, troubles } = limited(time, maxEvents);
+  await until(scene.faultsMs);
   simulation.heal();
   recorder.write({ type: "quiet", at: time.nowMs });
   if (calmMs !== undefined) await until(calmMs);
@@ -64,37 +76,14 @@ export async function runClients(course: Course) {
 }
 
 /** Advances the time of a run that has a limit of events, and reports what went wrong with the run itself. */
-export function limited(time: VirtualTime, mostEvents: number) {
-  const overload = () => time.events > mostEvents;
+export function limited(time: VirtualTime, maxEvents: number) {
+  const overload = () => time.events > maxEvents;
   const trouble = (text: string): Violation => ({ promise: "run", at: time.nowMs, ops: [], text });
   return {
     until: (ms: number, done = () => false) => time.advance(ms, () => done() || overload()),
     troubles: (errors: readonly unknown[]) => [
       ...errors.map((error) => trouble(`a client failed and no fault explains it: ${String(error)}`)),
-      ...(overload() ? [trouble(`${mostEvents} events were not enough to finish the run`)] : []),
+      ...(overload() ? [trouble(`${maxEvents} events were not enough to finish the run`)] : []),
     ],
   };
 }
-
-/** The lock that a run tests. */
-export interface Subject {
-  /** How long calls may take to end after the faults. Default: the limit for ours. */
-  readonly settleMs?: number;
-  /** Settings of its checks, beside those of every lock. */
-  readonly measures?: CheckOptions;
-  /** Creates a client's library, which all callers of the client share. */
-  connect(joining: Joining): Chooser;
-  /** Records the server's state of each name after every change. */
-  watch(simulation: Simulation, write: (event: HistoryEvent) => void): void;
-}
-
-export interface Joining {
-  readonly client: SimulatedClient;
-  readonly primitive: PrimitiveName;
-  /** Random numbers for the client's settings. */
-  readonly random: Random;
-  readonly record: ClientRecorder;
-}
-
-/** Selects a caller's next request at random. */
-export type Chooser = (names: readonly string[], random: Random) => Choice;

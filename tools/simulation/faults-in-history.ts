@@ -1,41 +1,58 @@
-import type { HistoryEvent } from "../../packages/dev/testing/history/index.ts";
+import type { Fault } from "../../packages/dev/testing/history/index.ts";
 import type { FaultKind, InjectedFault } from "../../packages/dev/testing/simulation/index.ts";
 
-type Breaks = Extract<HistoryEvent, { type: "fault" }>["breaks"];
+type Effect = Partial<Pick<Fault, "breaks" | "until" | "only" | "feltMs" | "delaysMs" | "clockStopped">>;
 
-const BREAKS: Partial<Record<FaultKind, Breaks>> = {
-  freeze: "client",
-  suspend: "client",
-  kill: "client",
-  "lose-data": "exclusion",
-  failover: "exclusion",
-  "step-server-clock": "exclusion",
-  "stall-stream": "listening",
+const REQUESTS: Effect = { only: "requests" };
+
+/** What each fault excuses a lock from. It must keep all other promises. */
+const EFFECTS: Record<FaultKind, Effect> = {
+  delay: { ...REQUESTS, delaysMs: 4000 },
+  "lose-request": REQUESTS,
+  "lose-reply": REQUESTS,
+  repeat: REQUESTS,
+  status: REQUESTS,
+  garbage: REQUESTS,
+  "lose-wake-up": { only: "notifications" },
+  "repeat-wake-up": { only: "notifications", delaysMs: 3000 },
+  // Clients notice a broken stream at once. Waiters then poll, or open another stream.
+  "cut-stream": { only: "notifications", feltMs: 1000 },
+  // Nobody notices a stream that delivers nothing.
+  "stall-stream": { only: "notifications", breaks: "listening", until: Number.POSITIVE_INFINITY },
+  partition: REQUESTS,
+  freeze: { breaks: "client" },
+  suspend: { breaks: "client", clockStopped: true },
+  kill: { breaks: "client" },
+  "step-clock": {},
+  "flush-scripts": REQUESTS,
+  restart: REQUESTS,
+  "lose-data": { breaks: "exclusion" },
+  failover: { breaks: "exclusion" },
+  "step-server-clock": { breaks: "exclusion" },
+  "out-of-memory": REQUESTS,
+  "pause-server": REQUESTS,
+  "isolate-server": REQUESTS,
+  "slow-server": REQUESTS,
+  "stop-script": REQUESTS,
+  // What platforms do all the time excuses nothing afterwards.
+  compute: { breaks: "client", feltMs: 0 },
+  "freeze-idle": { breaks: "client", feltMs: 0 },
 };
 
 /** A machine whose timers had stopped detects lost leases when it next reads its wall clock. */
 const LOOKS_EVERY_MS = 1020;
 
-/** Nobody notices a stream that delivers nothing. */
-const LASTS: Partial<Record<FaultKind, number>> = { "stall-stream": Number.POSITIVE_INFINITY };
-
-/** Clients notice a broken stream at once. Waiters then poll, or open another stream. */
-const FELT_MS: Partial<Record<FaultKind, number>> = { "cut-stream": 1000 };
-
-/** What a fault excuses a lock from. It must keep all other promises. */
-export function asHistory({ id, kind, atMs, untilMs, client }: InjectedFault): HistoryEvent {
-  const over =
-    kind === "suspend" && untilMs !== undefined ? untilMs + LOOKS_EVERY_MS : (LASTS[kind] ?? untilMs);
+export function asHistory({ id, kind, atMs, untilMs, client }: InjectedFault): Fault {
+  const noticedAfterMs = kind === "suspend" ? LOOKS_EVERY_MS : 0;
   // The waiter that this script should have notified gets no message.
   const hit = kind === "stop-script" ? undefined : client;
   return {
     type: "fault",
     at: atMs,
-    ...(over !== undefined && { until: over }),
+    ...(untilMs !== undefined && { until: untilMs + noticedAfterMs }),
     what: id,
-    breaks: BREAKS[kind] ?? "nothing",
+    breaks: "nothing",
     ...(hit !== undefined && { client: hit }),
-    ...(kind === "suspend" && { clockStopped: true }),
-    ...(FELT_MS[kind] !== undefined && { feltMs: FELT_MS[kind] }),
+    ...EFFECTS[kind],
   };
 }

@@ -1,11 +1,16 @@
 import type * as core from "../../packages/sdk/core/index.ts";
 import type * as cron from "../../packages/sdk/cron/index.ts";
-import type { Joining, Subject } from "./clients.ts";
 import { PRIMITIVES } from "./primitives.ts";
 import { watchServer } from "./server-states.ts";
+import { sharded } from "./shards.ts";
+import type { Joining, Subject } from "./subject.ts";
+import { createUpdates } from "./updates.ts";
 
 /** The code under test: the sources, or a mutant. */
-export type Code = Pick<typeof core, "createLocks" | "foundQuorum" | "quorumStore" | "restStore"> &
+export type Code = Pick<
+  typeof core,
+  "createGuard" | "createLocks" | "foundQuorum" | "quorumStore" | "restStore"
+> &
   Pick<typeof cron, "createCron" | "createOnce">;
 
 export const NAMESPACE = "sim";
@@ -13,42 +18,81 @@ export const NAMESPACE = "sim";
 export const PROMPT_MS = 1000;
 /** The longest delay of a message or timeout of a request, with a margin. */
 export const FELT_MS = 6000;
+/** An answer takes up to 45 ms. A lease of several names may need two more round trips for its last one. */
+export const TRAVEL_MS = 300;
+/** A second and a round trip, and another one if the server has lost its scripts. */
+const RECOVERY_MS = 1200;
+/** The limit for all tries of a request, and a margin. */
+const TRY_MS = 5500;
+/** What proxies accept by default. */
+const MAX_REQUEST_BYTES = 2 ** 20;
+const VALUES_KEPT_MS = 60_000;
 
 type Own = Pick<Joining, "client" | "random"> & Partial<Pick<Joining, "record">>;
 
-/**
- * A client's own SDK.
- *
- * @param over - Combines the stores of all servers.
- */
-export function connect(
-  sdk: Pick<Code, "createLocks" | "restStore">,
-  { client, random, record }: Own,
-  over: (stores: core.Store[]) => core.Store = ([store]) => store as core.Store,
+/** A client's own store for each server. */
+export function connect(sdk: Pick<Code, "restStore">, { client, random, record }: Own): core.Store[] {
+  const { urls, clock } = client;
+  const timeoutMs = Math.ceil(random.magnitude(300, 5000));
+  const fetch: typeof globalThis.fetch = (input, init) => {
+    const { length } = String(init?.body);
+    if (length > MAX_REQUEST_BYTES) record?.report("limits", `a request had ${length} bytes`);
+    return client.fetch(input, init);
+  };
+  return urls.map((url) => sdk.restStore({ url, token: "token", fetch, clock, timeoutMs }));
+}
+
+export function openLocks(
+  sdk: Pick<Code, "createLocks">,
+  store: core.Store,
+  { client, record }: Own,
   hear?: core.EventListener,
 ): core.Locks {
-  const { urls, fetch, clock } = client;
-  const timeoutMs = Math.ceil(random.magnitude(300, 5000));
-  const stores = urls.map((url) => sdk.restStore({ url, token: "token", fetch, clock, timeoutMs }));
   const onEvent = (event: core.LockEvent) => {
     if (event.type === "extended") record?.renewed(event.name, event.fence);
     hear?.(event);
   };
-  return sdk.createLocks({ store: over(stores), clock, namespace: NAMESPACE, onEvent });
+  return sdk.createLocks({ store, clock: client.clock, namespace: NAMESPACE, onEvent });
 }
 
-export function holdfast(sdk: Pick<Code, "createLocks" | "restStore">): Subject {
+export function holdfast(sdk: Pick<Code, "createGuard" | "createLocks" | "restStore">): Subject {
+  const updates = createUpdates();
   return {
     connect(joining) {
-      const locks = connect(sdk, joining);
-      return (names, random) => PRIMITIVES[joining.primitive](locks, names, random);
+      const { clock } = joining.client;
+      const stores = connect(sdk, joining);
+      const store = stores.length > 1 ? sharded(stores) : (stores[0] as core.Store);
+      const elsewhere = sdk.createLocks({ store, clock, namespace: "other" });
+      const guard = sdk.createGuard({ store, clock, keepMs: VALUES_KEPT_MS });
+      let locks = openLocks(sdk, store, joining);
+      return {
+        choose(habits, random) {
+          const choice = PRIMITIVES[joining.primitive](locks, habits, random);
+          return joining.primitive === "update" ? updates.choose(locks, choice) : choice;
+        },
+        adopt: (json, options) => locks.adopt(json, options),
+        nestElsewhere: (held) => elsewhere.acquire(held.name, { within: held as core.Lease }),
+        write: ({ name, fence }, value) => guard.set(name, value, { fence, ttlMs: VALUES_KEPT_MS }),
+        restart() {
+          const old = locks;
+          locks = openLocks(sdk, store, joining);
+          return old.close();
+        },
+      };
     },
     measures: {
       promptMs: PROMPT_MS,
       aftermathMs: FELT_MS,
+      travelMs: TRAVEL_MS,
+      recoveryMs: RECOVERY_MS,
+      tryMs: TRY_MS,
+      skipsDead: true,
       handsOn: true,
       placesEnd: true,
     },
-    watch: (simulation, write) => watchServer(simulation, NAMESPACE, write),
+    watch(simulation, recorder) {
+      updates.watch(simulation, recorder);
+      for (const server of simulation.servers) watchServer(simulation, server, NAMESPACE, recorder);
+    },
   };
 }

@@ -2,12 +2,15 @@ import { parseArgs } from "node:util";
 import { FAULT_KINDS, type FaultKind } from "../../packages/dev/testing/simulation/index.ts";
 import { KINDS, type Kind, PRIMITIVE_NAMES } from "./primitives.ts";
 import { RIVAL_NAMES, type RivalName } from "./rivals/index.ts";
+import { SCENE_NAMES, type SceneName } from "./scenes.ts";
 
 export interface SimulateOptions {
   readonly seeds: number;
   readonly from: number;
   /** What the runs are about. Default: each seed has a kind of lock. */
   readonly primitive: Kind | undefined;
+  /** Default: each seed has its own. */
+  readonly scene: SceneName | undefined;
   readonly faults: readonly FaultKind[];
   readonly mutants: boolean;
   /** Runs only this mutant. */
@@ -25,6 +28,7 @@ export const USAGE = `npm run simulate -- [options]
   --from N         the first seed (default 1)
   --primitive P    ${PRIMITIVE_NAMES.join(", ")}; default: each seed has one of them.
                    quorum: over 3 or 5 servers; cron, once: the functions of holdfast/cron
+  --scene S        ${SCENE_NAMES.join(", ")}; default: each seed has one of them
   --faults LIST    all (default), none, or some of: ${FAULT_KINDS.join(", ")}
   --mutants        test each deliberate bug in the scripts and the SDK, and show which seed finds it
   --mutant NAME    the same for one of these bugs
@@ -39,6 +43,7 @@ export function parseOptions(args: readonly string[]): SimulateOptions | "help" 
       seeds: { type: "string", default: "100" },
       from: { type: "string", default: "1" },
       primitive: { type: "string" },
+      scene: { type: "string" },
       faults: { type: "string", default: "all" },
       mutants: { type: "boolean", default: false },
       mutant: { type: "string" },
@@ -56,6 +61,7 @@ export function parseOptions(args: readonly string[]): SimulateOptions | "help" 
     seeds: whole("--seeds", values.seeds, 1, 10_000_000),
     from: whole("--from", values.from, 0, Number.MAX_SAFE_INTEGER),
     primitive: values.primitive === undefined ? undefined : oneOf("--primitive", values.primitive, KINDS),
+    scene: values.scene === undefined ? undefined : oneOf("--scene", values.scene, SCENE_NAMES),
     faults: faultList(values.faults),
     mutants: values.mutants || values.mutant !== undefined,
     mutant: values.mutant,

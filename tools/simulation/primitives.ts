@@ -4,12 +4,16 @@ import type {
   Lease,
   Locks,
   LockVerbs,
+  RequestOptions,
   TryAcquireOptions,
 } from "../../packages/sdk/core/index.ts";
+import type { Habits } from "./scenes.ts";
 
 /** A lease, or an object based on one. */
 export type Held = Pick<Lease, "name" | "fence" | "signal" | "remainingMs" | "release"> &
-  Partial<Pick<Lease, "extend" | "toJSON">>;
+  Partial<Pick<Lease, "extend" | "mode" | "names" | "toJSON">>;
+
+export type Verb = "acquire" | "tryAcquire" | "request";
 
 /** One way to request a kind of lock. Each operation selects one at random. */
 export interface Choice {
@@ -18,20 +22,23 @@ export interface Choice {
   readonly weight: number;
   acquire(options: AcquireOptions): Promise<Held>;
   tryAcquire?(options: TryAcquireOptions): Promise<Held | null>;
-  request?(options: AcquireOptions, fn: (held: Held) => Promise<void>): Promise<void>;
+  request?(options: RequestOptions, fn: (held: Held) => Promise<void>): Promise<void>;
   /** Changes the weight of the lease. Throws the lock's error if that is refused. */
   convert?(held: Held, weight: number): Promise<unknown>;
+  /** Takes the same again, within the lease. */
+  nest?(held: Held): Promise<Held>;
+  /** What callers choose from. Default: all that it has. */
+  readonly verbs?: readonly Verb[];
   /** Always queues and waits without a timeout, whatever the options are. */
   readonly patient?: boolean;
 }
 
-export type Primitive = (locks: Locks, names: readonly string[], random: Random) => Choice;
+export type Primitive = (locks: Locks, habits: Habits, random: Random) => Choice;
 
 /** The capacity of a read/write lock. A writer takes all of it. */
 const READ_WRITE = 1_000_000_000;
-const PERMITS = 5;
 
-const mutex: Primitive = (locks, names, random) => {
+const mutex: Primitive = (locks, { names }, random) => {
   const name = random.pick(names);
   return {
     names: [name],
@@ -43,10 +50,10 @@ const mutex: Primitive = (locks, names, random) => {
   };
 };
 
-const rw: Primitive = (locks, names, random) => {
+const rw: Primitive = (locks, { names, exclusive }, random) => {
   const name = random.pick(names);
   const { read, write, downgrade, upgrade } = locks.readWrite(name);
-  const reading = random.chance(0.7);
+  const reading = !random.chance(exclusive);
   return {
     ...verbs(reading ? read : write),
     names: [name],
@@ -54,16 +61,17 @@ const rw: Primitive = (locks, names, random) => {
     weight: reading ? 1 : READ_WRITE,
     // The granted object is the lease itself.
     convert: (held, weight) => (weight === 1 ? downgrade : upgrade)(held as Lease),
+    nest: (held) => (reading ? read : write).acquire({ within: held as Lease }),
   };
 };
 
-const semaphore: Primitive = (locks, names, random) => {
+const semaphore: Primitive = (locks, { names, exclusive, permits }, random) => {
   const name = random.pick(names);
-  const weight = random.pick([1, 1, 1, 2, PERMITS]);
-  const { acquire, tryAcquire, request } = locks.semaphore(name, { permits: PERMITS });
+  const weight = random.chance(exclusive) ? permits : random.pick([1, 1, 1, 1, 2]);
+  const { acquire, tryAcquire, request } = locks.semaphore(name, { permits });
   return {
     names: [name],
-    capacity: PERMITS,
+    capacity: permits,
     weight,
     acquire: (options) => acquire({ ...options, weight }),
     tryAcquire: (options) => tryAcquire({ ...options, weight }),
@@ -72,14 +80,15 @@ const semaphore: Primitive = (locks, names, random) => {
 };
 
 /** Several names at once, which compete with requests for one of them. */
-const many: Primitive = (locks, names, random) => {
-  if (random.chance(0.4)) return mutex(locks, names, random);
+const many: Primitive = (locks, habits, random) => {
+  if (random.chance(0.4)) return mutex(locks, habits, random);
+  const { names } = habits;
   const wanted = names.filter(() => random.chance(0.5));
   const several = shuffled(wanted.length > 0 ? wanted : names, random);
   return { names: several, capacity: 1, weight: 1, acquire: (options) => locks.acquireAll(several, options) };
 };
 
-const election: Primitive = (locks, names, random) => {
+const election: Primitive = (locks, { names }, random) => {
   const name = random.pick(names);
   return {
     names: [name],
@@ -111,7 +120,8 @@ function verbs({
   return { acquire, tryAcquire, request };
 }
 
-export const PRIMITIVES = { mutex, rw, semaphore, many, election } as const;
+/** `updates.ts` turns the requests of the last one into calls of `locks.update`. */
+export const PRIMITIVES = { mutex, rw, semaphore, many, election, update: mutex } as const;
 export type PrimitiveName = keyof typeof PRIMITIVES;
 export const PRIMITIVE_NAMES = Object.keys(PRIMITIVES) as PrimitiveName[];
 

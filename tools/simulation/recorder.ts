@@ -1,4 +1,9 @@
-import type { HistoryEvent, Invoked, Operation } from "../../packages/dev/testing/history/index.ts";
+import type {
+  HistoryEvent,
+  Invoked,
+  Operation,
+  Violation,
+} from "../../packages/dev/testing/history/index.ts";
 import type { Machine } from "../../packages/dev/testing/simulation/index.ts";
 import type { Held } from "./primitives.ts";
 
@@ -19,22 +24,29 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
     history.push(event);
     hear?.(event);
   };
+  const violations: Violation[] = [];
+  /** Records what is wrong, and is not in the history. */
+  const report = (promise: string, text: string, ops: readonly Operation[] = []) =>
+    void violations.push({ promise, at: nowMs(), ops, text });
   let granted = 0;
   let operations = 0;
 
-  function client(name: string, { rate }: Machine) {
+  function client(name: string, machine: Machine) {
     const leases = new Map<string, { op: Operation; lease: Held }>();
     /** The expiry of an operation's lease, as its holder last knew it. */
     const known = new Map<Operation, number>();
     const keyOf = (lockName: string, fence: number) => `${lockName} ${fence}`;
-    /** The expiry according to the lease itself. */
-    const untilOf = (lease: Held) => nowMs() + lease.remainingMs() / rate;
+    /** The expiry according to the lease itself. No lease can know for how long its clock has been standing. */
+    const untilOf = (lease: Held) => nowMs() + (lease.remainingMs() - machine.lagMs) / machine.rate;
+    const handed = new Set<Operation>();
 
     /** In the order of the requested names; empty for a lock without fencing tokens. */
     const fencesOf = (op: Operation, lease: Held) => {
-      const { names = [lease.name], fences = [lease.fence] } = lease.toJSON?.() ?? {};
-      if (fences.length === 0) return [];
-      return (asked.get(op) ?? names).map((wanted) => fences[names.indexOf(wanted)] ?? Number.NaN);
+      const wanted = asked.get(op) ?? [];
+      // Only then, since `close()` spares a lease whose JSON was taken.
+      const json = wanted.length > 1 ? lease.toJSON?.() : undefined;
+      const { names = wanted, fences = [lease.fence] } = json ?? {};
+      return Number.isNaN(lease.fence) ? [] : wanted.map((one) => fences[names.indexOf(one)] ?? Number.NaN);
     };
 
     const recorder = {
@@ -49,13 +61,15 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
         granted++;
         const until = untilOf(lease);
         known.set(op, until);
-        write({ type: "granted", at: nowMs(), op, fences: fencesOf(op, lease), until });
+        const fences = fencesOf(op, lease);
+        const one = fences.length > 1 && { fence: lease.fence };
+        write({ type: "granted", at: nowMs(), op, fences, ...one, until });
         const key = keyOf(lease.name, lease.fence);
         leases.set(key, { op, lease });
         const { signal } = lease;
         const lost = () => {
           leases.delete(key);
-          write({ type: "lost", at: nowMs(), op });
+          if (!handed.has(op)) write({ type: "lost", at: nowMs(), op });
         };
         if (signal.aborted) lost();
         else signal.addEventListener("abort", lost, { once: true });
@@ -72,9 +86,19 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
       looked(op: Operation, lease: Held): void {
         const until = untilOf(lease);
         // A wall clock that was set forward shows less time. The holder is notified at the time that it knew before.
-        if (until <= nowMs() || until < (known.get(op) ?? 0)) return;
+        if (handed.has(op) || until <= nowMs() || until < (known.get(op) ?? 0)) return;
         known.set(op, until);
         write({ type: "extended", at: nowMs(), op, until });
+      },
+      /** The holder read the remaining time of a view of its lease, which claims that weight. */
+      observed(op: Operation, view: Held, weight: number): void {
+        const until = untilOf(view);
+        if (until > nowMs()) write({ type: "observed", at: nowMs(), op, weight, until });
+      },
+      /** The holder no longer cares what becomes of its own copy of the lease. */
+      handed(op: Operation, to: string): void {
+        handed.add(op);
+        write({ type: "handed", at: nowMs(), op, to });
       },
       /** The lease has another weight. */
       converted(op: Operation, lease: Held): void {
@@ -83,6 +107,7 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
       },
       /** Records anything else, which needs only the time. */
       note: (event: WithoutTime<HistoryEvent>) => write({ ...event, at: nowMs() }),
+      report,
     };
     return recorder;
   }
@@ -90,6 +115,8 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
   return {
     history,
     write,
+    violations,
+    report,
     get granted() {
       return granted;
     },

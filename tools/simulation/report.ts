@@ -67,11 +67,11 @@ const MOST_FAULTS = 30;
 
 /** The report of a failing run: the violation, the faults that it needs, and the events around it. */
 export function failure(result: RunResult, repeat: string): string {
-  const { seed, primitive, violations, injected, history } = result;
+  const { seed, primitive, scene, violations, injected, history } = result;
   const [first] = violations;
   // Later events are irrelevant.
   const before = injected.filter(({ atMs }) => !first || atMs <= first.at);
-  const lines = [`seed ${seed} (${primitive}): ${violations.length} violations`];
+  const lines = [`seed ${seed} (${primitive}${scene ? `, ${scene}` : ""}): ${violations.length} violations`];
   for (const { promise, at, text } of violations.slice(0, MOST_SHOWN))
     lines.push(`  ${promise} at ${at.toFixed(1)} ms: ${text}`);
   const told = before.slice(-MOST_FAULTS);

@@ -1,17 +1,26 @@
-import { checkHistory, type HistoryEvent, type Violation } from "../../packages/dev/testing/history/index.ts";
+import {
+  checkHistory,
+  type Fault,
+  type HistoryEvent,
+  type Violation,
+} from "../../packages/dev/testing/history/index.ts";
 import {
   createRandom,
+  FAULT_KINDS,
   type FaultKind,
   type InjectedFault,
   startSimulation,
 } from "../../packages/dev/testing/simulation/index.ts";
-import { runClients, type Subject } from "./clients.ts";
+import { runClients } from "./clients.ts";
 import { asHistory } from "./faults-in-history.ts";
 import { type Code, holdfast } from "./holdfast.ts";
 import { type Kind, PRIMITIVE_NAMES } from "./primitives.ts";
 import { createRecorder } from "./recorder.ts";
 import type { RivalName } from "./rivals/index.ts";
-import type { Habits } from "./worker.ts";
+import { drawSceneName, SCENES, type Scene, type SceneName } from "./scenes.ts";
+import { shardOf } from "./shards.ts";
+import type { Subject } from "./subject.ts";
+import { isValueKey } from "./updates.ts";
 
 export interface RunOptions {
   readonly seed: number;
@@ -19,6 +28,8 @@ export interface RunOptions {
   readonly subject?: RivalName;
   /** Default: selected by the seed. */
   readonly primitive?: Kind;
+  /** For locks on one database. Default: selected by the seed. */
+  readonly scene?: SceneName;
   /** Default: all. */
   readonly faults?: readonly FaultKind[];
   /** The ids of faults to leave out. */
@@ -28,6 +39,7 @@ export interface RunOptions {
 export interface RunResult {
   readonly seed: number;
   readonly primitive: Kind;
+  readonly scene?: SceneName;
   /** Granted leases, or calls of a job's function. */
   readonly cycles: number;
   readonly simulatedMs: number;
@@ -40,16 +52,17 @@ export interface RunResult {
   readonly history: readonly HistoryEvent[];
 }
 
-const FAULTS_MS = 40_000;
 /** The longest time until all waits end after the faults, behind abandoned holders that renew. */
 const SETTLE_MS = 1_000_000;
 /** After this, everything left on the server has expired. */
 const IDLE_MS = 600_000;
-/** How many ended attempts of a name the server remembers: see `record.lua`. */
+/** Both take longer by this many usual TTLs, since leases are renewed and extended. */
+const LONGEST_HOLD_TTLS = 10;
+/** How many ended attempts of a name the server remembers. */
 const REMEMBERED = 16;
 /** How long the clean-up of failed calls, and noticing a free name, may take after the faults. */
 const AFTERMATH_MS = 20_000;
-const MOST_EVENTS = 100_000;
+const MAX_EVENTS = 300_000;
 
 export function runSeed(sdk: Code, options: RunOptions): Promise<RunResult> {
   return runSubject(holdfast(sdk), options);
@@ -57,70 +70,80 @@ export function runSeed(sdk: Code, options: RunOptions): Promise<RunResult> {
 
 /** The same for any lock under test. */
 export async function runSubject(subject: Subject, options: RunOptions): Promise<RunResult> {
-  const { seed, faults, without } = options;
+  const { seed, faults = FAULT_KINDS, without } = options;
   const random = createRandom(seed, "run");
-  const drawn = random.pick(PRIMITIVE_NAMES);
-  const primitive = PRIMITIVE_NAMES.find((name) => name === options.primitive) ?? drawn;
+  const { primitive, sceneName } = drawKind(options);
+  const scene = SCENES[sceneName](random);
+  const { habits, shards, spared = [] } = scene;
   const simulation = await startSimulation({
     seed,
-    faultsMs: FAULTS_MS,
-    ...(faults && { faults }),
+    faultsMs: scene.faultsMs,
+    faults: faults.filter((kind) => !spared.includes(kind)),
+    // Faults that were selected all happen.
+    every: faults.length < FAULT_KINDS.length,
+    ...(shards && { nodes: { count: shards, mendMs: 0, sameRate: true } }),
     ...(without && { without }),
   });
-  const { time, server } = simulation;
+  const { time, servers } = simulation;
   const recorder = createRecorder(() => time.nowMs);
   const { history, write } = recorder;
-  simulation.onFault((fault) => write(asHistory(fault)));
-  const habits = drawHabits(random);
-  subject.watch(simulation, write);
+  simulation.onFault((fault) => write(inScene(fault, scene)));
+  subject.watch(simulation, recorder);
 
+  const longestMs = LONGEST_HOLD_TTLS * habits.ttlMs + Math.max(...habits.lockDelaysMs);
   const { until, atRest, troubles } = await runClients({
     subject,
     simulation,
     primitive,
-    habits,
+    scene,
     recorder,
-    faultsMs: FAULTS_MS,
-    settleMs: subject.settleMs ?? SETTLE_MS,
-    mostEvents: MOST_EVENTS,
+    settleMs: (subject.settleMs ?? SETTLE_MS) + longestMs,
+    maxEvents: MAX_EVENTS,
   });
   // Anyone who still waits now has waited for too long.
-  if (atRest()) await until(IDLE_MS);
-  write({ type: "end", at: time.nowMs, keys: (server.command("KEYS", "*") as string[]).length });
+  if (atRest()) await until(IDLE_MS + longestMs);
+  const keys = servers.flatMap((server) => server.command("KEYS", "*") as string[]);
+  write({ type: "end", at: time.nowMs, keys: keys.filter((key) => !isValueKey(key)).length });
 
-  const violations: Violation[] = [
-    ...checkHistory(history, {
-      graceMs: AFTERMATH_MS,
-      idleMs: AFTERMATH_MS,
-      remembered: REMEMBERED,
-      // Clients that may send few requests poll rarely.
-      ...(!habits.sparing && subject.measures),
-    }),
-    ...troubles(),
-  ];
+  const ofHistory = checkHistory(history, {
+    graceMs: AFTERMATH_MS,
+    idleMs: AFTERMATH_MS,
+    remembered: REMEMBERED,
+    // Clients that may send few requests poll rarely.
+    ...(!habits.sparing && subject.measures),
+    // A shard does not know who is subscribed to the others.
+    ...(shards && { skipsDead: false }),
+  });
   return {
     seed,
     primitive,
+    scene: sceneName,
     cycles: recorder.granted,
     simulatedMs: time.nowMs,
     events: time.events,
     injected: simulation.injected,
-    violations,
+    violations: [...ofHistory, ...recorder.violations, ...troubles()].sort((a, b) => a.at - b.at),
     history,
   };
 }
 
-/** Long enough for clocks to reach the allowed drift within one lease. */
-const LONGEST_TTL_MS = 30_000;
+function drawKind({ seed, primitive: wanted, scene }: RunOptions) {
+  const random = createRandom(seed, "kind");
+  const [drawn, drawnScene] = [random.pick(PRIMITIVE_NAMES), drawSceneName(random)];
+  const primitive = PRIMITIVE_NAMES.find((name) => name === wanted) ?? drawn;
+  const sceneName = scene ?? drawnScene;
+  // Candidates wait without a limit, so there would be no hour without requests.
+  if (primitive === "election" && sceneName === "idle") return { primitive: "mutex", sceneName } as const;
+  // Each call would ask for half of all names.
+  if (primitive === "many" && sceneName === "bulk") return { primitive: "mutex", sceneName } as const;
+  return { primitive, sceneName };
+}
 
-function drawHabits(random: ReturnType<typeof createRandom>): Habits {
-  const ttlMs = Math.ceil(random.magnitude(200, LONGEST_TTL_MS));
-  return {
-    names: Array.from({ length: random.pick([1, 1, 2, 3, 10, 30]) }, (_, i) => `n${i + 1}`),
-    ttlMs,
-    holdMs: random.magnitude(0.5, ttlMs / 3),
-    pauseMs: random.magnitude(0.5, 300),
-    sparing: random.chance(0.25),
-    hasty: random.chance(0.25),
-  };
+/** The fault of one shard concerns only its names. */
+function inScene(fault: InjectedFault, { habits, shards }: Scene): Fault {
+  const { kind, server } = fault;
+  // This one may cut a client off from further servers.
+  if (!shards || server === undefined || kind === "isolate-server") return asHistory(fault);
+  const names = habits.names.filter((name) => `redis-${shardOf(name, shards) + 1}` === server);
+  return { ...asHistory(fault), names };
 }

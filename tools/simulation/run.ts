@@ -1,3 +1,4 @@
+import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
 import { simulateMutants } from "./mutants/simulate-mutants.ts";
 import { parseOptions, type SimulateOptions, USAGE } from "./options.ts";
 import { runAll } from "./pool.ts";
@@ -25,7 +26,7 @@ if (options === "help") process.stdout.write(`${USAGE}\n`);
 else if (options?.subject) await simulateRival(options.subject, options);
 else if (options) process.exitCode = (await (options.mutants ? simulateMutants : simulate)(options)) ? 0 : 1;
 
-async function simulate({ seeds, from, primitive, faults, jobs }: SimulateOptions): Promise<boolean> {
+async function simulate({ seeds, from, primitive, scene, faults, jobs }: SimulateOptions): Promise<boolean> {
   const started = performance.now();
   const totals = newTotals();
   const failing: RunOptions[] = [];
@@ -33,6 +34,7 @@ async function simulate({ seeds, from, primitive, faults, jobs }: SimulateOption
     seed: from + i,
     faults,
     ...(primitive && { primitive }),
+    ...(scene && { scene }),
   }));
   await runAll(runs, jobs, (outcome, run) => {
     add(totals, outcome);
@@ -52,6 +54,11 @@ async function explain(run: RunOptions): Promise<string> {
   const [first] = (await rerun(run)).violations;
   if (!first) return `seed ${run.seed} fails only after other runs, so it depends on more than its seed`;
   const shortened = await shorten(run, first.promise, rerun, SHORTENING_RUNS);
-  const chosen = run.primitive ? ` --primitive ${run.primitive}` : "";
+  const { primitive, scene, faults = FAULT_KINDS } = run;
+  const chosen = [
+    primitive ? ` --primitive ${primitive}` : "",
+    scene ? ` --scene ${scene}` : "",
+    faults.length < FAULT_KINDS.length ? ` --faults ${faults.join() || "none"}` : "",
+  ].join("");
   return failure(shortened, `npm run simulate -- --from ${run.seed} --seeds 1${chosen}`);
 }

@@ -5,6 +5,7 @@ import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
 import { PRIMITIVE_NAMES } from "./primitives.ts";
 import { RIVAL_NAMES } from "./rivals/index.ts";
 import { CODE, runKind } from "./run-kind.ts";
+import { SCENE_NAMES } from "./scenes.ts";
 import { told } from "./seeds.ts";
 
 describe("a seed", () => {
@@ -23,7 +24,7 @@ describe("a seed", () => {
     "without faults: %s serves all waiters in order",
     { timeout: 60_000 },
     async (primitive) => {
-      const run = await runKind(CODE, { seed: 11, primitive, faults: [] });
+      const run = await runKind(CODE, { seed: 11, primitive, scene: "busy", faults: [] });
       expect(told(run)).toEqual([]);
       expect(run.injected).toEqual([]);
       expect(run.cycles).toBeGreaterThan(20);
@@ -37,8 +38,8 @@ describe("a seed", () => {
 
 const document = await readFile(new URL("../../docs/maintainers/simulation.md", import.meta.url), "utf8");
 
-it("docs/maintainers/simulation.md lists every fault and every other lock", () => {
-  const rows = FAULT_KINDS.filter((kind) => !document.includes(`\n| \`${kind}\` | `));
+it("docs/maintainers/simulation.md lists every fault, scene and other lock", () => {
+  const rows = [...FAULT_KINDS, ...SCENE_NAMES].filter((kind) => !document.includes(`\n| \`${kind}\` | `));
   expect(rows).toEqual([]);
   expect(RIVAL_NAMES.filter((name) => !document.includes(`--subject ${name}`))).toEqual([]);
 });

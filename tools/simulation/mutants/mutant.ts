@@ -7,6 +7,7 @@ import { generate } from "../../../scripts/lua/generate.ts";
 import { readFile, SDK } from "../../../scripts/lua/sources.ts";
 import type { Code } from "../holdfast.ts";
 import type { Kind } from "../primitives.ts";
+import type { SceneName } from "../scenes.ts";
 
 /** A deliberate bug that the simulation must find. */
 export interface Mistake {
@@ -17,6 +18,8 @@ export interface Mistake {
   readonly replace: string;
   /** What finds it soonest, or what it is about. Default: any kind of lock. */
   readonly primitive?: Kind;
+  /** The scene that finds it soonest. Default: any. */
+  readonly scene?: SceneName;
   /** The faults that find it soonest, or that do not excuse it. Default: all. */
   readonly faults?: readonly FaultKind[];
   /** A seed that finds it, which is tried first. */

@@ -56,13 +56,13 @@ describe("some mutants", () => {
     ...MUTANTS.filter(({ file }) => file.startsWith("../cron")).map(({ name }) => [name, "jobs"] as const),
   ])("%s: found by the check %s", { timeout: 240_000 }, async (name, check) => {
     const mutant = MUTANTS.find((one) => one.name === name) as Mutant;
-    const { seed = 1, primitive = "mutex", faults } = mutant;
+    const { seed = 1, primitive = "mutex", scene = "busy", faults } = mutant;
     const code = await loadMutant(mutant);
     const found = new Set<string>();
     // A seed gives another run whenever the code sends other requests.
     for (const one of [seed, ...Array.from({ length: MOST_TRIES }, (_, i) => i + 1)]) {
       if (found.has(check)) break;
-      const run = await runKind(code, { seed: one, primitive, ...(faults && { faults }) });
+      const run = await runKind(code, { seed: one, primitive, scene, ...(faults && { faults }) });
       for (const { promise } of run.violations) found.add(promise);
     }
     expect([...found]).toContain(check);

@@ -76,13 +76,15 @@ async function judge(mutant: Mutant, runs: readonly RunOptions[], healthy: Threa
 }
 
 /** Options from the command line take precedence over the mutant's own. */
-function runsOf(mutant: Mutant, { seeds, from, primitive, faults }: SimulateOptions): RunOptions[] {
+function runsOf(mutant: Mutant, options: SimulateOptions): RunOptions[] {
+  const { seeds, from, primitive, scene = mutant.scene, faults } = options;
   const kind = isLock(mutant.primitive) ? (primitive ?? mutant.primitive) : mutant.primitive;
   const chosen = faults === FAULT_KINDS ? mutant.faults : faults;
   const inOrder = Array.from({ length: seeds }, (_, i) => from + i);
   return (mutant.seed === undefined ? inOrder : [mutant.seed, ...inOrder]).map((seed) => ({
     seed,
     ...(kind && { primitive: kind }),
+    ...(scene && { scene }),
     ...(chosen && { faults: chosen }),
   }));
 }

@@ -1,11 +1,13 @@
 import {
   checkHistory,
   type HistoryEvent,
+  type Invoked,
   type Violation,
 } from "../../../packages/dev/testing/history/index.ts";
-import type { Simulation } from "../../../packages/dev/testing/simulation/index.ts";
+import type { SimulatedServer, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { FELT_MS, NAMESPACE, PROMPT_MS } from "../holdfast.ts";
-import { holderOf } from "../server-states.ts";
+import type { Recorder } from "../recorder.ts";
+import { readName } from "../stored-name.ts";
 
 /** The checks of `checkHistory` that need only the clients' view. A quorum's waiting order is best effort. */
 const CHECKS = [
@@ -55,6 +57,14 @@ function writesOfOlderGrants(history: readonly HistoryEvent[]): Violation[] {
   return found;
 }
 
+/** The operation that has a node's vote for a name, and for how long. */
+export function voteOf(server: SimulatedServer, name: string): { op: string; leftMs: number } | undefined {
+  const record = server.command("GET", `${NAMESPACE}:{${name}}`) as string | null;
+  const [holder] = readName({ record: record ?? undefined, holders: [], queue: [] }).holders;
+  const leftMs = Math.round((holder?.until ?? 0) - server.wallMs());
+  return holder && leftMs > 0 ? { op: holder.op, leftMs } : undefined;
+}
+
 /**
  * Checks whether ended attempts still have votes on the nodes. Such a vote delays others until it expires. With enough of
  * them, the name is blocked.
@@ -72,15 +82,13 @@ export function watchLeftovers({ time, servers, onFault }: Simulation, names: re
   function look(fromMs: number): void {
     for (const [i, server] of servers.entries())
       for (const name of names) {
-        const record = server.command("GET", `${NAMESPACE}:{${name}}`);
-        const holder = typeof record === "string" ? holderOf(record) : undefined;
-        if (!holder || holder.expiry <= server.wallMs()) continue;
-        const { op } = holder;
+        const vote = voteOf(server, name);
+        if (!vote) continue;
+        const { op, leftMs } = vote;
         const [begun, ended] = [asked.get(op), over.get(op)];
         if (!begun || begun.at < fromMs || dead.has(begun.client) || reported.has(op)) continue;
         if (!ended || ended.at + PROMPT_MS > time.nowMs) continue;
         reported.add(op);
-        const leftMs = Math.round(holder.expiry - server.wallMs());
         const text = `op ${op} ${ended.how} at ${ended.at.toFixed(1)}, and redis-${i + 1} has its vote for "${name}" for ${leftMs} ms to come`;
         violations.push({ promise: "leftovers", at: time.nowMs, ops: [op], text });
       }
@@ -100,5 +108,30 @@ export function watchLeftovers({ time, servers, onFault }: Simulation, names: re
     lookAt(atMs: number, fromMs: number) {
       time.at(atMs, () => look(fromMs));
     },
+  };
+}
+
+/**
+ * When a call that began at `fromMs` or later hands out a lease, a majority holds it for its whole TTL, less the time of
+ * the vote.
+ */
+export function watchGrants({ servers }: Simulation, fromMs: number, report: Recorder["report"]) {
+  const calls = new Map<string, Invoked>();
+  return (event: HistoryEvent): void => {
+    if (event.type === "invoked" && event.at >= fromMs) calls.set(event.op, event);
+    const call = event.type === "granted" ? calls.get(event.op) : undefined;
+    if (!call) return;
+    const { op, names, ttlMs = 0 } = call;
+    const minMs = ttlMs - PROMPT_MS;
+    for (const name of names) {
+      const votes = servers.map((server) => voteOf(server, name));
+      const whole = votes.filter((vote) => vote?.op === op && vote.leftMs >= minMs).length;
+      if (whole > servers.length / 2) continue;
+      report(
+        "whole-lease",
+        `op ${op} asked for ${ttlMs} ms of "${name}", and only ${whole} nodes hold it so long`,
+        [op],
+      );
+    }
   };
 }

@@ -1,5 +1,5 @@
 import type { Violation } from "../../../packages/dev/testing/history/index.ts";
-import type { Simulation } from "../../../packages/dev/testing/simulation/index.ts";
+import type { SimulatedClient, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { NAMESPACE } from "../holdfast.ts";
 import { mendMs, type QuorumScene } from "./scene.ts";
@@ -7,8 +7,8 @@ import { mendMs, type QuorumScene } from "./scene.ts";
 interface Finale {
   readonly simulation: Simulation;
   readonly scene: QuorumScene;
-  /** A client without faults. */
-  join(name: string): Locks;
+  /** Creates the locks of a client. */
+  connect(client: SimulatedClient): Locks;
   /** Advances time, until the condition holds if there is one. */
   until(ms: number, done?: () => boolean): Promise<void>;
 }
@@ -23,8 +23,14 @@ const UNCONTENDED_MS = 700;
 /** After this, every record has expired, by any clock. */
 const IDLE_MS = 600_000;
 
-/** Checks the state after the faults: every name is available, a dead minority is not noticed, and nothing leaks. */
-export async function finale({ simulation, scene, join, until }: Finale): Promise<Violation[]> {
+/** More than clocks differ, and than a recovery takes. */
+const AHEAD_MS = 300_000;
+
+/**
+ * Checks the state after the faults: every name is available, tokens increase after the worst loss of data, a dead
+ * minority is not noticed, and nothing leaks.
+ */
+export async function finale({ simulation, scene, connect, until }: Finale): Promise<Violation[]> {
   const { time, servers } = simulation;
   const violations: Violation[] = [];
   const fail = (promise: string, text: string) =>
@@ -32,12 +38,13 @@ export async function finale({ simulation, scene, join, until }: Finale): Promis
   const { names } = scene.habits;
 
   keysWithoutEnd();
-  const sweeper = join("sweeper");
+  const sweeper = connect(simulation.addClient("sweeper"));
   await sweep("sweeper");
   // Nodes that restarted last receive their first request now. After another wait, all of them vote.
   await until(mendMs(scene));
   await sweep("sweeper again");
   await until(1000);
+  await forgetToken();
   await dead();
   for (const server of servers) server.heal();
   // What a silent node was asked is executed at the end of its pause.
@@ -47,22 +54,58 @@ export async function finale({ simulation, scene, join, until }: Finale): Promis
 
   /** Every name must be available once a majority of the nodes votes again. */
   async function sweep(who: string): Promise<void> {
+    for (const name of names) await takeAndRelease(who, sweeper, name);
+  }
+
+  /** Returns the fencing token of the lease. */
+  async function takeAndRelease(who: string, locks: Locks, name: string): Promise<number | undefined> {
     const waitMs = Math.ceil(LONGEST_HOLD_TTLS * scene.habits.ttlMs + mendMs(scene)) + MARGIN_MS;
-    for (const name of names) {
-      const by = time.nowMs + waitMs;
-      for (;;) {
-        const got = await ended(waitMs + MARGIN_MS, sweeper.acquire(name, { ttlMs: 2000, waitMs }));
-        if (got.value) {
-          await ended(MARGIN_MS, got.value.release());
-          break;
-        }
-        if (got.code !== "unavailable" || time.nowMs > by) {
-          fail("orphans", `${who} could not get "${name}" in ${waitMs} ms: ${got.trouble}`);
-          break;
-        }
-        await until(AGAIN_MS);
+    const by = time.nowMs + waitMs;
+    for (;;) {
+      const got = await ended(waitMs + MARGIN_MS, locks.acquire(name, { ttlMs: 2000, waitMs }));
+      if (got.value) {
+        await ended(MARGIN_MS, got.value.release());
+        return got.value.fence;
       }
+      if (got.code !== "unavailable" || time.nowMs > by) {
+        fail("orphans", `${who} could not get "${name}" in ${waitMs} ms: ${got.trouble}`);
+        return undefined;
+      }
+      await until(AGAIN_MS);
     }
+  }
+
+  /**
+   * Chance hardly ever arranges this: a bare majority gives a token from clocks that are far ahead. All of these nodes
+   * but one are then replaced, and that one does not vote for the next lease.
+   */
+  async function forgetToken(): Promise<void> {
+    const name = "forgotten";
+    const majority = Math.floor(servers.length / 2) + 1;
+    const losingVotes = (client: SimulatedClient, urls: readonly string[]): SimulatedClient => ({
+      ...client,
+      fetch: async (url, init) => {
+        const isLost = urls.some((one) => String(url).startsWith(one)) && String(init?.body).includes(name);
+        if (isLost) throw new TypeError("fetch failed");
+        return client.fetch(url, init);
+      },
+    });
+    const [early, late] = [simulation.addClient("early"), simulation.addClient("late")];
+    for (const server of servers.slice(0, majority)) server.stepClock(AHEAD_MS);
+    early.machine.stepWall(2 * AHEAD_MS);
+    const first = await takeAndRelease(
+      "early",
+      connect(losingVotes(early, early.urls.slice(majority))),
+      name,
+    );
+
+    for (const server of servers.slice(1, majority)) {
+      server.restart(0, "lost");
+      server.stepClock(-AHEAD_MS);
+    }
+    const next = await takeAndRelease("late", connect(losingVotes(late, late.urls.slice(0, 1))), name);
+    if (first && next && next <= first)
+      fail("fences", `after a minority had forgotten it, ${first} was followed by ${next}`);
   }
 
   /** There is no contention, and the remaining nodes are a majority. */
@@ -76,7 +119,7 @@ export async function finale({ simulation, scene, join, until }: Finale): Promis
       if (silent) server?.pause(IDLE_MS);
       else server?.restart(IDLE_MS, "kept");
     }
-    const prober = join("prober");
+    const prober = connect(simulation.addClient("prober"));
     const how = `${most} of ${servers.length} nodes ${silent ? "silent" : "gone"}`;
     for (const name of names) {
       const from = time.nowMs;

@@ -1,6 +1,5 @@
 import type { HistoryEvent } from "../../../packages/dev/testing/history/index.ts";
 import type { Machine, Random, VirtualTime } from "../../../packages/dev/testing/simulation/index.ts";
-import type { Held } from "../primitives.ts";
 import type { ClientRecorder } from "../recorder.ts";
 
 const LONGEST_DELAY_MS = 5000;
@@ -20,22 +19,22 @@ export function createResource(time: VirtualTime, holdMs: number, write: (event:
     /** Lets the holders of this client write while they hold a lock, through a network that delays the writes. */
     writtenBy({ clock }: Machine, record: ClientRecorder, random: Random): ClientRecorder {
       const inside = new Set<string>();
-      const send = (op: string, names: readonly string[], fences: readonly number[]) => {
+      const send = (op: string, names: readonly string[], fence: number) => {
         const delays = names.map(() => random.magnitude(1, LONGEST_DELAY_MS));
         // The lease is not checked before the write: the client could pause in between anyway.
         if (!inside.has(op)) return;
         for (const [i, name] of names.entries())
-          time.at(time.nowMs + (delays[i] ?? 0), () => arrive(op, name, fences[i] ?? Number.NaN));
+          time.at(time.nowMs + (delays[i] ?? 0), () => arrive(op, name, fence));
       };
       return {
         ...record,
         granted(op, lease) {
           record.granted(op, lease);
           inside.add(op);
-          const { names, fences } = claimsOf(lease);
-          send(op, names, fences);
+          const { names = [lease.name], fence } = lease;
+          send(op, names, fence);
           for (let i = 1; i < MOST_WRITES; i++)
-            clock.setTimeout(() => send(op, names, fences), holdMs * random.magnitude(0.1, 5));
+            clock.setTimeout(() => send(op, names, fence), holdMs * random.magnitude(0.1, 5));
         },
         note(event) {
           if (event.type === "releasing") inside.delete(event.op);
@@ -44,9 +43,4 @@ export function createResource(time: VirtualTime, holdMs: number, write: (event:
       };
     },
   };
-}
-
-function claimsOf(lease: Held): { names: readonly string[]; fences: readonly number[] } {
-  const { names = [lease.name], fences = [lease.fence] } = lease.toJSON?.() ?? {};
-  return { names, fences };
 }

@@ -13,7 +13,7 @@ import { asHistory } from "../faults-in-history.ts";
 import { type Code, NAMESPACE } from "../holdfast.ts";
 import { createRecorder, type Recorder } from "../recorder.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
-import { checkQuorum, watchLeftovers } from "./checks.ts";
+import { checkQuorum, watchGrants, watchLeftovers } from "./checks.ts";
 import { finale } from "./finale.ts";
 import { createResource } from "./resource.ts";
 import { CALM_MS, drawScene, FAULTS_MS, mendMs } from "./scene.ts";
@@ -24,7 +24,7 @@ const SETTLE_MS = 1_500_000;
 /** How often to check for leftover votes, and when to start after the end of the faults. */
 const LOOK_EVERY_MS = 500;
 const CALMING_MS = 1000;
-const MOST_EVENTS = 400_000;
+const MAX_EVENTS = 400_000;
 /** A step of a node's clock affects all leases that were granted before it. */
 const UNSOUND: FaultKind = "step-server-clock";
 const FORGETTING: ReadonlySet<FaultKind> = new Set(["lose-data", "failover"]);
@@ -51,9 +51,14 @@ export async function runQuorumSeed(sdk: Code, options: RunOptions): Promise<Run
   if (scene.founded) await sdk.foundQuorum(servers.map(directStore), { namespace: NAMESPACE });
 
   const leftovers = watchLeftovers(simulation, habits.names);
-  const plain = createRecorder(
+  const calmFrom = wanted.length > 0 ? FAULTS_MS + CALMING_MS : 0;
+  const checkGrant = watchGrants(simulation, calmFrom, (...found) => plain.report(...found));
+  const plain: Recorder = createRecorder(
     () => time.nowMs,
-    (event) => leftovers.hear(event),
+    (event) => {
+      leftovers.hear(event);
+      checkGrant(event);
+    },
   );
   const { history, write } = plain;
   simulation.onFault((fault) => write(inHistory(fault, maxTtlMs)));
@@ -68,27 +73,23 @@ export async function runQuorumSeed(sdk: Code, options: RunOptions): Promise<Run
     answers[vote] = (answers[vote] ?? 0) + 1;
   });
 
-  const calmFrom = wanted.length > 0 ? FAULTS_MS + CALMING_MS : 0;
   for (let at = calmFrom; at < FAULTS_MS + CALM_MS; at += LOOK_EVERY_MS) leftovers.lookAt(at, calmFrom);
   const { until, troubles } = await runClients({
     subject,
     simulation,
     primitive,
-    habits,
+    scene,
     recorder,
-    faultsMs: FAULTS_MS,
     calmMs: CALM_MS,
     settleMs: SETTLE_MS,
-    mostEvents: MOST_EVENTS,
-    // Each request goes to every node, so there are fewer callers than elsewhere.
-    most: { clients: 3, callers: 2 },
+    maxEvents: MAX_EVENTS,
   });
   const simulatedMs = time.nowMs;
   const lastly = await finale({
     simulation,
     scene,
     until,
-    join: (name) => subject.locks({ client: simulation.addClient(name), random: simulation.random(name) }),
+    connect: (client) => subject.locks({ client, random: simulation.random(client.name) }),
   });
 
   return {
@@ -99,9 +100,13 @@ export async function runQuorumSeed(sdk: Code, options: RunOptions): Promise<Run
     simulatedMs,
     events: time.events,
     injected: simulation.injected,
-    violations: [...checkQuorum(history), ...leftovers.violations, ...lastly, ...troubles()].sort(
-      (a, b) => a.at - b.at,
-    ),
+    violations: [
+      ...checkQuorum(history),
+      ...plain.violations,
+      ...leftovers.violations,
+      ...lastly,
+      ...troubles(),
+    ].sort((a, b) => a.at - b.at),
     history,
   };
 }
@@ -121,7 +126,7 @@ function directStore(server: SimulatedServer): Store {
 function inHistory(fault: InjectedFault, maxTtlMs: number): HistoryEvent {
   const { server, kind, untilMs, atMs } = fault;
   const event = asHistory(fault);
-  if (server === undefined || event.type !== "fault") return event;
+  if (server === undefined) return event;
   if (kind !== UNSOUND) return { ...event, breaks: "nothing" };
   return { ...event, breaks: "exclusion", until: (untilMs ?? atMs) + maxTtlMs };
 }

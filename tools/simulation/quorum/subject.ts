@@ -1,7 +1,7 @@
 import type { AcquireOptions, Locks, TryAcquireOptions } from "../../../packages/sdk/core/index.ts";
-import type { Joining, Subject } from "../clients.ts";
-import { type Code, connect } from "../holdfast.ts";
+import { type Code, connect, openLocks } from "../holdfast.ts";
 import { type Choice, PRIMITIVES } from "../primitives.ts";
+import type { Joining, Subject } from "../subject.ts";
 import type { QuorumScene } from "./scene.ts";
 
 /** Clients have their own SDK and store over the same nodes. */
@@ -18,18 +18,14 @@ export function overQuorum(
   const restarts = durable ? "durable" : "lossy";
   const locks: OverQuorum["locks"] = (joining) => {
     const settings = { clock: joining.client.clock, maxTtlMs, nodeTimeoutMs, restarts } as const;
-    return connect(
-      sdk,
-      joining,
-      (nodes) => sdk.quorumStore(nodes, settings),
-      (event) => event.type === "voted" && onVote(event.vote),
-    );
+    const store = sdk.quorumStore(connect(sdk, joining), settings);
+    return openLocks(sdk, store, joining, (event) => event.type === "voted" && onVote(event.vote));
   };
   return {
     locks,
     connect(joining) {
       const own = locks(joining);
-      return (names, random) => inNoOrder(PRIMITIVES[joining.primitive](own, names, random));
+      return { choose: (habits, random) => inNoOrder(PRIMITIVES[joining.primitive](own, habits, random)) };
     },
     watch() {},
   };

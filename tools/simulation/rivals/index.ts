@@ -1,7 +1,7 @@
 import type { FaultKind } from "../../../packages/dev/testing/simulation/index.ts";
-import type { Subject } from "../clients.ts";
 import { holdfast } from "../holdfast.ts";
 import { type RunOptions, type RunResult, runSubject } from "../run-seed.ts";
+import type { Subject } from "../subject.ts";
 import { PLAIN_CHECKS, plainChecks } from "./plain-checks.ts";
 import { rivalSubject } from "./rival.ts";
 import { setNx } from "./set-nx.ts";
@@ -21,11 +21,11 @@ export const RIVALS = {
   "set-nx": { title: "SET NX PX by the book", load: async () => rivalSubject(setNx) },
   "holdfast-mutex": {
     title: "Holdfast's mutex, tested like the other locks",
-    // An abandoned lease that renews itself keeps the name for six TTLs, and the next one may, too.
-    load: async () => ({
-      ...holdfast(await import("../../../packages/sdk/core/index.ts")),
-      settleMs: 1_000_000,
-    }),
+    async load() {
+      const ours = holdfast(await import("../../../packages/sdk/core/index.ts"));
+      // The others can neither hand a lease over nor be closed.
+      return { ...ours, connect: (joining) => ({ choose: ours.connect(joining).choose }) };
+    },
   },
 } as const satisfies Record<string, Entry>;
 export type RivalName = keyof typeof RIVALS;
@@ -60,7 +60,7 @@ const loaded = new Map<RivalName, Promise<Subject>>();
 export async function runRival(name: RivalName, options: RunOptions): Promise<RunResult> {
   const subject = loaded.get(name) ?? RIVALS[name].load();
   loaded.set(name, subject);
-  const result = await runSubject(await subject, { ...options, primitive: "mutex" });
+  const result = await runSubject(await subject, { ...options, primitive: "mutex", scene: "busy" });
   const asked = new Set<string>([...CHECKS_OF_HISTORY, ...CHECKS_OF_RUN]);
   const violations = [
     ...result.violations.filter(({ promise }) => asked.has(promise)),

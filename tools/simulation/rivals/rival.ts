@@ -1,7 +1,7 @@
-import type { HistoryEvent } from "../../../packages/dev/testing/history/index.ts";
 import type { SimulatedClient, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
-import type { Subject } from "../clients.ts";
 import type { Choice, Held } from "../primitives.ts";
+import type { Recorder } from "../recorder.ts";
+import type { Subject } from "../subject.ts";
 
 /** The time that Node's `fetch` waits for response headers, which applies to code without its own timeout. */
 export const PLATFORM_TIMEOUT_MS = 300_000;
@@ -45,7 +45,7 @@ export function rivalSubject(connect: (client: SimulatedClient) => RivalClient):
     settleMs: PLATFORM_TIMEOUT_MS + 100_000,
     connect({ client }) {
       const library = connect(client);
-      return (names, random) => choice(library, random.pick(names), client);
+      return { choose: ({ names }, random) => choice(library, random.pick(names), client) };
     },
     watch: watchKeys,
   };
@@ -94,7 +94,6 @@ function held(lease: RivalLease, name: string, leaseMs: number, { clock, machine
         return remainingMs();
       },
     }),
-    toJSON: (() => ({ fences: [] })) as unknown as NonNullable<Held["toJSON"]>,
   };
 }
 
@@ -104,7 +103,7 @@ function unavailable(cause: unknown): never {
 }
 
 /** One key per name, whose value identifies the holder. */
-function watchKeys({ server, time, onFault }: Simulation, write: (event: HistoryEvent) => void): void {
+function watchKeys({ server, time, onFault }: Simulation, { write }: Recorder): void {
   const last = new Map<string, string>();
   const look = (key: string) => {
     const value = server.command("GET", key);

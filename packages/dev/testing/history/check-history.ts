@@ -9,6 +9,7 @@ import { liveness, stalls } from "./checks/liveness.ts";
 import { once, withdrawals } from "./checks/once.ts";
 import { lockDelay, views, wholeLease } from "./checks/promised.ts";
 import { overtaking, queue } from "./checks/queue.ts";
+import { refusals } from "./checks/refusals.ts";
 import { lastLook, successors } from "./checks/successors.ts";
 import { claims, handOn, places, wakeUps } from "./checks/waiting.ts";
 import type { HistoryEvent } from "./events.ts";
@@ -60,6 +61,7 @@ const CHECKED = {
   lasting,
   outages,
   availability,
+  refusals,
   loss,
   leftovers,
   stalls,

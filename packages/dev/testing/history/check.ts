@@ -96,6 +96,8 @@ export interface CheckOptions {
   readonly travelMs?: number;
   /** A lease that is renewed survives an outage that ends this long before it does. Default: not checked. */
   readonly recoveryMs?: number;
+  /** How long a call that does not wait may take while the server does not answer. Default: not checked. */
+  readonly tryMs?: number;
   /** Whether waiters that died with the holder are skipped together. Default: false, and not checked. */
   readonly skipsDead?: boolean;
   /** Whether a queue entry expires after `waitMs`. Default: false, and not checked. */

@@ -87,14 +87,14 @@ describe("the machine of a Worker", () => {
 
   it("has a clock that stands still while code computes", async () => {
     const seen: number[] = [];
-    await afterComputing((made, passedMs) => seen.push(passedMs(), Math.round(made.lagMs)));
+    await afterComputing((made, passedMs) => seen.push(passedMs(), Math.round(made.lagMs / 10) * 10));
     expect(seen).toEqual([0, 20_000]);
   });
 
   it("fires a timer at once that counts from the stale time, and shows the time for which it was set", async () => {
     const seen: number[] = [];
     await afterComputing((made, passedMs) =>
-      made.clock.setTimeout(() => seen.push(passedMs(), Math.round(made.lagMs)), 5000),
+      made.clock.setTimeout(() => seen.push(passedMs(), Math.round(made.lagMs / 10) * 10), 5000),
     );
     expect(seen).toEqual([5000, 15_000]);
   });

@@ -15,6 +15,8 @@ export interface Machine {
   readonly state: "running" | "frozen" | "dead";
   /** How fast its clock runs, relative to the true time. */
   readonly rate: number;
+  /** Whether its clock is that of a deployed Worker. */
+  readonly stands: boolean;
   /** How far a standing clock is behind, in its own milliseconds; 0 for other clocks. */
   readonly lagMs: number;
   /** Calls a function on the machine: now, after it thaws, or never. */
@@ -40,7 +42,7 @@ interface Timer {
 /**
  * @param mostDrift how much the clock's rate may differ from the true rate.
  * @param stands whether the clock is that of a deployed Worker. It moves only when a message arrives or a timer fires,
- * and never past a timer that has not fired.
+ * and never past a timer that has not fired. Its monotonic clock is its wall clock, which nobody sets or stops.
  */
 export function createMachine(
   time: VirtualTime,
@@ -49,7 +51,7 @@ export function createMachine(
   stands = false,
 ): Machine {
   const rate = 1 + random.between(-mostDrift, mostDrift);
-  const startMs = random.between(0, 1e6);
+  const startMs = random.between(0, 1e6) + (stands ? EPOCH_MS : 0);
   let wallOffsetMs = EPOCH_MS + random.between(-1e5, 1e5);
   let stoppedMs = 0;
   let state: Machine["state"] = "running";
@@ -65,7 +67,7 @@ export function createMachine(
   /** The true time at which the monotonic clock shows `dueMs`. */
   const trueTimeOf = (dueMs: number) => (dueMs - startMs) / rate + stoppedMs;
   let shownMs = monotonic();
-  const now = () => (stands ? shownMs : monotonic());
+  const now = () => (stands ? Math.floor(shownMs) : monotonic());
 
   /** Moves a standing clock as far as its timers allow. */
   function catchUp(): void {
@@ -86,13 +88,18 @@ export function createMachine(
       deliver(() => {
         if (timers.delete(handle)) fire();
       }, true);
-    return { dueMs, fire, planned: time.at(trueTimeOf(dueMs) + random.between(...TIMER_JITTER_MS), run) };
+    const jitterMs = random.between(...TIMER_JITTER_MS);
+    return {
+      dueMs,
+      fire,
+      planned: time.at(trueTimeOf(dueMs) + (stands ? Math.abs(jitterMs) : jitterMs), run),
+    };
   }
 
   function freeze(ms: number, clockStops: boolean): void {
     if (state !== "running") return;
     state = "frozen";
-    if (clockStops) {
+    if (clockStops && !stands) {
       clockStoppedAt = time.nowMs;
       for (const timer of timers.values()) timer.planned.cancel();
     }
@@ -120,7 +127,7 @@ export function createMachine(
 
   const clock: Clock = {
     now,
-    wall: () => Math.floor(wallOffsetMs + time.nowMs * rate - (monotonic() - now())),
+    wall: () => (stands ? now() : Math.floor(wallOffsetMs + time.nowMs * rate)),
     setTimeout(fire, ms) {
       const handle = ++handles;
       timers.set(handle, plan(handle, now() + Math.max(ms, 0), fire));
@@ -136,6 +143,7 @@ export function createMachine(
   return {
     clock,
     rate,
+    stands,
     get state() {
       return state;
     },

@@ -70,7 +70,9 @@ export function createNetwork(ends: Ends): Network {
   function send(request: ReadRequest): Promise<Response> {
     const { thereMs, backMs, lost, cutAfterMs, proxy, repeatAfterMs, inScripts } = drawFaults();
     return new Promise((resolve, reject) => {
-      const abort = () => reject(request.signal?.reason);
+      const fail = () => reject(request.signal?.reason);
+      // The end of an aborted request is I/O, which moves a standing clock.
+      const abort = machine.stands ? () => void time.at(time.nowMs, () => machine.deliver(fail)) : fail;
       if (request.signal?.aborted) return abort();
       request.signal?.addEventListener("abort", abort, { once: true });
       const settle = (afterMs: number, how: () => void) =>

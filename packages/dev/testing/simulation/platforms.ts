@@ -7,8 +7,6 @@ export type Platform = "server" | "worker" | "lambda";
 
 const FAULTS: Partial<Record<Platform, PlatformFault>> = { worker: "compute", lambda: "freeze-idle" };
 const PAUSE_MS = [1000, 30_000] as const;
-/** There are fewer pauses than messages, so each is more likely to have a fault. */
-const MORE_LIKELY = 2;
 
 /** Returns a client's `pause`: see `SimulatedClient`. */
 export function createPause(
@@ -23,7 +21,8 @@ export function createPause(
   return async () => {
     if (!kind || machine.state !== "running") return false;
     const [drawn, ms, id] = [random.between(0, 1), random.magnitude(...PAUSE_MS), `${name}#${++pauses}`];
-    if (drawn >= MORE_LIKELY * injector.rate(kind) || !injector.inject(kind, id, name, ms)) return false;
+    // There are fewer pauses than messages, so each is more likely to have a fault.
+    if (drawn >= Math.sqrt(injector.rate(kind)) || !injector.inject(kind, id, name, ms)) return false;
     if (kind === "freeze-idle") for (const { streams } of networks) streams.drop();
     await machine.block(ms);
     return true;

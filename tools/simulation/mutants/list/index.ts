@@ -1,8 +1,10 @@
 import type { Mistake, Mistakes, Mutant } from "../mutant.ts";
 import { CLIENT } from "./client.ts";
 import { JOBS } from "./jobs.ts";
+import { PROMISES } from "./promises.ts";
 import { QUORUM } from "./quorum.ts";
 import { SCRIPTS } from "./scripts.ts";
+import { UPDATES } from "./updates.ts";
 import { WAITING } from "./waiting.ts";
 
 /** Every known way to break the scripts and the SDK. */
@@ -10,6 +12,8 @@ export const MUTANTS: readonly Mutant[] = [
   ...mutants(SCRIPTS),
   ...mutants(WAITING),
   ...mutants(CLIENT),
+  ...mutants(PROMISES),
+  ...mutants(UPDATES, { primitive: "update", scene: "busy" }),
   ...mutants(QUORUM, { primitive: "quorum" }),
   ...mutants(JOBS),
 ];

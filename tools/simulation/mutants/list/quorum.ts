@@ -44,8 +44,7 @@ export const QUORUM: Mistakes = {
       what: "A node that forgot its fences goes on by its own clock.",
       find: "member.max_fence, tonumber(min_fence))",
       replace: "member.max_fence)",
-      faults: ["lose-data", "isolate-server"],
-      seed: 7,
+      faults: [],
     },
   },
   "quorum/quorum.ts": {

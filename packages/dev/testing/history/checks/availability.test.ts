@@ -38,6 +38,17 @@ describe("the check `availability`", () => {
     expect(check(fault(900, "nothing"))).toEqual([]);
   });
 
+  it("reports a call that hangs although it does not wait", () => {
+    const events = [
+      fault(0, "nothing"),
+      a1.asks(0, { waits: false }),
+      { ...a1.unknown(9000), unavailable: true },
+    ];
+    expect(verdict("availability", events, { promptMs: 100, aftermathMs: 500, tryMs: 5000 })).toEqual([
+      "op a1 (client a) did not want to wait, and was told only after 9000 ms that the server did not answer",
+    ]);
+  });
+
   it("does not excuse it by computing before the call", () => {
     expect(check(fault(0, "client", { client: "a", until: 1000, feltMs: 0 }))).toHaveLength(1);
   });

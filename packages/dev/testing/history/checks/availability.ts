@@ -19,13 +19,21 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
   }
 };
 
-/** A call says that the server did not answer only if there was a fault, or too little time for an answer. */
+/**
+ * A call says that the server did not answer only if there was a fault, or too little time for an answer. One that does
+ * not wait for the lock says so within `tryMs`.
+ */
 export const availability: Check = ({ operations, faults }, measures, report) => {
-  const { promptMs, aftermathMs = 0, toleranceMs } = measures;
+  const { promptMs, aftermathMs = 0, toleranceMs, tryMs = Number.POSITIVE_INFINITY } = measures;
   if (promptMs === undefined) return;
-  for (const { op, client, invoked, ended } of operations.values()) {
+  for (const { op, client, invoked, ended, waits, names } of operations.values()) {
+    if (!ended?.unavailable) continue;
+    const tookMs = Math.round(ended.at - invoked.at);
+    if (!waits && names.length === 1 && tookMs > tryMs && !faults.late(client).overlap(invoked.at, ended.at))
+      report`${ended.at}: ${{ op }} did not want to wait, and was told only after ${tookMs} ms that the server did not answer`;
+
     const { ttlMs = promptMs, waitMs = promptMs } = invoked;
-    if (!ended?.unavailable || Math.min(ttlMs, waitMs) < promptMs) continue;
+    if (Math.min(ttlMs, waitMs) < promptMs) continue;
     // A pause that ended with the start of the call is no excuse.
     const from = invoked.at + toleranceMs;
     if (faults.felt(client, from, Math.max(ended.at, from), aftermathMs)) continue;

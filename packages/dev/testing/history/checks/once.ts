@@ -33,9 +33,10 @@ const servedOnce = perName(({ history, name, served }, measures, report) => {
     latest.set(serve.op, serve);
     if (!before || history.faults.exclusion.overlap(before.from, serve.from)) continue;
     const { op, from, fence, attempt, weight, continues } = serve;
-    // The check of conversions covers these.
+    const { conversions = [], names = [] } = history.operations.get(op) ?? {};
+    // The check of conversions covers these. Names that were taken one by one get a common token.
     const converted =
-      continues && (continues.weight !== weight || (history.operations.get(op)?.conversions.length ?? 0) > 0);
+      continues && (continues.weight !== weight || conversions.length > 0 || names.length > 1);
     if (from < before.to) report`${from}: the server held ${{ name }} for ${{ op }} twice at ${{ at: from }}`;
     else if (
       !converted &&

@@ -20,6 +20,7 @@ describe("the check `claims`", () => {
 
   it("allows the whole TTL only to the waiter's own request", () => {
     expect(check({ ...long, requestedBy: ["a1"] })).toEqual([]);
+    expect(check(letIn, { ...longer, requestedBy: ["a1"] })).toEqual([]);
     expect(check({ ...long, requestedBy: ["b1"] })).toHaveLength(1);
   });
 

@@ -24,10 +24,15 @@ export const claims: Check = perName(({ history, name, served, states }, measure
       (record.granted !== undefined && (fenceOf(record, name) ?? serve.fence) === serve.fence);
     if (serve.firstUntil > limit && (serve.begunIn.requestedBy || !byOwnRequest(states, from, op)))
       report`${from}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} until ${{ at: serve.firstUntil }}, longer than the claim window of ${claimMs}`;
-    else if (!claimed && serve.to > limit)
+    else if (!claimed && serve.to > limit && !wasConfirmed(states, op, from, limit))
       report`${limit}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} and kept until ${{ at: serve.to }}, longer than the claim window of ${claimMs}, though its client never claimed it`;
   }
 });
+
+/** Whether a request of the operation arrived in that time, even if its caller never got the answer. */
+function wasConfirmed(states: readonly ServerState[], op: Operation, from: number, to: number): boolean {
+  return states.some(({ at, requestedBy }) => at >= from && at <= to && requestedBy?.includes(op));
+}
 
 /** Whether its own request may have been granted the name, for the whole TTL, if the states do not say so. */
 function byOwnRequest(states: readonly ServerState[], at: number, op: Operation): boolean {
@@ -52,10 +57,12 @@ export const handOn: Check = perName(({ history, name, states, served }, measure
   for (const state of states) {
     const { at } = state;
     const [holder] = before?.holders ?? [];
+    // A step may serve a limited number of waiters. The check `stalls` covers the others.
+    const hasServedSeveral = (before?.queue.length ?? 0) - state.queue.length > 1;
     before = state;
     const first = state.queue[0] && history.operations.get(state.queue[0].op);
     if (passed && passed.op !== first?.op) passed = undefined;
-    if (state.queue[0]?.polls) continue;
+    if (state.queue[0]?.polls || hasServedSeveral) continue;
     if (!first || !taken.has(at) || freeFrom(state, first.weight) > at) continue;
     if (history.faults.exclusion.overlap(at, at)) continue;
     if (holder && history.operations.get(holder.op)?.fair === false) {
@@ -120,7 +127,9 @@ export const wakeUps: Check = perName(({ history, name, served }, measures, repo
     // It was served already: a late duplicate created this queue entry.
     if (granted && granted.at < from) continue;
     const knows = to > by || (granted && granted.at <= by && (fenceOf(record, name) ?? fence) === fence);
-    if (knows || by > history.lastAt || (ended && ended.at <= by)) continue;
+    // One of several names is handed out with a common token, which may be greater.
+    const isRaised = served.of(op).some(({ continues }) => continues?.from === from);
+    if (knows || isRaised || by > history.lastAt || (ended && ended.at <= by)) continue;
     if (history.faults.felt(client, from, by, aftermathMs) || history.faults.deaf(client).overlap(from, by))
       continue;
     report`${by}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} and did not learn of it by ${{ at: by }}`;

@@ -1,0 +1,33 @@
+import { type Check, perName } from "../check.ts";
+import type { ServerState } from "../events.ts";
+import type { History } from "../history.ts";
+import type { OperationRecord } from "../operation-record.ts";
+import { freeFrom } from "../served.ts";
+
+/**
+ * Without a fault, a call that does not wait is refused only if somebody is in its way. A lease that its own client has
+ * released before is not, even if that release is still on its way.
+ */
+export const refusals: Check = perName((named, { promptMs, aftermathMs = 0 }, report) => {
+  if (promptMs === undefined) return;
+  const { history, name, states } = named;
+  for (const record of named.asked) {
+    const { op, client, invoked, ended, waits, names } = record;
+    if (waits || names.length > 1 || ended?.type !== "failed") continue;
+    const first = named.stateAt(invoked.at);
+    if (!first || isInTheWay(history, first, record)) continue;
+    const later = states.filter(({ at }) => at > invoked.at && at <= ended.at);
+    if (later.some((state) => isInTheWay(history, state, record))) continue;
+    if (history.faults.felt(client, invoked.at - promptMs, ended.at, aftermathMs)) continue;
+    report`${ended.at}: ${{ op }} was refused ${{ name }} at ${{ at: ended.at }}, though nobody else held it or waited`;
+  }
+});
+
+function isInTheWay({ operations }: History, state: ServerState, call: OperationRecord): boolean {
+  const others = state.holders.filter(({ op }) => {
+    const { client, released, lost, handed } = operations.get(op) ?? {};
+    return client !== call.client || !released || released.index > call.invoked.index || lost || handed;
+  });
+  const from = Math.max(state.at, call.invoked.at);
+  return state.queue.length > 0 || freeFrom({ ...state, holders: others }, call.weight) > from;
+}

@@ -1,0 +1,29 @@
+import type { Random, SimulatedClient, VirtualTime } from "../../packages/dev/testing/simulation/index.ts";
+import type { ClientRecorder } from "./recorder.ts";
+import type { Habits } from "./scenes.ts";
+import type { Library } from "./subject.ts";
+
+/** A client with its library, which all its callers share. */
+export interface Process {
+  readonly client: SimulatedClient;
+  readonly library: Library;
+  readonly record: ClientRecorder;
+}
+
+/** One sequence of operations in a process. */
+export interface Caller extends Process {
+  readonly habits: Habits;
+  readonly random: Random;
+  /** The true time. */
+  readonly time: VirtualTime;
+  /** The processes to which it may hand a lease. */
+  readonly peers: readonly Process[];
+  /** Runs work beside the callers. An error fails the run. */
+  spawn(process: Process, work: () => Promise<void>): void;
+  /** True once no operation may start. */
+  done(): boolean;
+}
+
+export function sleep({ client }: Pick<Process, "client">, ms: number): Promise<void> {
+  return new Promise((resolve) => void client.clock.setTimeout(resolve, Math.max(ms, 0)));
+}

@@ -1,0 +1,53 @@
+import type { LeaseJSON } from "../../packages/sdk/core/index.ts";
+import { type Caller, sleep } from "./caller.ts";
+import { convert, type Holding, release, weightOf } from "./holding.ts";
+import { unlessFaulty } from "./outcomes.ts";
+
+const LONGEST_DELIVERY_MS = 1000;
+
+/**
+ * Sends a lease to another process, which adopts it, works under it and releases it. The sender may convert it after
+ * it has taken the JSON, and may be closed while the other one works.
+ *
+ * @param renews - Whether the sender renews it. Then it must be closed, or the lease would outlive an adopter that dies.
+ */
+export async function handOver(sender: Caller, holding: Holding, renews: boolean): Promise<void> {
+  const { random, record } = sender;
+  const { op, held } = holding;
+  const json: LeaseJSON = JSON.parse(JSON.stringify(held));
+  // A conversion without an answer may still change the lease behind the adopter's back.
+  if (!(await convert(sender, holding)) || held.signal.aborted) return release(sender, holding);
+
+  const peer = random.pick(sender.peers);
+  record.handed(op, peer.client.name);
+  sender.spawn(peer, () => adopt({ ...sender, ...peer }, holding, json));
+  if (!renews && random.chance(0.7)) return;
+  await sleep(sender, random.magnitude(1, Math.min(LONGEST_DELIVERY_MS, holding.ttlMs)));
+  await restart(sender);
+}
+
+async function adopt(
+  adopter: Caller,
+  { op, choice, ttlMs, holdMs }: Holding,
+  json: LeaseJSON,
+): Promise<void> {
+  const { library, random, record } = adopter;
+  await sleep(adopter, random.magnitude(1, LONGEST_DELIVERY_MS));
+  const held = library.adopt?.(json, { renew: random.chance(0.5) });
+  if (!held) return;
+  const observe = () => record.observed(op, held, weightOf(held, choice));
+  observe();
+  record.note({ type: "extending", op, ttlMs });
+  await unlessFaulty(held.extend());
+  observe();
+  await sleep(adopter, random.magnitude(0.2, 5) * holdMs);
+  observe();
+  await release(adopter, { op, held });
+}
+
+/** Closes the caller's client, as when a process is asked to stop. Its other callers lose their leases and waits. */
+export async function restart({ client, library, record }: Caller): Promise<void> {
+  if (!library.restart) return;
+  record.note({ type: "fault", what: "close()", breaks: "nothing", client: client.name, feltMs: 0 });
+  await unlessFaulty(library.restart());
+}

@@ -1,0 +1,35 @@
+import type { Mistakes } from "../mutant.ts";
+
+/** Mistakes in work that travels with a grant or a release, and in releases that nobody waits for. */
+export const UPDATES: Mistakes = {
+  "commands/scripts/write-and-release.lua": {
+    "update-written-again": {
+      what: "A repeated request writes again, over the value of a later holder.",
+      find: "if status == 'written' then write() end",
+      replace: "write()",
+      faults: ["repeat", "lose-reply"],
+    },
+    "update-without-the-lease": {
+      what: "A value is written although its lease has ended.",
+      find: "if status == 'lost' or status == 'forgotten' then return { 0, status } end",
+      replace: "if status == 'lost' or status == 'forgotten' then status = 'written' end",
+      faults: ["delay"],
+    },
+  },
+  "kinds/update.ts": {
+    "unanswered-update-denied": {
+      what: "A write without an answer is reported as one that has not happened.",
+      find: "throw mayHaveRun ? unknownOutcome(key, name, error) : error;",
+      replace: "throw error;",
+      faults: ["lose-reply", "status", "garbage", "partition"],
+    },
+  },
+  "client/background-releases.ts": {
+    "own-release-in-the-way": {
+      what: "A client's next call overtakes its own release in the background.",
+      find: "if (busy.length === 0) return call();",
+      replace: "if (busy) return call();",
+      faults: [],
+    },
+  },
+};

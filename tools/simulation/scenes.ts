@@ -1,0 +1,198 @@
+import type { FaultKind, Random } from "../../packages/dev/testing/simulation/index.ts";
+import type { AcquireOptions } from "../../packages/sdk/core/index.ts";
+
+/** What the callers of a run do. Each run has its own habits, so that different loads and durations occur. */
+export interface Habits {
+  readonly names: readonly string[];
+  readonly ttlMs: number;
+  readonly holdMs: number;
+  readonly pauseMs: number;
+  /** The values that callers choose from. */
+  readonly waitsMs: readonly number[];
+  readonly lockDelaysMs: readonly number[];
+  /** The size of a semaphore. */
+  readonly permits: number;
+  /** The probability that a caller asks for all of a semaphore or a read/write lock. */
+  readonly exclusive: number;
+  /** The probability that a caller never releases its lease. */
+  readonly forgets: number;
+  /** The probability that a caller hands its lease to another client. Clients are closed about half as often. */
+  readonly handsOver: number;
+  /** The size of a value that callers write through a guard under each lease. Default: they write none. */
+  readonly writesBytes?: number;
+  /** Whether some waits may send only a few requests. */
+  readonly sparing: boolean;
+  /** Whether clients near the server sometimes take a name again and again without a pause, past those who wait. */
+  readonly hasty: boolean;
+  /** Callers begin operations only in the first `forMs` of each `everyMs`. Default: always. */
+  readonly shifts?: { readonly forMs: number; readonly everyMs: number };
+}
+
+/** The circumstances of a run. */
+export interface Scene {
+  readonly habits: Habits;
+  /** The number of callers of each client. */
+  readonly callers: readonly number[];
+  readonly faultsMs: number;
+  /** Whether clients are Workers and Lambdas. Default false. */
+  readonly serverless?: boolean;
+  /** The number of servers among which the names are divided. Default: there is one. */
+  readonly shards?: number;
+  /** Faults that do not happen. */
+  readonly spared?: readonly FaultKind[];
+}
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+/** Long enough for clocks to reach the allowed drift within one lease. */
+const LONGEST_TTL_MS = 30_000;
+
+export const USUAL_HABITS = {
+  waitsMs: [0, 300, 3000, 10_000, 60_000, Number.POSITIVE_INFINITY],
+  lockDelaysMs: [...Array(19).fill(0), 200],
+  permits: 5,
+  exclusive: 0.25,
+  forgets: 0.04,
+  handsOver: 0.06,
+  sparing: false,
+  hasty: false,
+} as const satisfies Partial<Habits>;
+
+/** A token may come from another shard's clock. A shard that forgets it cannot know how far ahead that was. */
+const SHARDED = { shards: 3, spared: ["lose-data", "failover", "step-server-clock"] } as const;
+
+/** A few clients with a few callers each, and leases of seconds. */
+function busy(random: Random): Scene {
+  const ttlMs = Math.ceil(random.magnitude(200, LONGEST_TTL_MS));
+  const habits = {
+    ...USUAL_HABITS,
+    names: drawNames(random, [1, 1, 2, 3, 10, 30]),
+    ttlMs,
+    holdMs: random.magnitude(0.5, ttlMs / 3),
+    pauseMs: random.magnitude(0.5, 300),
+    sparing: random.chance(0.25),
+    hasty: random.chance(0.25),
+  };
+  return { habits, callers: drawCallers(random, 6, 3), faultsMs: 40_000 };
+}
+
+/** One client has most callers: locks have more holders than their record has room for, and many die together. */
+function crowd(random: Random): Scene {
+  const ttlMs = Math.ceil(random.magnitude(2000, 10_000));
+  const habits = {
+    ...USUAL_HABITS,
+    names: drawNames(random, [1, 1, 2]),
+    ttlMs,
+    holdMs: random.magnitude(ttlMs / 20, ttlMs / 3),
+    pauseMs: random.magnitude(300, 1000),
+    waitsMs: [3000, 60_000, 60_000, Number.POSITIVE_INFINITY],
+    permits: random.whole(10, 16),
+    exclusive: 0.03,
+    handsOver: 0.01,
+  };
+  return { habits, callers: [random.whole(15, 40), ...drawCallers(random, 3, 1)], faultsMs: 25_000 };
+}
+
+/** Leases, waits and lock-delays that outlast the usual lifetime of a key, and hours in which nobody calls. */
+function idle(random: Random): Scene {
+  const ttlMs = Math.ceil(random.magnitude(20_000, HOUR_MS));
+  const shifts = { forMs: 4 * MINUTE_MS, everyMs: 3 * HOUR_MS };
+  const habits = {
+    ...USUAL_HABITS,
+    names: drawNames(random, [1, 2, 3]),
+    ttlMs,
+    holdMs: random.magnitude(ttlMs / 30, ttlMs / 3),
+    pauseMs: random.magnitude(5000, MINUTE_MS),
+    waitsMs: [0, 10_000, MINUTE_MS, 6 * MINUTE_MS],
+    lockDelaysMs: [0, 0, 0, 0, 10 * MINUTE_MS, HOUR_MS],
+    permits: random.pick([2, 10]),
+    exclusive: 0.05,
+    forgets: 0.3,
+    shifts,
+  };
+  const callers = [random.whole(1, 14), ...drawCallers(random, 3, 2)];
+  return { habits, callers, faultsMs: 2 * shifts.everyMs + shifts.forMs };
+}
+
+/** The names are on three servers, whose clocks are up to a minute apart and which fail one at a time. */
+function shards(random: Random): Scene {
+  const ttlMs = Math.ceil(random.magnitude(500, 15_000));
+  const habits = {
+    ...USUAL_HABITS,
+    names: drawNames(random, [2, 3, 6]),
+    ttlMs,
+    holdMs: random.magnitude(ttlMs / 30, ttlMs),
+    pauseMs: random.magnitude(50, 500),
+  };
+  return { habits, callers: drawCallers(random, 4, 4), faultsMs: 40_000, ...SHARDED };
+}
+
+/** Workers and Lambdas, each with one invocation at a time. */
+function serverless(random: Random): Scene {
+  const ttlMs = Math.ceil(random.magnitude(1000, LONGEST_TTL_MS));
+  const habits = {
+    ...USUAL_HABITS,
+    names: drawNames(random, [1, 1, 2]),
+    ttlMs,
+    holdMs: random.magnitude(20, 400),
+    pauseMs: random.magnitude(5, 300),
+    forgets: 0.01,
+    handsOver: 0.02,
+  };
+  return { habits, callers: Array(random.whole(3, 6)).fill(1), faultsMs: 60_000, serverless: true };
+}
+
+/** One client holds and renews a hundred leases at once, so that its calls share requests and scripts. */
+function bulk(random: Random): Scene {
+  const ttlMs = Math.ceil(random.magnitude(4000, 12_000));
+  const habits = {
+    ...USUAL_HABITS,
+    names: drawNames(random, [300]),
+    ttlMs,
+    holdMs: ttlMs,
+    pauseMs: 1,
+    waitsMs: [0, 3000],
+    handsOver: 0,
+    ...(random.chance(0.3) && { writesBytes: 50_000 }),
+  };
+  return {
+    habits,
+    callers: [random.whole(80, 150), 1],
+    faultsMs: 20_000,
+    ...(random.chance(0.4) && SHARDED),
+  };
+}
+
+export const SCENES = { busy, crowd, idle, shards, serverless, bulk } as const;
+export type SceneName = keyof typeof SCENES;
+export const SCENE_NAMES = Object.keys(SCENES) as SceneName[];
+
+export function drawSceneName(random: Random): SceneName {
+  const others = SCENE_NAMES.filter((name) => name !== "bulk");
+  // Such a run takes longest, and has little contention.
+  return random.chance(0.05) ? "bulk" : random.pick([...others, "busy", "busy"]);
+}
+
+export function drawNames(random: Random, counts: readonly number[]): string[] {
+  return Array.from({ length: random.pick(counts) }, (_, i) => `n${i + 1}`);
+}
+
+/** At least two clients. */
+export function drawCallers(random: Random, maxClients: number, maxCallers: number): number[] {
+  return Array.from({ length: random.whole(2, maxClients) }, () => random.whole(1, maxCallers));
+}
+
+/** The options of a call, without its signal. */
+export function drawOptions(habits: Habits, random: Random): AcquireOptions & { readonly ttlMs: number } {
+  const lockDelayMs = random.pick(habits.lockDelaysMs);
+  return {
+    ttlMs: Math.ceil(random.between(0.5, 1.5) * habits.ttlMs),
+    waitMs: random.pick(habits.waitsMs),
+    renew: random.pick([false, false, true, { maxHoldMs: 6 * habits.ttlMs }] as const),
+    ...(random.chance(0.1) && { fair: false }),
+    ...(random.chance(0.05) && { maxWaiters: random.whole(1, 3) }),
+    ...(habits.sparing && random.chance(0.4) && { maxRequests: random.whole(2, 12) }),
+    ...(random.chance(0.3) && { claimMs: random.pick([100, 500, 5000]) }),
+    ...(lockDelayMs > 0 && { lockDelayMs }),
+  };
+}

@@ -1,0 +1,33 @@
+import type { Store } from "../../packages/sdk/core/index.ts";
+
+/** The index of the server that has a name ("n7"), or one of its keys. */
+export function shardOf(nameOrKey: string, shards: number): number {
+  return Number(/n(\d+)(?:\}|$)/.exec(nameOrKey)?.[1]) % shards;
+}
+
+/** One store over several servers, like a Redis Cluster: each has some of the names, and messages come from all. */
+export function sharded(stores: readonly Store[]): Store {
+  const slotOf = (key: string) => shardOf(key, stores.length);
+  return {
+    slotOf,
+    run(script, keys, args, options) {
+      const [slot = 0, ...others] = new Set(keys.map(slotOf));
+      if (others.length > 0) throw new Error(`the script ${script.name} got keys of several shards`);
+      return (stores[slot] as Store).run(script, keys, args, options);
+    },
+    async subscribe(channel, onMessage, signal) {
+      const all = new AbortController();
+      const end = () => all.abort();
+      signal.addEventListener("abort", end, { once: true });
+      try {
+        const streams = await Promise.all(
+          stores.map((one) => one.subscribe?.(channel, onMessage, all.signal)),
+        );
+        return { closed: Promise.race(streams.map((stream) => stream?.closed)).then(end) };
+      } catch (error) {
+        end();
+        throw error;
+      }
+    },
+  };
+}
