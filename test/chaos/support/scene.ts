@@ -15,6 +15,8 @@ import { startTcpProxy, type TcpProxy } from "../../support/tcp-proxy.ts";
 /** `client → toGateway → gateway → redis-server`: real processes for one test alone. */
 export interface Scene extends AsyncDisposable {
   readonly server: RedisServer;
+  /** Where clients reach the gateway. */
+  readonly url: string;
   /** Between the clients and the gateway. */
   readonly toGateway: TcpProxy;
   /** A direct connection to redis-server, which reconnects after a restart. */
@@ -41,6 +43,7 @@ export async function startScene(redisArgs: readonly string[] = []): Promise<Sce
   const owned = stack.move();
   return {
     server,
+    url,
     toGateway,
     redis,
     store,

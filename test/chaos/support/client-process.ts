@@ -1,0 +1,69 @@
+import { execFile } from "node:child_process";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { expect, vi } from "vitest";
+import { startReaper } from "../../../packages/dev/testing/node/redis-process.ts";
+import { TOKEN } from "../../support/fixture.ts";
+import { type Remote, startRemote } from "../../support/remote.ts";
+import type { ClientCalls } from "./client-program.ts";
+
+const PROGRAM = new URL("client-program.ts", import.meta.url);
+const run = promisify(execFile);
+
+/** A client in its own process. Requests that it gets while it is frozen are executed when it resumes. */
+export interface ClientProcess extends AsyncDisposable {
+  readonly ask: Remote<ClientCalls>["call"];
+  /** Kills it immediately. Resolves when it has ended. */
+  kill(): Promise<void>;
+  /** Freezes it immediately. Resolves when it has stopped. */
+  freeze(): Promise<void>;
+  thaw(): void;
+}
+
+/** @param url - The URL of the gateway. */
+export async function startClientProcess(url: string): Promise<ClientProcess> {
+  const folder = await mkdtemp(join(tmpdir(), "holdfast-client-"));
+  const remote = await startRemote<ClientCalls>(PROGRAM, "the client", {
+    args: [url, TOKEN],
+    cwd: folder,
+  });
+  const { pid } = remote;
+  // Even if it is frozen, it must not outlive the tests.
+  const reaper = startReaper(folder);
+  reaper.watch(pid);
+
+  const kill = async () => {
+    remote.kill("SIGKILL");
+    await remote.failure.catch(() => {});
+  };
+  const untilStopped = async () => {
+    await vi.waitFor(
+      async () => {
+        const { stdout } = await run("ps", ["-o", "stat=", "-p", String(pid)]);
+        expect(stdout.trim()).toMatch(/^T/);
+      },
+      { timeout: 10_000, interval: 10 },
+    );
+  };
+  return {
+    ask(name, ...args) {
+      const answer = remote.call(name, ...args);
+      // Nothing waits for the request of a killed process.
+      answer.catch(() => {});
+      return answer;
+    },
+    kill,
+    async freeze() {
+      remote.kill("SIGSTOP");
+      await untilStopped();
+    },
+    thaw: () => remote.kill("SIGCONT"),
+    async [Symbol.asyncDispose]() {
+      await kill();
+      reaper.dismiss();
+      await rm(folder, { recursive: true, force: true });
+    },
+  };
+}
