@@ -14,12 +14,16 @@ import { NAMESPACE, type Sides } from "./sides.ts";
 // longer, since exact times would cost commands, but never shorter.
 
 /** Deletes the keys of what the memory store has forgotten. @throws Disagreement if one of them would never expire. */
-export function forgetOnServer({ call }: Sides, pattern: string): void {
-  for (const key of call("KEYS", pattern) as string[]) {
-    if (call("PTTL", key) === -1) throw new Disagreement(`the key ${key} has no TTL.`);
+export function forgetOnServer({ call }: Sides, keys: readonly string[]): void {
+  if (keys.length === 0 || call("EXISTS", ...keys) === 0) return;
+  for (const key of keys) {
+    if (call("PTTL", key) === -1) throw new Disagreement(`The key ${key} has no TTL.`);
     call("DEL", key);
   }
 }
+
+/** The server shows the schedule of a job that has stopped for this much longer. The clock jumps over that time. */
+export const SCHEDULE_SPARE_MS = 900_000;
 
 /** Whether a request would repeat an attempt or a call that the memory store no longer remembers. It is not sent. */
 export function isTooLate(trial: LockTrial, name: string, id: string): boolean {
@@ -87,6 +91,9 @@ export function isComparedMessage(type: string | undefined): boolean {
 }
 
 // 4. Details.
+
+/** The server orders the runs of one millisecond by their ids, the memory store by their arrival. */
+export const JOB_PAUSE_MS = 1;
 
 /** The server knows only the millisecond of a resize, and takes all waiters of that millisecond for earlier ones. */
 export const RESIZE_PAUSE_MS = 1;

@@ -1,11 +1,14 @@
 import { guard } from "./guard.ts";
+import { jobs, once } from "./jobs/draw.ts";
 import type { Subject } from "./judge.ts";
 import { locks } from "./locks/draw.ts";
 
 export const SUBJECTS: Readonly<Record<string, Subject<unknown>>> = {
-  mutexes: locks("mutex"),
+  "mutexes and update": locks("mutex"),
   "read/write locks": locks("readwrite"),
   semaphores: locks("semaphore"),
   latches: locks("latch"),
   "guarded keys": guard,
+  jobs,
+  once,
 };

@@ -1,3 +1,4 @@
+import { isCommandStore } from "../../core/commands/connection.ts";
 import { decodeInspect, list } from "../../core/commands/replies.ts";
 import { scriptCaller } from "../../core/commands/script-caller.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
@@ -148,6 +149,10 @@ export async function inspectLocks(
   names: readonly string[],
   options: RunOptions,
 ): Promise<readonly LockState[]> {
+  if (isCommandStore(store)) {
+    const commands = store.lockCommands(store, namespace, undefined);
+    return Promise.all(names.map((name) => commands.inspect(name, 1, options)));
+  }
   const run = scriptCaller(store, namespace, undefined);
   return perSlot(store, names, slotsOf(store, namespace), async (some) => {
     const reply = await run(inspectScript, "inspect", some, [1], options);

@@ -5,6 +5,7 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
 import { listedForMs } from "../schedule/retention.ts";
 import { beginScript, finishScript, forgetScript, reopenScript } from "../scripts.generated.ts";
+import { isCronStore } from "./cron-store.ts";
 import { createReader, type InspectsLocks, type Reader, type RunScript } from "./job-histories.ts";
 import { createJobList, isThere } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
@@ -30,6 +31,7 @@ import {
 export function storeCommands(store: Store, namespace = "holdfast", locks?: InspectsLocks): CronCommands {
   checkKeepsValues("storeCommands", store);
   checkNamespace(namespace);
+  if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
 
   const run = scriptRunner(store);
   const reader = createReader(store, namespace, locks, run);
@@ -157,6 +159,8 @@ export async function reopenTask(
   { force = false, ...options }: RunOptions & { readonly force?: boolean } = {},
 ): Promise<Reopened> {
   checkNamespace(namespace);
+  if (isCronStore(store))
+    return store.cronCommands(store, namespace, undefined).reopen({ ...task, force }, options);
   const run = scriptRunner(store);
   return reopen(createReader(store, namespace, undefined, run), run, namespace, { task, force }, options);
 }

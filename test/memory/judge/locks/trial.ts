@@ -81,7 +81,7 @@ export class LockTrial {
       const key = `${NAMESPACE}:{${name}}`;
       const found = names(this.sides.step()).get(name);
       agree(`whether ${name} is a latch`, found?.kind === "latch", this.sides.call("TYPE", key) === "hash");
-      if (!found) forgetOnServer(this.sides, `${key}*`);
+      if (!found) forgetOnServer(this.sides, this.sides.call("KEYS", `${key}*`) as string[]);
     }
     const summarize = async ({ store }: Side) =>
       (await surveyNames(store, NAMESPACE, NAMES, {})).map(comparableSummary);

@@ -1,0 +1,87 @@
+import type { BeginAsk } from "../../cron/commands.ts";
+import { openTable, type Step } from "../database.ts";
+import type { Table } from "../table.ts";
+
+/** What the occurrences of a job share. */
+export interface Job {
+  /** That of its latest run with a schedule. */
+  schedule: Schedule | undefined;
+  /** The latest scheduled time that was started. */
+  latestAt: number | null;
+  /** The fencing token of the latest run under the job's lock. It proves that the leases before it have ended. */
+  fence: number;
+  /** `lockAtLeastForMs`: for a while only one occurrence may start, and only one new occurrence may queue. */
+  start: Reservation | undefined;
+  arrival: Reservation | undefined;
+  lastSucceededAt: number | null;
+  lastFailedAt: number | null;
+  lastError: string | null;
+  keptUntil: number;
+}
+
+export interface Schedule {
+  readonly expression: string;
+  readonly timeZone: string | null;
+  readonly missedAfterMs: number | null;
+  readonly since: number;
+  /** It counts until then, unless a run uses it again. */
+  readonly until: number;
+}
+
+export interface Reservation {
+  readonly occurrence: string;
+  readonly until: number;
+}
+
+/** A job with a schedule outlives its history, so that a run after a long pause finds the times that were missed. */
+const SCHEDULED_KEEP_MS = 400 * 86_400_000;
+
+export function jobs(step: Step): Table<Job> {
+  return openTable(step, "jobs");
+}
+
+/** Returns the job, which is new if it is unknown, and keeps it for at least `keepMs`. */
+export function keepJob(step: Step, name: string, keepMs: number): Job {
+  const job = jobs(step).get(name) ?? newJob();
+  job.keptUntil = Math.max(job.keptUntil, step.now + keepMs);
+  jobs(step).set(name, job);
+  return job;
+}
+
+/** Notes in a job that one of its occurrences has started. `keepMs`: how long its history is kept. */
+export function noteStart(step: Step, name: string, ask: BeginAsk, keepMs: number): void {
+  const { schedule: expression, timeZone, missedAfterMs = null, scheduledAt } = ask;
+  const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
+  if (expression !== null) {
+    const since = job.schedule && !hasNewSchedule(job, ask) ? job.schedule.since : step.now;
+    job.schedule = { expression, timeZone, missedAfterMs, since, until: step.now + keepMs };
+  }
+  if (ask.lock === "job") job.fence = Math.max(job.fence, ask.fence);
+  if (scheduledAt !== null) job.latestAt = Math.max(job.latestAt ?? 0, scheduledAt);
+}
+
+/** The scheduled time that was started before this one. Under another schedule, none of the times since was due. */
+export function findPreviousTime(job: Job | undefined, ask: BeginAsk): number | null {
+  if (!job || job.latestAt === null || ask.scheduledAt === null || hasNewSchedule(job, ask)) return null;
+  return job.latestAt < ask.scheduledAt ? job.latestAt : null;
+}
+
+function hasNewSchedule({ schedule }: Job, ask: BeginAsk): boolean {
+  return (
+    ask.schedule !== null && (ask.schedule !== schedule?.expression || ask.timeZone !== schedule.timeZone)
+  );
+}
+
+function newJob(): Job {
+  return {
+    schedule: undefined,
+    latestAt: null,
+    fence: 0,
+    start: undefined,
+    arrival: undefined,
+    lastSucceededAt: null,
+    lastFailedAt: null,
+    lastError: null,
+    keptUntil: 0,
+  };
+}

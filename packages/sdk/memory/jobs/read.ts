@@ -1,0 +1,55 @@
+import type { JobHistory, JobPage, RunRecord, Task, TaskRecord } from "../../cron/commands.ts";
+import type { Step } from "../database.ts";
+import { copyJson, hasStarted, histories } from "./history.ts";
+import { jobs } from "./job.ts";
+import { findTask, runId, type TaskState } from "./task.ts";
+
+/** A killed process records no end. This says whether an attempt that is recorded as running is over. */
+export type HasEnded = (task: TaskState) => boolean;
+
+export function look(step: Step, id: Task, withResult: boolean, hasEnded: HasEnded): TaskRecord | null {
+  const task = findTask(step, id);
+  if (!task) return null;
+  const { state, attempts: attempt, startedAt, remembered, error } = task;
+  const record = { attempt, startedAt, result: withResult ? task.result : null, remembered, error };
+  if (state !== "running") return { ...record, state, endedAt: task.endedAt };
+  return { ...record, state: hasEnded(task) ? "abandoned" : "running", endedAt: null };
+}
+
+/** A job with its latest runs. If all of those are skipped deliveries, the latest run that started follows them. */
+export function readHistory(step: Step, name: string, limit: number, hasEnded: HasEnded): JobHistory {
+  const job = jobs(step).get(name);
+  const schedule = job?.schedule && step.now < job.schedule.until ? job.schedule : undefined;
+  const all = histories(step).get(name)?.runs ?? [];
+  const started = all.find(hasStarted);
+  const runs = all.filter((run, i) => i < limit || run === started);
+  return {
+    now: step.now,
+    schedule: schedule?.expression ?? null,
+    timeZone: schedule?.timeZone ?? null,
+    scheduledSince: schedule?.since ?? null,
+    missedAfterMs: schedule?.missedAfterMs ?? null,
+    lastSucceededAt: job?.lastSucceededAt ?? null,
+    lastFailedAt: job?.lastFailedAt ?? null,
+    lastError: job?.lastError ?? null,
+    runs: copyJson(runs.flatMap((run) => withTrueState(step, run, hasEnded))),
+  };
+}
+
+/** A run that has recorded no end may be over, or may have been withdrawn after its task was forgotten. */
+function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecord[] {
+  if (run.state !== "running") return [run];
+  const task = findTask(step, run);
+  const isLatest = task !== undefined && runId(task.latest) === run.id;
+  if (isLatest && task.state === "idle") return [];
+  return [isLatest && !hasEnded(task) ? run : { ...run, state: "abandoned" }];
+}
+
+/** All jobs with a prefix that have something to show, in one page. */
+export function readJobs(step: Step, prefix: string, limit: number, hasEnded: HasEnded): JobPage {
+  const found = jobs(step)
+    .keys()
+    .filter((name) => name.startsWith(prefix))
+    .map((job) => ({ job, ...readHistory(step, job, limit, hasEnded) }));
+  return { jobs: found.filter(({ schedule, runs }) => schedule !== null || runs.length > 0), cursor: "0" };
+}

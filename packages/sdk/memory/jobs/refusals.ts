@@ -1,0 +1,67 @@
+import type { BeginAsk, BeginReply, SkipReason } from "../../cron/commands.ts";
+import type { Step } from "../database.ts";
+import { addRun, countRefusedOccurrences } from "./history.ts";
+import type { Job, Reservation } from "./job.ts";
+import type { TaskState } from "./task.ts";
+
+// The answers of `begin` that start nothing. One that ends its call is listed in the job's history.
+
+/** A request, and what it is about. A key of `once` has no job. */
+export interface Delivery {
+  readonly step: Step;
+  readonly ask: BeginAsk;
+  readonly task: TaskState;
+  readonly job: Job | undefined;
+}
+
+export function refuseAsSucceeded(delivery: Delivery): BeginReply {
+  const { attempts: attempt, endedAt, result, resultTypes, remembered } = delivery.task;
+  const { now } = delivery.step;
+  recordSkip(delivery, "succeeded");
+  return {
+    state: "succeeded",
+    now,
+    attempt,
+    endedAt: endedAt ?? now,
+    result,
+    remembered,
+    ...(resultTypes && { resultTypes }),
+  };
+}
+
+export function refuseAsRunning(delivery: Delivery, endsAt: number): BeginReply {
+  if (delivery.ask.ends.running) recordSkip(delivery, "running");
+  return { state: "running", now: delivery.step.now, endsAt };
+}
+
+export function refuseAsExhausted(delivery: Delivery): BeginReply {
+  const { attempts, error } = delivery.task;
+  recordSkip(delivery, "exhausted");
+  return { state: "exhausted", now: delivery.step.now, attempts, error };
+}
+
+export function refuseAsTooSoon(delivery: Delivery, { until }: Reservation, endsCall: boolean): BeginReply {
+  const { now } = delivery.step;
+  if (!endsCall) return { state: "too-soon", now, retryAfterMs: until - now };
+  recordSkip(delivery, "too-soon");
+  return { state: "too-soon", now, retryAfterMs: until - now + turnsAheadMs(delivery) };
+}
+
+export function refuseAsBusy(delivery: Delivery): BeginReply {
+  const { step, ask } = delivery;
+  if (!ask.ends.busy) return { state: "busy", now: step.now };
+  recordSkip(delivery, "overlap");
+  return { state: "busy", now: step.now, retryAfterMs: ask.lockAtMostForMs + turnsAheadMs(delivery) };
+}
+
+/** Schedulers deliver again only a few times, so occurrences that were refused together must not return together. */
+function turnsAheadMs({ step, ask }: Delivery): number {
+  const refused = "job" in ask.task ? countRefusedOccurrences(step, ask.task.job) : 0;
+  return Math.max(refused - 1, 0) * ask.lockAtMostForMs;
+}
+
+function recordSkip({ step, ask, task }: Delivery, why: SkipReason): void {
+  const { now } = step;
+  const line = { id: ask.id, why, attempt: task.attempts, fence: 0, startedAt: now, endedAt: now };
+  addRun(step, ask, { ...line, state: "skipped" }, ask.keepForMs);
+}

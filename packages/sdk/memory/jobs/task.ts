@@ -1,0 +1,108 @@
+import type { Task, TaskLock } from "../../cron/commands.ts";
+import { lockOf } from "../../cron/store/keys.ts";
+import { openTable, type Step } from "../database.ts";
+import type { Table } from "../table.ts";
+
+// A task is an occurrence of a job, or a key of `once`. Its attempts run one at a time under an ordinary lock, and its
+// state says whether another one is needed.
+//
+// Read on in this order: begin.ts, finish.ts, job.ts.
+
+/** Identifies an attempt: the fencing token of its lease, and its number under that lease. Both only increase. */
+export interface AttemptId {
+  readonly fence: number;
+  readonly round: number;
+}
+
+export interface TaskState {
+  readonly id: Task;
+  /** `idle`: no attempt counts. There was none, it was withdrawn, or the task was reopened or forgotten. */
+  state: "running" | "succeeded" | "failed" | "abandoned" | "idle";
+  attempts: number;
+  /** The latest attempt. Requests of earlier ones are stale. */
+  latest: AttemptId;
+  lock: TaskLock;
+  startedAt: number | null;
+  endedAt: number | null;
+  /** When the latest attempt must have ended. */
+  deadline: number;
+  /** The scheduled time of the job that was started before this task; `undefined` until this one starts. */
+  previousAt: number | null | undefined;
+  /** Whether an attempt before the latest one was cut off, so that its effects are unknown. */
+  wasInterrupted: boolean;
+  fingerprint: string;
+  result: string | null;
+  resultTypes: string | undefined;
+  remembered: boolean;
+  error: string | null;
+  keptUntil: number;
+}
+
+/** A task outlives the latest possible end of its attempt by this long. */
+const SPARE_MS = 60_000;
+
+export function findTask(step: Step, id: Task): TaskState | undefined {
+  return tasks(step).get(keyOf(id));
+}
+
+export function saveTask(step: Step, task: TaskState, keepMs: number): void {
+  task.keptUntil = step.now + keepMs;
+  tasks(step).set(keyOf(task.id), task);
+}
+
+/** The attempts that are recorded as running, and the names of their locks. */
+export function listRunning(step: Step): { attempt: AttemptId; lock: string; ageMs: number }[] {
+  return tasks(step)
+    .keys()
+    .flatMap((key) => tasks(step).get(key) ?? [])
+    .filter(({ state }) => state === "running")
+    .map((task) => ({
+      attempt: task.latest,
+      lock: lockOf(task.id, task.lock),
+      ageMs: step.now - (task.startedAt ?? 0),
+    }));
+}
+
+function tasks(step: Step): Table<TaskState> {
+  return openTable(step, "tasks");
+}
+
+function keyOf(id: Task): string {
+  return JSON.stringify("once" in id ? [id.once] : [id.job, id.occurrence]);
+}
+
+/** How long a task is kept while an attempt may still run. */
+export function runningKeepMs(ask: { readonly keepForMs: number; readonly lockAtMostForMs: number }): number {
+  return Math.max(ask.keepForMs, ask.lockAtMostForMs + SPARE_MS);
+}
+
+/** Negative if `one` is the earlier attempt, 0 if both are the same. */
+export function compareAttempts(one: AttemptId, other: AttemptId): number {
+  return one.fence - other.fence || one.round - other.round;
+}
+
+/** The id of an attempt in the history of its job. */
+export function runId({ fence, round }: AttemptId): string {
+  return `${fence}.${round}`;
+}
+
+export function newTask(id: Task): TaskState {
+  return {
+    id,
+    state: "idle",
+    attempts: 0,
+    latest: { fence: 0, round: 0 },
+    lock: "job",
+    startedAt: null,
+    endedAt: null,
+    deadline: 0,
+    previousAt: undefined,
+    wasInterrupted: false,
+    fingerprint: "",
+    result: null,
+    resultTypes: undefined,
+    remembered: false,
+    error: null,
+    keptUntil: 0,
+  };
+}

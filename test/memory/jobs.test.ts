@@ -1,0 +1,107 @@
+import { Hono } from "hono";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { killable } from "../../packages/dev/testing/contract/clients.ts";
+import { createLocks, type Store } from "../../packages/sdk/core/index.ts";
+import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
+import { memoryStore } from "../../packages/sdk/memory/index.ts";
+import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+
+// Jobs, `once` and the middlewares over a memory store, under Vitest's fake timers as they come.
+
+const DAY_MS = 86_400_000;
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+let store: Store;
+beforeEach(() => {
+  vi.useFakeTimers({ now: new Date("2030-01-01T02:00:01Z") });
+  store = memoryStore();
+});
+afterEach(() => void vi.useRealTimers());
+
+describe("a job", () => {
+  const report = { job: "report", schedule: "0 2 * * *" };
+
+  it("runs once for two deliveries, and again on the next day", async () => {
+    const work = vi.fn(() => ({ rows: 3 }));
+    expect(await createCron({ store }).run(report, work)).toMatchObject({ outcome: "ran" });
+    expect(await createCron({ store }).run(report, work)).toMatchObject({
+      why: "succeeded",
+      result: { rows: 3 },
+    });
+    await vi.advanceTimersByTimeAsync(DAY_MS);
+    await createCron({ store }).run(report, work);
+    expect(work).toHaveBeenCalledTimes(2);
+  });
+
+  it("is listed as missed when its scheduler has stopped", async () => {
+    const cron = createCron({ store });
+    await cron.run(report, () => {});
+    expect((await cron.status()).jobs).toMatchObject([{ job: "report", state: "succeeded" }]);
+    await vi.advanceTimersByTimeAsync(1.5 * DAY_MS);
+    expect((await cron.status()).jobs).toMatchObject([{ job: "report", state: "missed" }]);
+  });
+
+  it.each([
+    ["its own", () => ({})],
+    ["the caller's", () => ({ locks: createLocks({ store }) })],
+  ])("is abandoned when its process dies, as %s locks show", async (_, locks) => {
+    const doomed = killable(store);
+    createCron({ store: doomed.store })
+      .run(report, () => new Promise(() => {}))
+      .catch(() => {});
+    await vi.advanceTimersByTimeAsync(1000);
+    const cron = createCron({ store, ...locks() });
+    expect(await cron.history("report")).toMatchObject([{ state: "running" }]);
+    doomed.die();
+    await vi.advanceTimersByTimeAsync(31_000);
+    expect(await cron.history("report")).toMatchObject([{ state: "abandoned" }]);
+  });
+
+  it("keeps 200 runs, and among them the latest that started", async () => {
+    const cron = createCron({ store });
+    for (let i = 0; i < 210; i++) await cron.run(report, () => {});
+    const runs = await cron.history("report", { limit: 200 });
+    expect([runs.length, runs.at(-1)?.state]).toEqual([200, "succeeded"]);
+  });
+});
+
+describe("once", () => {
+  it("gives the result of one run to all who wait, without a further pause", async () => {
+    const work = vi.fn(() => sleep(500).then(() => new Date(0)));
+    const answered = vi.fn();
+    for (let i = 0; i < 5; i++)
+      void createOnce({ store })("token", work).then(({ result }) => answered(result));
+    await vi.advanceTimersByTimeAsync(500);
+    expect(work).toHaveBeenCalledTimes(1);
+    expect(answered.mock.calls).toEqual(Array(5).fill([new Date(0)]));
+  });
+
+  it("runs again after a failure, and after its result has expired", async () => {
+    const once = createOnce({ store });
+    await expect(once("token", () => Promise.reject(new Error("down")))).rejects.toThrow("down");
+    expect(await once("token", () => "first")).toMatchObject({ outcome: "ran", result: "first" });
+    expect(await once("token", () => "second")).toMatchObject({ outcome: "remembered", result: "first" });
+    await vi.advanceTimersByTimeAsync(DAY_MS + 1);
+    expect(await once("token", () => "third")).toMatchObject({ outcome: "ran", result: "third" });
+  });
+});
+
+describe("the middleware", () => {
+  it("idempotency replays the first response", async () => {
+    let payments = 0;
+    const app = new Hono().post("/", idempotency({ store, scope: () => "ann" }), (c) =>
+      c.json(++payments, 201),
+    );
+    const pay = async () =>
+      (await app.request("/", { method: "POST", headers: { "idempotency-key": "k" } })).json();
+    expect([await pay(), await pay()]).toEqual([1, 1]);
+  });
+
+  it("lockRoute refuses a request while its name is held", async () => {
+    const app = new Hono().post("/", lockRoute("invoice", { store }), (c) => c.text("paid"));
+    const lease = await createLocks({ store }).acquire("invoice");
+    expect((await app.request("/", { method: "POST" })).status).toBe(409);
+    await lease.release();
+    expect((await app.request("/", { method: "POST" })).status).toBe(200);
+  });
+});

@@ -1,0 +1,133 @@
+import type { Random } from "../../../../packages/dev/testing/random.ts";
+import { DAY_MS } from "../../../../packages/sdk/core/limits.ts";
+import type { Task } from "../../../../packages/sdk/cron/commands.ts";
+import { drawJump, drawWeighted, type Subject } from "../judge.ts";
+import type { Delivery, Ending, JobMove } from "./moves.ts";
+import * as moves from "./moves.ts";
+import { JOB, JobTrial } from "./trial.ts";
+
+const TIMES = ["2030-01-01T00:00:00.000Z", "2030-01-01T01:00:00.000Z", "2030-01-01T02:00:00.000Z"];
+const OCCURRENCES = [...TIMES, "message-1", "message-2"].map((occurrence) => ({ job: JOB, occurrence }));
+const KEYS = [{ once: "charge:1" }, { once: "charge:2" }];
+
+export const jobs: Subject<JobTrial> = subject(OCCURRENCES);
+export const once: Subject<JobTrial> = subject(KEYS);
+
+function subject(tasks: readonly Task[]): Subject<JobTrial> {
+  return {
+    async begin(sides) {
+      const trial = new JobTrial(sides, tasks);
+      await trial.listen();
+      return trial;
+    },
+    drawer: (random) => new Drawer(random, tasks),
+  };
+}
+
+class Drawer {
+  readonly #random: Random;
+  readonly #tasks: readonly Task[];
+  /** The options that most deliveries of this sequence have. */
+  readonly #usual: Options;
+  /** The requests that each delivery has still to send. */
+  #plans: JobMove[][] = [];
+  readonly #played: JobMove[] = [];
+
+  constructor(random: Random, tasks: readonly Task[]) {
+    this.#random = random;
+    this.#tasks = tasks;
+    this.#usual = drawOptions(random);
+  }
+
+  next(trial: JobTrial): JobMove {
+    for (;;) {
+      const move = this.#draw(trial);
+      if (!move) continue;
+      this.#played.push(move);
+      return move;
+    }
+  }
+
+  #draw(trial: JobTrial): JobMove | undefined {
+    const random = this.#random;
+    this.#plans = this.#plans.filter((plan) => plan.length > 0).slice(-4);
+    const plan = random.chance(0.8) ? this.#plans.at(-1) : this.#plans[0];
+    return drawWeighted<() => JobMove | undefined>(random, [
+      [plan ? 3 : 30, () => void this.#plans.push(this.#plan())],
+      [30, () => plan?.shift()],
+      // A request is lost, or overtaken by the next.
+      [2, () => void plan?.shift()],
+      [2, () => plan?.splice(1, 1)[0]],
+      [5, () => this.#played.at(-random.whole(1, 12))],
+      [6, () => moves.askWithoutLease(this.#delivery(), random.chance(0.2), this.#ends())],
+      [3, () => moves.reset(random.pick(this.#tasks), random.chance(0.7))],
+      [1, () => moves.listJobs(random.pick(["", "rep", "other"]), random.pick([1, 5]))],
+      [1, () => moves.readHistory(random.pick([1, 200]))],
+      [7, () => moves.passTime(drawJump(random, trial.sides.now, trial.deadlines()))],
+    ])();
+  }
+
+  #plan(): JobMove[] {
+    const random = this.#random;
+    const delivery = this.#delivery();
+    const rounds = random.pick([[1], [1], [1, 2]]).flatMap((round) => [
+      moves.begin(delivery, round, this.#ends()),
+      moves.finish(delivery, round, drawEnding(random)),
+      // A run that was given up may still succeed.
+      ...(random.chance(0.1) ? [moves.finish(delivery, round, drawEnding(random))] : []),
+    ]);
+    return [moves.acquire(delivery, random.pick([100, 2000, 30_000])), ...rounds, moves.release(delivery)];
+  }
+
+  #delivery(): Delivery {
+    const random = this.#random;
+    const task = random.pick(this.#tasks);
+    const options = random.chance(0.85) ? this.#usual : drawOptions(random);
+    const id = `call-${this.#played.length}-${random.whole(1000, 9999)}`;
+    const caller = {
+      task,
+      id,
+      host: random.pick([null, "a1"]),
+      metadata: random.pick([null, { id, more: [null, {}] }]),
+    };
+    const fingerprint = random.pick(["", "usual", "usual", "usual", "other"]);
+    if ("once" in task)
+      return { ...options, ...caller, ...UNSCHEDULED, fingerprint, lock: "task", lockAtLeastForMs: 0 };
+    const scheduledAt = TIMES.includes(task.occurrence) ? Date.parse(task.occurrence) : null;
+    return { ...options, ...caller, scheduledAt, fingerprint: random.chance(0.2) ? fingerprint : "" };
+  }
+
+  #ends() {
+    return { running: this.#random.chance(0.7), busy: this.#random.chance(0.7) };
+  }
+}
+
+const UNSCHEDULED = { scheduledAt: null, schedule: null, timeZone: null };
+
+type Options = Omit<Delivery, "task" | "id" | "host" | "metadata" | "fingerprint" | "scheduledAt">;
+
+function drawOptions(random: Random): Options {
+  const schedule = random.pick([null, "0 * * * *", "0 0-2 * * *"]);
+  return {
+    lock: random.pick(["job", "job", "task"]),
+    attempts: random.pick([0, 0, 1, 3]),
+    lockAtMostForMs: random.pick([1000, 3_600_000]),
+    lockAtLeastForMs: random.pick([0, 0, 200, 60_000]),
+    keepForMs: random.pick([1000, 60_000, 7 * DAY_MS]),
+    schedule,
+    timeZone: schedule && random.pick(["UTC", "Europe/Berlin"]),
+    ...(random.chance(0.3) && { missedAfterMs: 600_000 }),
+  };
+}
+
+function drawEnding(random: Random): Ending {
+  const none = { result: null, remembered: true, error: null };
+  return drawWeighted<Ending>(random, [
+    [2, { ...none, state: "succeeded", result: `{"rows":${random.whole(1, 99)}}` }],
+    [1, { ...none, state: "succeeded", result: '"2030-01-01"', resultTypes: '["Date"]' }],
+    [1, { ...none, state: "succeeded", remembered: false, error: "its lease had ended" }],
+    [6, { ...none, state: "failed", error: `error "${random.whole(1, 99)}"` }],
+    [2, { ...none, state: "abandoned", error: "its lease was lost" }],
+    [2, { ...none, state: "withdrawn" }],
+  ]);
+}

@@ -1,0 +1,111 @@
+import { mutex, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
+import type { BeginAsk, FinishAsk, Task } from "../../../../packages/sdk/cron/commands.ts";
+import { lockOf } from "../../../../packages/sdk/cron/store/keys.ts";
+import type { Move } from "../judge.ts";
+import { JOB, type JobTrial } from "./trial.ts";
+
+export type JobMove = Move<JobTrial>;
+
+/** One call of `cron.run` or `once`: what all its requests have in common. */
+export type Delivery = Omit<BeginAsk, "fence" | "round" | "held" | "ends">;
+
+export type Ending = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error">;
+
+function claimOf({ id }: Delivery) {
+  return { attempt: id, owner: `owner-of-${id}` };
+}
+
+export function acquire(delivery: Delivery, ttlMs: number): JobMove {
+  const name = lockOf(delivery.task, delivery.lock);
+  return {
+    text: `${delivery.id} tries to lock ${name} for ${ttlMs} ms`,
+    async play(trial) {
+      // Repeated acquires are judged with locks.
+      if (trial.fences.has(delivery.id)) return;
+      const reply = await trial.send((_, locks) =>
+        locks.acquire(mutex(name), claimOf(delivery), { ...UNQUEUED, ttlMs }, "try", 0, {}),
+      );
+      if (typeof reply === "object" && reply.status === "granted") trial.fences.set(delivery.id, reply.fence);
+    },
+  };
+}
+
+/** A request that only a delivery with a lease can send. That lease may have ended since. */
+function withLease(
+  delivery: Delivery,
+  text: string,
+  send: (trial: JobTrial, fence: number) => Promise<unknown>,
+): JobMove {
+  return {
+    text: `${delivery.id} ${text}`,
+    async play(trial) {
+      const fence = trial.fences.get(delivery.id);
+      if (fence) await send(trial, fence);
+    },
+  };
+}
+
+export function release(delivery: Delivery): JobMove {
+  const name = lockOf(delivery.task, delivery.lock);
+  return withLease(delivery, "releases its lock", (trial, fence) =>
+    trial.send(async (_, locks) => void (await locks.release([{ name, fence }], claimOf(delivery), {}))),
+  );
+}
+
+export function begin(delivery: Delivery, round: number, ends: BeginAsk["ends"]): JobMove {
+  return withLease(delivery, `begins round ${round}: ${describe({ ...delivery, ends })}`, (trial, fence) =>
+    trial.send((cron) => cron.begin({ ...delivery, fence, round, held: false, ends }, {})),
+  );
+}
+
+export function askWithoutLease(delivery: Delivery, held: boolean, ends: BeginAsk["ends"]): JobMove {
+  return {
+    text: `${delivery.id} asks without a lease: ${describe({ ...delivery, held, ends })}`,
+    play: async (trial) =>
+      void (await trial.send((cron) => cron.begin({ ...delivery, fence: 0, round: 1, held, ends }, {}))),
+  };
+}
+
+export function finish(delivery: Delivery, round: number, ending: Ending): JobMove {
+  const { task, lockAtMostForMs, keepForMs, host, metadata } = delivery;
+  const ask = { task, round, lockAtMostForMs, keepForMs, host, metadata, ...ending };
+  return withLease(delivery, `finishes: ${describe(ask)}`, (trial, fence) =>
+    trial.send((cron) => cron.finish({ ...ask, fence }, {})),
+  );
+}
+
+/** Reopens an occurrence, or forgets a key of `once`. */
+export function reset(task: Task, force: boolean): JobMove {
+  return {
+    text: "once" in task ? `forget ${task.once}` : `reopen ${task.occurrence}${force ? " by force" : ""}`,
+    play: async (trial) =>
+      void (await trial.send(async (cron) =>
+        "once" in task ? cron.forget?.(task, {}) : cron.reopen?.({ ...task, force }, {}),
+      )),
+  };
+}
+
+export function listJobs(prefix: string, limit: number): JobMove {
+  return {
+    text: `list the jobs that begin with "${prefix}", with ${limit} runs`,
+    play: async (trial) => void (await trial.send((cron) => cron.jobs({ prefix, cursor: "0", limit }, {}))),
+  };
+}
+
+export function readHistory(limit: number): JobMove {
+  return {
+    text: `read ${limit} runs`,
+    play: async (trial) => void (await trial.send((cron) => cron.history({ job: JOB, limit }, {}))),
+  };
+}
+
+export function passTime(ms: number): JobMove {
+  return { text: `${ms} ms pass`, play: (trial) => trial.passTime(ms) };
+}
+
+function describe(ask: object): string {
+  return JSON.stringify(ask, (name, value) => (value && name !== "id" ? value : undefined)).replaceAll(
+    '"',
+    "",
+  );
+}

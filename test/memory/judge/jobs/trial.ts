@@ -1,0 +1,97 @@
+import { type LockCommands, lockCommands } from "../../../../packages/sdk/core/commands/lock-commands.ts";
+import type { CronCommands, Task } from "../../../../packages/sdk/cron/commands.ts";
+import {
+  jobKeys,
+  jobLock,
+  listKeys,
+  onceChannel,
+  taskKeys,
+  taskLock,
+} from "../../../../packages/sdk/cron/store/keys.ts";
+import { storeCommands } from "../../../../packages/sdk/cron/store/store-commands.ts";
+import { histories } from "../../../../packages/sdk/memory/jobs/history.ts";
+import { jobs } from "../../../../packages/sdk/memory/jobs/job.ts";
+import { findTask } from "../../../../packages/sdk/memory/jobs/task.ts";
+import { names } from "../../../../packages/sdk/memory/names.ts";
+import { forgetOnServer, JOB_PAUSE_MS, SCHEDULE_SPARE_MS } from "../differences.ts";
+import { agree, askBoth } from "../judge.ts";
+import { NAMESPACE, type Sides } from "../sides.ts";
+
+export const JOB = "report";
+
+/** One sequence of moves on the occurrences of a job, or on keys of `once`. */
+export class JobTrial {
+  readonly sides: Sides;
+  readonly tasks: readonly Task[];
+  /** The fencing token of each delivery that got its lock. */
+  readonly fences = new Map<string, number>();
+
+  constructor(sides: Sides, tasks: readonly Task[]) {
+    this.sides = sides;
+    this.tasks = tasks;
+  }
+
+  async listen(): Promise<void> {
+    for (const side of [this.sides.memory, this.sides.server])
+      for (const task of this.tasks) await side.listen(onceChannel(taskLock(task)), true);
+  }
+
+  /** Sends a request, and compares its replies, its notifications, and the tasks and the history after it. */
+  async send<T>(request: (cron: CronCommands, locks: LockCommands) => Promise<T>): Promise<T | string> {
+    const { sides } = this;
+    const [memory, server] = await askBoth(sides, ({ store }) =>
+      request(storeCommands(store, NAMESPACE), lockCommands(store, NAMESPACE, undefined)),
+    );
+    agree("the replies", memory, server);
+    agree("the notifications", await sides.memory.received(), await sides.server.received());
+    await this.passTime(JOB_PAUSE_MS);
+    return memory;
+  }
+
+  async passTime(ms: number): Promise<void> {
+    const { sides, tasks } = this;
+    sides.now += ms;
+    const { until = 0 } = jobs(sides.step()).get(JOB)?.schedule ?? {};
+    if (until <= sides.now) sides.now = Math.max(sides.now, until + SCHEDULE_SPARE_MS);
+    this.#forget();
+
+    const look = await askBoth(sides, ({ store }) =>
+      storeCommands(store, NAMESPACE).look({ tasks, results: true }, {}),
+    );
+    agree("the tasks", ...look);
+    if (tasks.some((task) => "once" in task)) return;
+    const history = await askBoth(sides, ({ store }) =>
+      storeCommands(store, NAMESPACE).history({ job: JOB, limit: 3 }, {}),
+    );
+    agree("the history", ...history);
+  }
+
+  /** When the memory store will forget something, or treat it differently. */
+  deadlines(): number[] {
+    const step = this.sides.step();
+    const job = jobs(step).get(JOB);
+    const tasks = this.tasks.flatMap((task) => findTask(step, task) ?? []);
+    const ofJob = [
+      job?.start?.until,
+      job?.arrival?.until,
+      job?.keptUntil,
+      histories(step).get(JOB)?.keptUntil,
+    ];
+    return [
+      ...tasks.flatMap(({ deadline, keptUntil }) => [deadline, keptUntil]),
+      ...ofJob.map((time = 0) => time),
+    ];
+  }
+
+  #forget(): void {
+    const step = this.sides.step();
+    const [record = "", ...history] = jobKeys(NAMESPACE, JOB);
+    const locks = [jobLock(JOB), ...this.tasks.map(taskLock)];
+    forgetOnServer(this.sides, [
+      ...this.tasks.flatMap((task) => (findTask(step, task) ? [] : taskKeys(NAMESPACE, task).slice(0, 1))),
+      ...locks.flatMap((name) => (names(step).get(name) ? [] : `${NAMESPACE}:{${name}}`)),
+      ...(jobs(step).get(JOB) ? [] : [record, ...listKeys(NAMESPACE)]),
+      ...(histories(step).get(JOB) ? [] : history),
+    ]);
+  }
+}
