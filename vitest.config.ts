@@ -42,6 +42,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
     files: [
       "packages/dev/testing/simulation/*.test.ts",
       "test/{released,stopped-scripts}/**/*.test.ts",
+      "test/memory/judge/long.test.ts",
       "tools/{quorum-model,simulation}/**/*.test.ts",
     ],
     time: "virtual",

@@ -1,0 +1,3 @@
+import { judgeSeeds } from "./seeds.ts";
+
+judgeSeeds(100, 250);
