@@ -44,6 +44,6 @@ function lint(paths: readonly string[]): void {
   if (status !== 0) process.exitCode = 1;
 }
 
-const paths = listLuaFiles().filter((path) => path.startsWith("core/"));
+const paths = listLuaFiles();
 for (const path of paths) checkFormat(path);
 lint(paths);

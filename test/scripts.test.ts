@@ -79,6 +79,30 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
     ],
   },
   { name: "write-back", last: [1], not: [0] },
+  {
+    name: "acquire-and-begin",
+    last: [
+      [
+        ["granted", 1, 1, "owner", 1],
+        ["began", 1, 1, 0],
+      ],
+    ],
+    not: [
+      [["skipped"], ["succeeded", 1, "", ""]],
+      [
+        ["held", 1, 1, 1, 1],
+        ["busy", 1, 1],
+      ],
+    ],
+  },
+  {
+    name: "finish-and-release",
+    last: [
+      [1, "recorded"],
+      [0, "recorded"],
+    ],
+    not: [[0, "stale"]],
+  },
   { name: "forget", last: [["forgotten", 1]], not: [["running", 1]] },
   { name: "begin", last: [["began", 1, 1, ""]], not: [["running", 1, 1]] },
   { name: "finish", args: "1 1 succeeded", last: [["recorded", 1]], not: [["stale", 1]] },
@@ -86,7 +110,7 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
   { name: "finish", args: "1 1 withdrawn", not: [["recorded", 1]] },
 ];
 const NO_PROMISE =
-  "cancel force-release history inspect list-keys list-locks look membership note-failure read-list release reopen update-list withdraw-vote".split(
+  "cancel force-release history inspect list-keys list-locks look membership note-failure read-list release reopen update-list withdraw-start withdraw-vote".split(
     " ",
   );
 

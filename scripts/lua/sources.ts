@@ -27,9 +27,6 @@ export interface Part {
 /** Redis has no `require`, so a script brings its modules along. */
 const REQUIRE: Part = { text: "local modules = {} local function require(name) return modules[name] end\n" };
 
-/** Pastes files of the same folder into the script. */
-const INCLUDE = /^--@include (.+)$/m;
-
 function luaFilesIn(folder: string): string[] {
   const files = readdirSync(new URL(folder, SDK), { recursive: true, encoding: "utf8" });
   return files
@@ -44,14 +41,7 @@ export function listLuaFiles(): string[] {
 
 /** The paths of a folder's scripts, without its modules. */
 export function listScripts(folder: string): string[] {
-  const files = luaFilesIn(`${folder}scripts/`).filter((path) => !path.includes("/lib/"));
-  const included = files.flatMap((path) => includesOf(path, readFile));
-  return files.filter((path) => !included.includes(path));
-}
-
-function includesOf(path: string, read: ReadFile): string[] {
-  const names = INCLUDE.exec(read(path))?.[1]?.split(", ") ?? [];
-  return names.map((name) => path.replace(/[^/]+$/, `${name}.lua`));
+  return luaFilesIn(`${folder}scripts/`).filter((path) => !path.includes("/lib/"));
 }
 
 /** Removes comments, which have lines of their own, and indentation. Every line keeps its number. */
@@ -84,7 +74,7 @@ export function assemble(script: string, read: ReadFile): Part[] {
     modules.set(module, { module, path, text });
   }
 
-  const own = [...includesOf(script, read), script].map((path) => ({ path, text: strip(read(path)) }));
-  for (const module of own.flatMap(({ text }) => requiredBy(text))) add(module, []);
-  return modules.size === 0 ? own : [REQUIRE, ...modules.values(), ...own];
+  const own = { path: script, text: strip(read(script)) };
+  for (const module of requiredBy(own.text)) add(module, []);
+  return modules.size === 0 ? [own] : [REQUIRE, ...modules.values(), own];
 }

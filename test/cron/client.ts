@@ -31,7 +31,7 @@ export function cronClient(f: Fixture, options: Partial<Omit<CronOptions, "store
 }
 
 /** Matches the requests that run this script. */
-function running(script: Script): NonNullable<FetchFault["when"]> {
+export function running(script: Script): NonNullable<FetchFault["when"]> {
   return (commands) =>
     commands.some(
       ([, what = ""]) =>

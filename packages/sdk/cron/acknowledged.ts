@@ -11,3 +11,8 @@ export const recorded: Rule = (reply, [, , state]) =>
   Array.isArray(reply) && reply[0] === "recorded" && state !== "withdrawn";
 
 export const forgotten: Rule = (reply) => Array.isArray(reply) && reply[0] === "forgotten";
+
+/** The replies of scripts that also work on the lock are pairs: see `work.ts` in holdfast. */
+export const beganWithLock: Rule = (reply, args) => Array.isArray(reply) && began(reply[1] ?? null, args);
+
+export const recordedWithRelease: Rule = (reply) => Array.isArray(reply) && reply[1] === "recorded";

@@ -1,7 +1,8 @@
 import { createBackground } from "../core/client/background.ts";
 import { checkClock, checkKeepsValues, checkKnown, notify } from "../core/commands/index.ts";
 import { invalid } from "../core/errors.ts";
-import { type Clock, type LockEvent, type Locks, systemClock } from "../core/index.ts";
+import { type Emit, emitter } from "../core/events.ts";
+import { type Clock, type LockEvent, type Locks, type Store, systemClock } from "../core/index.ts";
 import { createMutexesFor, type Mutexes } from "../core/kinds/mutexes.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
@@ -56,11 +57,21 @@ export interface CronOptions extends CronClientOptions, StoreOption {
   readonly locks?: Locks;
 }
 
+/** A database that has both the records and the locks, so that one script can work on both. */
+export interface OwnDatabase {
+  readonly store: Store;
+  readonly namespace: string;
+  readonly locks: Mutexes;
+  readonly emit: Emit;
+}
+
 /** What all calls of a client share. */
 export interface Context {
   readonly commands: CronCommands;
   /** Jobs need exclusive locks only, so these may be fewer than those of a backend. */
   readonly locks: Pick<Mutexes, "acquire" | "tryAcquire"> & InspectsLocks;
+  /** Set if this client has created its locks. Those that a caller passes may be elsewhere. */
+  readonly database?: OwnDatabase;
   readonly clock: Clock;
   readonly host: string | null;
   readonly emit: (event: RunEvent) => void;
@@ -92,7 +103,8 @@ export function storeContext(maker: string, options: CronOptions): Context {
     const [state] = await inspectLocks(store, namespace, [name], {});
     return state as LockState;
   };
-  return createContext(maker, { commands, locks: { ...mutexes, inspect } }, rest);
+  const context = createContext(maker, { commands, locks: { ...mutexes, inspect } }, rest);
+  return { ...context, database: { store, namespace, locks: mutexes, emit: emitter(rest.onEvent) } };
 }
 
 /** The same over any backend. */

@@ -1,6 +1,7 @@
 import type { Violation } from "../../../packages/dev/testing/history/index.ts";
 import type { Machine, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Run, RunRecord } from "../../../packages/sdk/cron/index.ts";
+import { hasBegun, inspections, taskRequest } from "./requests.ts";
 
 /** A call of the job's function. */
 interface Call {
@@ -11,10 +12,6 @@ interface Call {
 }
 
 export type Judge = ReturnType<typeof createJudge>;
-
-/** Scripts are identified by their arguments, since a mutant's script has another digest. */
-const BEGIN_ARGUMENTS = 19;
-const FINISH_ARGUMENTS = 11;
 
 /**
  * Receives all events and reports broken promises.
@@ -37,15 +34,16 @@ export function createJudge(
   const fail = (text: string) => void violations.push({ promise: "jobs", at: time.nowMs, ops: [], text });
 
   server.onCommand((args, reply, seen) => {
-    const asked = askedOf(args);
-    if (!asked) return;
-    const { task, run, argument } = asked;
-    for (const [i, key] of keysOf(args).entries()) if (seen[i] === -1) fail(`${key} has no TTL`);
+    const request = taskRequest(args);
+    if (!request) return;
+    const { task, keys, ending } = request;
+    for (const [i, key] of keys.entries()) if (seen[i] === -1) fail(`${key} has no TTL`);
     const record = seen.at(-2) as readonly (string | null)[];
-    if (asked.finishes) {
+    if (ending) {
+      const { run } = ending;
       // A stopped script has no reply, but may have recorded its success.
       const [state, fence, round, result] = record;
-      const stands = state === "succeeded" && `${fence}.${round}` === run && argument(3) === "succeeded";
+      const stands = state === "succeeded" && `${fence}.${round}` === run && ending.state === "succeeded";
       const known = successes.get(task);
       if (stands && known && known.run !== run && strict)
         fail(`${task} succeeded twice: ${known.run} and ${run}`);
@@ -53,10 +51,11 @@ export function createJudge(
       else if (/^succeeded/.test(String(seen.at(-1))))
         fail(`${task} is listed as succeeded before it has succeeded (${run})`);
       // A withdrawn attempt does not delay others.
-      if (argument(3) === "withdrawn" && latest?.run === run) latest = undefined;
+      if (ending.state === "withdrawn" && latest?.run === run) latest = undefined;
       return;
     }
-    if (!Array.isArray(reply) || reply[0] !== "began" || began.has(`${task} ${run}`)) return;
+    const run = `${record[1]}.${record[2]}`;
+    if (!hasBegun(reply) || began.has(`${task} ${run}`)) return;
     began.add(`${task} ${run}`);
     // This may be the answer to a repeated request.
     const at = Number(record[4]);
@@ -65,7 +64,7 @@ export function createJudge(
     if (latest && latest.task !== task && apartMs < lockAtLeastForMs && strict)
       fail(`${task} began ${apartMs} ms after ${latest.task}, which holds for ${lockAtLeastForMs} ms`);
     latest = { task, run, at };
-  }, lookedAt);
+  }, inspections);
 
   return {
     violations,
@@ -104,39 +103,4 @@ export function createJudge(
     },
     fail,
   };
-}
-
-/** A command that starts or finishes an attempt; `undefined` for any other. */
-function askedOf(args: readonly string[]) {
-  const [, , count, key = ""] = args;
-  if (!/\}:(at:|task$)/.test(key)) return undefined;
-  const given = args.length - 3 - Number(count);
-  if (given !== BEGIN_ARGUMENTS && given !== FINISH_ARGUMENTS) return undefined;
-  const argument = (n: number) => args[2 + Number(count) + n] ?? "";
-  const run = `${argument(1)}.${argument(2)}`;
-  return { task: taskOf(key), run, argument, finishes: given === FINISH_ARGUMENTS };
-}
-
-function keysOf(args: readonly string[]): readonly string[] {
-  return args.slice(3, 3 + Number(args[2]));
-}
-
-/** The TTL of each key, the task's record, and the run's entry in the history. */
-function lookedAt(args: readonly string[]): readonly (readonly string[])[] {
-  const asked = askedOf(args);
-  if (!asked) return [];
-  const keys = keysOf(args);
-  const [task = "", , , runs = task] = keys;
-  return [
-    ...keys.map((key) => ["PTTL", key]),
-    ["HMGET", task, "state", "fence", "round", "result", "started"],
-    ["HGET", runs, asked.run],
-  ];
-}
-
-/** Identifies the keys of a task. */
-function taskOf(key: string): string {
-  return key.replace(/^.*\}:(at:)?/, "") === "task"
-    ? key.replace(/^.*\{once:(.*)\}.*$/, "$1")
-    : key.replace(/^.*:at:/, "");
 }

@@ -11,6 +11,7 @@ import { limited } from "../clients.ts";
 import type { Code } from "../holdfast.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
 import { createJudge, type Judge } from "./judge.ts";
+import { TASK_KEY } from "./requests.ts";
 import { drawScene, type Scene, type SceneKind, SKEW_MS } from "./scene.ts";
 
 /** Faults after which no lock in this database can be exclusive: see docs/guarantees.md. */
@@ -20,11 +21,10 @@ const EPOCH_MS = Date.UTC(2026, 0, 1);
 const NAMESPACE = "sim";
 const JOB = "job";
 const KEEP_MS = 40 * 3_600_000;
-const TASK_KEY = /\}:(at:|task$)/;
 /** About as many calls as a script of jobs makes. */
-const MOST_CALLS = 15;
+const MAX_CALLS = 15;
 const CLIENTS = 4;
-const MOST_EVENTS = 400_000;
+const MAX_EVENTS = 400_000;
 /** Limits for the end of a run, after the faults, in simulated time. */
 const SETTLE_MS = 3_600_000;
 const SWEEP_MS = 24 * 3_600_000;
@@ -57,10 +57,10 @@ export async function runCronSeed(
   // Jobs fear stopped scripts most, so they meet more of them than others do.
   const stops = createRandom(seed, "stopped scripts");
   for (let left = faults.includes("stop-script") ? stops.pick([0, 30, 150]) : 0; left > 0; left--) {
-    const calls = stops.whole(0, MOST_CALLS);
+    const calls = stops.whole(0, MAX_CALLS);
     time.at(
       stops.between(0, faultsMs),
-      () => void server.stopNext(calls, ([, , , key = ""]) => TASK_KEY.test(key)),
+      () => void server.stopNext(calls, (command) => command.slice(3).some((word) => TASK_KEY.test(word))),
     );
   }
   const alone = kind === "cron" && scene.overlap !== "allow";
@@ -73,7 +73,10 @@ export async function runCronSeed(
     const { url, clock, fetch } = client;
     const store = sdk.restStore({ url, token: "token", fetch, clock, timeoutMs: 1000 });
     const given = { store, clock, namespace: NAMESPACE, host: name };
-    return { client, cron: sdk.createCron(given), once: sdk.createOnce(given) };
+    // With locks that it is given, `once` sends separate requests, as over the lock service.
+    const isSeparate = scene.separateClients.includes(name);
+    const locks = isSeparate && { locks: sdk.createLocks({ store, clock, namespace: NAMESPACE }) };
+    return { client, cron: sdk.createCron(given), once: sdk.createOnce({ ...given, ...locks }) };
   };
 
   /** @returns whether the task needs no further delivery. */
@@ -113,9 +116,9 @@ export async function runCronSeed(
 
   async function callOnce({ once }: Member, at: number, work: Work) {
     const key = `key-${at}`;
-    const { ttlMs, lockAtMostForMs } = scene;
+    const { ttlMs, lockAtMostForMs, shareFailure } = scene;
     const terms = { ttlMs, lockAtMostForMs, graceMs: graceMs(scene), keepForMs: KEEP_MS, waitMs: 5000 };
-    const told = await once(key, (run) => work(key, run), terms);
+    const told = await once(key, (run) => work(key, run), { ...terms, shareFailure });
     if (told.outcome === "remembered" || told.recorded) judge.told(key, told.result);
     return { outcome: told.outcome, over: true };
   }
@@ -131,7 +134,7 @@ export async function runCronSeed(
     }
   }
 
-  const { until, troubles } = limited(time, MOST_EVENTS);
+  const { until, troubles } = limited(time, MAX_EVENTS);
   await until(faultsMs - time.nowMs);
   simulation.heal();
   // Deliveries to dead machines never end.

@@ -33,5 +33,7 @@ export function drawScene(random: Random, kind: SceneKind) {
     hangs: random.pick([0, 0, 0.02]),
     deaf: random.pick([0, 0.3]),
     backoff: random.chance(0.3),
+    shareFailure: random.chance(0.3),
+    separateClients: random.pick<readonly string[]>([[], [], ["m0", "m1"]]),
   };
 }

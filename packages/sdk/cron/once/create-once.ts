@@ -1,3 +1,5 @@
+import { carriesWork } from "../../core/client/work.ts";
+import { isCommandStore } from "../../core/commands/connection.ts";
 import { invalid } from "../../core/errors.ts";
 import {
   backendContext,
@@ -7,8 +9,10 @@ import {
   type CronOptions,
   storeContext,
 } from "../context.ts";
+import { onceCommands } from "../store/once-commands.ts";
 import { callOnce } from "./call.ts";
-import { checkKey, type OnceCall, parseOnce } from "./options.ts";
+import { startWithLock } from "./carried-requests.ts";
+import { checkKey, type OnceCall, type OncePlan, parseOnce } from "./options.ts";
 import { SEPARATE_REQUESTS_PER_TRY, startSeparately } from "./separate-requests.ts";
 import { createWaits } from "./wait.ts";
 
@@ -48,12 +52,13 @@ export function createOnceOver(backend: CronBackend, options: CronClientOptions 
 
 function onceOver(context: Context): Once {
   const { clock, commands } = context;
-  const createWait = createWaits(clock, commands.subscribe, SEPARATE_REQUESTS_PER_TRY);
+  const { createTryStart, requestsPerTry } = chooseRequests(context);
+  const createWait = createWaits(clock, commands.subscribe, requestsPerTry);
 
   const once: OnceCall = async (key, fn, options = {}) => {
     if (typeof fn !== "function") throw invalid("once needs a function: once(key, fn).");
     const plan = parseOnce(key, options);
-    return callOnce(context, plan, startSeparately(context, plan), createWait(plan), fn);
+    return callOnce(context, plan, createTryStart(plan), createWait(plan), fn);
   };
 
   async function forget(key: string): Promise<boolean> {
@@ -63,4 +68,15 @@ function onceOver(context: Context): Once {
   }
 
   return Object.assign(once, { forget });
+}
+
+function chooseRequests(context: Context) {
+  const { database } = context;
+  if (!database || isCommandStore(database.store) || !carriesWork(database.locks)) {
+    const createTryStart = (plan: OncePlan) => startSeparately(context, plan);
+    return { createTryStart, requestsPerTry: SEPARATE_REQUESTS_PER_TRY };
+  }
+  const commands = onceCommands(database.store, database.namespace, database.emit);
+  const createTryStart = (plan: OncePlan) => startWithLock(context, database.locks, commands, plan);
+  return { createTryStart, requestsPerTry: 1 };
 }

@@ -8,7 +8,13 @@
 --
 -- One step, so that an attempt cannot overwrite a later one.
 --@acknowledged recorded
---@include values, ttl, hash, task, job, runs
+local Clock = require('locks.clock')
+local Job = require('jobs.job')
+local Once = require('jobs.once')
+local Runs = require('jobs.runs')
+local Task = require('jobs.task')
+local Ttl = require('jobs.ttl')
+
 local args = {
   fence = tonumber(ARGV[1]),
   round = tonumber(ARGV[2]),
@@ -25,95 +31,66 @@ local args = {
   channel = ARGV[11],
 }
 
-local now = server_time()
-local task = read_task(KEYS[1])
-if not task then
-  return { 'newer', now }
-end
--- False if the attempt's `begin` has not arrived, or its record was lost.
-local has_begun = is_same_attempt(args, task)
-if is_later_attempt(task, args) or (task.state == 'succeeded' and not has_begun) then
-  return { 'stale', now }
-end
+local now = Clock.now()
+local task = Task.read(KEYS[1])
+if not task then return { 'newer', now } end
+local verdict = Task.judge_ending(task, args)
+if verdict == 'stale' then return { 'stale', now } end
 -- If the job's record has a later format, it is nil and left alone. The task's record can still be written.
-local job = read_job(KEYS[2], KEYS[3], KEYS[4])
+local job = Job.read(KEYS[2], KEYS[3], KEYS[4])
 
 -- Keeps this attempt's token and round, so that a delayed `begin` is refused as stale.
 local function record_withdrawal(state, attempts)
-  ensure_ttl(task.key, BLANK_HASH, running_ttl_ms(args.keep_ms, args.lock_at_most_ms))
-  write_task(task, { state = state, attempts = attempts, fence = args.fence, round = args.round })
+  Ttl.ensure(task.key, Ttl.HASH, Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms))
+  Task.write(task, { state = state, attempts = attempts, fence = args.fence, round = args.round })
 end
 
 local function withdraw_begun_attempt()
-  local earlier_attempts = task.attempts - 1
+  local state, earlier_attempts = Task.without_latest_attempt(task)
   if job then
-    drop_runs(job, { run_id(args) })
+    Runs.drop(job, { Runs.id(args) })
     -- If an earlier attempt has run, lockAtLeastForMs still counts.
-    if earlier_attempts == 0 and job.fence == args.fence then
-      end_job_reservation(job)
-    end
+    if earlier_attempts == 0 and job.fence == args.fence then Job.end_reservation(job) end
   end
-  record_withdrawal(earlier_attempts > 0 and 'failed' or 'idle', earlier_attempts)
+  record_withdrawal(state, earlier_attempts)
 end
 
 local function withdraw_missing_attempt()
   if task.state == 'running' then
     -- The earlier attempt has lost its lease. `begin` would have marked it as abandoned.
-    end_run(job, run_id(task), { state = 'abandoned', ended_at = now })
+    Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = now })
     record_withdrawal('abandoned', task.attempts)
   else
     record_withdrawal(task.state or 'idle', task.attempts)
   end
 end
 
-local function record_in_task()
-  set_task_ttl(task, args.keep_ms)
-  write_task(task, {
-    state = args.state,
-    attempts = math.max(task.attempts, 1),
-    fence = args.fence,
-    round = args.round,
-    ended_at = now,
-    result = args.result,
-    result_types = args.result_types,
-    result_stored = args.result_stored,
-    error = args.error,
-  })
-end
-
 local function record_in_job(ended_at)
   if args.state == 'succeeded' then
-    record_job_success(job, ended_at, args.keep_ms)
+    Job.record_success(job, ended_at, args.keep_ms)
   else
-    record_job_failure(job, ended_at, args.error, args.keep_ms)
+    Job.record_failure(job, ended_at, args.error, args.keep_ms)
   end
-  end_run(job, run_id(args), { state = args.state, ended_at = ended_at, details = args.details })
+  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = ended_at, details = args.details })
 end
 
--- The user may have no right to the channel. Waiters then find the result by polling.
-local function notify_waiters()
-  if args.channel ~= '' then
-    redis.pcall('PUBLISH', args.channel, 'ask')
+if verdict == 'ignored' then return { 'recorded', now } end
+if args.state == 'withdrawn' then
+  if Task.is_same_attempt(args, task) then
+    withdraw_begun_attempt()
+  else
+    withdraw_missing_attempt()
   end
-end
-
-if has_begun and task.state == args.state then
-  -- A repeated request. Its first execution may have been stopped before it updated the job.
-  record_in_job(task.ended_at)
-  notify_waiters()
-  return { 'recorded', task.ended_at }
-end
--- The attempt has ended in another way. Only a success counts even then.
-if has_begun and task.state ~= 'running' and args.state ~= 'succeeded' then
   return { 'recorded', now }
 end
-if args.state ~= 'withdrawn' then
-  record_in_task()
-  record_in_job(now)
-  notify_waiters()
-elseif has_begun then
-  withdraw_begun_attempt()
+if verdict == 'new' then
+  args.attempts = math.max(task.attempts, 1)
+  args.ended_at = now
+  Task.record_ending(task, args)
 else
-  withdraw_missing_attempt()
+  -- The first execution may have been stopped before the rest.
+  args.ended_at = task.ended_at
 end
-return { 'recorded', now }
+record_in_job(args.ended_at)
+if args.channel ~= '' then Once.notify_waiters(args.channel) end
+return { 'recorded', args.ended_at }

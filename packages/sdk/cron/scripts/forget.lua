@@ -6,18 +6,16 @@
 --
 -- One step, since an attempt could start between two.
 --@acknowledged forgotten
---@include values, ttl, hash, task
-local now = server_time()
-local task = read_task(KEYS[1])
-if not task then
-  return { 'newer', now }
-end
-if task.state == 'running' and now < task.deadline then
-  return { 'running', now }
-end
+local Clock = require('locks.clock')
+local Task = require('jobs.task')
+
+local now = Clock.now()
+local task = Task.read(KEYS[1])
+if not task then return { 'newer', now } end
+if task.state == 'running' and now < task.deadline then return { 'running', now } end
 if task.state and task.state ~= 'idle' then
   -- The record stays, with a later round, so that delayed requests of the forgotten attempt are stale.
-  write_task(task, {
+  Task.write(task, {
     state = 'idle',
     attempts = 0,
     round = task.round + 1,

@@ -9,14 +9,15 @@
 --       | {"newer"}: the job's record has a later version's format
 --
 -- One step, since a run could be dropped between two.
---@include values, ttl, hash, job, runs
+local Clock = require('locks.clock')
+local Job = require('jobs.job')
+local Runs = require('jobs.runs')
+
 local run_count = tonumber(ARGV[1])
 local KEYS_PER_JOB = 3
 
 local function describe_job(job)
-  if not job then
-    return { 'newer' }
-  end
+  if not job then return { 'newer' } end
   local row = {
     job.schedule or '',
     job.time_zone or '',
@@ -27,7 +28,7 @@ local function describe_job(job)
     job.error or '',
     job.missed_after_ms,
   }
-  local ids, lines = read_latest_runs(job, run_count)
+  local ids, lines = Runs.read_latest(job, run_count)
   for i = #ids, 1, -1 do
     table.insert(row, ids[i])
     table.insert(row, lines[i] or '')
@@ -35,8 +36,8 @@ local function describe_job(job)
   return row
 end
 
-local reply = { server_time() }
+local reply = { Clock.now() }
 for i = 1, #KEYS, KEYS_PER_JOB do
-  table.insert(reply, describe_job(read_job(KEYS[i], KEYS[i + 1], KEYS[i + 2])))
+  table.insert(reply, describe_job(Job.read(KEYS[i], KEYS[i + 1], KEYS[i + 2])))
 end
 return reply

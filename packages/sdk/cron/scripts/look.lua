@@ -9,33 +9,32 @@
 --       | {"newer"}: the record has a later version's format
 --
 -- One step, so that all records are of the same moment.
---@include values, ttl, hash, task
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+local Task = require('jobs.task')
+
 local with_results = ARGV[1] == '1'
 
 local function describe_task(task)
-  if not task then
-    return { 'newer' }
-  end
-  if not task.state then
-    return {}
-  end
+  if not task then return { 'newer' } end
+  if not task.state then return {} end
   return {
     task.state,
     task.attempts,
     task.started_at or '',
     task.ended_at or '',
     task.deadline or '',
-    whole(task.result_stored or 0),
+    Form.digits(task.result_stored or 0),
     task.error or '',
     with_results and task.result or '',
-    whole(task.fence),
+    Form.digits(task.fence),
     task.round,
     task.lock or '',
   }
 end
 
-local reply = { server_time() }
+local reply = { Clock.now() }
 for _, key in ipairs(KEYS) do
-  table.insert(reply, describe_task(read_task(key)))
+  table.insert(reply, describe_task(Task.read(key)))
 end
 return reply

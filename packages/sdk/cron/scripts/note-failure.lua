@@ -1,6 +1,7 @@
 -- Notes that a run of a job has failed, so that the lock service finds failures without reading every job.
 --
--- KEYS  1 the latest failures: a line for each, newest first. It is a string, so one MGET reads those of many namespaces.
+-- KEYS  1 the latest failures: a line for each, newest first. It is a string, so one MGET reads those of
+--       many namespaces.
 -- ARGV  1 the line, which identifies the run  2 TTL in ms  3 the number of bytes to keep
 -- reply 1
 --
@@ -9,9 +10,7 @@ local failures_key = KEYS[1]
 local line, ttl_ms, max_bytes = ARGV[1] .. '\n', ARGV[2], tonumber(ARGV[3])
 
 local earlier = redis.call('GET', failures_key) or ''
-if string.find(earlier, line, 1, true) then
-  return 1
-end
+if string.find(earlier, line, 1, true) then return 1 end
 
 local whole_lines = string.match(string.sub(earlier, 1, max_bytes), '^.*\n') or ''
 redis.call('SET', failures_key, line .. whole_lines, 'PX', ttl_ms)

@@ -3,17 +3,18 @@
 -- KEYS  see update-list.lua
 -- ARGV  1 the prefix of the names  2 offset  3 count, -1 for all
 -- reply {cursor of the scan for unlisted jobs ("0": complete, "": not started), name, ...}
---@include listing
+local Listing = require('jobs.listing')
+
 local names_key, scan_key = KEYS[1], KEYS[2]
 local prefix, offset, count = ARGV[1], ARGV[2], ARGV[3]
 
 -- No UTF-8 text contains the byte 255, so this range has exactly the members with the prefix.
-local from = '[' .. encode_job_name(prefix)
-local to = '(' .. encode_job_name(prefix) .. '\255'
+local from = '[' .. Listing.encode(prefix)
+local to = '(' .. Listing.encode(prefix) .. '\255'
 local members = redis.call('ZRANGE', names_key, from, to, 'BYLEX', 'LIMIT', offset, count)
 
 local reply = { redis.call('GET', scan_key) or '' }
 for _, member in ipairs(members) do
-  table.insert(reply, decode_job_name(member))
+  table.insert(reply, Listing.decode(member))
 end
 return reply

@@ -7,27 +7,23 @@
 --
 -- One step, since an attempt could start between two. Token and round stay, so that delayed requests are
 -- still refused.
---@include values, ttl, hash, task, job, runs
+local Clock = require('locks.clock')
+local Job = require('jobs.job')
+local Runs = require('jobs.runs')
+local Task = require('jobs.task')
+
 local force = ARGV[1] == '1'
 local abandoned_id = ARGV[2]
 
-local now = server_time()
-local task = read_task(KEYS[1])
-if not task then
-  return { 'newer', now }
-end
-if not task.state then
-  return { 'unknown', now }
-end
-if task.state == 'succeeded' and not force then
-  return { 'succeeded', now }
-end
+local now = Clock.now()
+local task = Task.read(KEYS[1])
+if not task then return { 'newer', now } end
+if not task.state then return { 'unknown', now } end
+if task.state == 'succeeded' and not force then return { 'succeeded', now } end
 if task.state == 'running' then
-  if now < task.deadline and run_id(task) ~= abandoned_id then
-    return { 'running', now }
-  end
-  local job = read_job(KEYS[2], KEYS[3], KEYS[4])
-  end_run(job, run_id(task), { state = 'abandoned', ended_at = now })
+  if now < task.deadline and Runs.id(task) ~= abandoned_id then return { 'running', now } end
+  local job = Job.read(KEYS[2], KEYS[3], KEYS[4])
+  Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = now })
 end
-write_task(task, { state = 'idle', attempts = 0, result = '', result_types = '' })
+Task.write(task, { state = 'idle', attempts = 0, result = '', result_types = '' })
 return { 'reopened', now }

@@ -6,7 +6,10 @@
 -- reply for "add" of a new name to a long list: some other names, for the caller to check; otherwise none
 --
 -- One step, so that the list always has a TTL.
---@include values, ttl, listing
+local Form = require('locks.form')
+local Listing = require('jobs.listing')
+local Ttl = require('jobs.ttl')
+
 local names_key, scan_key = KEYS[1], KEYS[2]
 local action, ttl_ms = ARGV[1], tonumber(ARGV[2])
 local words = { unpack(ARGV, 3) }
@@ -18,24 +21,22 @@ local function add_names(names)
   local scored_members = {}
   for _, name in ipairs(names) do
     table.insert(scored_members, '0')
-    table.insert(scored_members, encode_job_name(name))
+    table.insert(scored_members, Listing.encode(name))
   end
-  ensure_ttl(names_key, BLANK_SET, ttl_ms)
+  Ttl.ensure(names_key, Ttl.SET, ttl_ms)
   return redis.call('ZADD', names_key, unpack(scored_members))
 end
 
--- The keys of a job expire, but its name in the list cannot. Each new name pays for a check of several others, so the
--- list stays in proportion to the jobs that exist, even if nobody reads it.
+-- The keys of a job expire, but its name in the list cannot. Each new name pays for a check of several
+-- others, so the list stays in proportion to the jobs that exist, even if nobody reads it.
 local function pick_names_to_check(new_name)
   local count = redis.call('ZCARD', names_key)
-  if count <= SHORT_LIST then
-    return {}
-  end
+  if count <= SHORT_LIST then return {} end
   -- The first member is the placeholder.
   local first = 1 + tonumber(string.sub(redis.sha1hex(new_name), 1, 6), 16) % (count - 1)
   local names = {}
   for _, member in ipairs(redis.call('ZRANGE', names_key, first, first + NAMES_TO_CHECK - 1)) do
-    table.insert(names, decode_job_name(member))
+    table.insert(names, Listing.decode(member))
   end
   return names
 end
@@ -43,18 +44,16 @@ end
 local function drop_names(names)
   local members = {}
   for _, name in ipairs(names) do
-    table.insert(members, encode_job_name(name))
+    table.insert(members, Listing.encode(name))
   end
   redis.call('ZREM', names_key, unpack(members))
 end
 
 if action == 'add' then
-  if add_names(words) > 0 then
-    return pick_names_to_check(words[1])
-  end
+  if add_names(words) > 0 then return pick_names_to_check(words[1]) end
 elseif action == 'drop' then
   drop_names(words)
 else
-  redis.call('SET', scan_key, words[1], 'PX', whole(ttl_ms))
+  redis.call('SET', scan_key, words[1], 'PX', Form.digits(ttl_ms))
 end
 return {}

@@ -11,14 +11,27 @@ export const JOBS: Mistakes = {
       seed: 2,
     },
   },
-  "../cron/scripts/task.lua": {
+  "../cron/scripts/lib/task.lua": {
     "lifetime-last": {
       what: "A new record gets its TTL in a second step.",
-      find: "    create_key(task.key, BLANK_HASH, ttl_ms)",
+      find: "if not exists then Ttl.create(task.key, Ttl.HASH, ttl_ms) end",
       replace:
-        "    redis.call('HSET', task.key, '-', '')\n    redis.call('PEXPIRE', task.key, whole(ttl_ms))",
+        "if not exists then\n    redis.call('HSET', task.key, '-', '')\n    redis.call('PEXPIRE', task.key, ttl_ms)\n  end",
+      primitive: "cron",
+    },
+    "result-lost": {
+      what: "The result is not stored.",
+      find: "    result = ending.result,",
+      replace: "    result = '',",
       primitive: "once",
-      seed: 11,
+      seed: 1,
+    },
+    "result-after-state": {
+      what: "A success is written in two steps, and the script may be stopped between them.",
+      find: "  Task.set_ttl(task, ending.keep_ms)\n",
+      replace:
+        "  Task.set_ttl(task, ending.keep_ms)\n  Task.write(task, { state = ending.state, fence = ending.fence, round = ending.round, ended_at = 1, result = '', result_stored = 1 })\n",
+      primitive: "once",
     },
   },
   "../cron/scripts/begin.lua": {
@@ -26,7 +39,7 @@ export const JOBS: Mistakes = {
       what: "A task that has succeeded begins again.",
       find: "if task.state == 'succeeded' then",
       replace: "if task.state == 'succeeded' and args.fence == 0 then",
-      primitive: "once",
+      primitive: "cron",
       seed: 1,
     },
     "too-soon-for-nobody": {
@@ -36,44 +49,46 @@ export const JOBS: Mistakes = {
       primitive: "cron",
       seed: 2,
     },
+  },
+  "../cron/scripts/lib/start.lua": {
     "hold-shortened": {
       what: "The period of lockAtLeastForMs starts at 0 instead of at the attempt.",
       find: "{ reserved_until = reserved_until,",
-      replace: "{ reserved_until = now,",
+      replace: "{ reserved_until = Clock.now(),",
       primitive: "cron",
       seed: 2,
     },
     "hold-last": {
       what: "Other occurrences are blocked only after the attempt has started.",
-      find: "  reserve_job()\n  set_task_ttl(task, ttl_ms)\n  write_task(task, attempt)\n",
-      replace: "  set_task_ttl(task, ttl_ms)\n  write_task(task, attempt)\n  reserve_job()\n",
+      find: "    reserve_job(args, job)\n  end",
+      replace:
+        "    Task.set_ttl(task, task_ttl_ms(args))\n    Task.write(task, attempt)\n    reserve_job(args, job)\n  end",
       primitive: "cron",
-      seed: 115,
     },
   },
   "../cron/scripts/finish.lua": {
-    "result-lost": {
-      what: "The result is not stored.",
-      find: "    result = args.result,",
-      replace: "    result = '',",
+    "history-first": {
+      what: "A success is written to the history before the task's record.",
+      find: "  Task.record_ending(task, args)\n",
+      replace: "  Runs.record_end(job, Runs.id(args), args)\n  Task.record_ending(task, args)\n",
+      primitive: "cron",
+    },
+  },
+  "../cron/scripts/acquire-and-begin.lua": {
+    "result-ignored": {
+      what: "A key of once that has succeeded begins again.",
+      find: "  if task.state == 'succeeded' then",
+      replace: "  if task.state == 'succeeded' and Clock.now() % 2 == 0 then",
       primitive: "once",
       seed: 1,
     },
-    "result-after-state": {
-      what: "A success is written in two steps, and the script may be stopped between them.",
-      find: "  set_task_ttl(task, args.keep_ms)\n",
-      replace:
-        "  set_task_ttl(task, args.keep_ms)\n  write_task(task, { state = args.state, fence = args.fence, round = args.round, ended_at = now, result_stored = 1 })\n",
+  },
+  "../cron/scripts/finish-and-release.lua": {
+    "lost-lease-records": {
+      what: "An attempt of once whose lease was lost overwrites a later one.",
+      find: "if lock and is_held(lock) then",
+      replace: "if lock then",
       primitive: "once",
-      seed: 6,
-    },
-    "history-first": {
-      what: "A success is written to the history before the task's record.",
-      find: "  record_in_task()\n  record_in_job(now)\n",
-      replace:
-        "  end_run(job, run_id(args), { state = args.state, ended_at = now, details = args.details })\n  record_in_task()\n  record_in_job(now)\n",
-      primitive: "cron",
-      seed: 11,
     },
   },
   "../cron/store/job-histories.ts": {

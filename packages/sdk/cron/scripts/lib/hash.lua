@@ -2,61 +2,64 @@
 --
 -- A record has a `format`; 1 if it is missing. Later versions may add fields, which this version keeps. If
 -- they change the meaning of a field or key, they increase the format, and this version leaves it alone.
+local Form = require('locks.form')
+
+local Hash = {}
+
 local HASH_FORMAT = 1
 
 -- `name` is the field's name in the scripts, `stored_as` its name in the hash.
-local function text_field(name, stored_as)
+function Hash.text(name, stored_as)
   return { name = name, stored_as = stored_as }
 end
 
-local function number_field(name, stored_as, default)
+function Hash.number(name, stored_as, default)
   return { name = name, stored_as = stored_as, is_number = true, default = default }
 end
 
 local function decode_field(field, text)
-  if not text then
-    return field.default
-  end
-  if field.is_number then
-    return tonumber(text)
-  end
+  if not text then return field.default end
+  if field.is_number then return tonumber(text) end
   return text
 end
 
 local function encode_field(field, value)
-  if field.is_number then
-    return whole(value)
-  end
+  if field.is_number then return Form.digits(value) end
   return value
 end
 
+local function decode(fields, texts)
+  local record = {}
+  for i, field in ipairs(fields) do
+    record[field.name] = decode_field(field, texts[i])
+  end
+  return record
+end
+
+-- Returns the record of a key that has none of the fields.
+function Hash.blank(fields)
+  return decode(fields, {})
+end
+
 -- Returns the record, or nil if a later version wrote it. A missing key gives a record of defaults.
-local function read_hash(key, fields)
+function Hash.read(key, fields)
   local names = {}
   for i, field in ipairs(fields) do
     names[i] = field.stored_as
   end
   local values = redis.pcall('HMGET', key, 'format', unpack(names))
   if values.err then
-    if string.find(values.err, 'WRONGTYPE', 1, true) then
-      return nil
-    end
+    if string.find(values.err, 'WRONGTYPE', 1, true) then return nil end
     -- Raise the error as the server does.
     values = redis.call('HMGET', key, 'format', unpack(names))
   end
   local format = values[1]
-  if format and tonumber(format) ~= HASH_FORMAT then
-    return nil
-  end
-  local record = {}
-  for i, field in ipairs(fields) do
-    record[field.name] = decode_field(field, values[i + 1])
-  end
-  return record
+  if format and tonumber(format) ~= HASH_FORMAT then return nil end
+  return decode(fields, { unpack(values, 2) })
 end
 
 -- Writes the fields that `changes` has, with one command. The others stay.
-local function write_hash(key, fields, changes)
+function Hash.write(key, fields, changes)
   local words = {}
   for _, field in ipairs(fields) do
     local value = changes[field.name]
@@ -65,17 +68,15 @@ local function write_hash(key, fields, changes)
       table.insert(words, encode_field(field, value))
     end
   end
-  if #words > 0 then
-    redis.call('HSET', key, unpack(words))
-  end
+  if #words > 0 then redis.call('HSET', key, unpack(words)) end
 end
 
-local function delete_fields(key, fields, is_deleted)
+function Hash.delete(key, fields, is_deleted)
   local names = {}
   for _, field in ipairs(fields) do
-    if is_deleted[field.name] then
-      table.insert(names, field.stored_as)
-    end
+    if is_deleted[field.name] then table.insert(names, field.stored_as) end
   end
   redis.call('HDEL', key, unpack(names))
 end
+
+return Hash

@@ -3,6 +3,10 @@
 --
 -- The state of a skipped delivery is "skipped:<reason>". `ended_at` is 0 while the run lasts, `scheduled_at`
 -- is "-" if the occurrence is not a time, and `details` is a JSON object that starts with the occurrence.
+local Form = require('locks.form')
+local Ttl = require('jobs.ttl')
+
+local Runs = {}
 
 local MAX_RUNS = 200
 -- Limits the work of one script if the history is too long.
@@ -11,11 +15,11 @@ local MAX_RUNS_DROPPED = 100
 local function encode_run(run)
   local words = {
     run.state,
-    whole(run.attempt),
-    whole(run.fence),
-    whole(run.started_at),
-    whole(run.ended_at or 0),
-    run.scheduled_at and whole(run.scheduled_at) or '-',
+    Form.digits(run.attempt),
+    Form.digits(run.fence),
+    Form.digits(run.started_at),
+    Form.digits(run.ended_at or 0),
+    run.scheduled_at and Form.digits(run.scheduled_at) or '-',
     run.details,
   }
   return table.concat(words, ' ')
@@ -25,9 +29,7 @@ end
 local function decode_run(line)
   local state, attempt, fence, started_at, ended_at, scheduled_at, details =
     string.match(line or '', '^(%S+) (%d+) (%d+) (%d+) (%d+) (%S+) (.*)$')
-  if not state then
-    return nil
-  end
+  if not state then return nil end
   return {
     state = state,
     attempt = tonumber(attempt),
@@ -50,11 +52,11 @@ local function occurrence_in(details)
 end
 
 -- A skipped delivery has the id of its call instead.
-local function run_id(attempt)
-  return whole(attempt.fence) .. '.' .. whole(attempt.round)
+function Runs.id(attempt)
+  return Form.digits(attempt.fence) .. '.' .. Form.digits(attempt.round)
 end
 
-local function drop_runs(job, ids)
+function Runs.drop(job, ids)
   redis.call('HDEL', job.runs_key, unpack(ids))
   redis.call('ZREM', job.order_key, unpack(ids))
 end
@@ -64,48 +66,36 @@ local function drop_oldest_runs(job, count)
   local dropped = {}
   -- One more than needed, in case that run is among them.
   for _, id in ipairs(redis.call('ZRANGE', job.order_key, 0, count)) do
-    if id ~= job.latest_run and #dropped < count then
-      table.insert(dropped, id)
-    end
+    if id ~= job.latest_run and #dropped < count then table.insert(dropped, id) end
   end
-  drop_runs(job, dropped)
+  Runs.drop(job, dropped)
 end
 
 -- Adds a run unless it is there, and drops the oldest ones. The order is written first, because a run that is
 -- missing from the order would never be dropped.
-local function add_run(job, id, run, ttl_ms)
-  if not job then
-    return
-  end
-  ensure_ttl(job.order_key, BLANK_SET, ttl_ms)
-  ensure_ttl(job.runs_key, BLANK_HASH, ttl_ms)
-  redis.call('ZADD', job.order_key, 'NX', whole(run.started_at), id)
+function Runs.add(job, id, run, ttl_ms)
+  if not job then return end
+  Ttl.ensure(job.order_key, Ttl.SET, ttl_ms)
+  Ttl.ensure(job.runs_key, Ttl.HASH, ttl_ms)
+  redis.call('ZADD', job.order_key, 'NX', Form.digits(run.started_at), id)
   redis.call('HSETNX', job.runs_key, id, encode_run(run))
   local excess = math.min(redis.call('ZCARD', job.order_key) - MAX_RUNS, MAX_RUNS_DROPPED)
-  if excess > 0 then
-    drop_oldest_runs(job, excess)
-  end
+  if excess > 0 then drop_oldest_runs(job, excess) end
 end
 
 -- Returns the run if the history has it, but not yet with this state.
-local function find_outdated_run(job, id, state)
-  if not job then
-    return nil
-  end
+function Runs.find_outdated(job, id, state)
+  if not job then return nil end
   local run = decode_run(redis.call('HGET', job.runs_key, id))
-  if run and run.state ~= state then
-    return run
-  end
+  if run and run.state ~= state then return run end
   return nil
 end
 
 -- Records how a run ended, unless that has been done. `ending` has `state` and `ended_at`, and may have new
 -- `details`, or an `error` to add to the old ones.
-local function end_run(job, id, ending)
-  local run = find_outdated_run(job, id, ending.state)
-  if not run then
-    return
-  end
+function Runs.record_end(job, id, ending)
+  local run = Runs.find_outdated(job, id, ending.state)
+  if not run then return end
   run.state = ending.state
   run.ended_at = ending.ended_at
   if ending.details then
@@ -117,24 +107,20 @@ local function end_run(job, id, ending)
 end
 
 -- Returns the ids of the latest runs and their lines, oldest first.
-local function read_latest_runs(job, count)
+function Runs.read_latest(job, count)
   local ids = redis.call('ZRANGE', job.order_key, -count, -1)
-  if #ids == 0 then
-    return {}, {}
-  end
+  if #ids == 0 then return {}, {} end
   return ids, redis.call('HMGET', job.runs_key, unpack(ids))
 end
 
 -- Counts the occurrences that had to give way to another one since the latest start.
-local function count_refused_occurrences(job)
-  local ids, lines = read_latest_runs(job, MAX_RUNS)
+function Runs.count_refused_occurrences(job)
+  local ids, lines = Runs.read_latest(job, MAX_RUNS)
   local counted = {}
   local count = 0
   for i = #ids, 1, -1 do
     local run = decode_run(lines[i])
-    if not run or not string.find(run.state, '^skipped') then
-      break
-    end
+    if not run or not string.find(run.state, '^skipped') then break end
     local occurrence = occurrence_in(run.details) or ids[i]
     local gave_way = run.state == 'skipped:overlap' or run.state == 'skipped:too-soon'
     if gave_way and not counted[occurrence] then
@@ -144,3 +130,5 @@ local function count_refused_occurrences(job)
   end
   return count
 end
+
+return Runs

@@ -1,11 +1,16 @@
 -- The job list is a sorted set of names, all with score 0. With it, the cost of finding jobs does not depend
 -- on the number of their runs. A prefix keeps the names apart from the set's placeholder (ttl.lua).
+
+local Listing = {}
+
 local JOB_NAME_PREFIX = '='
 
-local function encode_job_name(name)
+function Listing.encode(name)
   return JOB_NAME_PREFIX .. name
 end
 
-local function decode_job_name(member)
+function Listing.decode(member)
   return string.sub(member, #JOB_NAME_PREFIX + 1)
 end
+
+return Listing

@@ -1,0 +1,98 @@
+-- Returns what is known of a key of `once`. If that does not answer the call, it tries to take the key's
+-- lock, and starts an attempt with the grant.
+--
+-- KEYS  the five keys of the lock, then the task
+-- ARGV  the five of the locks' acquire.lua, then see `args`
+-- reply {{"skipped"}, answer}, where the answer is
+--         {"succeeded", 1 if the result is stored, result, its types}
+--         | {"failed", error}: the awaited attempt, or a later one
+--         | {"mismatch"}: the key has another fingerprint
+--         | {"newer"}: the record has a later version's format
+--       | {the reply of acquire.lua, {"began", now, attempt, 1 if an earlier attempt was cut off}}
+--       | {the reply of acquire.lua, {"stale"}}: granted, but the record has a later attempt
+--       | {the reply of acquire.lua, {"busy", the holder's attempt, 1 if that is running}}
+--       | a refusal of the lock's name, as from acquire.lua
+--
+-- One step, to save round trips. If it is stopped after the grant, its repetition gets the same lease.
+--@acknowledged beganWithLock
+local Acquire = require('locks.acquire')
+local Clock = require('locks.clock')
+local Lock = require('locks.lock')
+local Notifications = require('locks.notifications')
+local Once = require('jobs.once')
+local Task = require('jobs.task')
+
+local request = Acquire.request(unpack(ARGV, 1, 5))
+local args = {
+  call_id = ARGV[6],
+  lock_at_most_ms = tonumber(ARGV[7]),
+  keep_ms = tonumber(ARGV[8]),
+  fingerprint = ARGV[9],
+  -- The attempt whose failure ends the call; 0 for none.
+  awaited_attempt = tonumber(ARGV[10]),
+}
+
+local ttl_ms = Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
+local task = Task.create_or_read(KEYS[6], ttl_ms)
+if not task then return { { 'skipped' }, { 'newer' } } end
+
+local function has_awaited_attempt_failed()
+  if args.awaited_attempt == 0 then return false end
+  if task.state == 'failed' then return task.attempts >= args.awaited_attempt end
+  -- Another call was quicker, and has begun the next attempt.
+  return task.state == 'running' and task.attempts > args.awaited_attempt and (task.error or '') ~= ''
+end
+
+-- Returns nil if the call needs the lock.
+local function find_answer()
+  -- A repeated request. The call may hold the lock, which only an acquire tells it.
+  if Once.is_running_for(task, args.call_id) then return nil end
+  if Task.has_other_fingerprint(task, args.fingerprint) and not Task.is_free(task) then
+    return { 'mismatch' }
+  end
+  if task.state == 'succeeded' then
+    return { 'succeeded', task.result_stored, task.result, task.result_types or '' }
+  end
+  if has_awaited_attempt_failed() then return { 'failed', task.error or '' } end
+  return nil
+end
+
+local function describe_holder()
+  if task.state == 'running' then return { 'busy', task.attempts, 1 } end
+  return { 'busy', task.attempts + 1, 0 }
+end
+
+local function begin(fence)
+  local start = {
+    fence = fence,
+    round = 1,
+    lock = 'task',
+    lock_at_most_ms = args.lock_at_most_ms,
+    fingerprint = args.fingerprint,
+  }
+  local attempt = Task.next_attempt(task, start)
+  if Once.is_running_for(task, args.call_id) and fence >= task.fence then
+    -- The reply to an earlier request was lost, so the function has not run: it is still the same attempt.
+    attempt.attempts = task.attempts
+    attempt.interrupted = task.interrupted
+  elseif not Task.is_later_attempt(start, task) then
+    return { 'stale' }
+  elseif task.state == 'running' then
+    -- The previous attempt has crashed, and has no error to share.
+    attempt.error = ''
+  end
+  attempt.begun_by = Once.name_start(args.call_id, fence)
+  if not task.is_new then Task.set_ttl(task, ttl_ms) end
+  Task.write(task, attempt)
+  return { 'began', Clock.now(), attempt.attempts, attempt.interrupted }
+end
+
+local answer = find_answer()
+if answer then return { { 'skipped' }, answer } end
+
+local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
+if not lock then return refusal end
+local of_lock = Acquire.run(lock, request)
+local status, fence = of_lock[1], of_lock[2]
+if status ~= 'granted' then return Notifications.mark_if_muted({ of_lock, describe_holder() }) end
+return Notifications.mark_if_muted({ of_lock, begin(fence) })

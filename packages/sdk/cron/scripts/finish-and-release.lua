@@ -1,0 +1,62 @@
+-- Records how an attempt of `once` ended, releases its lease, and notifies the calls that wait.
+--
+-- KEYS  the five keys of the lock, then the task
+-- ARGV  see `lease`, `ending` and `channel`
+-- reply {1 if the lease was released, now or by an earlier execution, else 0; answer}, where the answer is
+--         "recorded"
+--         | "stale": a later attempt has started, or another one has succeeded
+--         | "newer": the record has a later version's format
+--
+-- One step, to save a round trip. The record is written first: the next holder must find it.
+--@acknowledged recordedWithRelease
+local Holders = require('locks.holders')
+local Lock = require('locks.lock')
+local Notifications = require('locks.notifications')
+local Once = require('jobs.once')
+local Release = require('locks.release')
+local Task = require('jobs.task')
+
+local task_key = KEYS[6]
+local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }
+local ending = {
+  fence = lease.fence,
+  round = 1,
+  -- "succeeded", "failed" or "abandoned".
+  state = ARGV[4],
+  attempts = tonumber(ARGV[5]),
+  -- The client's estimate of the server's time, since TIME is billed.
+  ended_at = tonumber(ARGV[6]),
+  result = ARGV[7],
+  result_types = ARGV[8],
+  result_stored = tonumber(ARGV[9]),
+  error = ARGV[10],
+  keep_ms = tonumber(ARGV[11]),
+}
+local channel = ARGV[12]
+
+local function is_held(lock)
+  local holder = Holders.find_own(lock, lease.attempt, lease.owner)
+  return holder ~= nil and holder.fence == lease.fence
+end
+
+-- For a repeated request, or a lease that was lost.
+local function record_unless_stale()
+  local task = Task.read(task_key)
+  if not task then return 'newer' end
+  local verdict = Task.judge_ending(task, ending)
+  if verdict == 'stale' then return 'stale' end
+  if verdict == 'new' then Task.record_ending(task, ending) end
+  return 'recorded'
+end
+
+local lock = Lock.read(Lock.keys(1))
+local answer = 'recorded'
+if lock and is_held(lock) then
+  -- Attempts start only under this lock. So none has started since, and the record need not be read.
+  Task.record_ending({ key = task_key, state = 'running' }, ending)
+else
+  answer = record_unless_stale()
+end
+local is_released = lock and Release.run(lock, lease)
+Once.notify_waiters(channel)
+return Notifications.mark_if_muted({ is_released and 1 or 0, answer })

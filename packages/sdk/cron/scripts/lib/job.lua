@@ -1,0 +1,67 @@
+-- The record of a job: what its occurrences share. A key of `once` has no job. Its scripts pass nil, and the
+-- functions that record something for a job then do nothing.
+local Hash = require('jobs.hash')
+local Ttl = require('jobs.ttl')
+
+local Job = {}
+
+local JOB_FIELDS = {
+  -- A run without a schedule leaves these five as they are.
+  Hash.text('schedule', 'cron'),
+  Hash.text('time_zone', 'zone'),
+  Hash.number('scheduled_since', 'since'),
+  -- 0 if the job has no such setting.
+  Hash.number('missed_after_ms', 'missed_after', 0),
+  -- Until when the schedule counts, unless a run uses it again.
+  Hash.number('scheduled_until', 'kept_until'),
+  -- The latest scheduled time that was started.
+  Hash.number('latest_time', 'latest'),
+  -- lockAtLeastForMs: until `reserved_until`, only the occurrence `reserved_for` may start.
+  Hash.number('reserved_until', 'held', 0),
+  Hash.text('reserved_for', 'holder'),
+  -- The same between the arrivals of deliveries that queue.
+  Hash.number('arrival_until', 'arrival_until', 0),
+  Hash.text('arrival_of', 'arrival_of'),
+  -- The fencing token of the latest run under the job's lock.
+  Hash.number('fence', 'fence', 0),
+  -- The id of the latest run that started. Skipped deliveries do not push it out of the history.
+  Hash.text('latest_run', 'run'),
+  Hash.number('succeeded_at', 'success'),
+  Hash.number('failed_at', 'failure'),
+  Hash.text('error', 'fault'),
+  -- Until when the job need not be added to the job list again (update-list.lua).
+  Hash.number('listed_until', 'listed', 0),
+}
+
+-- Returns the job, or nil if there is no key or a later version wrote it. runs.lua describes the other keys.
+function Job.read(key, order_key, runs_key)
+  if not key then return nil end
+  local job = Hash.read(key, JOB_FIELDS)
+  if job then
+    job.key = key
+    job.order_key = order_key
+    job.runs_key = runs_key
+  end
+  return job
+end
+
+function Job.write(job, changes, ttl_ms)
+  Ttl.ensure(job.key, Ttl.HASH, ttl_ms)
+  Hash.write(job.key, JOB_FIELDS, changes)
+end
+
+function Job.end_reservation(job)
+  Hash.delete(job.key, JOB_FIELDS, { reserved_until = true, reserved_for = true })
+end
+
+-- Call it before the run is updated in the history, because the history shows that both are done.
+function Job.record_success(job, at, ttl_ms)
+  if job and at > (job.succeeded_at or 0) then Job.write(job, { succeeded_at = at }, ttl_ms) end
+end
+
+-- The job keeps the error, so that it is known after the history has dropped the run.
+function Job.record_failure(job, at, error_text, ttl_ms)
+  if job and at > (job.failed_at or 0) then Job.write(job, { failed_at = at, error = error_text }, ttl_ms) end
+end
+
+return Job

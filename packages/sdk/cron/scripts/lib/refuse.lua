@@ -1,0 +1,64 @@
+-- The replies of begin.lua to a call that cannot start. A call that ends with one is added to the history.
+-- `call`: { args, task, job }.
+local Clock = require('locks.clock')
+local Job = require('jobs.job')
+local Runs = require('jobs.runs')
+
+local Refuse = {}
+
+local function record_skip(call, reason)
+  local run = {
+    state = 'skipped:' .. reason,
+    attempt = call.task.attempts,
+    fence = 0,
+    started_at = Clock.now(),
+    ended_at = Clock.now(),
+    scheduled_at = call.args.scheduled_at,
+    details = call.args.details,
+  }
+  Runs.add(call.job, call.args.call_id, run, call.args.keep_ms)
+end
+
+-- Returns when a refused call can start: at `free_at`, after the other occurrences that were refused.
+-- Schedulers deliver again only a few times, so runs that were refused together must not return together.
+local function next_turn(call, free_at)
+  if not call.job then return free_at end
+  local others = math.max(Runs.count_refused_occurrences(call.job) - 1, 0)
+  return free_at + others * call.args.lock_at_most_ms
+end
+
+function Refuse.as_succeeded(call)
+  local task, job = call.task, call.job
+  -- The script that recorded the success may have been stopped before it updated the job.
+  if Runs.find_outdated(job, Runs.id(task), 'succeeded') then
+    Job.record_success(job, task.ended_at, call.args.keep_ms)
+    Runs.record_end(job, Runs.id(task), { state = 'succeeded', ended_at = task.ended_at })
+  end
+  record_skip(call, 'succeeded')
+  local types = task.result_types or ''
+  return { 'succeeded', Clock.now(), task.attempts, task.ended_at, task.result_stored, task.result, types }
+end
+
+function Refuse.as_running(call, deadline)
+  if call.args.final_if_running then record_skip(call, 'running') end
+  return { 'running', Clock.now(), deadline }
+end
+
+function Refuse.as_busy(call)
+  if not call.args.final_if_busy then return { 'busy', Clock.now(), '' } end
+  record_skip(call, 'overlap')
+  return { 'busy', Clock.now(), next_turn(call, Clock.now() + call.args.lock_at_most_ms) }
+end
+
+function Refuse.as_too_soon(call, free_at, is_final)
+  if not is_final then return { 'soon', Clock.now(), free_at } end
+  record_skip(call, 'too-soon')
+  return { 'soon', Clock.now(), next_turn(call, free_at) }
+end
+
+function Refuse.as_exhausted(call)
+  record_skip(call, 'exhausted')
+  return { 'exhausted', Clock.now(), call.task.attempts, call.task.error or '' }
+end
+
+return Refuse

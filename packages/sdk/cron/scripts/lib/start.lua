@@ -1,0 +1,125 @@
+-- The writes of begin.lua that lead to a new attempt. `call`: { args, task, job }.
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+local Job = require('jobs.job')
+local Runs = require('jobs.runs')
+local Task = require('jobs.task')
+local Ttl = require('jobs.ttl')
+
+local Start = {}
+
+-- How long the client need not add the job to the job list again: LISTED_FOR_MS in job-list.ts.
+local LISTED_FOR_MS = 1800000
+
+-- The record of a job with a schedule outlives its history, so that a run after a long pause finds the times
+-- that were missed. 400 days.
+local SCHEDULED_JOB_TTL_MS = 34560000000
+
+local function task_ttl_ms(args)
+  return Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
+end
+
+local function history_ttl_ms(args)
+  return math.max(task_ttl_ms(args), args.job_keep_ms)
+end
+
+-- Returns true only for the first of the new occurrences that arrive within lockAtLeastForMs. The others are
+-- the same tick under another name, and would run after it if they queued.
+function Start.claim_arrival(call)
+  local args, job = call.args, call.job
+  if not job or call.task.state or args.lock_at_least_ms == 0 then return true end
+  if Clock.now() < job.arrival_until then return job.arrival_of == args.occurrence end
+  local claim = { arrival_until = Clock.now() + args.lock_at_least_ms, arrival_of = args.occurrence }
+  Job.write(job, claim, task_ttl_ms(args))
+  return true
+end
+
+-- Records the end of the task's latest attempt where a crash or a stopped script has left that undone.
+function Start.close_previous_attempt(call)
+  local task, job = call.task, call.job
+  if task.state == 'running' then
+    Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = Clock.now() })
+    Task.write(task, { state = 'abandoned', ended_at = Clock.now(), error = '' })
+    task.error = ''
+  elseif task.attempts > 0 then
+    Runs.record_end(job, Runs.id(task), { state = task.state, ended_at = task.ended_at, error = task.error })
+  end
+end
+
+local function has_new_schedule(args, job)
+  return args.schedule ~= '' and (args.schedule ~= job.schedule or args.time_zone ~= job.time_zone)
+end
+
+-- Returns the latest scheduled time that was started before this one, or "".
+local function find_previous_time(args, job)
+  if not job or not job.latest_time or not args.scheduled_at then return '' end
+  -- If the job had another schedule, none of the times since then was due.
+  if has_new_schedule(args, job) or job.latest_time >= args.scheduled_at then return '' end
+  return Form.digits(job.latest_time)
+end
+
+local function reserve_job(args, job)
+  local reserved_until = Clock.now() + args.lock_at_least_ms
+  if args.lock_at_least_ms > 0 and reserved_until > job.reserved_until then
+    Job.write(job, { reserved_until = reserved_until, reserved_for = args.occurrence }, task_ttl_ms(args))
+  end
+end
+
+-- Commits the new attempt, and returns it.
+function Start.write_attempt(call)
+  local args, task, job = call.args, call.task, call.job
+  local attempt = Task.next_attempt(task, args)
+  attempt.previous_time = task.previous_time or find_previous_time(args, job)
+  if job then
+    attempt.error = ''
+    -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
+    -- the other order, another occurrence could start too early.
+    reserve_job(args, job)
+  end
+  Task.set_ttl(task, task_ttl_ms(args))
+  Task.write(task, attempt)
+  return attempt
+end
+
+local function update_job(args, job, attempt, must_be_listed)
+  local now = Clock.now()
+  local changes = { latest_run = Runs.id(attempt) }
+  local ttl_ms = history_ttl_ms(args)
+  if args.schedule ~= '' then
+    changes.schedule = args.schedule
+    changes.time_zone = args.time_zone
+    changes.missed_after_ms = args.missed_after_ms
+    -- Not before the history expires: without its schedule, a job that has stopped would look healthy.
+    changes.scheduled_until = now + ttl_ms + Ttl.SPARE_MS
+    ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
+  end
+  if has_new_schedule(args, job) then changes.scheduled_since = now end
+  if args.lock == 'job' and args.fence > job.fence then changes.fence = args.fence end
+  if must_be_listed then changes.listed_until = now + LISTED_FOR_MS end
+  if args.scheduled_at and args.scheduled_at > (job.latest_time or 0) then
+    changes.latest_time = args.scheduled_at
+  end
+  Job.write(job, changes, ttl_ms)
+end
+
+-- Does the writes that follow the start of an attempt, and returns the reply.
+function Start.report(call, attempt, must_be_listed)
+  local args, job = call.args, call.job
+  local listing = 0
+  if job then
+    update_job(args, job, attempt, must_be_listed)
+    local run = {
+      state = 'running',
+      attempt = attempt.attempts,
+      fence = attempt.fence,
+      started_at = attempt.started_at,
+      scheduled_at = args.scheduled_at,
+      details = args.details,
+    }
+    Runs.add(job, Runs.id(attempt), run, history_ttl_ms(args))
+    if must_be_listed then listing = 1 end
+  end
+  return { 'began', Clock.now(), attempt.attempts, attempt.previous_time or '', listing, attempt.interrupted }
+end
+
+return Start

@@ -1,0 +1,167 @@
+-- The record of a task: an occurrence of a job, or a key of `once`.
+--
+-- A script can be stopped after any command, and its writes stay. So a single `Task.write` commits a change.
+-- Writes before it have no effect on their own. Writes after it are repeated by the same request or a later
+-- one.
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+local Hash = require('jobs.hash')
+local Ttl = require('jobs.ttl')
+
+local Task = {}
+
+-- A record outlives the latest possible end of its attempt by this long.
+local TASK_SPARE_MS = 60000
+
+-- `idle`: no attempt counts, since the only one was withdrawn or the task was reopened.
+local TASK_STATES = { 'running', 'succeeded', 'failed', 'abandoned', 'idle' }
+
+local TASK_FIELDS = {
+  -- nil if there is no record.
+  Hash.text('state', 'state'),
+  Hash.number('attempts', 'attempt', 0),
+  -- The fencing token of the latest attempt, and the attempt's number under that lease.
+  Hash.number('fence', 'fence', 0),
+  Hash.number('round', 'round', 0),
+  -- For `once`: the call that began the latest attempt (once.lua).
+  Hash.text('begun_by', 'call'),
+  Hash.number('started_at', 'started'),
+  Hash.number('ended_at', 'ended'),
+  -- When the latest attempt must have ended.
+  Hash.number('deadline', 'lasts'),
+  -- The lock that it holds: "job" or "task".
+  Hash.text('lock', 'lock'),
+  -- The latest scheduled time of the job that was started before this task, or "".
+  Hash.text('previous_time', 'before'),
+  -- 1 if an attempt before the latest one was cut off.
+  Hash.number('interrupted', 'interrupted', 0),
+  Hash.text('fingerprint', 'print'),
+  -- The result as JSON, the types of its values that are not JSON, and 1 if it could be stored.
+  Hash.text('result', 'result'),
+  Hash.text('result_types', 'types'),
+  Hash.number('result_stored', 'kept'),
+  Hash.text('error', 'fault'),
+}
+
+local function is_task_state(state)
+  for _, known in ipairs(TASK_STATES) do
+    if state == known then return true end
+  end
+  return false
+end
+
+-- Returns the task, or nil if a later version wrote it.
+function Task.read(key)
+  local task = Hash.read(key, TASK_FIELDS)
+  if not task or (task.state and not is_task_state(task.state)) then return nil end
+  task.key = key
+  return task
+end
+
+-- Like Task.read. A missing record is created instead, with this TTL, which saves reading it.
+function Task.create_or_read(key, ttl_ms)
+  if not Ttl.try_create(key, Ttl.HASH, ttl_ms) then return Task.read(key) end
+  local task = Hash.blank(TASK_FIELDS)
+  task.key = key
+  task.is_new = true
+  return task
+end
+
+function Task.write(task, changes)
+  Hash.write(task.key, TASK_FIELDS, changes)
+end
+
+-- Call it before `Task.write`.
+function Task.set_ttl(task, ttl_ms)
+  local exists = task.state and redis.call('PEXPIRE', task.key, Form.digits(ttl_ms)) == 1
+  if not exists then Ttl.create(task.key, Ttl.HASH, ttl_ms) end
+end
+
+-- Returns the TTL of records while an attempt may still run.
+function Task.running_ttl_ms(keep_ms, lock_at_most_ms)
+  return math.max(keep_ms, lock_at_most_ms + TASK_SPARE_MS)
+end
+
+-- Fencing token and round identify an attempt. They only increase, so comparing them detects delayed
+-- requests.
+function Task.is_same_attempt(one, other)
+  return one.fence == other.fence and one.round == other.round
+end
+
+function Task.is_later_attempt(one, other)
+  if one.fence == other.fence then return one.round > other.round end
+  return one.fence > other.fence
+end
+
+-- For an attempt that starts now: whether an earlier one was cut off, so that its effects are unknown.
+function Task.was_interrupted(task)
+  return task.state == 'running' or task.state == 'abandoned' or task.interrupted == 1
+end
+
+-- Whether every attempt has ended with an error of its own. A key of `once` is then free for another request.
+function Task.is_free(task)
+  return task.state ~= 'succeeded' and not Task.was_interrupted(task)
+end
+
+-- An empty fingerprint matches every other one.
+function Task.has_other_fingerprint(task, fingerprint)
+  local stored = task.fingerprint or ''
+  return stored ~= '' and fingerprint ~= '' and stored ~= fingerprint
+end
+
+-- Returns the fields of an attempt that starts now. It leaves the previous error to the calls of `once` that
+-- waited for that attempt. `start`: { fence, round, lock, lock_at_most_ms, fingerprint }.
+function Task.next_attempt(task, start)
+  return {
+    state = 'running',
+    attempts = task.attempts + 1,
+    fence = start.fence,
+    round = start.round,
+    started_at = Clock.now(),
+    deadline = Clock.now() + start.lock_at_most_ms,
+    lock = start.lock,
+    interrupted = Task.was_interrupted(task) and 1 or 0,
+    fingerprint = start.fingerprint,
+  }
+end
+
+-- Says what to do with a report of how an attempt ended. `ending`: { fence, round, state }.
+--   "stale"     a later attempt has started, or another one has succeeded
+--   "repeated"  it has been recorded
+--   "ignored"   the attempt has ended in another way. Only a success counts even then
+--   "new"       record it, also if the attempt's start has not arrived or was lost
+function Task.judge_ending(task, ending)
+  if Task.is_later_attempt(task, ending) then return 'stale' end
+  if not Task.is_same_attempt(task, ending) then
+    if task.state == 'succeeded' then return 'stale' end
+    return 'new'
+  end
+  if task.state == ending.state then return 'repeated' end
+  if task.state == 'running' or ending.state == 'succeeded' then return 'new' end
+  return 'ignored'
+end
+
+-- Commits how an attempt ended. `ending` has the fields below, and `keep_ms`.
+function Task.record_ending(task, ending)
+  Task.set_ttl(task, ending.keep_ms)
+  Task.write(task, {
+    state = ending.state,
+    attempts = ending.attempts,
+    fence = ending.fence,
+    round = ending.round,
+    ended_at = ending.ended_at,
+    result = ending.result,
+    result_types = ending.result_types,
+    result_stored = ending.result_stored,
+    error = ending.error,
+  })
+end
+
+-- Returns the state and the number of attempts without the latest one, which never ran.
+function Task.without_latest_attempt(task)
+  local attempts = task.attempts - 1
+  if attempts == 0 then return 'idle', 0 end
+  return 'failed', attempts
+end
+
+return Task

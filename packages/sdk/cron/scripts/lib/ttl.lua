@@ -1,0 +1,52 @@
+-- A script can be stopped after any command. So that no key stays for ever, each gets its TTL before it is
+-- written to.
+local Form = require('locks.form')
+
+local Ttl = {}
+
+-- Added to a minimum TTL, so that not every script has to extend it.
+Ttl.SPARE_MS = 900000
+
+-- What PTTL returns for it.
+local NO_SUCH_KEY = -2
+
+-- Only RESTORE creates a hash or a sorted set together with its TTL. These are DUMPs of both, each with one
+-- placeholder: a field "-" without a value, and a member "-" with score 0.
+Ttl.HASH = '\004\001\001\045\000\006\000\187\107\222\254\155\209\022\073'
+Ttl.SET = '\003\001\001\045\001\048\006\000\205\160\022\252\159\041\089\062'
+
+-- For a server that cannot read Redis dumps, or a user who may not RESTORE.
+local function create_without_restore(key, blank, ttl_ms)
+  if blank == Ttl.SET then
+    redis.call('ZADD', key, '0', '-')
+    return
+  end
+  -- Only newer servers have HSETEX. An error is a table.
+  local reply = redis.pcall('HSETEX', key, 'PX', Form.digits(ttl_ms), 'FIELDS', '1', '-', '')
+  if type(reply) == 'table' then redis.call('HSET', key, '-', '') end
+end
+
+-- Creates the key with a TTL. Returns false if it exists, or if that cannot be done with one command.
+function Ttl.try_create(key, blank, ttl_ms)
+  return not redis.pcall('RESTORE', key, Form.digits(ttl_ms), blank).err
+end
+
+-- Creates a key with a TTL. If the key exists, it contains at most the placeholder.
+function Ttl.create(key, blank, ttl_ms)
+  local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), blank)
+  if not reply.err then return end
+  if not string.find(reply.err, 'BUSYKEY', 1, true) then create_without_restore(key, blank, ttl_ms) end
+  redis.call('PEXPIRE', key, Form.digits(ttl_ms))
+end
+
+-- Ensures that the key exists for at least `ttl_ms`.
+function Ttl.ensure(key, blank, ttl_ms)
+  local remaining_ms = redis.call('PTTL', key)
+  if remaining_ms == NO_SUCH_KEY then
+    Ttl.create(key, blank, ttl_ms + Ttl.SPARE_MS)
+  elseif remaining_ms < ttl_ms then
+    redis.call('PEXPIRE', key, Form.digits(ttl_ms + Ttl.SPARE_MS))
+  end
+end
+
+return Ttl

@@ -1,0 +1,117 @@
+import { storedChannel } from "../../core/commands/channels.ts";
+import { decodeWhole, garbage, list, text } from "../../core/commands/replies.ts";
+import {
+  type AcquireArguments,
+  type AcquiredWith,
+  type ReleaseArguments,
+  type ReleasedWith,
+  workScripts,
+} from "../../core/commands/work.ts";
+import type { Emit } from "../../core/events.ts";
+import type { Reply, RunOptions, Store } from "../../core/index.ts";
+import type { BeginAsk, FinishAsk, FinishReply } from "../commands.ts";
+import { acquireAndBeginScript, finishAndReleaseScript, withdrawStartScript } from "../scripts.generated.ts";
+import { onceChannel, taskKeys, taskLock } from "./keys.ts";
+import { newerFormat } from "./replies.ts";
+
+/** One try of a call of `once` to start. `id` is the same in all repetitions of its request. */
+export type OnceCallId = Pick<BeginAsk, "task" | "id">;
+
+export type OnceBeginAsk = OnceCallId &
+  Pick<BeginAsk, "lockAtMostForMs" | "keepForMs" | "fingerprint"> & {
+    /** The attempt whose failure ends the call, or 0 for none. */
+    readonly awaitedAttempt: number;
+  };
+
+export type OnceBeginReply =
+  | { readonly state: "began"; readonly now: number; readonly attempt: number; readonly interrupted: boolean }
+  | {
+      readonly state: "succeeded";
+      readonly result: string | null;
+      readonly resultTypes?: string;
+      readonly remembered: boolean;
+    }
+  | { readonly state: "busy"; readonly attempt: number; readonly isRunning: boolean }
+  | { readonly state: "failed"; readonly error: string }
+  | { readonly state: "mismatch" | "stale" };
+
+export type OnceFinishAsk = Pick<
+  FinishAsk,
+  "task" | "state" | "result" | "resultTypes" | "remembered" | "error" | "keepForMs"
+> & { readonly attempt: number; readonly endedAt: number };
+
+/** The commands of `once` that travel with the grant and the release of its lock. Repeating one changes nothing. */
+export interface OnceCommands {
+  acquireAndBegin(ask: OnceBeginAsk, ...acquire: AcquireArguments): Promise<AcquiredWith<OnceBeginReply>>;
+  finishAndRelease(
+    ask: OnceFinishAsk,
+    ...release: ReleaseArguments
+  ): Promise<ReleasedWith<FinishReply["state"]>>;
+  /** Cancels the attempt that the call may have begun. */
+  withdrawStart(call: OnceCallId, options: RunOptions): Promise<unknown>;
+}
+
+export function onceCommands(store: Store, namespace: string, emit: Emit): OnceCommands {
+  const scripts = workScripts(store, namespace, emit);
+  return {
+    async acquireAndBegin(ask, ...acquire) {
+      const args = [ask.id, ask.lockAtMostForMs, ask.keepForMs, ask.fingerprint, ask.awaitedAttempt];
+      const keys = taskKeys(namespace, ask.task);
+      const { lock, work } = await scripts.acquire({ script: acquireAndBeginScript, keys, args }, ...acquire);
+      return { lock, work: decodeBegin(work) };
+    },
+    async finishAndRelease(ask, ...release) {
+      const args = [
+        ask.state,
+        ask.attempt,
+        ask.endedAt,
+        ask.result ?? "",
+        ask.resultTypes ?? "",
+        Number(ask.remembered),
+        ask.error ?? "",
+        ask.keepForMs,
+        storedChannel(namespace, onceChannel(taskLock(ask.task))),
+      ];
+      const keys = taskKeys(namespace, ask.task);
+      const { wasHeld, work } = await scripts.release(
+        { script: finishAndReleaseScript, keys, args },
+        ...release,
+      );
+      if (work === "recorded" || work === "stale") return { wasHeld, work };
+      throw work === "newer" ? newerFormat() : garbage();
+    },
+    withdrawStart: ({ task, id }, options) =>
+      store.run(withdrawStartScript, taskKeys(namespace, task), [id], options),
+  };
+}
+
+function decodeBegin(reply: Reply): OnceBeginReply {
+  const [state, ...fields] = list(reply);
+  switch (state) {
+    case "began": {
+      const [now, attempt, interrupted] = fields;
+      return { state, now: decodeWhole(now), attempt: decodeWhole(attempt), interrupted: interrupted === 1 };
+    }
+    case "succeeded": {
+      const [isStored, result, types] = fields;
+      const resultTypes = text(types);
+      return {
+        state,
+        remembered: isStored === 1,
+        result: text(result) || null,
+        ...(resultTypes && { resultTypes }),
+      };
+    }
+    case "busy": {
+      const [attempt, isRunning] = fields;
+      return { state, attempt: decodeWhole(attempt), isRunning: isRunning === 1 };
+    }
+    case "failed":
+      return { state, error: text(fields[0]) || "Error" };
+    case "mismatch":
+    case "stale":
+      return { state };
+    default:
+      throw state === "newer" ? newerFormat() : garbage();
+  }
+}

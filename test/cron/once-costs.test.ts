@@ -1,0 +1,92 @@
+import { expect, inject, it, vi } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { createOnce } from "../../packages/sdk/cron/index.ts";
+import { onceChannel } from "../../packages/sdk/cron/store/keys.ts";
+import { type Fixture, onEveryEngine, onRealEngine, TOKEN } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { cronClient } from "./client.ts";
+
+const ROUND_TRIP_MS = 100;
+
+async function warmClient(f: Fixture) {
+  const client = cronClient(f);
+  await client.once(f.name(), () => "loads the scripts");
+  client.network.clear();
+  return client;
+}
+
+onRealEngine("what once costs", (f) => {
+  /** Includes what the call sends in the background. */
+  async function costOf(call: () => Promise<unknown>) {
+    await f.gateway.meter.reset();
+    await call();
+    await new Promise((resolve) => setTimeout(resolve, 300));
+    const { requests, billedCommands } = await f.gateway.meter.read();
+    return { requests, billedCommands };
+  }
+
+  it.each([{}, { keepForMs: 60_000, fingerprint: "a" }])(
+    "the first call: 2 requests and 12 billed commands; a repetition: 1 and 3 (%j)",
+    async (options) => {
+      const key = f.name();
+      const { once } = await warmClient(f);
+      const call = () => once(key, () => ({ at: new Date(0) }), options);
+      expect(await costOf(call)).toEqual({ requests: 2, billedCommands: 12 });
+      expect(await costOf(call)).toEqual({ requests: 1, billedCommands: 3 });
+    },
+  );
+});
+
+onEveryEngine("callers that wait for once", (f) => {
+  it("30 waiting callers have the result after one request each, which they send together", async () => {
+    const key = f.name();
+    const [began, end] = [gate(), gate()];
+    const runner = await warmClient(f);
+    const waiters = await Promise.all(Array.from({ length: 30 }, () => warmClient(f)));
+    const first = runner.once(key, async () => {
+      began.open();
+      await end.opened;
+      return "ranking";
+    });
+    await began.opened;
+    const waits = waiters.map(({ once }) => once(key, () => "again", { waitMs: 60_000 }));
+    // Each has asked, subscribed, and asked again.
+    await vi.waitFor(
+      () => expect(waiters.every(({ network }) => network.requests.length >= 3)).toBe(true),
+      10_000,
+    );
+    const channel = onceChannel(`once:${key}`);
+    for (const { network } of waiters) {
+      expect(network.requests.filter(({ url }) => decodeURIComponent(url).endsWith(channel))).toHaveLength(1);
+      network.clear();
+      network.fail({ action: "delay-reply", delayMs: ROUND_TRIP_MS });
+    }
+    const endedAt = performance.now();
+    end.open();
+    const outcomes = await Promise.all(waits);
+    expect(outcomes).toEqual(Array(30).fill({ outcome: "remembered", result: "ranking" }));
+    expect(waiters.map(({ network }) => network.requests.length)).toEqual(Array(30).fill(1));
+    // Without a notification, the next poll would come after 750 ms or more. One after the other, they would take 3 s.
+    if (inject("time") === "virtual") expect(performance.now() - endedAt).toBeLessThan(2 * ROUND_TRIP_MS);
+    await first;
+  });
+
+  it("the callers of one client share an event stream", async () => {
+    const key = f.name();
+    const { once, network } = await warmClient(f);
+    const slow = () => new Promise((resolve) => setTimeout(resolve, 500, "ranking"));
+    await Promise.all(Array.from({ length: 10 }, () => once(key, slow)));
+    expect(network.requests.filter(({ url }) => url.includes("subscribe"))).toHaveLength(1);
+  });
+
+  it("without an event stream, waiting callers poll and have the result within a second", async () => {
+    const key = f.name();
+    const store = { ...restStore({ url: f.gateway.url, token: TOKEN }) };
+    Reflect.deleteProperty(store, "subscribe");
+    const once = createOnce({ store });
+    const slow = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 3000, "ranking")));
+    // A caller that polled later would find the result expired, and run the function again.
+    await Promise.all(Array.from({ length: 10 }, () => once(key, slow, { keepForMs: 1000 })));
+    expect(slow).toHaveBeenCalledOnce();
+  });
+});

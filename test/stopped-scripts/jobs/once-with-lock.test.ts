@@ -1,0 +1,84 @@
+import { describe, expect, it, vi } from "vitest";
+import type { Script } from "../../../packages/sdk/core/index.ts";
+import type { OnceRun } from "../../../packages/sdk/cron/index.ts";
+import {
+  acquireAndBeginScript,
+  finishAndReleaseScript,
+} from "../../../packages/sdk/cron/scripts.generated.ts";
+import { cronClient, fails, running } from "../../cron/client.ts";
+import { onRealEngine } from "../../support/fixture.ts";
+
+const describeRun = ({ attempt, interrupted }: OnceRun) => ({ attempt, interrupted });
+
+onRealEngine("a script of once that is stopped after each of its commands", (f) => {
+  async function warmClient() {
+    const client = cronClient(f);
+    await client.once(f.name(), () => {});
+    return client;
+  }
+
+  /** Plays the scene with a new key for each point, until the script is no longer stopped. */
+  async function atEachPoint(script: Script, scene: (key: string, stop: () => void) => Promise<void>) {
+    for (let afterCalls = 0; ; afterCalls++) {
+      const key = f.name();
+      const when = ({ commands }: { commands: readonly (readonly string[])[] }) =>
+        running(script)(commands, 0) && commands.flat().includes(`holdfast:{once:${key}}:task`);
+      await scene(key, () => void f.gateway.faults.inject({ action: "stop-script", afterCalls, when }));
+      await expectLifetimes(key);
+      if (!f.gateway.faults.lastScript?.stopped) return expect(afterCalls).toBeGreaterThan(4);
+    }
+  }
+
+  async function expectLifetimes(key: string): Promise<void> {
+    for (const stored of (await f.gateway.command("KEYS", `holdfast:{once:${key}}*`)) as string[])
+      expect(await f.gateway.command("PTTL", stored), stored).not.toBe(-1);
+  }
+
+  /** Starts a call whose client dies right after it has sent the script. Returns how often its function ran. */
+  async function callAndDie(key: string, script: Script, stop: () => void): Promise<number> {
+    const { once, network } = await warmClient();
+    const before = f.gateway.faults.lastScript;
+    let isDead = false;
+    const diesAfterScript = (commands: readonly (readonly string[])[]) => {
+      const wasDead = isDead;
+      isDead ||= running(script)(commands, 0);
+      return wasDead;
+    };
+    network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: diesAfterScript });
+    stop();
+    const fn = vi.fn(() => "first");
+    once(key, fn, { ttlMs: 1000, graceMs: 0 }).catch(() => {});
+    await vi.waitFor(() => expect(f.gateway.faults.lastScript).not.toBe(before), 10_000);
+    await expectLifetimes(key);
+    return fn.mock.calls.length;
+  }
+
+  describe.each([
+    ["acquire-and-begin", acquireAndBeginScript],
+    ["finish-and-release", finishAndReleaseScript],
+  ])("%s", (_, script) => {
+    it.each([
+      ["the first attempt", 1],
+      ["an attempt after a failure", 2],
+    ])("a repetition completes %s", (__, attempt) =>
+      atEachPoint(script, async (key, stop) => {
+        const { once } = await warmClient();
+        if (attempt === 2) await once(key, fails("declined")).catch(() => {});
+        stop();
+        const result = { attempt, interrupted: false };
+        expect(await once(key, describeRun)).toMatchObject({ outcome: "ran", result, recorded: true });
+        expect(await once(key, describeRun)).toEqual({ outcome: "remembered", result });
+        expect(await f.client().locks.inspect(`once:${key}`)).toMatchObject({ held: false });
+      }),
+    );
+
+    it("after a dead client, the next call has its result, or runs and knows whether the function has run", () =>
+      atEachPoint(script, async (key, stop) => {
+        const runs = await callAndDie(key, script, stop);
+        const { outcome, result } = await cronClient(f).once<unknown>(key, describeRun);
+        if (outcome === "remembered") expect(result).toBe("first");
+        else if (runs > 0) expect(result).toEqual({ attempt: 2, interrupted: true });
+        expect(await cronClient(f).once(key, () => "third")).toEqual({ outcome: "remembered", result });
+      }));
+  });
+});

@@ -1,0 +1,60 @@
+// Recognizes the scripts that begin and finish attempts by their arguments, since a mutant's script has another digest.
+
+export const TASK_KEY = /\}:(at:|task$)/;
+
+export interface TaskRequest {
+  /** The occurrence, or the key of `once`. */
+  readonly task: string;
+  readonly taskKey: string;
+  readonly keys: readonly string[];
+  /** Set if it reports the end of an attempt. `run`: the attempt's fencing token and round. */
+  readonly ending?: { readonly run: string; readonly state: string };
+}
+
+/** The number of arguments of each script. */
+const BEGIN = 19;
+const FINISH = 11;
+const ACQUIRE_AND_BEGIN = 10;
+const FINISH_AND_RELEASE = 12;
+
+/** Returns `undefined` for a command that neither begins nor finishes an attempt. */
+export function taskRequest(command: readonly string[]): TaskRequest | undefined {
+  const keys = command.slice(3, 3 + Number(command[2]));
+  const taskKey = keys.find((key) => TASK_KEY.test(key));
+  if (taskKey === undefined) return undefined;
+  const request = { task: taskOf(taskKey), taskKey, keys };
+  const args = command.slice(3 + keys.length);
+  if (args.length === BEGIN || args.length === ACQUIRE_AND_BEGIN) return request;
+  if (args.length === FINISH) {
+    const [fence, round, state = ""] = args;
+    return { ...request, ending: { run: `${fence}.${round}`, state } };
+  }
+  if (args.length === FINISH_AND_RELEASE) {
+    const [, , fence, state = ""] = args;
+    return { ...request, ending: { run: `${fence}.1`, state } };
+  }
+  // The others have at most two. Without this, the judge would go blind when a script gets another argument.
+  if (args.length > 2) throw new Error(`a script of jobs has ${args.length} arguments: update requests.ts.`);
+  return undefined;
+}
+
+/** The reply of acquire-and-begin is a pair, whose second part is like that of begin. */
+export function hasBegun(reply: unknown): boolean {
+  return Array.isArray(reply) && [reply[0], reply[1]?.[0]].includes("began");
+}
+
+/** What to read after a request: the TTL of each key, the task's record, and the run's line in the history. */
+export function inspections(command: readonly string[]): readonly (readonly string[])[] {
+  const request = taskRequest(command);
+  if (!request) return [];
+  const { keys, taskKey, ending } = request;
+  return [
+    ...keys.map((key) => ["PTTL", key]),
+    ["HMGET", taskKey, "state", "fence", "round", "result", "started"],
+    ["HGET", keys.find((key) => key.endsWith("}:runs")) ?? taskKey, ending?.run ?? ""],
+  ];
+}
+
+function taskOf(key: string): string {
+  return /\{once:(.*)\}:task$/.exec(key)?.[1] ?? key.replace(/^.*:at:/, "");
+}
