@@ -117,7 +117,7 @@ function known({ hash, weight, mode, metadata }: InspectionBody["waiters" | "hol
 }
 
 /** Converts the service's times to the database's clock, which fencing tokens are derived from. */
-export function readInspection({ body }: Answer): InspectReply | undefined {
+export function readInspection({ body }: Pick<Answer, "body">): InspectReply | undefined {
   const { kind, capacity, used, holders, waiters, waiting, lastFence, nodes, asOf } =
     body as Partial<InspectionBody>;
   if (!isWhole(asOf) || !isWhole(capacity) || !isWhole(used) || !isWhole(waiting) || !isWhole(lastFence))
@@ -153,7 +153,10 @@ export function readInspection({ body }: Answer): InspectReply | undefined {
 }
 
 export function readPage({ body }: Answer): NamePage | undefined {
-  const { locks, cursor = "0" } = body as Partial<LockPageBody>;
+  const { locks, inspections, cursor = "0" } = body as Partial<LockPageBody>;
   if (!Array.isArray(locks) || typeof cursor !== "string") return undefined;
-  return { names: locks.map(({ name }) => name), cursor };
+  if (!Array.isArray(inspections)) return { names: locks.map(({ name }) => name), cursor };
+  const replies = inspections.flatMap((one) => readInspection({ body: one }) ?? []);
+  if (replies.length < inspections.length) return undefined;
+  return { names: inspections.map(({ name }) => name), inspections: replies, cursor };
 }

@@ -161,9 +161,10 @@ export function httpCommands(
         return reply;
       },
       async extend(leases, options) {
-        const rows = leases.map(({ name, attempt, owner, ttlMs }) => {
+        const rows = leases.map(({ name, attempt, owner, ttlMs, minFence }) => {
           const waitedMs = attempts.unreportedWait(name, { attempt, owner });
-          return { name, owner, attemptId: attempt, ttlMs, ...(waitedMs !== undefined && { waitedMs }) };
+          const optional = { ...(minFence && { minFence }), ...(waitedMs !== undefined && { waitedMs }) };
+          return { name, owner, attemptId: attempt, ttlMs, ...optional };
         });
         const parts = extensions(rows);
         const names = leases.map(({ name }) => name);
@@ -221,7 +222,12 @@ export function httpCommands(
       },
       async list(query, options) {
         const path = pagePath("v1/locks", { ...query, limit: Math.min(query.limit, 100) });
-        return send("inspect", [], options, { method: "GET", path }, readPage);
+        const get = (path: string) => send("inspect", [], options, { method: "GET", path }, readPage);
+        return get(`${path}&details=true`).catch((error) => {
+          // An older service refuses `details`. Its locks are then inspected one by one.
+          if (error instanceof HoldfastError && error.code === "invalid-argument") return get(path);
+          throw error;
+        });
       },
     };
   };

@@ -68,9 +68,17 @@ export const resizeBody = z
 
 const several = <T extends z.ZodType>(row: T) => z.array(row).min(LIMITS.names.min).max(LIMITS.names.max);
 
+const minFence = fence
+  .optional()
+  .describe(
+    "Raises the lease's fencing token to this, so that names that were acquired one by one share a token.",
+  );
+
 export const extendAllBody = z
   .strictObject({
-    leases: several(z.strictObject({ name: lockName, owner: token, attemptId: token, ttlMs, ...woken })),
+    leases: several(
+      z.strictObject({ name: lockName, owner: token, attemptId: token, ttlMs, minFence, ...woken }),
+    ),
   })
   .openapi("ExtendAll");
 

@@ -53,6 +53,8 @@ export interface NameQuery {
 
 export interface NamePage {
   readonly names: readonly string[];
+  /** The state of each name, if it came with the page. */
+  readonly inspections?: readonly InspectReply[] | undefined;
   /** "0" after the last page. */
   readonly cursor: string;
 }

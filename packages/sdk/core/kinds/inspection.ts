@@ -113,13 +113,22 @@ export async function list(
   } = checkKnown(options, ["prefix", "cursor", "limit"], "list option");
   checkListStart(prefix, cursor);
   checkWhole("limit", limit, 1, 1000);
-  const { names, cursor: next } = await commands.list({ prefix, cursor, limit }, {});
-  const replies = commands.inspectAll
-    ? await commands.inspectAll(names, SHOWN, {})
-    : await Promise.all(names.map((name) => commands.inspect(name, SHOWN, {}).catch(noLock)));
+  const { names, inspections, cursor: next } = await commands.list({ prefix, cursor, limit }, {});
+  const replies = inspections ?? (await inspectNames(commands, names));
   const wallMs = clock.wall();
   const known = replies.flatMap((reply, i) =>
     reply && reply.kind !== "unused" ? [inspection(names[i] ?? "", reply, wallMs)] : [],
   );
   return { locks: known, cursor: next === "0" ? undefined : next };
+}
+
+async function inspectNames(
+  commands: LockCommands,
+  names: readonly string[],
+): Promise<(InspectReply | undefined)[]> {
+  const inspect = (name: string) => commands.inspect(name, SHOWN, {}).catch(noLock);
+  if (!commands.inspectAll) return Promise.all(names.map(inspect));
+  const replies = await commands.inspectAll(names, SHOWN, {});
+  // A script about many names checks few waiters of each for being gone, so a longer queue gets its own.
+  return Promise.all(names.map((name, i) => ((replies[i]?.waiting ?? 0) > 1 ? inspect(name) : replies[i])));
 }

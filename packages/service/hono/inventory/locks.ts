@@ -7,7 +7,7 @@ import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
 import { inParts } from "../lists.ts";
 import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
-import { withoutGoneWaiters } from "./queues.ts";
+import { countGoneWaiters } from "./queues.ts";
 import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
 import type { SeenLock } from "./seen-lock.ts";
 
@@ -59,7 +59,7 @@ export async function readLocks(context: TenantContext, scan: Scan): Promise<All
   const inUse = known.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
   const isPrunable = index !== undefined && readCount === names.length;
   const [locks] = await Promise.all([
-    withoutGoneWaiters(context, inUse),
+    countGoneWaiters(context, inUse),
     // A record stays for a minute after its lock was released. The next reader can prune as well.
     isPrunable && pruneIndex(context, index, new Set(known.map(({ name }) => name))).catch(() => {}),
   ]);

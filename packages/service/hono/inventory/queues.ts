@@ -1,7 +1,6 @@
 import { storeConnection } from "../../../sdk/core/commands/index.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
-import { goneWaiters } from "./gone-waiters.ts";
 import type { SeenLock } from "./seen-lock.ts";
 
 /** The most queues to inspect, the longest first. Each costs some commands. */
@@ -13,7 +12,7 @@ const MAX_WAITERS = 100;
  * Counts the waiters that are gone. A process that was killed stays in the queue until its turn, and only an inspection
  * of the lock finds that out. If it fails, all waiters count.
  */
-export async function withoutGoneWaiters(
+export async function countGoneWaiters(
   context: TenantContext,
   locks: readonly SeenLock[],
 ): Promise<SeenLock[]> {
@@ -23,8 +22,7 @@ export async function withoutGoneWaiters(
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
   async function countGone(lock: SeenLock): Promise<SeenLock> {
     const { waiters, waiting, serverNow } = await commands.inspect(lock.name, MAX_WAITERS, timeLimits());
-    const gone = await goneWaiters(context, lock.name);
-    const alive = waiters.filter(({ hash }) => !gone.has(hash));
+    const alive = waiters.filter(({ gone }) => !gone);
     const waitingSince = alive[0] && alive[0].since + Date.now() - serverNow;
     return { ...lock, waiting, waitingSince, gone: waiters.length - alive.length };
   }

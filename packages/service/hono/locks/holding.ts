@@ -113,7 +113,12 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
     checkTtl(c, ttlMs, `leases.${i}.ttlMs`);
   }
   const rows = await Promise.all(
-    leases.map(async ({ name, ttlMs, ...held }) => ({ ...(await heldClaim(c, held)), name, ttlMs })),
+    leases.map(async ({ name, ttlMs, minFence, ...held }) => ({
+      ...(await heldClaim(c, held)),
+      name,
+      ttlMs,
+      minFence,
+    })),
   );
   const soonest = Math.min(...leases.map(({ ttlMs }) => ttlMs));
   const remainingMs = await connect(c).commands.extend(rows, timeLimits(soonest));

@@ -5,18 +5,13 @@ import { readActors } from "../history/holds.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { goneWaiters } from "../inventory/gone-waiters.ts";
 import { createRequestLocks } from "./connection.ts";
 
 /** Reads the state of locks. Times are by this service's clock. */
 
 /** `GET /v1/locks/{name}`. Holders are identified by the hash of their attempt. */
 export const inspect: Handler<"inspect"> = async (c, { params: { name } }) => {
-  const context = tenantContext(c);
-  const seen = await createRequestLocks(c).inspect(name);
-  const gone = seen.waiting > 0 ? await goneWaiters(context, name) : new Set<string>();
-  const waiters = seen.waiters.map((waiter) => (gone.has(waiter.hash) ? { ...waiter, gone: true } : waiter));
-  const [body] = await toInspectionBodies(context, [{ ...seen, waiters }]);
+  const [body] = await toInspectionBodies(tenantContext(c), [await createRequestLocks(c).inspect(name)]);
   return c.json(body, 200);
 };
 

@@ -1,6 +1,7 @@
 import { storeConnection } from "../../../sdk/core/commands/index.ts";
 import { listNames } from "../../../sdk/core/commands/lock-commands.ts";
 import { type SurveyedLock, surveyNames } from "../../../sdk/core/commands/survey.ts";
+import { hasCode } from "../../../sdk/core/errors.ts";
 import type { Inspection } from "../../../sdk/core/index.ts";
 import { inspection, SHOWN } from "../../../sdk/core/kinds/inspection.ts";
 import type { LockPageBody, LockRow } from "../../protocol/index.ts";
@@ -91,15 +92,21 @@ function toRow({ serverNow, holder, ...lock }: SurveyedLock): LockRow {
 /** The rows are derived from the inspections, so that both show the same moment. */
 async function readInspections(context: TenantContext, names: readonly string[]) {
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
-  const parts = inParts(names, NAMES_PER_SCRIPT).map(async (part) => {
-    const replies = await commands.inspectAll?.(part, SHOWN, timeLimits());
-    return part.flatMap((name, i) => {
-      const reply = replies?.[i];
-      return reply && reply.kind !== "unused" ? [inspection(name, reply, Date.now())] : [];
-    });
+  // A script for each name has the time to find all waiters that are gone. They share one request.
+  const reading = names.map(async (name) => {
+    const reply = await commands.inspect(name, SHOWN, timeLimits()).catch(skipUnreadable);
+    return reply && reply.kind !== "unused" ? [inspection(name, reply, Date.now())] : [];
   });
-  const found = (await Promise.all(parts)).flat();
+  const found = (await Promise.all(reading)).flat();
   return { locks: found.map(summarize), inspections: await toInspectionBodies(context, found) };
+}
+
+const NEWER = /newer version/i;
+
+/** Other data under a name, or a record of a newer version, must not hide the other locks. */
+function skipUnreadable(error: unknown): undefined {
+  if (!hasCode(error, "kind-mismatch") && !(hasCode(error, "refused") && NEWER.test(String(error))))
+    throw error;
 }
 
 function summarize({

@@ -1,0 +1,79 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { KEY, type RunningService, startService } from "../client/service.ts";
+import { commandLine } from "./cli.ts";
+
+// The command line shows what the API shows, whether it asks the service or the database.
+
+let service: RunningService;
+const cli = commandLine();
+
+async function api(path: string, body?: object) {
+  const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };
+  const init = body ? { method: "POST", headers, body: JSON.stringify(body) } : { headers };
+  return JSON.parse(await (await fetch(`${service.url}/v1/${path}`, init)).text());
+}
+
+beforeAll(async () => {
+  service = await startService();
+  const forLong = { ttlMs: 600_000, renew: false };
+  await service.beside.acquire("view:never", forLong);
+  // At once, and for another time than at first: only the database can know of this renewal.
+  await (await service.beside.acquire("view:renewed", forLong)).extend(3_600_000);
+  for (const [i, forMs] of [1, 1, 600_000].entries()) {
+    const inQueue = { channel: `wake:${String(i).repeat(22)}`, nonce: `nonce-of-${i}`, forMs };
+    await api("locks/view:never/acquire", { inQueue, attemptId: `attempt-${i}`, owner: `owner-of-${i}` });
+  }
+  // None of the waiters has a stream, which counts after five seconds.
+  await sleep(5100);
+});
+afterAll(() => service[Symbol.asyncDispose]());
+
+it("the API knows which lease was renewed and which waiters are gone", async () => {
+  const [never, renewed] = (await api("locks?sort=name&prefix=view:")).locks;
+  expect(never).toMatchObject({ gone: never.waiting, holder: { renewedAt: never.holder.since } });
+  expect(never.waiting).toBeGreaterThan(0);
+  expect(renewed.holder.renewedAt).toBeGreaterThan(renewed.holder.since);
+  expect((await api("locks/view:never")).waiters.map(({ gone }: { gone: boolean }) => gone)).not.toContain(
+    false,
+  );
+});
+
+describe.each(["the service", "the database"])("through %s", (way) => {
+  const env = () =>
+    way === "the service"
+      ? { HOLDFAST_URL: service.url, HOLDFAST_API_KEY: KEY }
+      : { UPSTASH_REDIS_REST_URL: service.gateway.url, UPSTASH_REDIS_REST_TOKEN: "redis-token" };
+
+  it("ls shows the same", async () => {
+    const { waiting } = await api("locks/view:never");
+    const { out } = await cli.run(["ls", "--prefix", "view:", "--json"], { env: env() });
+    expect(JSON.parse(out).locks).toMatchObject([
+      { holders: [{ renewedAt: null }], waiters: Array.from({ length: waiting }, () => ({ gone: true })) },
+      { holders: [{ renewedAt: expect.any(String) }] },
+    ]);
+    expect((await cli.run(["ls", "--prefix", "view:"], { env: env() })).out).toContain(
+      `0 (+${waiting} gone)`,
+    );
+  });
+});
+
+it("a list of 1,000 locks takes one request to the service for each page", async () => {
+  for (let from = 0; from < 1000; from += 50) {
+    const names = Array.from({ length: 50 }, (_, i) => `many:${from + i}`);
+    await service.beside.acquireAll(names, { ttlMs: 600_000, renew: false });
+  }
+  const { client, network } = service.client();
+  const found = new Set<string>();
+  let pages = 0;
+  let cursor: string | undefined;
+  do {
+    const page = await client.list({ prefix: "many:", limit: 1000, ...(cursor && { cursor }) });
+    for (const { name, holders } of page.locks) if (holders.length === 1) found.add(name);
+    cursor = page.cursor;
+    pages++;
+  } while (cursor !== undefined);
+  expect(found.size).toBe(1000);
+  expect(network.requests).toHaveLength(pages);
+  expect(pages).toBeLessThanOrEqual(11);
+});
