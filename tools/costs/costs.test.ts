@@ -11,14 +11,14 @@ import { measureMonths } from "./months.ts";
 const TOLERANCE = 0.1;
 
 test("docs/service/costs.md has the figures of npm run tool -- costs", async () => {
-  const told = await readTable("Locks");
+  const documented = await readTable("Locks");
   const measured = await measureCosts();
-  expect(told.map(({ what }) => what)).toEqual(measured.map(({ what }) => what));
+  expect(documented.map(({ what }) => what)).toEqual(measured.map(({ what }) => what));
   for (const [i, { what, requests, billed }] of measured.entries()) {
     const most = requests > 4000 ? TOLERANCE : 0;
     const near = (a: number, b = 0) => Math.abs(a - b) <= most * b;
-    expect(near(requests, told[i]?.requests), `${what}: ${requests} requests`).toBe(true);
-    expect(near(billed, told[i]?.billed), `${what}: ${billed} billed`).toBe(true);
+    expect(near(requests, documented[i]?.requests), `${what}: ${requests} requests`).toBe(true);
+    expect(near(billed, documented[i]?.billed), `${what}: ${billed} billed`).toBe(true);
   }
 }, 60_000);
 

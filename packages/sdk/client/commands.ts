@@ -1,7 +1,7 @@
 import { abortedBy } from "../core/abort.ts";
 import type { Claim, LockCommands, RunOptions } from "../core/commands/index.ts";
 import { forSeveral } from "../core/commands/slots.ts";
-import { withLock } from "../core/errors.ts";
+import { hasCode, withLock } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
 import {
   readAcquire,
@@ -166,13 +166,19 @@ export function httpCommands(
           const optional = { ...(minFence && { minFence }), ...(waitedMs !== undefined && { waitedMs }) };
           return { name, owner, attemptId: attempt, ttlMs, ...optional };
         });
-        const parts = extensions(rows);
         const names = leases.map(({ name }) => name);
-        const run = withRetryEvents("extend", names, parts.length > 1 ? forSeveral(options) : options);
-        const answers = await Promise.all(
-          parts.map(({ call, count }) => transport.call(call, run, (answer) => readRemaining(answer, count))),
-        );
-        const remaining = answers.flat();
+        const extend = async (parts: ReturnType<typeof extensions>) => {
+          const run = withRetryEvents("extend", names, parts.length > 1 ? forSeveral(options) : options);
+          const answers = parts.map(({ call, count }) =>
+            transport.call(call, run, (answer) => readRemaining(answer, count)),
+          );
+          return (await Promise.all(answers)).flat();
+        };
+        const remaining = await extend(extensions(rows)).catch((error) => {
+          // An older service refuses `minFence`.
+          if (!hasCode(error, "invalid-argument") || !rows.some((row) => row.minFence)) throw error;
+          return extend(extensions(rows.map(({ minFence: _, ...row }) => row)));
+        });
         for (const [i, { name, attempt, owner }] of leases.entries())
           attempts.extended(name, { attempt, owner }, remaining[i] ?? 0);
         return remaining;
@@ -225,7 +231,7 @@ export function httpCommands(
         const get = (path: string) => send("inspect", [], options, { method: "GET", path }, readPage);
         return get(`${path}&details=true`).catch((error) => {
           // An older service refuses `details`. Its locks are then inspected one by one.
-          if (error instanceof HoldfastError && error.code === "invalid-argument") return get(path);
+          if (hasCode(error, "invalid-argument")) return get(path);
           throw error;
         });
       },

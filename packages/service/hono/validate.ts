@@ -60,7 +60,7 @@ export function checkOption<T extends z.ZodType>(schema: T, value: unknown, opti
 }
 
 /** Returns nothing for a text that is no URL. */
-export function urlOf(text: unknown): URL | undefined {
+export function parseUrl(text: unknown): URL | undefined {
   return URL.canParse(String(text)) ? new URL(String(text)) : undefined;
 }
 

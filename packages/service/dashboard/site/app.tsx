@@ -55,7 +55,7 @@ function App() {
   const signedIn = session.value;
   const at = route.value;
   useEffect(() => {
-    document.title = signedIn === null ? "Sign in · Holdfast" : titleOf(at);
+    document.title = signedIn === null ? "Sign in · Holdfast" : formatTitle(at);
   }, [at, signedIn]);
   // The link of an alert names its tenant.
   const { tenant: linked } = choices.value;
@@ -134,7 +134,7 @@ function Lacking({ scope, what }: { scope: string; what: string }) {
   );
 }
 
-function titleOf(at: Route): string {
+function formatTitle(at: Route): string {
   return `${"name" in at ? plain(at.name).slice(0, 80) : LISTS[at.view][0]} · Holdfast`;
 }
 

@@ -1,7 +1,7 @@
 import type { AuditEntry } from "../../protocol/index.ts";
 import { inBackground } from "../context.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
-import { awaitReply, fieldOf, readStored } from "../instance/database.ts";
+import { awaitReply, findField, readStored } from "../instance/database.ts";
 import { mapPerService } from "../instance/service.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
@@ -61,7 +61,7 @@ function mayRead(principal: Principal, { actor, action, target }: AuditEntry): b
 /** Returns nothing for an entry that only a newer version can read. */
 function toEntry(row: unknown): AuditEntry[] {
   const [id, fields] = row as [string, string[]];
-  const entry = readStored<AuditEntry>(fieldOf(fields, FIELD));
+  const entry = readStored<AuditEntry>(findField(fields, FIELD));
   if (typeof entry?.actor !== "string" || typeof entry.action !== "string") return [];
   return [{ ...(entry as AuditEntry), id, at: Number.parseInt(id, 10) }];
 }
@@ -77,7 +77,7 @@ function shorten(text: string): string {
 /** Refused callers can repeat requests without limit, so an isolate writes one refusal per second and kind. */
 const PAUSE_MS = 1000;
 
-const kindsOf = /* @__PURE__ */ mapPerService<{ openAt: number; leftOut: number }>(500);
+const getRefusals = /* @__PURE__ */ mapPerService<{ openAt: number; leftOut: number }>(500);
 
 /** Records a request without the necessary rights. A stranger's path is omitted, since it could contain a secret. */
 export function auditRefusal(c: ServiceContext): void {
@@ -87,7 +87,7 @@ export function auditRefusal(c: ServiceContext): void {
   const target = principal && `${c.req.method} ${readable(new URL(c.req.url).pathname)}`;
   const keyId = keyIdIn(c.req.header("authorization")?.split(" ").at(-1) ?? "");
   const namespace = service.namespaceOf(principal ?? {});
-  const kinds = kindsOf(service);
+  const kinds = getRefusals(service);
   const key = `${error.status} ${namespace}`;
   const { openAt, leftOut } = kinds.get(key) ?? { openAt: 0, leftOut: 0 };
   const now = Date.now();

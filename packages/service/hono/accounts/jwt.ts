@@ -18,7 +18,7 @@ import type { Principal } from "../options/options.ts";
 import { invalidToken, Problem } from "../problem.ts";
 import { commonPrefix } from "./rights.ts";
 
-const verifiersOf = /* @__PURE__ */ perService(
+const getVerifiers = /* @__PURE__ */ perService(
   ({ options }) =>
     new Map(options.jwt.map((issuer) => [issuer.issuer, { issuer, keys: keysOf(issuer) }] as const)),
 );
@@ -30,18 +30,22 @@ export function looksLikeJwt(text: string): boolean {
 
 /** The token's own claims only select a configured issuer and one of its keys, never an algorithm, a key or a URL. */
 export async function verifyJwt(service: Service, token: string): Promise<Principal> {
-  const verifier = verifiersOf(service).get(issuerIn(token) ?? "");
+  const verifier = getVerifiers(service).get(issuerIn(token) ?? "");
   if (verifier === undefined) throw invalidToken("The token's issuer is unknown.");
   const { issuer, keys } = verifier;
   try {
-    return principalOf(issuer, await payloadOf(token, issuer, keys));
+    return toPrincipal(issuer, await verifyPayload(token, issuer, keys));
   } catch (error) {
     throw toProblem(error);
   }
 }
 
 /** Without a `kid`, several keys are possible, as during a rotation. The token is valid if one of them fits. */
-async function payloadOf(token: string, issuer: CheckedIssuer, keys: JWTVerifyGetKey): Promise<JWTPayload> {
+async function verifyPayload(
+  token: string,
+  issuer: CheckedIssuer,
+  keys: JWTVerifyGetKey,
+): Promise<JWTPayload> {
   const options: JWTVerifyOptions = {
     issuer: issuer.issuer,
     audience: typeof issuer.audience === "string" ? issuer.audience : [...issuer.audience],
@@ -149,27 +153,27 @@ const MAX_SUBJECT = 255;
 const MAX_PREFIXES = 20;
 
 /** @throws Problem `forbidden` if the token is valid but gives no rights here. */
-function principalOf(issuer: CheckedIssuer, claims: JWTPayload): Principal {
-  const subject = subjectOf(claims);
+function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
+  const subject = readSubject(claims);
   return {
     // An issuer's name contains no `|`, so ids of two issuers' users never collide.
     id: `${issuer.name}|${subject}`,
     via: "jwt",
-    tenant: tenantOf(issuer, claims),
-    scopes: scopesOf(issuer, claims),
-    prefixes: prefixesOf(issuer, claims, subject),
+    tenant: readTenant(issuer, claims),
+    scopes: readScopes(issuer, claims),
+    prefixes: readPrefixes(issuer, claims, subject),
     maxTtlMs: issuer.maxTtlMs,
     rateLimit: issuer.rateLimit,
   };
 }
 
-function subjectOf({ sub }: JWTPayload): string {
+function readSubject({ sub }: JWTPayload): string {
   if (typeof sub !== "string" || sub === "" || sub.length > MAX_SUBJECT || /[\p{Cc}\p{Cs}]/u.test(sub))
     throw new Problem("forbidden", "The token's claim sub must be 1 to 255 characters of text.");
   return sub;
 }
 
-function tenantOf(issuer: CheckedIssuer, claims: JWTPayload): string | undefined {
+function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefined {
   if (issuer.tenantClaim === undefined) return issuer.tenant;
   const named = Object.hasOwn(claims, issuer.tenantClaim) ? claims[issuer.tenantClaim] : undefined;
   const tenant = issuer.tenants?.find((allowed) => allowed === named);
@@ -178,7 +182,7 @@ function tenantOf(issuer: CheckedIssuer, claims: JWTPayload): string | undefined
 }
 
 /** Reads `scopes` as a list, or `scope` as text with blanks (RFC 8693 §4.2). Scopes of other services are ignored. */
-function scopesOf(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): readonly Scope[] {
+function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): readonly Scope[] {
   const carried = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
   const counting = issuer.scopes.filter((allowed) => carried.includes(allowed));
   if (counting.length === 0)
@@ -187,7 +191,7 @@ function scopesOf(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): readonl
 }
 
 /** The prefixes in the token, limited to those of its issuer. Without the claim, the token has all of them. */
-function prefixesOf(issuer: CheckedIssuer, claims: JWTPayload, subject: string): readonly string[] {
+function readPrefixes(issuer: CheckedIssuer, claims: JWTPayload, subject: string): readonly string[] {
   const max = issuer.prefixes?.map((template) => filled(template, subject));
   const { holdfast_prefixes: claimed = max } = claims;
   const list = Array.isArray(claimed) ? claimed : [];

@@ -13,7 +13,7 @@ const MAX_MISS_MS = 5000;
 const BURST = 50;
 const REFILL_MS = 100;
 
-const cacheOf = /* @__PURE__ */ perService(() => ({
+const getCache = /* @__PURE__ */ perService(() => ({
   known: new BoundedMap<string, { readonly record: KeyRecord; readonly until: number }>(MAX_COUNT),
   missing: new BoundedMap<string, number>(MAX_COUNT),
   /** When all counted lookups will have been paid for: see `charge`. */
@@ -29,7 +29,7 @@ const cacheOf = /* @__PURE__ */ perService(() => ({
  */
 export async function lookUpKey(service: Service, id: string): Promise<KeyRecord | undefined> {
   const { keyCacheMs } = service.options;
-  const cache = cacheOf(service);
+  const cache = getCache(service);
   const now = Date.now();
   const seen = cache.known.get(id);
   if (seen && now < seen.until) return seen.record;
@@ -54,7 +54,7 @@ export async function lookUpKey(service: Service, id: string): Promise<KeyRecord
 
 /** Removes a key here at once. Other isolates accept it until their caches expire. */
 export function forgetKey(service: Service, id: string): void {
-  const cache = cacheOf(service);
+  const cache = getCache(service);
   cache.revoked++;
   cache.known.delete(id);
   cache.missing.set(id, Date.now() + Math.min(service.options.keyCacheMs, MAX_MISS_MS));

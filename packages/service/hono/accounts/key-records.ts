@@ -28,7 +28,7 @@ export async function findKey(service: Service, id: string): Promise<KeyRecord |
 
 /** By an index of its own, so that the cost does not depend on other tenants. Omits keys in a newer format. */
 export async function keysOfTenant(service: Service, tenant: string | undefined): Promise<KeyRecord[]> {
-  const ids = (await awaitReply(service.redis.smembers(indexOf(service, tenant)))) as string[];
+  const ids = (await awaitReply(service.redis.smembers(indexKey(service, tenant)))) as string[];
   if (ids.length === 0) return [];
   const texts: unknown = await awaitReply(service.redis.hmget(recordsKey(service), ...ids));
   return recordsIn(texts).filter((record) => record.tenant === tenant);
@@ -41,7 +41,7 @@ export async function keysOfAll(service: Service): Promise<KeyRecord[]> {
 export async function putKey(service: Service, record: KeyRecord): Promise<void> {
   const { id, tenant } = record;
   const both = service.redis.multi();
-  both.hset(recordsKey(service), { [id]: JSON.stringify(record) }).sadd(indexOf(service, tenant), id);
+  both.hset(recordsKey(service), { [id]: JSON.stringify(record) }).sadd(indexKey(service, tenant), id);
   await awaitReply(both.exec());
 }
 
@@ -53,7 +53,7 @@ export async function removeKeys(
   const all = service.redis.multi();
   all
     .hdel(recordsKey(service), ...ids)
-    .srem(indexOf(service, tenant), ...ids)
+    .srem(indexKey(service, tenant), ...ids)
     .hdel(usesKey(service), ...ids);
   await awaitReply(all.exec());
 }
@@ -63,7 +63,7 @@ function recordsKey({ options }: Service): string {
   return `${options.namespace}:svc:keys`;
 }
 
-function indexOf(service: Service, tenant: string | undefined): string {
+function indexKey(service: Service, tenant: string | undefined): string {
   return `${service.namespaceOf({ tenant })}:svc:key-ids`;
 }
 

@@ -169,8 +169,8 @@ test("requests to /healthz trigger alerts, and names are escaped for Slack", asy
 }, 30_000);
 
 test("a host name with an address inside the network is refused, and nothing is sent", async () => {
-  const told: string[] = [];
-  const onEvent = ({ type }: { type: string }) => void told.push(type);
+  const reported: string[] = [];
+  const onEvent = ({ type }: { type: string }) => void reported.push(type);
   const { context, record } = lockApp({ ...service.options(), onEvent });
   await record([{ type: "lost", name: "a", attempt: "a" }]);
   const platform = globalThis.fetch;
@@ -182,7 +182,7 @@ test("a host name with an address inside the network is refused, and nothing is 
   await checkAll(context, { webhooks, dashboardUrl, resolve: async () => ["10.0.0.7"] }, true);
   vi.unstubAllGlobals();
   expect(sent).not.toHaveBeenCalled();
-  expect(told).toContain("trouble");
+  expect(reported).toContain("trouble");
 });
 
 test("Slack gets at most 50 blocks, which is its limit, and every text", async () => {
@@ -196,8 +196,8 @@ test("Slack gets at most 50 blocks, which is its limit, and every text", async (
 
 test("if the check of one tenant fails, the others still get their alerts", async () => {
   const options = service.options();
-  const told: unknown[] = [];
-  const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && told.push(event.tenant));
+  const reported: unknown[] = [];
+  const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reported.push(event.tenant));
   const { context, record } = lockApp({ ...options, onEvent });
   for (const tenant of ["acme", "broken"]) await record([{ type: "lost", name: "a" }], { tenant });
   const losses = `${options.namespace}.broken:svc:losses`;
@@ -205,5 +205,5 @@ test("if the check of one tenant fails, the others still get their alerts", asyn
   await service.gateway.command("SET", losses, "not a stream");
   await checkAll(context, alertsTo("slack"), true);
   expect(received).toHaveLength(1);
-  expect(told).toEqual(["broken"]);
+  expect(reported).toEqual(["broken"]);
 });

@@ -46,7 +46,8 @@ async function checkDueTenants(
 ): Promise<void> {
   const signals = await readSignals(own);
   const known = new Map(signals.plans.map((plan) => [plan.tenant, plan]));
-  const mayBeDue = (plan: Plan) => isDue(plan, signals.activeAt, signals);
+  // The operator's own names are checked after the activity of any tenant, so their plan stands for all in that.
+  const mayBeDue = (plan: Plan) => isDue(plan, plan.tenant === undefined ? signals.activeAt : 0, signals);
   if (!everything && known.size > 0 && !signals.plans.some(mayBeDue)) return;
 
   own.db.reserve(SEND_REQUESTS + alerts.webhooks.length);

@@ -1,3 +1,4 @@
+import { getRuntimeKey } from "hono/adapter";
 import { createLocks, restStore } from "../../../sdk/core/index.ts";
 import { readSignals } from "../alerts/schedule.ts";
 import type { ServiceContext } from "../instance/context.ts";
@@ -14,8 +15,8 @@ const PROVEN_MS = 3_600_000;
 const getProbe = /* @__PURE__ */ perService(({ options: { redis, namespace } }) => ({
   locks: createLocks({ store: restStore({ ...redis, timeoutMs: 1500, retry: { retries: 1 } }), namespace }),
   answeredAt: Number.NEGATIVE_INFINITY,
-  /** When a script last succeeded; never, after a failure. */
-  provenAt: Number.NEGATIVE_INFINITY,
+  /** When a script last succeeded; never, after a failure. Isolates of a Worker start too often to begin with one. */
+  provenAt: getRuntimeKey() === "workerd" ? Date.now() : Number.NEGATIVE_INFINITY,
 }));
 
 /** `GET /healthz`: 200 if the store answers and the service is not about to stop. */

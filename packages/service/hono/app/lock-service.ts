@@ -29,7 +29,7 @@ const SIGNED_PATHS = ["/v1/*", "/metrics"];
 export function lockService<E extends Env = Env>(
   options: LockServiceOptions | ((c: Context<E>) => LockServiceOptions),
 ): Hono<E> {
-  const optionsOf = typeof options === "function" ? options : () => options;
+  const getOptions = typeof options === "function" ? options : () => options;
   if (typeof options !== "function") getService(options);
 
   const app = new OpenAPIHono<ServiceEnv>();
@@ -48,7 +48,7 @@ export function lockService<E extends Env = Env>(
   app.notFound(refuseUnknown);
   const prepare: MiddlewareHandler<ServiceEnv> = async (c, next) => {
     c.set("arrivedAt", performance.now());
-    const serviceOptions = optionsOf(c as unknown as Context<E>);
+    const serviceOptions = getOptions(c as unknown as Context<E>);
     c.set("options", serviceOptions);
     c.set("service", getService(serviceOptions));
     await next();
@@ -126,11 +126,11 @@ function offerMethods(app: ServiceApp): void {
 const DAY_S = 86_400;
 
 function allowListedOrigins(): MiddlewareHandler<ServiceEnv> {
-  const originsOf = (c: Context) => (c as ServiceContext).get("service").options.allowedOrigins ?? [];
+  const getOrigins = (c: Context) => (c as ServiceContext).get("service").options.allowedOrigins ?? [];
   // Any header may be sent. Tracing adds headers with many names, and none of them gives rights.
   const listed = cors({
     origin: (origin, c) =>
-      [origin, `${origin.replace(/:\d+$/, "")}:*`].some((one) => originsOf(c).includes(one))
+      [origin, `${origin.replace(/:\d+$/, "")}:*`].some((one) => getOrigins(c).includes(one))
         ? origin
         : undefined,
     allowMethods: ["GET", "HEAD", "POST", "DELETE"],
@@ -138,5 +138,5 @@ function allowListedOrigins(): MiddlewareHandler<ServiceEnv> {
     exposeHeaders: ["Retry-After", "WWW-Authenticate", "RateLimit", "RateLimit-Policy"],
     maxAge: DAY_S,
   });
-  return (c, next) => (originsOf(c).length > 0 ? listed(c, next) : next());
+  return (c, next) => (getOrigins(c).length > 0 ? listed(c, next) : next());
 }

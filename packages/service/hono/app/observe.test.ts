@@ -10,7 +10,7 @@ const service = testService();
 afterEach(() => vi.restoreAllMocks());
 
 /** A service and its events. Each request waits for its background work. */
-function told() {
+function reported() {
   const events: ServiceEvent[] = [];
   const app: Hono = lockService({ ...service.options(), onEvent: (event) => void events.push(event) });
   const get = (path: string, token?: string) => complete(app, "GET", path, token ? { token } : {});
@@ -20,7 +20,7 @@ function told() {
 }
 
 test("each request has one event with its route, caller, status and duration", async () => {
-  const { post, get, requests } = told();
+  const { post, get, requests } = reported();
   const traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
   await post("/v1/locks/invoice%3A42/acquire", { waitMs: 0 }, { traceparent });
   await post("/v1/locks/invoice%3A42/acquire", { waitMs: 0, ttlMs: 1 }, { traceparent: "made\tup" });
@@ -48,7 +48,7 @@ test("each request has one event with its route, caller, status and duration", a
 });
 
 test("a client that disconnects while it sends its body is no failure of the service", async () => {
-  const { app, events } = told();
+  const { app, events } = reported();
   const client = new AbortController();
   const body = new ReadableStream({
     pull(controller) {
@@ -62,7 +62,7 @@ test("a client that disconnects while it sends its body is no failure of the ser
 });
 
 test("the history has the events of locks, and neither it nor other events contain secrets", async () => {
-  const { app, get, post, events } = told();
+  const { app, get, post, events } = reported();
   const attemptId = "attempt-0123456789abcdef";
   const { lease } = (await post("/v1/locks/a/acquire", { attemptId, ttlMs: 60_000 })).json;
   const others = await post("/v1/locks/a/acquire", { waitMs: 50 });
@@ -87,7 +87,7 @@ test("the history has the events of locks, and neither it nor other events conta
 });
 
 test("a grant by wake-up is in the history after its holder's first request, with the waiting time that it reports", async () => {
-  const { get, post } = told();
+  const { get, post } = reported();
   const { lease } = (await post("/v1/locks/w/acquire", { waitMs: 0 })).json;
   const claim = { attemptId: "attempt-that-waits-by-itself", owner: "owner-that-waits-by-itself" };
   const inQueue = { channel: `wake:${"c".repeat(22)}`, nonce: "nonce-of-the-waiter", forMs: 10_000 };
@@ -117,17 +117,17 @@ test("a failed request has one line in the log, with its reason and a readable t
   service.gateway.faults.inject({ action: "status", status: 500, times: Number.POSITIVE_INFINITY });
   await send(app, "GET", "/v1/locks/a");
   service.gateway.faults.clear();
-  const told = lines.map((line) => JSON.parse(line));
-  expect(told.map(({ type, status }) => `${type} ${status}`)).toEqual([
+  const reported = lines.map((line) => JSON.parse(line));
+  expect(reported.map(({ type, status }) => `${type} ${status}`)).toEqual([
     "request 200",
     "refused 401",
     "trouble 503",
   ]);
   const refused = { code: "unauthorized", route: "/v1/me", reason: "The API key is not valid." };
-  expect(told[1]).toMatchObject(refused);
+  expect(reported[1]).toMatchObject(refused);
   const trouble = { during: "request", method: "GET", route: "/v1/locks/{name}", name: "a" };
-  expect(told[2]).toMatchObject({ ...trouble, reason: expect.stringContaining("HTTP 500") });
-  for (const { time, at } of told) expect(time).toBe(new Date(at).toISOString());
+  expect(reported[2]).toMatchObject({ ...trouble, reason: expect.stringContaining("HTTP 500") });
+  for (const { time, at } of reported) expect(time).toBe(new Date(at).toISOString());
 });
 
 test("jsonLogs writes failures as errors", () => {

@@ -36,10 +36,10 @@ const recording =
     app.record(events);
 
 test("the expiry of a crashed holder's lease is in history, overview, counters and onEvent, before the next grant", async () => {
-  const told: string[] = [];
+  const reported: string[] = [];
   const app = lockApp({
     ...service.options(),
-    onEvent: (event) => void (event.type === "lock" && told.push(event.event.type)),
+    onEvent: (event) => void (event.type === "lock" && reported.push(event.event.type)),
   });
   const crashed = await app.acquire("job", { ttlMs: 300, attemptId: "the-crashed-one" });
   const next = await app.acquire("job", { ttlMs: 60_000, waitMs: 20_000 });
@@ -59,7 +59,7 @@ test("the expiry of a crashed holder's lease is in history, overview, counters a
   const { minutes } = await app.call<OverviewBody>("GET", "/v1/overview?minutes=5");
   expect(minutes.reduce((sum, { losses }) => sum + losses, 0)).toBe(1);
   expect(await expiredCount(app)).toBe(1);
-  expect(told.filter((type) => type === "expired")).toHaveLength(1);
+  expect(reported.filter((type) => type === "expired")).toHaveLength(1);
 }, 60_000);
 
 test("an extended lease is not reported as expired", async () => {

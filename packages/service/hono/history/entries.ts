@@ -1,6 +1,6 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { mayName } from "../accounts/rights.ts";
-import { awaitReply, fieldOf, readStored } from "../instance/database.ts";
+import { awaitReply, findField, readStored } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 import type { Principal } from "../options/options.ts";
 
@@ -91,7 +91,7 @@ export function eventsIn(entries: Entries): LockEventBody[] {
 
 /** Returns nothing for an entry that is no lock event, or that only a newer version can read. */
 function decode([id, fields]: Entries[number]): LockEventBody[] {
-  const event = readStored<LockEventBody>(fieldOf(fields, EVENT_FIELD));
+  const event = readStored<LockEventBody>(findField(fields, EVENT_FIELD));
   if (typeof event?.type !== "string" || typeof event.name !== "string") return [];
   return [{ at: Number.parseInt(id, 10), ...event, id } as LockEventBody];
 }

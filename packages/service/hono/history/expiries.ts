@@ -3,7 +3,7 @@ import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { batchedLockStore } from "../instance/tenant.ts";
 import type { Hold, Holds } from "./holds.ts";
-import type { NewEvent } from "./record.ts";
+import type { NewEvent } from "./writing.ts";
 
 /** How many names one step checks for expired leases. The next step continues. */
 export const MAX_DUE = 50;

@@ -61,7 +61,7 @@ export class Feed {
     else this.#from = this.last = await latestId(this.#service, this.#key);
   }
 
-  /** Whether this follower should read for all: there is news or nobody has checked for long, and nobody is reading. */
+  /** Whether this follower should read for all: there are unread events or the last read is old, and no read is under way. */
   isDue(last: string, keepAliveMs: number): boolean {
     const now = Date.now();
     const isRead = now - this.#readingSince < GONE_MS;

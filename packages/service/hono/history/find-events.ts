@@ -132,11 +132,11 @@ export function holderFilter(
 function inOrder(latestFirst: readonly LockEventBody[]): LockEventBody[] {
   const ordered = latestFirst.filter(({ type }) => type !== "expired").reverse();
   for (const event of latestFirst.filter(({ type }) => type === "expired").reverse())
-    ordered.splice(placeOf(event, ordered), 0, event);
+    ordered.splice(findPosition(event, ordered), 0, event);
   return ordered;
 }
 
-function placeOf(expired: LockEventBody, events: readonly LockEventBody[]): number {
+function findPosition(expired: LockEventBody, events: readonly LockEventBody[]): number {
   const { name, holder, at, fence = Number.POSITIVE_INFINITY } = expired;
   const isGrant = (event: LockEventBody) => event.type === "acquired" && event.name === name;
   const begun = events.findIndex((event) => isGrant(event) && event.holder === holder);

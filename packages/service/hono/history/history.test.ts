@@ -83,31 +83,33 @@ describe("recorded events", () => {
   });
 
   test("are not stored with history: false, but sent to onEvent", async () => {
-    const told: ServiceEvent[] = [];
+    const reported: ServiceEvent[] = [];
     const app = lockApp({
       ...service.options(),
       history: false,
-      onEvent: (event) => void told.push(event),
+      onEvent: (event) => void reported.push(event),
     });
     await app.record([{ type: "withdrawn", name: "a" }]);
-    expect(told).toMatchObject([{ type: "lock", event: { type: "withdrawn", name: "a", actor: "tester" } }]);
+    expect(reported).toMatchObject([
+      { type: "lock", event: { type: "withdrawn", name: "a", actor: "tester" } },
+    ]);
     expect(await history(app)).toEqual([]);
   });
 
   test("cause no failure if the database fails: onEvent gets them, and its own errors are ignored", async () => {
-    const told: ServiceEvent[] = [];
+    const reported: ServiceEvent[] = [];
     const app = lockApp({
       ...service.options(),
       onEvent(event) {
-        told.push(event);
+        reported.push(event);
         throw new Error("an error of the listener");
       },
     });
     service.gateway.faults.inject({ action: "status", status: 500 });
     await app.record([{ type: "queued", name: "a" }]);
     service.gateway.faults.clear();
-    expect(told.map(({ type }) => type)).toEqual(["lock", "trouble"]);
-    expect(told[1]).toMatchObject({ during: "recording" });
+    expect(reported.map(({ type }) => type)).toEqual(["lock", "trouble"]);
+    expect(reported[1]).toMatchObject({ during: "recording" });
 
     await app.record([{ type: "queued", name: "b" }]);
     expect((await history(app)).map(({ name }) => name)).toEqual(["b"]);

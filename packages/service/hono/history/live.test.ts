@@ -155,8 +155,8 @@ function followed(
 }
 
 test("ends when the history can no longer be read, and reports that to onEvent", async () => {
-  const told: string[] = [];
-  const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && told.push(event.during));
+  const reported: string[] = [];
+  const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reported.push(event.during));
   const app = lockApp({ ...service.options(), onEvent });
   const client = await listen(app);
   const broken = { action: "status", status: 500, when: isRead } as const;
@@ -164,7 +164,7 @@ test("ends when the history can no longer be read, and reports that to onEvent",
   await app.record([queued("a")]);
   await client.ended;
   service.gateway.faults.clear();
-  expect(told).toEqual(["following"]);
+  expect(reported).toEqual(["following"]);
 });
 
 const isRead = ({ commands }: FaultRequest) => commands[0]?.[0]?.toUpperCase() === "XRANGE";

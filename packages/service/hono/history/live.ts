@@ -77,8 +77,8 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
   const stream = new AbortController();
   const ending = AbortSignal.any([stream.signal, ...(signal ? [signal] : [])]);
   const end = () => stream.abort();
-  let news = new AbortController();
-  const wake = () => news.abort();
+  let wakeUp = new AbortController();
+  const wake = () => wakeUp.abort();
   const feed = joinFeed(service, key, wake, ending);
 
   try {
@@ -137,8 +137,8 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
       if (hasNew) await pause(Math.max(0, checkedAt + paceMs - performance.now()), ending);
       else {
         // A signal that was sent meanwhile ends the pause at once.
-        await pause(Math.min(POLL_MS, keepAliveMs), AbortSignal.any([ending, news.signal]));
-        news = new AbortController();
+        await pause(Math.min(POLL_MS, keepAliveMs), AbortSignal.any([ending, wakeUp.signal]));
+        wakeUp = new AbortController();
       }
     }
   }

@@ -94,7 +94,7 @@ export async function minutesAt(
   minutes: readonly number[],
 ): Promise<Map<number, MinuteStats>> {
   if (minutes.length === 0) return new Map();
-  const days = grouped(minutes, dayOf);
+  const days = grouped(minutes, toDay);
   const pipeline = redis.pipeline();
   for (const [day, within] of days) pipeline.hmget(`${keys.minutes}:${day}`, ...within.map(String));
   const texts = (await awaitReply(pipeline.exec<(string | null)[][]>())).flat();
@@ -114,12 +114,12 @@ export async function minutesCommands(
   const added = new Map([...statsByMinute(events)].filter(([at]) => at > oldest));
   const before = await minutesAt(context, [...added.keys()]);
   const text = (at: number) => JSON.stringify(sum(before.get(at), added.get(at)));
-  return [...grouped([...added.keys()], dayOf)].flatMap(([day, within]) => [
+  return [...grouped([...added.keys()], toDay)].flatMap(([day, within]) => [
     ["HSET", `${context.keys.minutes}:${day}`, ...within.flatMap((at) => [at, text(at)])],
     ["PEXPIRE", `${context.keys.minutes}:${day}`, KEPT_MS],
   ]);
 }
 
-function dayOf(at: number): number {
+function toDay(at: number): number {
   return Math.floor(at / DAY_MS);
 }

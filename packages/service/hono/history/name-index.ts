@@ -22,7 +22,7 @@ export function indexCommands(
   { events: max, keepMs }: { readonly events: number; readonly keepMs: number },
 ): Command[] {
   if (events.length === 0) return [];
-  const set = setOf(read, max);
+  const set = toSetNumber(read, max);
   const key = `${keys.index}:${set}`;
   return [
     ["ZADD", key, ...events.flatMap(({ name, id }) => [0, `${encodeName(name)} ${sortable(id)}`])],
@@ -31,7 +31,7 @@ export function indexCommands(
   ];
 }
 
-function setOf(read: number, max: number): number {
+function toSetNumber(read: number, max: number): number {
   return Math.floor(read / Math.max(MIN_EVENTS, Math.ceil(max / (SETS - 2))));
 }
 
@@ -52,7 +52,7 @@ export async function indexedIds(
     name === undefined
       ? prefixes.map((prefix) => [`[${encodeName(prefix)}`, `(${encodeName(prefix)}${LAST}`] as const)
       : [[`[${encodeName(name)} `, `(${encodeName(name)} ${sortable(end)}`] as const];
-  const last = setOf(read, max);
+  const last = toSetNumber(read, max);
   const pipeline = redis.pipeline();
   for (let set = last; set > last - SETS && set >= 0; set--)
     for (const [from, to] of ranges)

@@ -12,7 +12,7 @@ import { keepLatest } from "./latest-events.ts";
 import { minutesCommands } from "./minutes.ts";
 import { indexCommands } from "./name-index.ts";
 import { type Position, positionAndDue, storeStep } from "./position.ts";
-import { type NewEvent, writeEvents } from "./record.ts";
+import { type NewEvent, writeEvents } from "./writing.ts";
 
 /** How many steps a request for the history waits for. The rest is processed afterwards. */
 const STEPS_WAITED_FOR = 2;

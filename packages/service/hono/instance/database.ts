@@ -25,7 +25,7 @@ export function readStored<T extends object>(text: unknown): Partial<T> | undefi
 }
 
 /** Returns a field of a stream entry. The database returns names and values alternately. */
-export function fieldOf(fields: readonly string[], name: string): string | undefined {
+export function findField(fields: readonly string[], name: string): string | undefined {
   const at = fields.findIndex((field, i) => i % 2 === 0 && field === name);
   return at < 0 ? undefined : fields[at + 1];
 }

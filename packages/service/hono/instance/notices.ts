@@ -4,13 +4,13 @@ import type { Service } from "./service.ts";
 import { perService } from "./service.ts";
 
 /** Per isolate: each request to a quorum causes as many votes as there are nodes, too many to store in the database. */
-const noticesOf = /* @__PURE__ */ perService(({ nodes }) => ({
+const getNotices = /* @__PURE__ */ perService(({ nodes }) => ({
   votes: new Map<string, Map<NodeVote, number>>(nodes?.labels.map((label) => [label, new Map()])),
   underReplicated: 0,
 }));
 
 export function countNotice(service: Service, event: LockEvent): void {
-  const notices = noticesOf(service);
+  const notices = getNotices(service);
   if (event.type === "under-replicated") notices.underReplicated++;
   if (event.type !== "voted") return;
   const votes = notices.votes.get(event.node);
@@ -20,7 +20,7 @@ export function countNotice(service: Service, event: LockEvent): void {
 const VOTES = ["yes", "no", "barred", "silent", "refused"] as const;
 
 export function notices(service: Service): string {
-  const { votes, underReplicated } = noticesOf(service);
+  const { votes, underReplicated } = getNotices(service);
   const [node, replicas] = ["holdfast_node_votes_total", "holdfast_under_replicated_total"] as const;
   const counts = [...votes].flatMap(([label, of]) =>
     VOTES.map((vote) => sample(node, { node: label, vote }, of.get(vote) ?? 0)),

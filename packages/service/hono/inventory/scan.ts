@@ -2,6 +2,7 @@ import { scanKeys } from "../../../sdk/core/commands/lock-commands.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
+import { Problem } from "../problem.ts";
 import { type Found, sortKeys, storeFound } from "./found.ts";
 
 /**
@@ -19,6 +20,7 @@ const KEYS_PER_STEP = 10_000;
 const BURST_STEPS = 100;
 const MAX_MS = 3000;
 const TTL_MS = 31 * 86_400_000;
+const NODE_LIMITS = { budgetMs: 1000, retryWhile: () => false };
 const HOUR_MS = 3_600_000;
 
 interface Pass {
@@ -26,10 +28,17 @@ interface Pass {
   readonly steps: number;
 }
 
+interface CurrentPass extends Pass {
+  /** The index of the node that it has reached. */
+  readonly node: number;
+  readonly cursor: string;
+  /** How many nodes it has skipped. */
+  readonly silent: number;
+}
+
 /** What is stored. Later versions may add fields. */
 interface Progress {
-  /** The pass that is under way, with the index of the node that it has reached. */
-  readonly current?: (Pass & { readonly node: number; readonly cursor: string }) | undefined;
+  readonly current?: CurrentPass | undefined;
   /** The latest complete pass. */
   readonly last?: Pass | undefined;
 }
@@ -89,32 +98,30 @@ function describe(progress: Progress, pace: Pace): Scan {
   return { scannedAt: last?.startedAt, complete, nextAt: nextStepAt(progress, pace) };
 }
 
-async function takeStep({ service, db }: TenantContext, { current, last }: Progress) {
-  const { startedAt, steps, node, cursor } = current ?? {
-    startedAt: Date.now(),
-    steps: 0,
-    node: 0,
-    cursor: "0",
-  };
-  // The records of locks end with "}", those of jobs with "}:job".
-  const pattern = `${service.options.namespace}[.:]*[}b]`;
-  const store = db.lockStores[node] ?? db.store;
-  const scanning = scanKeys(
-    store,
-    cursor,
-    pattern,
-    KEYS_PER_STEP,
-    service.nodes ? NODE_LIMITS : timeLimits(),
-  );
-  // A silent node is skipped: every lock is on a majority.
-  const [next = "0", ...keys] = await (service.nodes ? scanning.catch(() => []) : scanning);
-  const pass = { startedAt, steps: steps + 1 };
-  const nextNode = next === "0" ? node + 1 : node;
+async function takeStep(context: TenantContext, { current, last }: Progress) {
+  const { lockStores } = context.db;
+  const before = current ?? { startedAt: Date.now(), steps: 0, node: 0, cursor: "0", silent: 0 };
+  const page = await scanNode(context, before.node, before.cursor);
+  // A lock is on a majority, so a minority of nodes can be skipped.
+  const silent = before.silent + (page ? 0 : 1);
+  if (silent > lockStores.length / 2) throw new Problem("unavailable", "Most nodes do not answer.");
+  const [cursor = "0", ...keys] = page ?? [];
+  const pass = { startedAt: before.startedAt, steps: before.steps + 1 };
+  const node = cursor === "0" ? before.node + 1 : before.node;
   const progress: Progress =
-    nextNode >= db.lockStores.length
-      ? { last: pass }
-      : { last, current: { ...pass, node: nextNode, cursor: next } };
+    node >= lockStores.length ? { last: pass } : { last, current: { ...pass, node, cursor, silent } };
   return { keys, progress };
 }
 
-const NODE_LIMITS = { budgetMs: 1000, retryWhile: () => false };
+/** Returns the next cursor and the keys, or `undefined` if a node of a quorum fails. */
+function scanNode(
+  { service, db }: TenantContext,
+  node: number,
+  cursor: string,
+): Promise<string[] | undefined> {
+  // The records of locks end with "}", those of jobs with "}:job".
+  const pattern = `${service.options.namespace}[.:]*[}b]`;
+  const store = db.lockStores[node] ?? db.store;
+  if (!service.nodes) return scanKeys(store, cursor, pattern, KEYS_PER_STEP, timeLimits());
+  return scanKeys(store, cursor, pattern, KEYS_PER_STEP, NODE_LIMITS).catch(() => undefined);
+}

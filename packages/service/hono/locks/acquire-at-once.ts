@@ -32,7 +32,7 @@ export async function acquireAtOnce(
   const stolenFrom = steals ? await readOtherHolders(c, name, attempt) : [];
 
   let tries = 0;
-  // A request without a reply may still be executed later. Its effects are undone after the response.
+  // A request without a reply may still be executed later. It is cancelled after the response.
   const cancelLater = () =>
     createCleanUp({ clock: systemClock, background: inBackground(c) }).add(
       Math.min(ttlMs, MAX_CANCEL_MS),

@@ -136,7 +136,9 @@ test("a lease has the same fields, and the history has each name with its own fe
       const leases = taken.map((each, i) => ({ name: each, fence: fences[i] }));
       expect((await post("/v1/leases/release", { owner, leases })).json).toEqual({ outcome: "released" });
       const unknown = leases.map((one) => ({ ...one, fence: 1 }));
-      expect((await post("/v1/leases/release", { owner, leases: unknown })).json.outcome).toBe("lost");
+      expect((await post("/v1/leases/release", { owner: newToken(), leases: unknown })).json.outcome).toBe(
+        "lost",
+      );
     }
   expect([...seen]).toHaveLength(1);
 });

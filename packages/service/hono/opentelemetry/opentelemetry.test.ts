@@ -80,13 +80,13 @@ test("metrics have durations in seconds and counts, but no lock names", async ()
   const metrics = exporter
     .getMetrics()
     .flatMap((resource) => resource.scopeMetrics.flatMap((scope) => scope.metrics));
-  const told = Object.fromEntries(
+  const reported = Object.fromEntries(
     metrics.map(({ descriptor: { name, unit }, dataPoints }) => [
       `${name} ${unit}`,
       dataPoints.map(({ value }) => (typeof value === "number" ? value : (value as { sum?: number }).sum)),
     ]),
   );
-  expect(told).toEqual({
+  expect(reported).toEqual({
     "http.server.request.duration s": [1.5],
     "holdfast.lock.wait.duration s": [0.04],
     "holdfast.lock.hold.duration s": [2.5],

@@ -1,4 +1,4 @@
-import { urlOf } from "../validate.ts";
+import { parseUrl } from "../validate.ts";
 
 /** Detects addresses inside a network, so that wrong settings cannot make the service send requests there. */
 
@@ -32,25 +32,25 @@ const INSIDE_IPV4: readonly (readonly [from: string, bits: number])[] = [
 export function isInside(host: string): boolean {
   const name = host.toLowerCase().replace(/\.$/, "");
   if (/^\[.*\]$/.test(name) || name.includes(":")) return isInsideIpv6(name.replace(/^\[|\]$/g, ""));
-  if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return isInsideIpv4(numberOf(name));
+  if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return isInsideIpv4(toNumber(name));
   return !name.includes(".") || INSIDE_NAMES.test(name);
 }
 
-function numberOf(ipv4: string): number {
+function toNumber(ipv4: string): number {
   return ipv4.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
 function isInsideIpv4(address: number): boolean {
   return INSIDE_IPV4.some(([from, bits]) => {
     const size = 2 ** (32 - bits);
-    return Math.floor(address / size) === Math.floor(numberOf(from) / size);
+    return Math.floor(address / size) === Math.floor(toNumber(from) / size);
   });
 }
 
 function isInsideIpv6(address: string): boolean {
-  const url = urlOf(`http://[${address.replace(/%.*$/, "")}]`);
+  const url = parseUrl(`http://[${address.replace(/%.*$/, "")}]`);
   if (url === undefined) return true;
-  const parts = partsOf(url.hostname.slice(1, -1));
+  const parts = splitAddress(url.hostname.slice(1, -1));
   const [a = 0, b = 0, c = 0] = parts;
   const ipv4 = (high = 0, low = 0) => isInsideIpv4(high * 65_536 + low);
   // Addresses that contain an IPv4 address: mapped, translated, and 6to4.
@@ -64,7 +64,7 @@ function isInsideIpv6(address: string): boolean {
 }
 
 /** @param address - As URLs write it: in hex, and without a zone. */
-function partsOf(address: string): number[] {
+function splitAddress(address: string): number[] {
   const [head = "", tail = ""] = address.split("::");
   const read = (part: string) => (part === "" ? [] : part.split(":").map((hex) => Number.parseInt(hex, 16)));
   const [front, back] = [read(head), read(tail)];

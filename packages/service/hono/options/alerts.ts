@@ -1,5 +1,5 @@
 import { misconfigured } from "../problem.ts";
-import { urlOf } from "../validate.ts";
+import { parseUrl } from "../validate.ts";
 import { isInside } from "./addresses.ts";
 
 /**
@@ -65,7 +65,7 @@ export function checkAlerts(alerts: AlertsOptions | undefined): void {
   const { webhooks, dashboardUrl, allowInside = false } = alerts;
   if (!Array.isArray(webhooks) || webhooks.length === 0 || webhooks.length > 10)
     throw misconfigured(`${OPTION}: webhooks must be a list of 1 to 10.`);
-  if (!/^https?:$/.test(urlOf(dashboardUrl)?.protocol ?? ""))
+  if (!/^https?:$/.test(parseUrl(dashboardUrl)?.protocol ?? ""))
     throw misconfigured(
       `${OPTION}: dashboardUrl must be the dashboard's URL, such as https://locks.example.com.`,
     );
@@ -81,7 +81,7 @@ export function checkAlerts(alerts: AlertsOptions | undefined): void {
 }
 
 function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowInside: boolean) {
-  const url = urlOf(text);
+  const url = parseUrl(text);
   if (url === undefined || !/^https?:$/.test(url.protocol)) return "must have an https URL";
   if (url.username !== "" || url.password !== "") return "must have no user or password in its URL";
   if (!allowInside && isInside(url.hostname)) return "is inside the network; set allowInside to allow it";

@@ -1,6 +1,6 @@
 import { z } from "@hono/zod-openapi";
 import { keyInfo, LIMITS, type Scope, scope, tenant } from "../../protocol/index.ts";
-import { checkOption, urlOf } from "../validate.ts";
+import { checkOption, parseUrl } from "../validate.ts";
 
 const ASYMMETRIC = ["ES256", "RS256"];
 
@@ -80,14 +80,14 @@ export function checkIssuers(given: unknown, option: string, namespace: string):
 
 /** Keys must come over a secure connection, or anybody could replace them. */
 function isSafeUrl(text: string): boolean {
-  const { protocol, hostname = "", username, password } = urlOf(text) ?? {};
+  const { protocol, hostname = "", username, password } = parseUrl(text) ?? {};
   const local = ["localhost", "127.0.0.1", "[::1]"].includes(hostname);
   return (protocol === "https:" || (protocol === "http:" && local)) && username === "" && password === "";
 }
 
 /** Otherwise the text, without the character that separates the issuer's name from the user's id, and others. */
 function hostOf(text: string): string {
-  return urlOf(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
+  return parseUrl(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
 }
 
 function differ(texts: readonly string[]): boolean {

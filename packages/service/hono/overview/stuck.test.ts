@@ -113,20 +113,14 @@ test("/v1/stuck returns failed and overdue jobs, longest first", async () => {
   expect(jobs).toMatchObject({ total: 3, inTrouble: 2 });
   expect(jobs.worst).toMatchObject([
     { job: "failed", state: "failed", overdue: false, error: expect.stringContaining("no rows") },
-    { job: "overdue", state: "failed", overdue: true },
+    { job: "overdue", state: "missed", overdue: true, error: expect.stringContaining("no rows") },
   ]);
 });
 
 test("a result that is hours old is not returned", async () => {
   const options = service.options();
   const app = lockApp(options);
-  /** With a slow database, the result comes with the next request. */
-  const jobs = async () => {
-    for (;;) {
-      const seen = (await stuck(app)).jobs;
-      if (seen.complete) return seen;
-    }
-  };
+  const jobs = async () => (await stuck(app)).jobs;
   expect((await jobs()).total).toBe(0);
   vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 3 * 3_600_000 });
   try {

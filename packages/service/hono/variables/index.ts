@@ -50,7 +50,7 @@ function readAll(env: ServiceVariables): LockServiceOptions {
   return {
     redis: { url: read(env.UPSTASH_REDIS_REST_URL), token: read(env.UPSTASH_REDIS_REST_TOKEN) },
     operatorKey: read(env.HOLDFAST_API_KEY),
-    jwt: issuersOf(env),
+    jwt: readIssuers(env),
     nodes: json(env, "HOLDFAST_NODES"),
     quorum: json(env, "HOLDFAST_QUORUM"),
     acks: json(env, "HOLDFAST_ACKS"),
@@ -58,7 +58,7 @@ function readAll(env: ServiceVariables): LockServiceOptions {
     allowedOrigins: read(env.HOLDFAST_ALLOWED_ORIGINS)
       .split(/[\s,]+/)
       .filter((origin) => origin !== ""),
-    history: historyOf(env),
+    history: readHistory(env),
     alerts: json(env, "HOLDFAST_ALERTS"),
     onEvent: isOff(env, "HOLDFAST_LOGS") ? undefined : log,
   } as LockServiceOptions;
@@ -66,7 +66,7 @@ function readAll(env: ServiceVariables): LockServiceOptions {
 
 const log = jsonLogs();
 
-function historyOf(env: ServiceVariables): unknown {
+function readHistory(env: ServiceVariables): unknown {
   if (read(env.HOLDFAST_HISTORY).startsWith("{")) return json(env, "HOLDFAST_HISTORY");
   return isOff(env, "HOLDFAST_HISTORY") ? false : undefined;
 }
@@ -101,7 +101,7 @@ function read(variable: unknown): string {
  *
  * @throws Problem `misconfigured`. The service checks the issuers' values.
  */
-function issuersOf(env: ServiceVariables): readonly JwtIssuer[] {
+function readIssuers(env: ServiceVariables): readonly JwtIssuer[] {
   const issuers = json(env, "HOLDFAST_JWT") ?? [];
   const secret = read(env.HOLDFAST_JWT_SECRET);
   if (!Array.isArray(issuers)) throw misconfigured("HOLDFAST_JWT must be a JSON list of issuers.");

@@ -110,7 +110,7 @@ function signOnNeeded(): ApiError {
 /** Proxies merge slashes and remove dot segments, also encoded ones. They do not change queries. */
 const CHANGED_IN_PATHS = /(?:^|\/)\.{0,2}(?:\/|$)/;
 
-export function pathOf(kind: "locks" | "jobs", name: string): string {
+export function buildPath(kind: "locks" | "jobs", name: string): string {
   const encoded = encodeURIComponent(name);
   if (!CHANGED_IN_PATHS.test(name)) return `/v1/${kind}/${encoded}`;
   return `/v1/${kind}/-?${kind === "jobs" ? "job" : "name"}=${encoded}`;

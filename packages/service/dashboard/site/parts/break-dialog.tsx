@@ -1,6 +1,6 @@
 import { useRef } from "preact/hooks";
 import type { BreakAnswer, InspectionBody } from "../../../protocol/index.ts";
-import { pathOf } from "../api/client.ts";
+import { buildPath } from "../api/client.ts";
 import { now } from "../state/clock.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
@@ -24,7 +24,7 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
     const reason = String(form.get("reason")).trim();
     let ended = 0;
     for (const { hash } of shown) {
-      const { broken } = await session.api.send<BreakAnswer>("DELETE", pathOf("locks", lock.name), {
+      const { broken } = await session.api.send<BreakAnswer>("DELETE", buildPath("locks", lock.name), {
         // With the same id, a retry after a lost response reports the lease as ended.
         attemptId: `break:${hash}`,
         holder: hash,

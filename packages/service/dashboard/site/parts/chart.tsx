@@ -14,10 +14,10 @@ const STEPS = [
   ...[1, 2, 7, 14, 30, 90, 365].map((many) => many * DAY),
 ];
 
-const MOST_STEPS = 6;
+const MAX_STEPS = 6;
 
 function ticks(from: number, to: number): number[] {
-  const step = STEPS.find((one) => (to - from) / one <= MOST_STEPS) ?? to - from;
+  const step = STEPS.find((one) => (to - from) / one <= MAX_STEPS) ?? to - from;
   const first = Math.ceil(from / step);
   return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, index) => (first + index) * step);
 }

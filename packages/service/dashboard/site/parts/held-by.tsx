@@ -3,7 +3,7 @@ import { now } from "../state/clock.ts";
 import { useAnswer } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
-import { type Span, spansOf, startOf } from "../state/spans.ts";
+import { buildSpans, type Span, startOf } from "../state/spans.ts";
 import { duration } from "./format.ts";
 import { Text } from "./text.tsx";
 import { At } from "./values.tsx";
@@ -16,7 +16,7 @@ export function HeldBy({ session, holder }: { session: Session; holder: string }
   const history = useAnswer<HistoryBody>(session, "/v1/history", { holder, limit: EVENTS }, PACE);
   const byName = Map.groupBy(history.data.value?.events ?? [], ({ name }) => name);
   const holds = [...byName].flatMap(([name, events]) =>
-    spansOf(events, null).flatMap((span) => (span.heldFrom === undefined ? [] : [{ name, span }])),
+    buildSpans(events, null).flatMap((span) => (span.heldFrom === undefined ? [] : [{ name, span }])),
   );
   holds.sort((a, b) => startOf(b.span) - startOf(a.span));
   return (

@@ -1,6 +1,6 @@
 import type { JobRow } from "../state/jobs.ts";
 import { linkTo } from "../state/route.ts";
-import { latestOf, problemOf, stateOfJob } from "../state/runs.ts";
+import { describeProblem, latestOf, stateOfJob } from "../state/runs.ts";
 import { Mark, RUN_MARKS, State } from "./marks.tsx";
 import { Text } from "./text.tsx";
 import { FromNow, since } from "./values.tsx";
@@ -82,7 +82,7 @@ export function Latest({ job }: { job: Job }) {
 }
 
 export function Problem({ job }: { job: Job }) {
-  const text = problemOf(job, since);
+  const text = describeProblem(job, since);
   if (text === undefined) return null;
   return (
     <p class="run-error">

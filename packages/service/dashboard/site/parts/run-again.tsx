@@ -15,7 +15,7 @@ const RESULT_TEXTS: Readonly<Record<RunManyAgainAnswer["runs"][number]["state"] 
   unchanged: "was not changed",
 };
 
-const MOST = 100;
+const MAX_RUNS = 100;
 
 interface Props {
   readonly session: Session;
@@ -26,7 +26,7 @@ interface Props {
 
 export function RunAgainDialog({ session, runs: given, onClose }: Props) {
   // The list behind the dialog is read again while it is open.
-  const { current: runs } = useRef(given.slice(0, MOST));
+  const { current: runs } = useRef(given.slice(0, MAX_RUNS));
   const left = useSignal<ReadonlySet<Run>>(new Set(runs));
   const results = useSignal<RunManyAgainAnswer["runs"] | null>(null);
   const force = runs.some(({ state }) => state === "succeeded");

@@ -3,7 +3,7 @@ import { nameInMetadata } from "../../../protocol/plain.ts";
 import { now } from "../state/clock.ts";
 import { useAnswer } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
-import { problemOf, stateOfJob } from "../state/runs.ts";
+import { describeProblem, stateOfJob } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { age, count, plural } from "./format.ts";
 import { Text } from "./text.tsx";
@@ -35,7 +35,7 @@ export function Stuck({ session }: { session: Session }) {
           name: lock.name,
           tone: "warn",
           value: `${count(lock.waiting - (lock.gone ?? 0))} waiting`,
-          about: queueOf(lock),
+          about: describeQueue(lock),
         }))}
       />
       <Card
@@ -54,7 +54,7 @@ export function Stuck({ session }: { session: Session }) {
           name: event.name,
           tone: "bad",
           value: `${since(event.at)} ago`,
-          about: lossOf(event),
+          about: describeLoss(event),
         }))}
       />
       <Card
@@ -66,7 +66,7 @@ export function Stuck({ session }: { session: Session }) {
           kind: "jobs",
           tone: "bad",
           value: stateOfJob(job) ?? "",
-          about: problemOf(job, since) ?? "",
+          about: describeProblem(job, since) ?? "",
         }))}
       />
     </section>
@@ -81,7 +81,7 @@ function describeJobs({ asOf, jobs: { inTrouble, complete, readAt } }: StuckBody
   ].join(", ");
 }
 
-function queueOf({ waitingSince, gone = 0 }: LockRow): string {
+function describeQueue({ waitingSince, gone = 0 }: LockRow): string {
   const others = gone === 0 ? "" : `; ${count(gone)} more are gone`;
   return waitingSince === undefined ? "" : `the first for ${age(now.value - waitingSince)}${others}`;
 }
@@ -91,7 +91,7 @@ function heldBy({ holder }: LockRow): string {
   return `by ${nameInMetadata(holder.metadata) ?? holder.actor ?? holder.hash.slice(0, 8)}`;
 }
 
-function lossOf({ type, actor, actorLabel = actor, reason }: LockEventBody): string {
+function describeLoss({ type, actor, actorLabel = actor, reason }: LockEventBody): string {
   return `${type}${reason === undefined ? "" : `: ${reason}`} (${actorLabel})`;
 }
 

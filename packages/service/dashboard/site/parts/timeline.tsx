@@ -1,15 +1,15 @@
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 import { now } from "../state/clock.ts";
 import { choices, choose } from "../state/route.ts";
-import { lanesOf, type Span, spansOf, startOf } from "../state/spans.ts";
+import { buildLanes, buildSpans, type Span, startOf } from "../state/spans.ts";
 import { Chart } from "./chart.tsx";
 import { Choice } from "./fields.tsx";
 import { duration, plain, plural, time } from "./format.ts";
 import { Legend, Mark } from "./marks.tsx";
 
-const MOST_LANES = 10;
+const MAX_LANES = 10;
 /** Waits look alike, and the queue below lists them. */
-const MOST_WAITS = 3;
+const MAX_WAITS = 3;
 
 const MINUTE_MS = 60_000;
 const WINDOWS = [
@@ -39,7 +39,7 @@ interface Props {
 }
 
 export function Timeline({ events, inspection }: Props) {
-  const spans = spansOf(events, inspection);
+  const spans = buildSpans(events, inspection);
   const holds = spans.filter(({ heldFrom }) => heldFrom !== undefined);
   const first = holds.at(-AT_A_GLANCE) ?? holds[0] ?? spans[0];
   const from = first === undefined ? now.value : startOf(first);
@@ -76,12 +76,12 @@ function Spans({ spans, windowMs }: { spans: readonly Span[]; windowMs: number }
   const at = now.value;
   const from = at - windowMs;
   const seen = spans.filter(({ endedAt = at }) => endedAt >= from);
-  const lanes = lanesOf(seen.filter(isHold), at);
-  const waits = lanesOf(
+  const lanes = buildLanes(seen.filter(isHold), at);
+  const waits = buildLanes(
     seen.filter((span) => !isHold(span)),
     at,
   );
-  const shown = [...lanes.slice(0, MOST_LANES), ...waits.slice(0, MOST_WAITS)];
+  const shown = [...lanes.slice(0, MAX_LANES), ...waits.slice(0, MAX_WAITS)];
   const hidden = lanes.length + waits.length - shown.length;
   return (
     <>
@@ -96,7 +96,7 @@ function Spans({ spans, windowMs }: { spans: readonly Span[]; windowMs: number }
       </Chart>
       {hidden > 0 && (
         <p class="muted small">
-          {plural(hidden, "more row")} of {lanes.length > MOST_LANES ? "holds and waits" : "waits"}.
+          {plural(hidden, "more row")} of {lanes.length > MAX_LANES ? "holds and waits" : "waits"}.
         </p>
       )}
     </>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { calendarOf, fittingUnit } from "./calendar.ts";
+import { buildCalendar, fittingUnit } from "./calendar.ts";
 import type { Run } from "./runs.ts";
 
 const NOW = new Date(2026, 10, 21, 14, 5).getTime(); // a Saturday
@@ -15,7 +15,7 @@ test("hours are in the row of their day, in order, and older runs are counted", 
     run(at(15, 0), "running"),
     run(at(14, 23, 59), "succeeded"),
   ];
-  const { slots, older, rowLabels } = calendarOf(runs, "hours", NOW);
+  const { slots, older, rowLabels } = buildCalendar(runs, "hours", NOW);
   expect(slots).toMatchObject([
     { row: 0, column: 0, from: at(15, 0), state: "running" },
     { row: 6, column: 13, from: at(21, 13), state: "failed", runs: [{}, {}] },
@@ -26,7 +26,7 @@ test("hours are in the row of their day, in order, and older runs are counted", 
 
 test("days are grouped by weeks that begin on Monday", () => {
   const at = (day: number) => new Date(2026, 10, day, 2).getTime();
-  const { slots, columns, rowLabels, columnLabels } = calendarOf(
+  const { slots, columns, rowLabels, columnLabels } = buildCalendar(
     [run(at(21), "succeeded"), run(at(16), "succeeded"), run(at(15), "succeeded")],
     "days",
     NOW,
@@ -42,7 +42,7 @@ test("days are grouped by weeks that begin on Monday", () => {
 });
 
 test("minutes are grouped by half-hours, including a run ahead of its time", () => {
-  const { slots } = calendarOf(
+  const { slots } = buildCalendar(
     [run(NOW + MINUTE, "succeeded"), run(NOW - 30 * MINUTE, "succeeded")],
     "minutes",
     NOW,

@@ -69,7 +69,7 @@ const SHAPES: Readonly<Record<Unit, Shape>> = {
   },
 };
 
-export function calendarOf(runs: readonly Run[], unit: Unit, now: number): Calendar {
+export function buildCalendar(runs: readonly Run[], unit: Unit, now: number): Calendar {
   const { rows, columns, from, rowLabel, columnLabel } = SHAPES[unit];
   // An occurrence can run slightly before its scheduled time.
   const end = Math.max(now, ...runs.map(dueAt));
@@ -92,7 +92,7 @@ export function calendarOf(runs: readonly Run[], unit: Unit, now: number): Calen
 
 /** Returns the smallest unit that can show most of the runs. */
 export function fittingUnit(runs: readonly Run[], now: number): Unit {
-  const fits = (unit: Unit) => calendarOf(runs, unit, now).older * 4 < runs.length;
+  const fits = (unit: Unit) => buildCalendar(runs, unit, now).older * 4 < runs.length;
   return fits("minutes") ? "minutes" : fits("hours") ? "hours" : "days";
 }
 

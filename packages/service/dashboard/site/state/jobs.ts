@@ -1,9 +1,9 @@
 import type { JobHistoryBody, JobPageBody } from "../../../protocol/index.ts";
-import { type Api, pathOf } from "../api/client.ts";
+import { type Api, buildPath } from "../api/client.ts";
 import { isInTrouble, type Run } from "./runs.ts";
 
 /** A page of the service can be empty without being the last, and each request is billed. */
-const MOST_REQUESTS = 5;
+const MAX_REQUESTS = 5;
 const ENOUGH = 20;
 const LATEST_RUNS = 12;
 const ALL_RUNS = 200;
@@ -27,7 +27,7 @@ export async function loadJobs(
 ): Promise<JobList> {
   const rows = new Map<string, JobRow>();
   let cursor = from;
-  for (let request = 0; request < MOST_REQUESTS; request++) {
+  for (let request = 0; request < MAX_REQUESTS; request++) {
     const answer = await api.get<JobPageBody>("/v1/jobs", { prefix, cursor, limit: LATEST_RUNS }, signal);
     for (const row of answer.jobs) rows.set(row.job, row);
     cursor = answer.cursor;
@@ -41,7 +41,7 @@ export async function loadJobs(
 
 /** A job with all of its runs. */
 export async function loadJob(api: Api, job: string, signal: AbortSignal): Promise<JobDetails> {
-  const answer = await api.get<JobHistoryBody>(pathOf("jobs", job), { limit: ALL_RUNS }, signal);
+  const answer = await api.get<JobHistoryBody>(buildPath("jobs", job), { limit: ALL_RUNS }, signal);
   // Earlier services send no missed times.
   const { missed = [], ...details } = answer;
   const runs = [...answer.runs, ...missed.map((at) => missedRun(job, at))];

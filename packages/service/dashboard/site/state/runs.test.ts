@@ -1,5 +1,13 @@
 import { expect, test } from "vitest";
-import { failuresOf, latestOf, problemOf, type Run, type RunState, stateOf, stateOfJob } from "./runs.ts";
+import {
+  describeProblem,
+  failuresOf,
+  latestOf,
+  type Run,
+  type RunState,
+  stateOf,
+  stateOfJob,
+} from "./runs.ts";
 
 const run = (state: RunState, startedAt: number, more: Partial<Run> = {}) =>
   ({ id: `${startedAt}`, occurrence: `${startedAt}`, state, startedAt, error: null, ...more }) as Run;
@@ -15,13 +23,13 @@ test.each([
 ] as const)("%s: overdue %s", (_, overdue, runs, state, problem) => {
   const job = { overdue, lastSucceededAt: 10, runs };
   expect(stateOfJob(job)).toBe(state);
-  if (problem === undefined) expect(problemOf(job, ago)).toBeUndefined();
-  else expect(problemOf(job, ago)).toMatch(problem);
+  if (problem === undefined) expect(describeProblem(job, ago)).toBeUndefined();
+  else expect(describeProblem(job, ago)).toMatch(problem);
 });
 
 test("an error is shown although later runs were missed, if the service sends it", () => {
   const job = { overdue: true, lastSucceededAt: 10, state: "missed", error: full.error } as const;
-  expect([stateOfJob(job), problemOf(job, ago)]).toEqual(["missed", "Error: no space left"]);
+  expect([stateOfJob(job), describeProblem(job, ago)]).toEqual(["missed", "Error: no space left"]);
 });
 
 test("only the latest failure of an occurrence that has not succeeded can run again", () => {

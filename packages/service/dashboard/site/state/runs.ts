@@ -60,7 +60,7 @@ export function isInTrouble(job: Job): boolean {
 }
 
 /** Returns the problem in words. An error comes first, since missed runs can follow from it. */
-export function problemOf(job: Job, ago: (at: number) => string): string | undefined {
+export function describeProblem(job: Job, ago: (at: number) => string): string | undefined {
   if (!isInTrouble(job)) return undefined;
   const { lastSucceededAt, runs = [], error = latestOf(runs)?.error } = job;
   if (error) return error.split("\n")[0];

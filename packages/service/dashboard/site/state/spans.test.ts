@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
-import { countsOf, eventRows, lanesOf, spansOf } from "./spans.ts";
+import { buildLanes, buildSpans, describeCounts, eventRows } from "./spans.ts";
 
 let last = 0;
 const event = (
@@ -31,7 +31,7 @@ const free: InspectionBody = {
 
 test("an unknown event of a newer version does not end a span", () => {
   const renewed = event(30, "renewed" as LockEventBody["type"], "x");
-  const spans = spansOf([event(20, "acquired", "x"), renewed, event(40, "released", "x")], free);
+  const spans = buildSpans([event(20, "acquired", "x"), renewed, event(40, "released", "x")], free);
   expect(spans).toMatchObject([{ heldFrom: 20, endedAt: 40, ending: "released" }]);
 });
 
@@ -45,7 +45,7 @@ test("a mutex has one holder at a time, in whatever order its events were record
     event(62, "released", "y", mutex(40)),
   ];
   const holder = { hash: "z", fence: 60, weight: 1, mode: "exclusive", since: 60, expiresAt: 200 };
-  const spans = spansOf(events, { ...free, kind: "mutex", held: true, holders: [holder] });
+  const spans = buildSpans(events, { ...free, kind: "mutex", held: true, holders: [holder] });
   expect(spans).toMatchObject([
     { hash: "crashed", heldFrom: 10, endedAt: 40, ending: "expired" },
     { hash: "y", heldFrom: 40, endedAt: 60, ending: "released" },
@@ -58,12 +58,12 @@ test("readers overlap until one becomes the writer, and holders of permits alway
   const reader = (fence: number) => ({ fence, mode: "shared", kind: "readwrite" }) as const;
   const readers = [event(10, "acquired", "x", reader(10)), event(12, "acquired", "y", reader(12))];
   const write = event(50, "converted", "x", { fence: 50, mode: "exclusive", kind: "readwrite" });
-  expect(spansOf([...readers, write], null)).toMatchObject([
+  expect(buildSpans([...readers, write], null)).toMatchObject([
     { hash: "x", heldFrom: 10 },
     { hash: "y", heldFrom: 12, endedAt: 50 },
   ]);
   const permit = (fence: number) => ({ fence, kind: "semaphore" }) as const;
-  const spans = spansOf(
+  const spans = buildSpans(
     [event(10, "acquired", "x", permit(10)), event(12, "acquired", "y", permit(12))],
     null,
   );
@@ -71,7 +71,7 @@ test("readers overlap until one becomes the writer, and holders of permits alway
 });
 
 test("an attempt waits, holds and ends", () => {
-  const spans = spansOf(
+  const spans = buildSpans(
     [event(10, "queued", "x"), event(20, "acquired", "x"), event(30, "released", "x")],
     free,
   );
@@ -79,7 +79,7 @@ test("an attempt waits, holds and ends", () => {
 });
 
 test("missing events are inferred from recorded ones", () => {
-  const spans = spansOf(
+  const spans = buildSpans(
     [event(50, "acquired", "y", { waitedMs: 15 }), event(90, "released", "x", { heldMs: 60 })],
     free,
   );
@@ -90,7 +90,7 @@ test("missing events are inferred from recorded ones", () => {
 });
 
 test("breaking the whole lock ends all holds, but no waits", () => {
-  const spans = spansOf(
+  const spans = buildSpans(
     [event(1, "acquired", "x"), event(2, "queued", "y"), event(5, "broken", undefined, { reason: "stuck" })],
     null,
   );
@@ -101,7 +101,7 @@ test("breaking the whole lock ends all holds, but no waits", () => {
 test("current holders and waiters are shown even without events", () => {
   const holder = { hash: "h", fence: 7, weight: 1, mode: "exclusive", since: 60, expiresAt: 200 };
   const waiter = { hash: "w", position: 1, weight: 1, mode: "exclusive", since: 70 };
-  const spans = spansOf([], { ...free, held: true, holders: [holder], waiters: [waiter], waiting: 1 });
+  const spans = buildSpans([], { ...free, held: true, holders: [holder], waiters: [waiter], waiting: 1 });
   expect(spans).toMatchObject([
     { hash: "h", heldFrom: 60, fence: 7 },
     { hash: "w", waitedFrom: 70 },
@@ -109,7 +109,7 @@ test("current holders and waiters are shown even without events", () => {
 });
 
 test("overlapping spans are in separate lanes, and others in the same one", () => {
-  const spans = spansOf(
+  const spans = buildSpans(
     [
       event(10, "acquired", "x"),
       event(15, "queued", "y"),
@@ -120,13 +120,13 @@ test("overlapping spans are in separate lanes, and others in the same one", () =
     ],
     null,
   );
-  expect(lanesOf(spans, 100).map((lane) => lane.map(({ hash }) => hash))).toEqual([["x", "z"], ["y"]]);
+  expect(buildLanes(spans, 100).map((lane) => lane.map(({ hash }) => hash))).toEqual([["x", "z"], ["y"]]);
 });
 
 test("a long queue does not hide who held the lock", () => {
   const types: LockEventBody["type"][] = ["acquired", "queued", "queued", "timed-out", "lost", "queued"];
   const events = types.map((type, at) => event(at, type, undefined));
-  expect(eventRows(events).map(countsOf)).toEqual([
+  expect(eventRows(events).map(describeCounts)).toEqual([
     "1 queued",
     "1 lost",
     "1 timed-out, 2 queued",

@@ -22,7 +22,7 @@ export interface Span {
 type Happened = Omit<LockEventBody, "id" | "name">;
 
 /** Events cover only requests through the service. The inspection also has other holders, and lacks those that ended. */
-export function spansOf(events: readonly LockEventBody[], inspection: InspectionBody | null): Span[] {
+export function buildSpans(events: readonly LockEventBody[], inspection: InspectionBody | null): Span[] {
   const present = presentIn(inspection);
   const spans = new Map<string, Span>();
   const past: Span[] = [];
@@ -127,7 +127,7 @@ function end(span: Span, event: Happened): void {
 }
 
 /** Places overlapping spans in separate lanes: each goes into the first lane that is free at its start. */
-export function lanesOf(spans: readonly Span[], now: number): Span[][] {
+export function buildLanes(spans: readonly Span[], now: number): Span[][] {
   const lanes: Span[][] = [];
   const freeFrom: number[] = [];
   for (const span of spans) {
@@ -158,7 +158,7 @@ export function eventRows(events: readonly LockEventBody[]): EventRow[] {
 }
 
 /** Returns such as `23 queued, 4 timed-out`. */
-export function countsOf(row: EventRow): string {
+export function describeCounts(row: EventRow): string {
   const counts = new Map<string, number>();
   for (const { type } of row) counts.set(type, (counts.get(type) ?? 0) + 1);
   return [...counts].map(([type, many]) => `${many} ${type}`).join(", ");

@@ -9,7 +9,7 @@ import { RunTable } from "../parts/run-table.tsx";
 import { Text } from "../parts/text.tsx";
 import { FromNow } from "../parts/values.tsx";
 import { Empty, Fact, Loaded, Title } from "../parts/view.tsx";
-import { calendarOf, fittingUnit, slotName, type Unit } from "../state/calendar.ts";
+import { buildCalendar, fittingUnit, slotName, type Unit } from "../state/calendar.ts";
 import { now } from "../state/clock.ts";
 import { type JobDetails, loadJob } from "../state/jobs.ts";
 import { useRefresher } from "../state/refresher.ts";
@@ -86,7 +86,7 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
   const chosenUnit = useSignal<Unit | null>(null);
   const chosen = useSignal<number | null>(null);
   const unit = chosenUnit.value ?? fittingUnit(runs, now.value);
-  const calendar = calendarOf(runs, unit, now.value);
+  const calendar = buildCalendar(runs, unit, now.value);
   const slot = calendar.slots.find(({ from }) => from === chosen.value);
   const choose = (from: number | null) => (chosen.value = from);
   return (

@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
-import type { CreatedKey, CreateKeyRequest, KeyInfo, Scope } from "../../../protocol/index.ts";
-import { FormDialog } from "../parts/dialog.tsx";
+import type { CreatedKey, KeyInfo } from "../../../protocol/index.ts";
 import { Pager, Search, usePages } from "../parts/fields.tsx";
 import { day, duration, plural } from "../parts/format.ts";
+import { CreateKeyDialog, NewKeyDialog, RevokeDialog } from "../parts/key-dialogs.tsx";
 import { Text } from "../parts/text.tsx";
 import { FromNow } from "../parts/values.tsx";
 import { Empty, Loaded, Table, Title } from "../parts/view.tsx";
@@ -131,7 +131,7 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
               </div>
             ))}
           </td>
-          <td class="wide small">{limitsOf(key)}</td>
+          <td class="wide small">{describeLimits(key)}</td>
           <td class="wide small">{day(key.createdAt)}</td>
           <td class="wide small">
             <FromNow at={key.lastUsedAt} none="never" />
@@ -152,151 +152,11 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
   );
 }
 
-function limitsOf({ maxTtlMs, rateLimit, expiresAt }: KeyInfo): string {
+function describeLimits({ maxTtlMs, rateLimit, expiresAt }: KeyInfo): string {
   const limits = [
     ...(maxTtlMs === undefined ? [] : [`leases up to ${duration(maxTtlMs)}`]),
     ...(rateLimit === undefined ? [] : [`${rateLimit.requests} requests in ${duration(rateLimit.windowMs)}`]),
     ...(expiresAt === undefined ? [] : [`until ${day(expiresAt)}`]),
   ];
   return limits.length === 0 ? "none" : limits.join(", ");
-}
-
-const SCOPES: readonly (readonly [Scope, string])[] = [
-  ["locks:acquire", "acquire and release locks"],
-  ["locks:read", "read locks"],
-  ["locks:admin", "break locks, manage keys"],
-];
-const DAY_MS = 86_400_000;
-
-interface CreateProps {
-  readonly session: Session;
-  readonly onClose: () => void;
-  readonly onMade: (key: CreatedKey) => void;
-}
-
-function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
-  return (
-    <FormDialog
-      title="New API key"
-      verb="Create key"
-      send={async (form) => {
-        onMade(await session.api.send<CreatedKey>("POST", "/v1/keys", requestFromForm(form, session.tenant)));
-      }}
-      onClose={onClose}
-    >
-      <label>
-        <span>Label</span>
-        <input name="label" required maxLength={100} placeholder="checkout, production" autocomplete="off" />
-      </label>
-      <fieldset>
-        <legend>Rights</legend>
-        {SCOPES.map(([scope, about]) => (
-          <label class="check" key={scope}>
-            <input
-              type="checkbox"
-              name="scopes"
-              value={scope}
-              defaultChecked={scope === "locks:acquire"}
-              disabled={!session.me.scopes.includes(scope)}
-            />
-            <code>{scope}</code> <span class="muted">{about}</span>
-          </label>
-        ))}
-      </fieldset>
-      <label>
-        <span>
-          Names begin with <span class="muted">(one a line; empty for all)</span>
-        </span>
-        <textarea name="prefixes" rows={2} spellcheck={false} />
-      </label>
-      <div class="fields">
-        <label>
-          <span>Lease, seconds</span>
-          <input name="maxTtl" type="number" min={1} max={86400} placeholder="no limit" />
-        </label>
-        <label>
-          <span>Requests a minute</span>
-          <input name="requests" type="number" min={1} max={1000000} placeholder="no limit" />
-        </label>
-        <label>
-          <span>Expires after, days</span>
-          <input name="days" type="number" min={1} max={3650} placeholder="never" />
-        </label>
-      </div>
-    </FormDialog>
-  );
-}
-
-function NewKeyDialog({ made, onClose }: { made: CreatedKey; onClose: () => void }) {
-  const copied = useSignal("");
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(made.key);
-      copied.value = "Copied.";
-    } catch {
-      copied.value = "The browser does not allow copying. Select the key and copy it manually.";
-    }
-  };
-  return (
-    <FormDialog title="The new key" verb="Copy" leave="Done" send={copy} onClose={onClose}>
-      <p>It is shown only once: the service stores only a hash.</p>
-      <label>
-        <span class="unseen">The key</span>
-        <input
-          class="secret"
-          readOnly
-          value={made.key}
-          onFocus={({ currentTarget }) => currentTarget.select()}
-        />
-      </label>
-      <p class="said" role="status">
-        {copied.value}
-      </p>
-    </FormDialog>
-  );
-}
-
-interface RevokeProps {
-  readonly session: Session;
-  readonly revoked: KeyInfo;
-  readonly onClose: () => void;
-  readonly onRevoked: () => void;
-}
-
-function RevokeDialog({ session, revoked, onClose, onRevoked }: RevokeProps) {
-  return (
-    <FormDialog
-      title="Revoke this key?"
-      verb="Revoke"
-      danger
-      send={async () => {
-        await session.api.send("DELETE", `/v1/keys/${encodeURIComponent(revoked.id)}`);
-        onRevoked();
-      }}
-      onClose={onClose}
-    >
-      <p class="dialog-name">
-        <Text value={revoked.label} /> <code class="muted">{revoked.shown}</code>
-      </p>
-      <p>Requests with this key will be refused. This cannot be undone.</p>
-    </FormDialog>
-  );
-}
-
-function requestFromForm(form: FormData, tenant: string) {
-  // Empty fields are not sent.
-  const number = (name: string) => Number(form.get(name)) || undefined;
-  const [seconds, requests, days] = [number("maxTtl"), number("requests"), number("days")];
-  const prefixes = String(form.get("prefixes"))
-    .split(/\r?\n/)
-    .filter((line) => line !== "");
-  return {
-    label: String(form.get("label")),
-    scopes: form.getAll("scopes") as Scope[],
-    tenant: tenant || undefined,
-    prefixes: prefixes.length === 0 ? undefined : prefixes,
-    maxTtlMs: seconds && seconds * 1000,
-    rateLimit: requests && { requests, windowMs: 60_000 },
-    expiresAt: days && Date.now() + days * DAY_MS,
-  } satisfies Record<keyof CreateKeyRequest, unknown>;
 }

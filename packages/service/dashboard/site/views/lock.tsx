@@ -1,20 +1,20 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { HistoryBody, InspectionBody, LockEventBody } from "../../../protocol/index.ts";
-import { type ApiError, pathOf } from "../api/client.ts";
+import { buildPath } from "../api/client.ts";
 import { BreakDialog } from "../parts/break-dialog.tsx";
-import { count, duration, plural } from "../parts/format.ts";
+import { EventList } from "../parts/event-list.tsx";
+import { count, plural } from "../parts/format.ts";
 import { State } from "../parts/marks.tsx";
 import { NodeVotes } from "../parts/nodes.tsx";
 import { HolderList, WaiterList } from "../parts/people.tsx";
-import { Text, Who } from "../parts/text.tsx";
+import { Text } from "../parts/text.tsx";
 import { Timeline } from "../parts/timeline.tsx";
-import { At, Fence, Kind } from "../parts/values.tsx";
-import { Empty, Fact, Loaded, Table, Title, Trouble, useFolded } from "../parts/view.tsx";
+import { Fence, Kind } from "../parts/values.tsx";
+import { Empty, Fact, Loaded, Title } from "../parts/view.tsx";
 import { watch } from "../state/live.ts";
 import { useAnswer } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
-import { countsOf, type EventRow, eventRows } from "../state/spans.ts";
 
 type Holder = InspectionBody["holders"][number];
 
@@ -24,7 +24,7 @@ const ONCE = { everyMs: Number.POSITIVE_INFINITY, gapMs: 0 };
 const EVENTS_KEPT = 500;
 
 export function LockView({ session, name }: { session: Session; name: string }) {
-  const now = useAnswer<InspectionBody>(session, pathOf("locks", name), {}, PACE);
+  const now = useAnswer<InspectionBody>(session, buildPath("locks", name), {}, PACE);
   const history = useAnswer<HistoryBody>(session, "/v1/history", { name, limit: EVENTS_KEPT }, ONCE);
   const heard = useSignal<readonly LockEventBody[]>([]);
   useEffect(
@@ -165,104 +165,4 @@ function byTime(a: LockEventBody, b: LockEventBody): number {
   const [timeA = 0, countA = 0] = a.id.split("-").map(Number);
   const [timeB = 0, countB = 0] = b.id.split("-").map(Number);
   return a.at - b.at || timeA - timeB || countA - countB;
-}
-
-const FIRST = 25;
-const LOUD = new Set(["lost", "broken", "expired"]);
-
-interface Props {
-  readonly events: readonly LockEventBody[];
-  readonly error: ApiError | null;
-}
-
-function EventList({ events, error }: Props) {
-  const { shown, more } = useFolded(eventRows(events), FIRST, `Show all ${events.length}`);
-  return (
-    <section class="card" aria-labelledby="events">
-      <h2 id="events">Events</h2>
-      <Trouble error={error} />
-      {events.length === 0 ? (
-        <Empty title="This lock has no history.">
-          Only requests through this service are recorded, for a limited time.
-        </Empty>
-      ) : (
-        <Table
-          class="events"
-          caption="Events of this lock, latest first"
-          columns={[
-            "Time",
-            "Event",
-            "Who",
-            ["Waited", "wide number"],
-            ["Held", "wide number"],
-            ["Fence", "widest number"],
-          ]}
-        >
-          {shown.map((row) => (
-            // The earliest event identifies the row, since later ones can join it.
-            <Rows row={row} key={row.at(-1)?.id} />
-          ))}
-        </Table>
-      )}
-      {more}
-    </section>
-  );
-}
-
-function Rows({ row }: { row: EventRow }) {
-  const open = useSignal(false);
-  if (row.length === 1 || open.value)
-    return (
-      <>
-        {row.map((event) => (
-          <Row event={event} key={event.id} />
-        ))}
-      </>
-    );
-  return (
-    <tr class="muted">
-      <td>
-        <At at={row[0].at} />
-      </td>
-      <td colSpan={5}>
-        {countsOf(row)}{" "}
-        <button type="button" class="release-one" onClick={() => (open.value = true)}>
-          Show
-        </button>
-      </td>
-    </tr>
-  );
-}
-
-function Row({ event }: { event: LockEventBody }) {
-  return (
-    <tr>
-      <td>
-        <At at={event.at} />
-      </td>
-      <td>
-        <span class="event" data-tone={LOUD.has(event.type) ? "bad" : undefined}>
-          {event.type}
-        </span>
-        {event.reason !== undefined && (
-          <span class="reason muted">
-            {" "}
-            <Text value={event.reason} />
-          </span>
-        )}
-      </td>
-      <td>
-        {event.holder === undefined ? (
-          <Text value={event.actorLabel ?? event.actor} />
-        ) : (
-          <Who hash={event.holder} metadata={event.holderName} actor={event.actorLabel ?? event.actor} />
-        )}
-      </td>
-      <td class="wide number">
-        {event.waitedMs === undefined || event.waitedMs === 0 ? "" : duration(event.waitedMs)}
-      </td>
-      <td class="wide number">{event.heldMs === undefined ? "" : duration(event.heldMs)}</td>
-      <td class="widest number">{event.fence !== undefined && <Fence value={event.fence} />}</td>
-    </tr>
-  );
 }

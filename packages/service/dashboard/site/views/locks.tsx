@@ -1,14 +1,13 @@
 import { useEffect } from "preact/hooks";
-import type { LockPageBody, LockRow } from "../../../protocol/index.ts";
+import type { LockPageBody } from "../../../protocol/index.ts";
 import { Pager, Search, usePages } from "../parts/fields.tsx";
-import { age, count, plural } from "../parts/format.ts";
+import { count, plural } from "../parts/format.ts";
 import { Freshness } from "../parts/freshness.tsx";
 import { HeldBy } from "../parts/held-by.tsx";
+import { LockTable, SORTS, type Sort } from "../parts/lock-table.tsx";
 import { Stuck } from "../parts/stuck.tsx";
-import { Text, Who } from "../parts/text.tsx";
-import { Fence, Kind, TimeLeft } from "../parts/values.tsx";
-import { Empty, Loaded, Table, Title } from "../parts/view.tsx";
-import { now } from "../state/clock.ts";
+import { Text } from "../parts/text.tsx";
+import { Empty, Loaded, Title } from "../parts/view.tsx";
 import { watch } from "../state/live.ts";
 import { useAnswer } from "../state/refresher.ts";
 import { type Choices, choices, choose, linkTo } from "../state/route.ts";
@@ -137,9 +136,6 @@ function NothingFound({ filter, first }: { filter: Filter; first: boolean }) {
 
 const ROWS = 50;
 
-const SORTS = ["name", "held", "ends", "waiting"] as const;
-type Sort = (typeof SORTS)[number];
-
 interface Filter {
   readonly prefix: string;
   readonly contains: string;
@@ -163,122 +159,4 @@ function filterIn({ begins = "", contains = "", kind = "", holder = "", queue = 
 
 function isNarrow({ prefix, contains, kind, holder, queue }: Filter): boolean {
   return `${prefix}${contains}${kind}${holder}${queue}` !== "";
-}
-
-function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort }) {
-  return (
-    <Table
-      class="locks"
-      caption="Locks in use"
-      columns={[
-        <Sortable by="name" title="Name" now={sort} down={false} key="name" />,
-        ["Kind", "wide", "116px"],
-        ["Held by", "wide", "200px"],
-        <Sortable by="held" title="For" now={sort} class="wide number" width="124px" key="held" />,
-        <Sortable by="ends" title="Time left" now={sort} down={false} width="min(150px, 29vw)" key="ends" />,
-        <Sortable
-          by="waiting"
-          title="Queue"
-          now={sort}
-          class="number"
-          width="min(84px, 17vw)"
-          key="waiting"
-        />,
-        ["Fence", "widest number", "196px"],
-      ]}
-    >
-      {rows.map((row) => (
-        <Row row={row} key={row.name} />
-      ))}
-    </Table>
-  );
-}
-
-interface SortableProps {
-  readonly by: Sort;
-  readonly now: Sort;
-  /** True if the greatest value comes first. */
-  readonly down?: boolean;
-  readonly class?: string;
-  readonly width?: string;
-  readonly title: string;
-}
-
-function Sortable({ by, now, down = true, class: name, width, title }: SortableProps) {
-  return (
-    <th
-      scope="col"
-      class={name}
-      style={{ width }}
-      {...(by === now && { "aria-sort": down ? ("descending" as const) : ("ascending" as const) })}
-    >
-      <button type="button" class="sort" onClick={() => choose({ sort: by === "name" ? "" : by })}>
-        {title}
-      </button>
-    </th>
-  );
-}
-
-function Row({ row }: { row: LockRow }) {
-  const { holder } = row;
-  return (
-    <tr>
-      <th scope="row">
-        <a class="row-link" {...linkTo("locks", row.name)}>
-          <Text value={row.name} />
-        </a>
-        <span class="narrow muted small">
-          <Kind value={row.kind} />
-          {holder && <span class="nowrap"> · {age(now.value - holder.since)}</span>}
-        </span>
-      </th>
-      <td class="wide">
-        <Kind value={row.kind} />
-      </td>
-      <td class="wide">
-        {holder ? <Holders row={row} holder={holder} /> : <span class="muted">nobody</span>}
-      </td>
-      <td class="wide number">{holder ? age(now.value - holder.since) : ""}</td>
-      <td>{holder ? <TimeLeft {...holder} key={holder.hash} /> : <span class="muted">free</span>}</td>
-      <td class="number">
-        <Queue {...row} />
-      </td>
-      <td class="widest number">{row.lastFence > 0 && <Fence value={row.lastFence} />}</td>
-    </tr>
-  );
-}
-
-/** Waiters that are gone are not counted. */
-function Queue({ waiting, gone = 0 }: LockRow) {
-  return (
-    <>
-      {waiting > gone ? (
-        <span class="queue">{count(waiting - gone)}</span>
-      ) : (
-        gone === 0 && <span class="muted">–</span>
-      )}
-      {gone > 0 && <span class="block muted small">{count(gone)} gone</span>}
-    </>
-  );
-}
-
-function Holders({ row, holder }: { row: LockRow; holder: NonNullable<LockRow["holder"]> }) {
-  const others = row.holders - 1;
-  return (
-    <>
-      <Who {...holder} />
-      {others > 0 && (
-        <span class="muted" title={`and ${count(others)} more`}>
-          {" "}
-          +{count(others)}
-        </span>
-      )}
-      {row.kind === "semaphore" && (
-        <span class="muted">
-          {" "}
-          · {count(row.used)} of {count(row.capacity)}
-        </span>
-      )}
-    </>
-  );
 }
