@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { beforeAll, expect, it } from "vitest";
 import { lockProgram, serveProgram, usePackage } from "./projects.ts";
 
@@ -11,8 +12,15 @@ beforeAll(async () => {
   await shelf().run("git", "-C", "repository", "checkout", "--quiet", "-B", "main");
 });
 
+/** The first command of the README, for a clone in another folder. */
+const asInReadme = () =>
+  (/^npm install .*$/m.exec(readFileSync("README.md", "utf8"))?.[0] ?? "false").replace(
+    "../holdfast",
+    repository(),
+  );
 const fromGit = () => `git+file://${repository()}`;
 it.each<[string, () => [string, ...string[]]]>([
+  ["npm, from a clone, as the README prints it", () => ["sh", "-c", asInReadme()]],
   ["npm, from git", () => ["npm", "install", fromGit()]],
   ["yarn 1, from git", () => ["npx", "--yes", "yarn@1.22.22", "add", fromGit()]],
   ["bun, from git", () => ["npx", "--yes", "bun@1.4.5", "add", "--trust", fromGit()]],
