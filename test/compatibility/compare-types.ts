@@ -29,6 +29,8 @@ export class TypeComparison {
   /** @returns a line for each break, which begins with the nearest named type, or else with `path`. */
   compare(before: ts.Type, now: ts.Type, use: Use, path: string): string[] {
     if (before === now || this.#exceptions.opaque.includes(ownName(before) ?? "")) return [];
+    if (use === "writes" && this.#exceptions.madeByPackage.includes(ownName(before) ?? ""))
+      return this.compare(before, now, "reads", path);
     const pairs = this.#known.get(before) ?? new Map<ts.Type, Partial<Record<Use, string[]>>>();
     const results = pairs.get(now) ?? {};
     this.#known.set(before, pairs.set(now, results));
@@ -125,14 +127,13 @@ export class TypeComparison {
 
   #compareMembers(before: ts.Type, now: ts.Type, use: Use, path: string): string[] {
     const [earlier, later] = [membersOf(before), membersOf(now)];
-    const memberUse = this.#exceptions.madeByPackage.includes(path) ? "reads" : use;
     const breaks = [...earlier].flatMap(([name, member]) => {
       const successor = later.get(name);
       if (!successor) return [`${path}.${name}: is gone`];
       const [was, is] = [this.#checker.getTypeOfSymbol(member), this.#checker.getTypeOfSymbol(successor)];
-      return this.compare(was, is, memberUse, `${path}.${name}`);
+      return this.compare(was, is, use, `${path}.${name}`);
     });
-    if (memberUse === "reads") return breaks;
+    if (use === "reads") return breaks;
     const required = [...later].filter(([name, member]) => !earlier.has(name) && !isOptional(member));
     return [...breaks, ...required.map(([name]) => `${path}.${name}: is new, and required`)];
   }

@@ -3,9 +3,10 @@ import type { Exceptions } from "./compare-types.ts";
 export const EXCEPTIONS: Exceptions = {
   madeByPackage: [
     ...["Locks", "Mutexes", "Lease", "Client", "Cron", "Leadership", "Redlock"],
+    ...["Once", "IdempotentRun"],
     ...["Gateway", "History", "RedisServer"],
   ],
-  opaque: ["Acks", "Holding"],
+  opaque: ["Acks", "Holding", "Scheduler"],
 };
 
 /** The differences from a release that are meant, each with its reason. Those that users notice are in docs/upgrading.md. */
