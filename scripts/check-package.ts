@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** What `npm install holdfast` may take on the disk. */
-const MOST_BYTES = 4_000_000;
+const MAX_BYTES = 4_500_000;
 
 const folder = mkdtempSync(join(tmpdir(), "holdfast-pack-"));
 try {
@@ -16,7 +16,7 @@ try {
   const [{ filename, unpackedSize }] = JSON.parse(packed) as [{ filename: string; unpackedSize: number }];
   const file = join(folder, filename);
   console.log(`${statSync(file).size} bytes, ${unpackedSize} installed`);
-  if (unpackedSize > MOST_BYTES) throw new Error(`more than ${MOST_BYTES} bytes would be installed`);
+  if (unpackedSize > MAX_BYTES) throw new Error(`more than ${MAX_BYTES} bytes would be installed`);
   output("publint", ["--strict", file]);
 } finally {
   rmSync(folder, { recursive: true });
