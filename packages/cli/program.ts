@@ -6,6 +6,7 @@ import { doctorCommand } from "./commands/doctor.ts";
 import { initCommand } from "./commands/init.ts";
 import { keysCommand } from "./commands/keys.ts";
 import { lockCommand } from "./commands/lock.ts";
+import { removeJobCommand } from "./commands/remove-job.ts";
 import { runCommand } from "./commands/run.ts";
 import { serveCommand } from "./commands/serve.ts";
 import type { Given } from "./commands/shared.ts";
@@ -20,6 +21,7 @@ const COMMANDS = [
   inspectCommand,
   breakCommand,
   historyCommand,
+  removeJobCommand,
   doctorCommand,
   serveCommand,
   initCommand,

@@ -68,6 +68,13 @@ onRealEngine("a line of a crontab", (fixture) => {
     expect(stored).toBe("3600000");
   });
 
+  it("that was deleted can be removed from the list of jobs", async () => {
+    const job = fixture.name();
+    await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" });
+    expect(await cli.run(["remove-job", job])).toMatchObject({ code: 0, out: `Removed: "${job}".\n` });
+    expect((await cli.run(["history", "--prefix", job])).out).toBe("No jobs.\n");
+  }, 60_000);
+
   it("is read in the dialect of its scheduler", async () => {
     const job = fixture.name();
     // Monday: for Cloudflare, 1 is Sunday.

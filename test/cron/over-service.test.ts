@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
+import { createClient } from "../../packages/sdk/client/index.ts";
 import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
 import { onceChannel } from "../../packages/sdk/cron/store/keys.ts";
@@ -63,6 +64,29 @@ describe("jobs over the lock service", () => {
       expect(await cronOf().cron.run(options, () => result)).toMatchObject({ outcome: "ran", result });
     const { cron } = cronOf(await keyFor("cron:"));
     await expect(cron.run(options, () => 3)).rejects.toMatchObject({ code: "unauthorized" });
+  });
+
+  it("a job is removed only with a key that may administer", async () => {
+    const job = service.name();
+    const { cron } = cronOf();
+    await cron.run({ job, occurrence: AT }, () => 1);
+    await expect(cronOf(await keyFor("cron:")).cron.remove(job)).rejects.toMatchObject({
+      code: "unauthorized",
+    });
+    expect(await cron.remove(job)).toBe(true);
+    expect(await cron.history(job)).toEqual([]);
+  });
+
+  it("a job with missedAfterMs runs over an earlier service, which refuses that field", async () => {
+    const earlier: typeof fetch = (url, init) =>
+      fetch(url, {
+        ...init,
+        body: typeof init?.body === "string" ? init.body.replace("missedAfterMs", "unknownField") : null,
+      });
+    const client = createClient({ url: service.url, token: KEY, fetch: earlier });
+    const cron = createCronOver({ commands: cronCommands(client), locks: client });
+    const options = { job: service.name(), schedule: "0 2 * * *", missedAfterMs: 5000 };
+    expect(await cron.run(options, () => 1)).toMatchObject({ outcome: "ran" });
   });
 
   it("once runs once per key, and later calls return its result", async () => {

@@ -92,6 +92,17 @@ onEveryEngine("the status of a job", (f) => {
     expect(missed).toEqual([1, 2, 4].map(hour));
   });
 
+  it("is gone after the job was removed, although its occurrence stays done", async () => {
+    const options = { job: f.name(), occurrence: hour(3), schedule: HOURLY };
+    const { cron } = cronClient(f);
+    await cron.run(options, () => 1);
+    expect([await cron.remove(options.job), await cron.remove(options.job)]).toEqual([true, false]);
+    expect(await statusOf(options.job)).toBeUndefined();
+    expect(await cron.look(options.job, hour(3))).toMatchObject({ state: "succeeded" });
+    await cron.run({ ...options, occurrence: hour(0) }, () => 1);
+    expect(await statusOf(options.job)).toMatchObject({ state: "succeeded" });
+  });
+
   it("keeps the latest error until a run succeeds, also when skipped deliveries follow", async () => {
     const job = f.name();
     const { cron } = cronClient(f);

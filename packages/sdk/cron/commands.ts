@@ -185,6 +185,8 @@ export interface CronCommands {
     ask: { readonly job: string; readonly occurrence: string; readonly force: boolean },
     options: RunOptions,
   ): Promise<Reopened>;
+  /** Deletes a job's schedule and history. The records of its occurrences stay. Returns false for an unknown job. */
+  removeJob?(ask: { readonly job: string }, options: RunOptions): Promise<boolean>;
   /** Forgets the result, the attempts and the fingerprint of a key of `once`. Returns false if it is running. */
   forget?(task: { readonly once: string }, options: RunOptions): Promise<boolean>;
   /** Subscribes to the channel on which `finish` announces the end of an attempt of `once`. Without it, calls poll. */

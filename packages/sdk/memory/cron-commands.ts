@@ -6,6 +6,7 @@ import type { Step } from "./database.ts";
 import { begin } from "./jobs/begin.ts";
 import { finish, forget, reopen } from "./jobs/finish.ts";
 import { type HasEnded, look, readHistory, readJobs } from "./jobs/read.ts";
+import { removeJob } from "./jobs/remove.ts";
 import { type AttemptId, listRunning } from "./jobs/task.ts";
 import { KEEP_MS } from "./lock/lock.ts";
 import { lockCommands } from "./lock-commands.ts";
@@ -42,6 +43,7 @@ export function cronCommands(
     begin: (ask, options) => run("begin", options, (step) => begin(step, ask)),
     finish: (ask, options) => run("finish", options, (step) => finish(step, ask)),
     forget: (task, options) => run("forget", options, (step) => forget(step, task)),
+    removeJob: ({ job }, options) => run("remove-job", options, (step) => removeJob(step, job)),
     reopen: ({ force, ...task }, options) =>
       read("reopen", options, (step, hasEnded) => reopen(step, task, force, hasEnded)),
     look: ({ tasks, results }, options) =>

@@ -113,6 +113,7 @@ export const auditEntry = z
       "lock-stolen",
       "semaphore-resized",
       "job-reopened",
+      "job-removed",
       "refused",
     ]),
     target: z.string().optional(),

@@ -269,6 +269,10 @@ export const manyAgainAnswer = z
   })
   .openapi("RanManyAgain");
 
+const removeJobAnswer = z
+  .object({ removed: z.boolean().describe("False for an unknown job.") })
+  .openapi("JobRemoved");
+
 export const jobRoutes = {
   beginTask: route(
     "post",
@@ -308,6 +312,13 @@ export const jobRoutes = {
     ...needs("locks:read", "Jobs"),
     request: { params: jobPath, query: jobQuery },
     responses: { 200: json(jobHistory, "The latest runs. None for an unknown job.") },
+  }),
+  removeJob: route("delete", "/v1/jobs/{job}", "removeJob", "Remove a job that is no longer scheduled", {
+    description:
+      "Deletes its schedule and history. Its occurrences are still remembered, and its next run lists it again.",
+    ...needs("locks:admin", "Jobs"),
+    request: { params: jobPath },
+    responses: { 200: json(removeJobAnswer, "The job is no longer listed.") },
   }),
   runAgain: route("post", "/v1/jobs/{job}/again", "runJobAgain", "Run an occurrence again", {
     description:

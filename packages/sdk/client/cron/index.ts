@@ -1,5 +1,12 @@
 import { hasCode, invalid } from "../../core/errors.ts";
-import type { BeginReply, CronCommands, FinishAsk, FinishReply, Reopened } from "../../cron/index.ts";
+import type {
+  BeginAsk,
+  BeginReply,
+  CronCommands,
+  FinishAsk,
+  FinishReply,
+  Reopened,
+} from "../../cron/index.ts";
 import type { Client } from "../client.ts";
 import { internalsOf } from "../internals.ts";
 import { fits, pagePath, segment } from "../requests.ts";
@@ -11,7 +18,7 @@ import type { Answer } from "../transport.ts";
  *
  * A result must fit into a request of 16 KiB. A longer one is not stored, and later deliveries only learn of the
  * success. The key needs `locks:acquire` for names with the prefix `cron:<job>` (for `once`: `once:<key>`),
- * `locks:read` for histories, and `locks:admin` for `force`.
+ * `locks:read` for histories, and `locks:admin` for `force` and `remove`.
  *
  * @throws HoldfastError `invalid-argument` for a client that `createClient` did not create.
  * @example
@@ -26,8 +33,16 @@ export function cronCommands(client: Client): CronCommands {
   const { transport, subscribe } = internals;
   return {
     subscribe,
-    begin: (ask, options) =>
-      transport.call({ path: "v1/tasks/begin", body: ask }, options, readState<BeginReply>(BEGUN)),
+    begin(ask, options) {
+      const send = (body: BeginAsk) =>
+        transport.call({ path: "v1/tasks/begin", body }, options, readState<BeginReply>(BEGUN));
+      const { missedAfterMs, ...plain } = ask;
+      return send(ask).catch((error: unknown) => {
+        // An earlier service refuses `missedAfterMs`, which platforms set by default. Only the status depends on it.
+        if (missedAfterMs !== undefined && hasCode(error, "invalid-argument")) return send(plain);
+        throw error;
+      });
+    },
     finish(ask, options) {
       const send = (body: FinishAsk) =>
         transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISHED));
@@ -60,6 +75,10 @@ export function cronCommands(client: Client): CronCommands {
         { path: `v1/jobs/${segment("job", job)}/again`, body: { occurrence, ...(force && { force }) } },
         options,
         ({ body }) => REOPENED.find((state) => state === body.state),
+      ),
+    removeJob: ({ job }, options) =>
+      transport.call({ method: "DELETE", path: `v1/jobs/${segment("job", job)}` }, options, ({ body }) =>
+        typeof body.removed === "boolean" ? body.removed : undefined,
       ),
     forget: (task, options) =>
       transport.call({ path: "v1/tasks/forget", body: task }, options, ({ body }) =>

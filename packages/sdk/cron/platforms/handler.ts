@@ -27,7 +27,7 @@ export interface ScheduledRun extends Run {
 interface Platform {
   /** The public function that was called. */
   readonly maker: string;
-  readonly defaults: Pick<CronRunOptions, "waitMs" | "ttlMs"> & { readonly lockAtMostForMs: number };
+  readonly defaults: Pick<CronRunOptions, "lockAtMostForMs" | "waitMs" | "maxRequests">;
 }
 
 /** One delivery, as the platform describes it. */
@@ -54,13 +54,11 @@ export function createHandler(
   const runOptions = [...JOB_OPTIONS, ...COMMON].filter((key) => !NOT_OFFERED.some((one) => one === key));
   checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
   const { store, namespace, host, onEvent, ...given } = options;
-  const { lockAtMostForMs = defaults.lockAtMostForMs } = given;
   const settings = {
     overlap: "queue",
     whenRunning: "wait",
     backoff: { firstMs: 1000 },
     ...defaults,
-    ...(defaults.ttlMs !== undefined && { ttlMs: Math.min(defaults.ttlMs, lockAtMostForMs) }),
   } as const;
 
   return async (firing: Firing, work: (run: ScheduledRun) => unknown): Promise<Outcome<unknown>> => {

@@ -1,6 +1,6 @@
 import { checkKnown } from "../../core/commands/index.ts";
 import { invalid } from "../../core/errors.ts";
-import { checkText, TASK_LIMITS } from "../check.ts";
+import { checkJob, checkText, TASK_LIMITS } from "../check.ts";
 import type { Context } from "../context.ts";
 import { RECENT_RUNS } from "./due.ts";
 import { type JobStatus, jobStatus } from "./status.ts";
@@ -26,4 +26,10 @@ export async function listJobs({ commands }: Context, options: StatusOptions = {
     throw invalid("cursor must be the one returned with the previous page.");
   const page = await commands.jobs({ prefix, cursor: cursor ?? "0", limit: RECENT_RUNS }, {});
   return { jobs: page.jobs.map(jobStatus), cursor: page.cursor === "0" ? null : page.cursor };
+}
+
+export async function removeJob({ commands }: Context, name: string): Promise<boolean> {
+  const job = checkJob(name);
+  if (!commands.removeJob) throw invalid("cron.remove needs a backend with the command removeJob: add it.");
+  return commands.removeJob({ job }, {});
 }

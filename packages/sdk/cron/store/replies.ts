@@ -66,6 +66,12 @@ export function decodeFinish(reply: Reply): FinishReply {
   return { state, now: whole(now) };
 }
 
+export function decodeRemoveJob(reply: Reply): boolean {
+  const [state] = list(reply);
+  if (state === "removed" || state === "unknown") return state === "removed";
+  throw state === "newer" ? newerFormat() : garbage();
+}
+
 export function decodeReopen(reply: Reply): Reopened {
   const [state] = list(reply);
   if (state === "reopened" || state === "succeeded" || state === "running" || state === "unknown")

@@ -4,16 +4,23 @@ import { checkKeepsValues, checkNamespace } from "../../core/commands/index.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
 import { listedForMs } from "../schedule/retention.ts";
-import { beginScript, finishScript, forgetScript, reopenScript } from "../scripts.generated.ts";
+import {
+  beginScript,
+  finishScript,
+  forgetScript,
+  removeJobScript,
+  reopenScript,
+} from "../scripts.generated.ts";
 import { isCronStore } from "./cron-store.ts";
 import { createReader, type InspectsLocks, type Reader, type RunScript } from "./job-histories.ts";
 import { createJobList, isThere } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
-import { onceChannel, taskKeys, taskLock } from "./keys.ts";
+import { jobKeys, onceChannel, taskKeys, taskLock } from "./keys.ts";
 import {
   decodeBegin,
   decodeFinish,
   decodeForget,
+  decodeRemoveJob,
   decodeReopen,
   type FoundJob,
   isUnlisted,
@@ -80,6 +87,8 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
       };
     },
     reopen: async ({ force, ...task }, options) => reopen(reader, run, namespace, { task, force }, options),
+    removeJob: async ({ job }, options) =>
+      decodeRemoveJob(await run(removeJobScript, jobKeys(namespace, job), [], options)),
     forget: async (task, options) =>
       decodeForget(await run(forgetScript, taskKeys(namespace, task), [], options)),
     subscribe: subscribeTo(store, namespace),

@@ -1,4 +1,5 @@
 import { jobStatus } from "../../../sdk/cron/index.ts";
+import { allowedDelayMs } from "../../../sdk/cron/status/due.ts";
 import { findNewFailures, isThere } from "../../../sdk/cron/store/job-list.ts";
 import { createJobOverview } from "../../../sdk/cron/store/job-overview.ts";
 import { failuresKey } from "../../../sdk/cron/store/keys.ts";
@@ -44,8 +45,6 @@ const JOBS_PER_REQUEST = 1000;
 const REQUESTS_PER_PART = 4;
 /** Skipped deliveries do not show the job's state, so more than one run is read. */
 const RUNS = 12;
-/** A job is overdue a minute after its time. */
-const OVERDUE_MS = 61_000;
 const RARE_MS = 7_200_000;
 const TTL_MS = 86_400_000;
 
@@ -107,8 +106,9 @@ function summarize(found: FoundJob): SeenJob {
   const { job, overdue, lastSucceededAt, nextAt, state, error } = jobStatus(found);
   const latest = found.runs.find((run) => run.state !== "skipped") ?? found.runs[0];
   const isRare = nextAt !== null && nextAt.getTime() - (latest?.startedAt ?? 0) > RARE_MS;
+  const overdueMs = allowedDelayMs(found) + 1000;
   // The time that has just passed may not count as overdue yet.
-  const dueAt = jobStatus({ ...found, now: found.now - OVERDUE_MS }).nextAt?.getTime();
+  const dueAt = jobStatus({ ...found, now: found.now - overdueMs }).nextAt?.getTime();
   return {
     job,
     state,
@@ -119,7 +119,7 @@ function summarize(found: FoundJob): SeenJob {
     error,
     checkAt:
       isRare && !overdue && state !== "running" && dueAt
-        ? dueAt + OVERDUE_MS + Date.now() - found.now
+        ? dueAt + overdueMs + Date.now() - found.now
         : undefined,
   };
 }

@@ -11,6 +11,7 @@ import type { JobHistoryBody, JobPageBody, RunManyAgainAnswer } from "../../prot
 import { audit } from "../accounts/audit.ts";
 import { checkName, mayName } from "../accounts/rights.ts";
 import type { Handlers, ServiceContext } from "../instance/context.ts";
+import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { noteInUse } from "../locks/usage.ts";
@@ -67,6 +68,15 @@ export const jobHandlers = {
       ...(page.cursor !== "0" && { cursor: page.cursor }),
     };
     return c.json(answer as JobPageBody, 200);
+  },
+  removeJob: async (c, { params: { job } }) => {
+    checkName(c, jobPrefix(job));
+    const removed = (await cronCommands(c).removeJob?.({ job }, timeLimits())) ?? false;
+    if (removed) audit(c, { action: "job-removed", target: jobPrefix(job) });
+    // Alerts and metrics would show the job until they next read all jobs. If this fails, they still do that.
+    const { db, keys } = tenantContext(c);
+    await awaitReply(db.redis.del(keys.jobs)).catch(() => {});
+    return c.json({ removed }, 200);
   },
   runAgain: async (c, { params: { job }, body: { occurrence, ...request } }) => {
     const task = { job, occurrence };
