@@ -35,6 +35,14 @@ onRealEngine("what once costs", (f) => {
       expect(await costOf(call)).toEqual({ requests: 1, billedCommands: 3 });
     },
   );
+
+  it("with separate requests, as over the lock service: 5 for the first call, and 1 for a repetition", async () => {
+    const key = f.name();
+    const { once } = cronClient(f, { locks: f.client().locks });
+    await once(f.name(), () => "loads the scripts");
+    const call = () => once(key, () => "done");
+    expect([await costOf(call), await costOf(call)]).toMatchObject([{ requests: 5 }, { requests: 1 }]);
+  });
 });
 
 onEveryEngine("callers that wait for once", (f) => {

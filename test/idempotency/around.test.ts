@@ -122,6 +122,30 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     });
   });
 
+  it("a late error in a mounted app does not free the key with the Retry-After of a timeout in front", async () => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const charge = vi.fn(() => pause(600).then(() => Promise.reject(new Error("half done"))));
+    const mounted = new Hono().onError((_, c) => c.text("sorry", 500)).post("/pay", charge);
+    const app = new Hono().use(timeout(200, tryAgain), idempotency({ store })).route("/", mounted);
+    const request = { method: "POST", headers: byAnn() };
+    expect((await app.request("/pay", request)).status).toBe(503);
+    await pause(1000);
+    expect((await app.request("/pay", request)).status).toBe(500);
+    expect(charge).toHaveBeenCalledOnce();
+  });
+
+  it("a handler may both set c.res and return the response", async () => {
+    const { send } = payments(
+      (guard) => [cors(), guard],
+      (c) => {
+        const response = Response.json({ paid: true });
+        c.res = response;
+        return response;
+      },
+    );
+    for (let i = 0; i < 2; i++) expect(await (await send()).json()).toEqual({ paid: true });
+  });
+
   it("a corrected request that is sent twice at once runs once, and both get its response", async () => {
     const work: AppOptions["work"] = (c) => pause(50).then(() => c.json({}, 201));
     const { runs, send } = payments((guard) => [guard, validate], work, { waitMs: 5000 });

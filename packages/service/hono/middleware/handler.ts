@@ -1,7 +1,7 @@
 import type { Context, Next } from "hono";
-import type { HTTPException } from "hono/http-exception";
 import { withResolvers } from "../context.ts";
-import { observeLaterSteps, onErrorResponse, type Step, watchForDroppedResponse } from "./steps.ts";
+import { beginRun, isHttpException, noteEnd, noteError, noteMountedEnd } from "./step-run.ts";
+import { observeLaterSteps, type Step, watchMountedStep } from "./steps.ts";
 
 /** The work behind a middleware: the handler, and the middleware in between. */
 export interface Handling {
@@ -30,17 +30,6 @@ export interface HandlingEnd {
   readonly mayStillRun: boolean;
 }
 
-/** What is known about the innermost step that has begun. */
-interface StepRun {
-  readonly isHandler: boolean;
-  /** Whether it may be several in one, as made by `every()`. */
-  readonly mayBeCombined: boolean;
-  inheritsRetryAfter: boolean;
-  isLate: boolean;
-  thrown?: { readonly error: unknown };
-  response?: Response | undefined;
-}
-
 /** Calls `next`, and follows the steps behind it to their end. */
 export function startHandling(c: Context, next: Next): Handling {
   const ended = withResolvers<HandlingEnd>();
@@ -60,14 +49,16 @@ export function startHandling(c: Context, next: Next): Handling {
   async function observe(step: Step, run: (next: Next) => unknown, given: Next): Promise<unknown> {
     const current = beginRun(c, step, innermost.isHandler);
     innermost = current;
-    const wasDropped = step.isMounted ? watchForDroppedResponse(c) : undefined;
+    const whoseResponse = step.isMounted ? watchMountedStep(c) : undefined;
     const errorBefore = c.error;
     openCalls++;
     try {
       const result = await run(() => follow(given));
-      if (wasDropped) noteMountedEnd(c, current, wasDropped(), errorBefore);
+      const whose = whoseResponse?.();
+      if (whose) noteMountedEnd(c, current, whose, errorBefore);
       else noteEnd(c, current, result, errorBefore);
-      if (wasDropped && !current.isLate) errorsBehind.add(c.error);
+      // A mounted step answers its own errors, so they are not thrown here.
+      if (whose && whose !== "dropped") errorsBehind.add(c.error);
       return result;
     } catch (error) {
       errorsBehind.add(error);
@@ -124,50 +115,4 @@ export function startHandling(c: Context, next: Next): Handling {
   const returned = callNext();
   returned.catch(() => {});
   return { returned, answeredEarly: answeredEarly.promise, ended: ended.promise };
-}
-
-function beginRun(c: Context, { takesNext, isLast }: Step, isBehindHandler = false): StepRun {
-  return {
-    isHandler: isBehindHandler || isLast || !takesNext,
-    mayBeCombined: isLast && takesNext,
-    inheritsRetryAfter: hasRetryAfter(c),
-    isLate: false,
-  };
-}
-
-function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
-  if (result) {
-    // Hono drops a response if there is one already.
-    run.isLate = c.finalized;
-    run.response = result as Response;
-  } else if (c.finalized && c.error === errorBefore) {
-    run.response = c.res;
-  }
-  if (run.isLate) run.inheritsRetryAfter ||= hasRetryAfter(c);
-}
-
-function noteMountedEnd(c: Context, run: StepRun, wasDropped: boolean, errorBefore: unknown): void {
-  run.isLate = wasDropped;
-  if (wasDropped) return;
-  run.response = c.res;
-  if (c.error !== errorBefore) run.thrown = { error: c.error };
-}
-
-function noteError(c: Context, run: StepRun, error: unknown): void {
-  run.thrown = { error };
-  onErrorResponse(c, error, (response) => {
-    run.response = response;
-  });
-  run.isLate = c.finalized;
-  if (run.isLate) run.inheritsRetryAfter ||= hasRetryAfter(c);
-}
-
-/** Does not read `c.res`: that would create a response, and change how Hono merges headers. */
-function hasRetryAfter(c: Context): boolean {
-  return c.newResponse(null, 200).headers.has("retry-after");
-}
-
-/** Not `instanceof`: the app may have another copy of Hono. */
-export function isHttpException(error: unknown): error is HTTPException {
-  return typeof (error as Partial<HTTPException> | undefined)?.getResponse === "function";
 }

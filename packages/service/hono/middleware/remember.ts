@@ -1,7 +1,8 @@
 import type { Context } from "hono";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "./answer.ts";
-import { type HandlingEnd, isHttpException } from "./handler.ts";
+import type { HandlingEnd } from "./handler.ts";
 import { Refusal } from "./refusal.ts";
+import { isHttpException } from "./step-run.ts";
 
 // Decides what an Idempotency-Key remembers of a request. Once the handler has begun, only the handler's own response
 // frees the key, and never one below 400.

@@ -78,6 +78,7 @@ function unmounted(handler: StepFunction): StepFunction {
 /** Hono reads `c.finalized` before it takes a step's response, and writes it whenever `c.res` is set. */
 interface Watch {
   lastAccess: "read" | "write";
+  writes: number;
   /** Called at the next write. */
   readonly listeners: (() => void)[];
 }
@@ -87,7 +88,7 @@ const watches = new WeakMap<Context, Watch>();
 function watchFinalized(c: Context): Watch {
   const known = watches.get(c);
   if (known) return known;
-  const watch: Watch = { lastAccess: "read", listeners: [] };
+  const watch: Watch = { lastAccess: "read", writes: 0, listeners: [] };
   let { finalized } = c;
   Object.defineProperty(c, "finalized", {
     get() {
@@ -96,6 +97,7 @@ function watchFinalized(c: Context): Watch {
     },
     set(value: boolean) {
       watch.lastAccess = "write";
+      watch.writes++;
       finalized = value;
       for (const listener of watch.listeners.splice(0)) listener();
     },
@@ -104,10 +106,21 @@ function watchFinalized(c: Context): Watch {
   return watch;
 }
 
-/** Returns a function for the end of a mounted step: whether Hono has dropped the step's response. */
-export function watchForDroppedResponse(c: Context): () => boolean {
+/**
+ * What `c.res` is at the end of a mounted step: the step's own response, its own after another one was given, or
+ * another one, since Hono has dropped the step's.
+ */
+export type MountedResponse = "own" | "own-but-late" | "dropped";
+
+/** Call it before the step, and the function that it returns after it. */
+export function watchMountedStep(c: Context): () => MountedResponse {
   const watch = watchFinalized(c);
-  return () => watch.lastAccess === "read";
+  const wasAnswered = c.finalized;
+  const writesBefore = watch.writes;
+  return () => {
+    if (watch.lastAccess === "read") return "dropped";
+    return wasAnswered || watch.writes > writesBefore + 1 ? "own-but-late" : "own";
+  };
 }
 
 /** Calls the listener with what `onError` makes of an error that a step has just thrown, before others can change it. */
