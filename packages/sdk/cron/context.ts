@@ -79,7 +79,6 @@ export interface Context {
 }
 
 const CLIENT_OPTIONS: readonly string[] = ["host", "onEvent", "waitUntil", "clock"];
-const STORE_OPTIONS: readonly string[] = [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS];
 
 /** The context of a client over a store. `maker` is the public function that was called. */
 export function storeContext(maker: string, options: CronOptions): Context {
@@ -90,7 +89,7 @@ export function storeContext(maker: string, options: CronOptions): Context {
     namespace = "holdfast",
     locks,
     ...rest
-  } = checkKnown(options, STORE_OPTIONS, `${maker} option`);
+  } = checkKnown(options, [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS], `${maker} option`);
   checkKeepsValues(maker, store);
   // Its records would go to the default store, which may be another database than that of the locks.
   if (locks !== undefined && !("store" in options))
