@@ -1,11 +1,6 @@
 import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "../../service/protocol/index.ts";
-import type {
-  AcquireAllReply,
-  AcquireReply,
-  ConvertReply,
-  InspectReply,
-  NamePage,
-} from "../core/commands/index.ts";
+import type { NamePage } from "../core/commands/lock-commands.ts";
+import type { AcquireAllReply, AcquireReply, ConvertReply, InspectReply } from "../core/commands/replies.ts";
 import { DAY_MS } from "../core/limits.ts";
 import type { Answer } from "./transport.ts";
 

@@ -1,5 +1,5 @@
-import type { AttemptTerms, Claim, Target } from "../core/commands/index.ts";
 import { groupBy } from "../core/commands/slots.ts";
+import type { AttemptTerms, Claim, Target } from "../core/commands/target.ts";
 import type { Clock } from "../core/index.ts";
 import { bytesOf, releases, withdrawals } from "./requests.ts";
 import type { Call } from "./transport.ts";

@@ -1,8 +1,10 @@
 import { abortedBy } from "../core/abort.ts";
-import type { Claim, LockCommands, RunOptions } from "../core/commands/index.ts";
+import type { LockCommands } from "../core/commands/lock-commands.ts";
 import { forSeveral } from "../core/commands/slots.ts";
+import type { Claim } from "../core/commands/target.ts";
 import { hasCode, withLock } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
+import type { RunOptions } from "../core/store/store.ts";
 import {
   readAcquire,
   readAcquireAll,

@@ -1,4 +1,4 @@
-import type { Subscribe } from "../core/commands/index.ts";
+import type { Subscribe } from "../core/store/store.ts";
 import type { Open, Place } from "./attempts.ts";
 import type { Transport } from "./transport.ts";
 

@@ -4,7 +4,8 @@ import type {
   ExtendAllRequest,
   ReleaseAllRequest,
 } from "../../service/protocol/index.ts";
-import type { AttemptTerms, Claim, NameQuery, Target } from "../core/commands/index.ts";
+import type { NameQuery } from "../core/commands/lock-commands.ts";
+import type { AttemptTerms, Claim, Target } from "../core/commands/target.ts";
 import { invalid } from "../core/errors.ts";
 import type { Call } from "./transport.ts";
 

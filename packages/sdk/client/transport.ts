@@ -1,5 +1,4 @@
 import { atMost } from "../core/clock.ts";
-import type { RunOptions } from "../core/commands/index.ts";
 import { hasCode, invalid } from "../core/errors.ts";
 import {
   type Clock,
@@ -11,6 +10,7 @@ import {
   type TryOutcome,
   withRetries,
 } from "../core/store/index.ts";
+import type { RunOptions } from "../core/store/store.ts";
 import { isTemporary, ownTitle, type Problem, problemError } from "./problems.ts";
 import type { Tokens } from "./tokens.ts";
 

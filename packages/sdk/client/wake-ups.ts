@@ -1,9 +1,9 @@
 import { abortedBy } from "../core/abort.ts";
 import { backgroundTimer } from "../core/clock.ts";
-import type { Subscribe } from "../core/commands/index.ts";
 import type { Clock } from "../core/index.ts";
-import { subscribeBy } from "../core/store/subscribe.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
+import type { Subscribe } from "../core/store/store.ts";
+import { subscribeBy } from "../core/store/subscribe.ts";
 import type { Attempts } from "./attempts.ts";
 import type { Session } from "./commands.ts";
 import type { Transport } from "./transport.ts";

@@ -8,7 +8,7 @@ import {
 } from "./client/context.ts";
 import { latchChannel } from "./commands/channels.ts";
 import type { Connection } from "./commands/connection.ts";
-import { lockCommands } from "./commands/lock-commands.ts";
+import { lockCommands } from "./commands/lock-scripts.ts";
 import { token } from "./commands/target.ts";
 import { invalid } from "./errors.ts";
 import { acquireAll, checkNames } from "./kinds/acquire-all.ts";

@@ -1,9 +1,11 @@
+import { checkKnown } from "../core/check.ts";
 import { createBackground } from "../core/client/background.ts";
-import { checkClock, checkKeepsValues, checkKnown, notify } from "../core/commands/index.ts";
+import { checkClock } from "../core/clock.ts";
 import { invalid } from "../core/errors.ts";
-import { type Emit, emitter } from "../core/events.ts";
+import { type Emit, emitter, notify } from "../core/events.ts";
 import { type Clock, type LockEvent, type Locks, type Store, systemClock } from "../core/index.ts";
 import { createMutexesFor, type Mutexes } from "../core/kinds/mutexes.ts";
+import { checkKeepsValues } from "../core/store/adapters.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
 import type { CronCommands, SkipReason, Task } from "./commands.ts";

@@ -1,4 +1,4 @@
-import { checkKnown, checkWhole } from "../core/commands/index.ts";
+import { checkKnown, checkWhole } from "../core/check.ts";
 import { checkJob, TASK_LIMITS } from "./check.ts";
 import type { RunRecord, TaskRecord } from "./commands.ts";
 import type { Context } from "./context.ts";

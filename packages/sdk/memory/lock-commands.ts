@@ -1,4 +1,6 @@
-import { listNames, noLock, type StoreCommands } from "../core/commands/lock-commands.ts";
+import { listNames } from "../core/commands/list-keys.ts";
+import type { StoreCommands } from "../core/commands/lock-commands.ts";
+import { noLock } from "../core/commands/lock-scripts.ts";
 import { checkValueKey } from "../core/commands/value-commands.ts";
 import type { Store } from "../core/store/store.ts";
 import type { Step } from "./database.ts";
@@ -24,7 +26,7 @@ export function lockCommands(store: Store, namespace: string): StoreCommands {
     release: (leases, claim, options) =>
       run("release", options, (step) => leases.map(({ name }) => release(step, name, claim)).every(Boolean)),
     takeBack: (targets, claim, _terms, options) =>
-      run("take-back", options, (step) => {
+      run("cancel", options, (step) => {
         for (const target of targets) cancel(step, target, claim);
       }),
     convert: (name, claim, fence, mode, weight, options) =>

@@ -1,6 +1,6 @@
 import { checkKnown } from "../core/check.ts";
 import { type Clock, checkClock, systemClock } from "../core/clock.ts";
-import type { CommandStore } from "../core/commands/connection.ts";
+import type { CommandStore } from "../core/commands/command-store.ts";
 import type { GuardStore } from "../core/commands/guard-command.ts";
 import { keysOf } from "../core/names.ts";
 import { isWorkerd } from "../core/request-scope.ts";
@@ -48,7 +48,7 @@ export function storeOver(database: Database, now: () => number): Store {
     lockCommands,
     cronCommands,
     surveyNames: (outer, namespace, asked, options) =>
-      stepRunner(outer, namespace)("survey", options, (step) =>
+      stepRunner(outer, namespace)("list-locks", options, (step) =>
         asked.flatMap((name) => summarize(step, name) ?? []),
       ),
     guardCommand: (outer) => (request, options) =>

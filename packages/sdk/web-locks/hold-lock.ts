@@ -1,6 +1,7 @@
+import { guardSignal } from "../core/abort.ts";
 import { atMost } from "../core/clock.ts";
-import { guardSignal, keepAlive } from "../core/commands/index.ts";
 import { type Lease, systemClock } from "../core/index.ts";
+import { keepAlive } from "../core/lease/held-lease.ts";
 import type { RequestArguments } from "./arguments.ts";
 import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";

@@ -1,5 +1,5 @@
-import { perRequest } from "../core/commands/index.ts";
 import type { Inspection } from "../core/index.ts";
+import { perRequest } from "../core/request-scope.ts";
 import { checkArguments, convertArguments, nameInLocks, nameOfRequest } from "./arguments.ts";
 import { checkManagerOptions, type LockManagerOptions, type LocksBelow } from "./manager-options.ts";
 import { type ManagerContext, requestLock } from "./request-lock.ts";

@@ -1,4 +1,4 @@
-import { onAbort } from "../core/commands/index.ts";
+import { onAbort } from "../core/abort.ts";
 import type { Lease } from "../core/index.ts";
 import type { RequestArguments } from "./arguments.ts";
 import { holdLock, invoke } from "./hold-lock.ts";

@@ -1,4 +1,4 @@
-import { token } from "../../sdk/core/commands/index.ts";
+import { token } from "../../sdk/core/commands/target.ts";
 import { systemClock } from "../../sdk/core/index.ts";
 
 /** 132 random bits as 22 characters of base64url. */

@@ -1,5 +1,5 @@
 import { z } from "@hono/zod-openapi";
-import { isChannel } from "../../sdk/core/commands/index.ts";
+import { isChannel } from "../../sdk/core/commands/channels.ts";
 import {
   duration,
   fence,

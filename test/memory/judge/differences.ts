@@ -1,6 +1,6 @@
-import { lockCommands } from "../../../packages/sdk/core/commands/lock-commands.ts";
+import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
+import type { ListedLock } from "../../../packages/sdk/core/commands/records.ts";
 import type { InspectReply } from "../../../packages/sdk/core/commands/replies.ts";
-import type { SurveyedLock } from "../../../packages/sdk/core/commands/survey.ts";
 import { hasSubscriber } from "../../../packages/sdk/memory/database.ts";
 import type { Lock, Waiter } from "../../../packages/sdk/memory/lock/lock.ts";
 import { hasTimedOut, isAbsent, queueOf } from "../../../packages/sdk/memory/lock/queue.ts";
@@ -117,7 +117,7 @@ function comparableInspection({ closedUntil, holders, waiters, ...lock }: Inspec
   };
 }
 
-export function comparableSummary({ holder, ...lock }: SurveyedLock): unknown {
+export function comparableSummary({ holder, ...lock }: ListedLock): unknown {
   return { ...lock, holder: holder && comparableHolder(lock.kind, holder) };
 }
 

@@ -1,4 +1,4 @@
-import { sleep } from "../../../sdk/core/commands/index.ts";
+import { sleep } from "../../../sdk/core/clock.ts";
 import { systemClock } from "../../../sdk/core/index.ts";
 import { evaluate, infoOf, NoAnswer } from "../database.ts";
 import { type Check, type Context, type Finding, problem, refusalOf, refused, success } from "../finding.ts";

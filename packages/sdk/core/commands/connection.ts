@@ -1,10 +1,9 @@
 import type { Emit } from "../events.ts";
 import { wrongClient } from "../store/adapters.ts";
-import type { RunOptions, Store, Subscribe } from "../store/store.ts";
+import type { Store, Subscribe } from "../store/store.ts";
 import { storedChannel } from "./channels.ts";
 import type { LeaseCommands } from "./lease-commands.ts";
-import type { LockCommands, StoreCommands } from "./lock-commands.ts";
-import type { SurveyedLock } from "./survey.ts";
+import type { LockCommands } from "./lock-commands.ts";
 import type { Claim } from "./target.ts";
 
 /** How a client reaches its locks: commands and notifications. */
@@ -45,25 +44,4 @@ export function subscribeTo(store: Store, namespace: string): Subscribe | undefi
     ((channel, onMessage, signal) =>
       subscribe.call(store, storedChannel(namespace, channel), onMessage, signal))
   );
-}
-
-/**
- * A store that implements the commands of locks itself, instead of running their scripts: a quorum.
- *
- * `store` is this store or a wrapper of it (`{ ...store, run }`). Every command passes through its `run`, so that
- * wrappers can count, delay or repeat requests as with any other store.
- */
-export interface CommandStore extends Store {
-  lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands;
-  /** Returns those of the names that are locks in use, as `survey` does. */
-  surveyNames(
-    store: Store,
-    namespace: string,
-    names: readonly string[],
-    options: RunOptions,
-  ): Promise<SurveyedLock[]>;
-}
-
-export function isCommandStore(store: Store): store is CommandStore {
-  return "lockCommands" in store;
 }

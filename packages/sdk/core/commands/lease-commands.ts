@@ -1,14 +1,9 @@
-import type { Emit } from "../events.ts";
-import type { RunOptions, Store } from "../store/store.ts";
-import { type AcquireMode, encodeAcquire } from "./acquire-arguments.ts";
-import { isCommandStore } from "./connection.ts";
-import { type AcquireReply, decodeAcquire, decodeNumbers } from "./replies.ts";
-import { scriptCaller } from "./script-caller.ts";
-import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
-import { forSeveral, hasOneSlot, MAX_CHANGED_NAMES, perSlot, type SlotOf, slotsOf } from "./slots.ts";
-import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UNQUEUED } from "./target.ts";
-import { type ValueCommands, valueCommands } from "./value-commands.ts";
-import { workScripts } from "./work.ts";
+import type { RunOptions } from "../store/store.ts";
+import type { AcquireMode } from "./acquire-arguments.ts";
+import type { AcquireReply } from "./replies.ts";
+import type { SlotOf } from "./slots.ts";
+import type { AttemptTerms, Claim, Target } from "./target.ts";
+import type { ValueCommands } from "./value-commands.ts";
 
 export type { AcquireMode };
 
@@ -63,87 +58,7 @@ export interface Leftover {
 
 export interface LeaseCommandsOfStore extends LeaseCommands {
   /** Cancels many attempts in one request. */
-  readonly giveBack?: (leftovers: readonly Leftover[], options: RunOptions) => Promise<void>;
+  readonly cancelAll?: (leftovers: readonly Leftover[], options: RunOptions) => Promise<void>;
   /** The commands of `update`, if the store keeps values. */
   readonly values?: ValueCommands;
-}
-
-/** A script ends at most 250 expired leases (limits.lua). A call that does not wait sends up to this many. */
-const MAX_EXPIRY_ROUNDS = 20;
-
-/** Nothing else makes a script refuse a name that is free now, and that nobody waits for. */
-function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
-  return reply.status === "held" && reply.freeInMs === 0 && reply.place === 0;
-}
-
-export function leaseCommands(store: Store, namespace: string, emit: Emit): LeaseCommandsOfStore {
-  if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
-  const run = scriptCaller(store, namespace, emit);
-  const slotOf = slotsOf(store, namespace);
-  // In a cluster, PUBLISH counts only the subscribers of one node.
-  const entryOf = (target: Target, claim: Claim, terms: AttemptTerms) =>
-    encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
-
-  const ofEach = <Row extends { readonly name: string }>(
-    rows: readonly Row[],
-    request: (names: string[], group: readonly [Row, ...Row[]]) => Promise<number[]>,
-  ) => {
-    const [only] = rows;
-    if (only && rows.length === 1) return request([only.name], [only]);
-    const namesOf = (group: readonly Row[]) => group.map(({ name }) => name);
-    return perSlot(
-      store,
-      rows,
-      ({ name }) => slotOf(name),
-      (group) => request(namesOf(group), group),
-      MAX_CHANGED_NAMES,
-    );
-  };
-
-  const giveBack: LeaseCommandsOfStore["giveBack"] = async (leftovers, options) => {
-    await ofEach(leftovers, async (names, group) => {
-      const args = group.flatMap(({ claim, asked }) =>
-        asked
-          ? [asked.target.kind, asked.target.capacity, entryOf(asked.target, claim, asked.terms)]
-          : ["", "", entryOf(mutex(""), claim, UNQUEUED)],
-      );
-      await run(cancelScript, "release", names, args, options);
-      return names.map(() => 1);
-    });
-  };
-
-  return {
-    slotOf,
-    async acquire(...request) {
-      const [{ name }] = request;
-      const { args, options } = encodeAcquire(store, namespace, ...request);
-      for (let round = 1; ; round++) {
-        const reply = decodeAcquire(await run(acquireScript, "acquire", [name], args, options));
-        if (!hasExpiredLeasesLeft(reply) || round === MAX_EXPIRY_ROUNDS) return reply;
-      }
-    },
-    async extend(leases, options) {
-      const several = forSeveral(options);
-      return ofEach(leases, async (names, group) => {
-        const args = group.flatMap((lease) => [lease.attempt, lease.owner, lease.ttlMs]);
-        if (group.some(({ minFence }) => minFence)) args.push(...group.map(({ minFence }) => minFence ?? 0));
-        const all = group.length === leases.length;
-        const reply = await run(extendScript, "extend", names, args, all ? options : several);
-        return decodeNumbers(reply, names.length, -1);
-      });
-    },
-    async release(leases, { attempt, owner }, options) {
-      const released = await ofEach(leases, async (names, group) => {
-        const args = [attempt, owner, ...group.map((lease) => lease.fence)];
-        return decodeNumbers(await run(releaseScript, "release", names, args, options), names.length);
-      });
-      return released.every((one) => one === 1);
-    },
-    takeBack(targets, claim, terms, options) {
-      const leftovers = targets.map((target) => ({ name: target.name, claim, asked: { target, terms } }));
-      return giveBack(leftovers, options);
-    },
-    giveBack,
-    values: valueCommands(store, namespace, workScripts(store, namespace, emit, run)),
-  };
 }

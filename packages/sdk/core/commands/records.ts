@@ -4,7 +4,7 @@ import { decodeMetadata, decodeMode } from "./replies.ts";
 import type { LockKind } from "./target.ts";
 
 /**
- * Reads the records of many locks with plain commands. `survey` runs a script, which is billed for each lock; an MGET
+ * Reads the records of many locks with plain commands. `listLocks` runs a script, which is billed for each lock; an MGET
  * of a thousand records is billed as one command and takes the server little time.
  */
 
@@ -34,6 +34,20 @@ export interface RecordedHolder {
   readonly expiresAt: number;
   readonly mode: LeaseMode;
   readonly metadata: Json | undefined;
+}
+
+/** One line about a lock. Times are the server's, in milliseconds since the epoch. */
+export interface ListedLock extends Omit<RecordedLock, "waitingSince" | "holder"> {
+  /** The server's time. */
+  readonly serverNow: number;
+  /** The holder whose lease ends first. */
+  readonly holder: ListedHolder | undefined;
+}
+
+export interface ListedHolder extends Omit<RecordedHolder, "attempt" | "fence"> {
+  /** SHA-1 of the attempt, in hex. */
+  readonly hash: string;
+  readonly since: number;
 }
 
 /** A pattern for the record keys of all names with this prefix. */

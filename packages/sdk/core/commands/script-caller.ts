@@ -49,6 +49,14 @@ function reporting(options: RunOptions, emit: Emit, names: readonly string[], du
   };
 }
 
+const BY_NEWER_VERSION = "was last written by a newer version of Holdfast";
+
+/** Whether `checkReadable` has thrown this error. */
+export function isUnreadable(error: unknown): boolean {
+  const { code, message = "" } = (error ?? {}) as Partial<HoldfastError>;
+  return code === "kind-mismatch" || (code === "refused" && message.includes(BY_NEWER_VERSION));
+}
+
 /** @throws HoldfastError if the key of a name holds something else, or a record of a later version. */
 export function checkReadable(names: string | undefined | readonly string[], reply: readonly Reply[]): void {
   const [status] = reply;
@@ -61,7 +69,7 @@ export function checkReadable(names: string | undefined | readonly string[], rep
       ? kindMismatch(name, reply)
       : new HoldfastError(
           "refused",
-          `${JSON.stringify(name)} was last written by a newer version of Holdfast, whose records this one cannot read: upgrade this client.`,
+          `${JSON.stringify(name)} ${BY_NEWER_VERSION}, whose records this one cannot read: upgrade this client.`,
         );
   throw withCaller(withLock(error, name === undefined ? [] : [name]), {});
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { RunOptions, Store } from "../store/store.ts";
-import { lockCommands } from "./lock-commands.ts";
+import { lockCommands } from "./lock-scripts.ts";
 
 // Requests to a store with several slots, such as a Redis Cluster. packages/sdk/redis tests the same on a real one.
 

@@ -4,7 +4,8 @@ import { type EventListener, emitter } from "../events.ts";
 import { checkNamespace } from "../names.ts";
 import type { Store, Subscribe } from "../store/store.ts";
 import { checkStore, subscribeTo } from "./connection.ts";
-import { type LockCommands, lockCommands } from "./lock-commands.ts";
+import type { LockCommands } from "./lock-commands.ts";
+import { lockCommands } from "./lock-scripts.ts";
 
 export interface StoreConnectionOptions {
   /** Receives an event for each retry. */
@@ -40,7 +41,7 @@ export function storeConnection(
   checkNamespace(namespace);
   if (onEvent !== undefined && typeof onEvent !== "function") throw invalid("onEvent must be a function.");
   // Omitted, since a service that changes claims must see the command of each attempt.
-  const { giveBack: _, values: _values, ...commands } = lockCommands(store, namespace, emitter(onEvent));
+  const { cancelAll: _, values: _values, ...commands } = lockCommands(store, namespace, emitter(onEvent));
   return {
     commands,
     subscribe: subscribeTo(store, namespace),

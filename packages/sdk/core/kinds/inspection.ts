@@ -1,6 +1,7 @@
 import { checkKnown, checkWhole } from "../check.ts";
 import type { Clock } from "../clock.ts";
-import { type LockCommands, noLock } from "../commands/lock-commands.ts";
+import type { LockCommands } from "../commands/lock-commands.ts";
+import { noLock } from "../commands/lock-scripts.ts";
 import type { InspectReply } from "../commands/replies.ts";
 import type { LockKind } from "../commands/target.ts";
 import { checkListStart } from "../names.ts";

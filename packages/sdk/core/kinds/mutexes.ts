@@ -7,7 +7,7 @@ import {
 } from "../client/calls.ts";
 import { type ClientContext, connectionOf, createContext, type LocksOptions } from "../client/context.ts";
 import { allowWork } from "../client/work.ts";
-import { leaseCommands } from "../commands/lease-commands.ts";
+import { leaseCommands } from "../commands/lease-scripts.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";

@@ -37,7 +37,7 @@ export class LeaseKeeper {
     this.background = background;
     const scheduler = createScheduler(clock, shared, (name) => commands.slotOf(name));
     this.renewer = new Renewer({ clock, emit, commands, background }, scheduler);
-    this.cleanUp = createCleanUp({ clock, background, together: commands.giveBack, scheduler });
+    this.cleanUp = createCleanUp({ clock, background, together: commands.cancelAll, scheduler });
   }
 
   /** Creates the state of a new lease, and keeps track of it until it ends. */

@@ -1,4 +1,5 @@
-import { listNames, type StoreCommands } from "../commands/lock-commands.ts";
+import { listNames } from "../commands/list-keys.ts";
+import type { StoreCommands } from "../commands/lock-commands.ts";
 import type { InspectReply } from "../commands/replies.ts";
 import { checkReadable, scriptCaller } from "../commands/script-caller.ts";
 import { invalid } from "../errors.ts";
@@ -49,7 +50,7 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
         endAttempt(client, toNames(leases), toAttempt(claim), options),
       ),
     async takeBack(targets, claim, _, options) {
-      await run("take-back", "release", toNames(targets), options, (options) =>
+      await run("cancel", "release", toNames(targets), options, (options) =>
         endAttempt(client, toNames(targets), claim, options),
       );
     },

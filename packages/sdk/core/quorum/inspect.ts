@@ -1,6 +1,7 @@
+import { listNamedLocks } from "../commands/list-locks.ts";
+import type { ListedLock } from "../commands/records.ts";
 import type { InspectReply } from "../commands/replies.ts";
 import { groupBy } from "../commands/slots.ts";
-import { type SurveyedLock, surveyNames } from "../commands/survey.ts";
 import type { RunOptions } from "../store/store.ts";
 import { readHealth } from "./health.ts";
 import { reachedBy, sharedBy } from "./majority.ts";
@@ -99,13 +100,13 @@ function findAgreeing<T>(
 }
 
 /** Returns those of the names that are locks in use. A holder is missing unless a majority reports the same. */
-export async function surveyQuorum(
+export async function listQuorumLocks(
   client: QuorumClient,
   names: readonly string[],
   options: RunOptions,
-): Promise<SurveyedLock[]> {
+): Promise<ListedLock[]> {
   const { values, errors } = await askAll(client, options, ({ store }, nodeOptions) =>
-    surveyNames(store, client.namespace, names, nodeOptions),
+    listNamedLocks(store, client.namespace, names, nodeOptions),
   );
   if (values.length < client.majority) throw noMajority(client, errors);
   return groupBy(values.flat(), ({ name }) => name).map((locks) => {

@@ -1,10 +1,10 @@
 import { checkKnown, checkSignal } from "../check.ts";
-import type { CommandStore } from "../commands/connection.ts";
+import type { CommandStore } from "../commands/command-store.ts";
 import { checkNamespace } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
 import { type QuorumScript, quorumCommands, runThrough } from "./commands.ts";
 import { type NodeHealth, readHealth } from "./health.ts";
-import { surveyQuorum } from "./inspect.ts";
+import { listQuorumLocks } from "./inspect.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
 import { scan } from "./scan.ts";
@@ -53,7 +53,9 @@ export function quorumStore(nodes: readonly Store[], options: QuorumOptions = {}
     surveyNames(outer, namespace, names, options) {
       const client = createQuorumClient(quorum, namespace, undefined);
       const run = runThrough(outer, namespace, undefined);
-      return run("survey", "inspect", names, options, (options) => surveyQuorum(client, names, options));
+      return run("list-locks", "inspect", names, options, (options) =>
+        listQuorumLocks(client, names, options),
+      );
     },
     async run(script, keys, args, options = {}) {
       const { execute } = script as Partial<QuorumScript>;

@@ -1,5 +1,6 @@
 import type { Instant } from "../clock.ts";
-import { lockCommands, type StoreCommands } from "../commands/lock-commands.ts";
+import type { StoreCommands } from "../commands/lock-commands.ts";
+import { lockCommands } from "../commands/lock-scripts.ts";
 import { token } from "../commands/target.ts";
 import type { Emit } from "../events.ts";
 import type { Store } from "../store/store.ts";

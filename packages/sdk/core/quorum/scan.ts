@@ -1,5 +1,5 @@
-import { scanKeys } from "../commands/lock-commands.ts";
-import { surveyNames } from "../commands/survey.ts";
+import { scanKeys } from "../commands/list-keys.ts";
+import { listNamedLocks } from "../commands/list-locks.ts";
 import { nameOf } from "../names.ts";
 import type { RunOptions } from "../store/store.ts";
 import { noMajority } from "./node-errors.ts";
@@ -59,7 +59,7 @@ async function omitListed(
   if (namespace === undefined) return [];
   const names = keys.map((key) => nameOf(namespace, key));
   const known = await Promise.all(
-    earlier.map((other) => ask(other, (run) => surveyNames(other.store, namespace, names, run))),
+    earlier.map((other) => ask(other, (run) => listNamedLocks(other.store, namespace, names, run))),
   );
   const listed = new Set(
     known.flatMap((answer) => ("value" in answer ? answer.value : [])).map(({ name }) => name),

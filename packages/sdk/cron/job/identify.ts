@@ -1,4 +1,4 @@
-import { checkMs } from "../../core/commands/index.ts";
+import { checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { DAY_MS } from "../check.ts";
 import {

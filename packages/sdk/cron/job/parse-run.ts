@@ -1,4 +1,4 @@
-import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/commands/index.ts";
+import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { checkFunction, checkJob, checkOneOf, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
 import { COMMON, planOf } from "../run/options.ts";

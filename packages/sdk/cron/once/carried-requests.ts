@@ -1,6 +1,6 @@
 import { releaseWith, tryAcquireWith } from "../../core/client/work.ts";
 import { elapsedMs, instant } from "../../core/clock.ts";
-import { token } from "../../core/commands/index.ts";
+import { token } from "../../core/commands/target.ts";
 import type { AcquireArguments } from "../../core/commands/work.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";

@@ -1,5 +1,5 @@
 import { carriesWork } from "../../core/client/work.ts";
-import { isCommandStore } from "../../core/commands/connection.ts";
+import { isCommandStore } from "../../core/commands/command-store.ts";
 import { invalid } from "../../core/errors.ts";
 import {
   backendContext,

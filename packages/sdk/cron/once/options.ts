@@ -1,4 +1,4 @@
-import { checkFlag, checkKnown } from "../../core/commands/index.ts";
+import { checkFlag, checkKnown } from "../../core/check.ts";
 import { checkFunction, checkText, DAY_MS, TASK_LIMITS } from "../check.ts";
 import { COMMON, type CommonOptions, planOf } from "../run/options.ts";
 import type { Attempt, Plan } from "../run/plan.ts";

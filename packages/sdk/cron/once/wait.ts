@@ -1,7 +1,9 @@
-import { atMost, type Clock, elapsedMs, instant } from "../../core/clock.ts";
-import { chance, perRequest, type Subscribe, token } from "../../core/commands/index.ts";
+import { atMost, type Clock, chance, elapsedMs, instant } from "../../core/clock.ts";
+import { token } from "../../core/commands/target.ts";
 import { LockTimeoutError } from "../../core/index.ts";
 import { WakeUps } from "../../core/queue/wake-ups.ts";
+import { perRequest } from "../../core/request-scope.ts";
+import type { Subscribe } from "../../core/store/store.ts";
 import { onceChannel } from "../store/keys.ts";
 import type { OncePlan } from "./options.ts";
 import type { Busy } from "./requests.ts";

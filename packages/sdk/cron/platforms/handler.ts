@@ -1,4 +1,4 @@
-import { checkKnown } from "../../core/commands/index.ts";
+import { checkKnown } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { checkJob } from "../check.ts";
 import { type CronOptions, storeContext } from "../context.ts";

@@ -1,6 +1,7 @@
-import { abortedBy } from "../../core/abort.ts";
-import { guardSignal, keepAlive, sleep } from "../../core/commands/index.ts";
+import { abortedBy, guardSignal } from "../../core/abort.ts";
+import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError, type Lease } from "../../core/index.ts";
+import { keepAlive } from "../../core/lease/held-lease.ts";
 import { TASK_LIMITS } from "../check.ts";
 import type { Context } from "../context.ts";
 import type { Attempt, AttemptEnding, Plan } from "./plan.ts";

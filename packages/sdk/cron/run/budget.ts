@@ -1,4 +1,4 @@
-import { checkWhole } from "../../core/commands/index.ts";
+import { checkWhole } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 
 /** How a call spends `maxRequests`. Without a limit, each share is `Infinity`. */

@@ -1,4 +1,5 @@
-import { checkMs, checkSignal, checkWhole, LIMITS } from "../../core/commands/index.ts";
+import { checkMs, checkSignal, checkWhole } from "../../core/check.ts";
+import { LIMITS } from "../../core/limits.ts";
 import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../check.ts";
 import type { Task } from "../commands.ts";
 import { taskLock } from "../store/keys.ts";

@@ -1,5 +1,5 @@
 import { abortedBy } from "../../core/abort.ts";
-import { chance, sleep } from "../../core/commands/index.ts";
+import { chance, sleep } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";

@@ -1,4 +1,4 @@
-import { sleep } from "../../core/commands/index.ts";
+import { sleep } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
 import type { FinishAsk, FinishReply } from "../commands.ts";

@@ -1,4 +1,4 @@
-import { token } from "../../core/commands/index.ts";
+import { token } from "../../core/commands/target.ts";
 import { type AcquireOptions, HoldfastError, type Lease } from "../../core/index.ts";
 import type { BeginAsk, BeginReply } from "../commands.ts";
 import type { Context } from "../context.ts";

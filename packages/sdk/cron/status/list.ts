@@ -1,4 +1,4 @@
-import { checkKnown } from "../../core/commands/index.ts";
+import { checkKnown } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { checkJob, checkText, TASK_LIMITS } from "../check.ts";
 import type { Context } from "../context.ts";

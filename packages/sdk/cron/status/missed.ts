@@ -1,4 +1,4 @@
-import { checkKnown, checkMs } from "../../core/commands/index.ts";
+import { checkKnown, checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { checkJob, DAY_MS, TASK_LIMITS } from "../check.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../commands.ts";

@@ -1,4 +1,4 @@
-import { isCommandStore } from "../../core/commands/connection.ts";
+import { isCommandStore } from "../../core/commands/command-store.ts";
 import { decodeInspect, list } from "../../core/commands/replies.ts";
 import { scriptCaller } from "../../core/commands/script-caller.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";

@@ -1,7 +1,7 @@
-import { decodeName, encodeName } from "../../core/commands/index.ts";
-import { scanKeys } from "../../core/commands/lock-commands.ts";
+import { scanKeys } from "../../core/commands/list-keys.ts";
 import { decodeTexts } from "../../core/commands/replies.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
+import { decodeName, encodeName } from "../../core/names.ts";
 import { TASK_LIMITS } from "../check.ts";
 import { noteFailureScript, readListScript, updateListScript } from "../scripts.generated.ts";
 import { createReader, type RunScript } from "./job-histories.ts";

@@ -1,4 +1,5 @@
-import { decodeName, encodeName, latchChannel } from "../../core/commands/index.ts";
+import { latchChannel } from "../../core/commands/channels.ts";
+import { decodeName, encodeName } from "../../core/names.ts";
 import type { Task, TaskLock } from "../commands.ts";
 
 /** The name of the lock that all runs of a job share. */

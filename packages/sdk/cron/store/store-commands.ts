@@ -1,7 +1,8 @@
 import { storedChannel } from "../../core/commands/channels.ts";
 import { subscribeTo } from "../../core/commands/connection.ts";
-import { checkKeepsValues, checkNamespace } from "../../core/commands/index.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
+import { checkNamespace } from "../../core/names.ts";
+import { checkKeepsValues } from "../../core/store/adapters.ts";
 import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
 import { listedForMs } from "../schedule/retention.ts";
 import {

@@ -1,7 +1,7 @@
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import type { ListedLock } from "../../core/commands/records.ts";
 import type { HolderReply, InspectReply, WaiterReply } from "../../core/commands/replies.ts";
-import type { SurveyedLock } from "../../core/commands/survey.ts";
 import type { AttemptTerms } from "../../core/commands/target.ts";
 import type { Json } from "../../core/values.ts";
 import type { Step } from "../database.ts";
@@ -45,7 +45,7 @@ function describeWaiter(step: Step, waiter: Waiter): WaiterReply {
 }
 
 /** A line for a list of locks, or `undefined` if the name is none. It hides expired leases, but changes nothing. */
-export function summarize(step: Step, name: string): SurveyedLock | undefined {
+export function summarize(step: Step, name: string): ListedLock | undefined {
   const lock = findLock(step, name);
   if (!lock || lock.kind === "unused") return undefined;
   const holders = byExpiry(lock.holders).filter(({ expiresAt }) => expiresAt > step.now);

@@ -1,4 +1,4 @@
-import { notify } from "../../../sdk/core/commands/index.ts";
+import { notify } from "../../../sdk/core/events.ts";
 import { attemptHash } from "../digest.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { forTenant, type TenantContext } from "../instance/tenant.ts";

@@ -1,5 +1,5 @@
 import type { MiddlewareHandler } from "hono";
-import { notify } from "../../../sdk/core/commands/index.ts";
+import { notify } from "../../../sdk/core/events.ts";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
 import { auditRefusal } from "../accounts/audit.ts";
 import { noteUse } from "../accounts/key-uses.ts";

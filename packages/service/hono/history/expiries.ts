@@ -1,4 +1,4 @@
-import { storeConnection } from "../../../sdk/core/commands/index.ts";
+import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
 import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { batchedLockStore } from "../instance/tenant.ts";

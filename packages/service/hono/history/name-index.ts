@@ -1,4 +1,4 @@
-import { encodeName } from "../../../sdk/core/commands/index.ts";
+import { encodeName } from "../../../sdk/core/names.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
 import type { Command } from "../instance/database.ts";
 import { awaitReply } from "../instance/database.ts";

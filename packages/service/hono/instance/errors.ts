@@ -1,4 +1,4 @@
-import { UnacknowledgedError } from "../../../sdk/core/commands/index.ts";
+import { UnacknowledgedError } from "../../../sdk/core/errors.ts";
 import { HoldfastError, LockLostError, LockTimeoutError, type WaitState } from "../../../sdk/core/index.ts";
 import { WAIT_FIELDS } from "../../protocol/plain.ts";
 import { OPTION_NAMES } from "../options/options.ts";

@@ -1,4 +1,6 @@
-import { type Claim, checkKnown, type LockCommands } from "../../../sdk/core/commands/index.ts";
+import { checkKnown } from "../../../sdk/core/check.ts";
+import type { LockCommands } from "../../../sdk/core/commands/lock-commands.ts";
+import type { Claim } from "../../../sdk/core/commands/target.ts";
 import {
   HoldfastError,
   type QuorumStore,

@@ -1,4 +1,4 @@
-import { decodeName, encodeName } from "../../../sdk/core/commands/index.ts";
+import { decodeName, encodeName } from "../../../sdk/core/names.ts";
 import { TASK_LIMITS } from "../../../sdk/cron/index.ts";
 import { createJobOverview } from "../../../sdk/cron/store/job-overview.ts";
 import { tenant as tenantName } from "../../protocol/index.ts";

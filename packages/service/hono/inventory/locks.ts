@@ -1,5 +1,5 @@
-import { type RecordedLock, readRecord } from "../../../sdk/core/commands/index.ts";
-import { surveyNames } from "../../../sdk/core/commands/survey.ts";
+import { listNamedLocks } from "../../../sdk/core/commands/list-locks.ts";
+import { type RecordedLock, readRecord } from "../../../sdk/core/commands/records.ts";
 import { keysOf } from "../../../sdk/core/names.ts";
 import { cached } from "../instance/cached.ts";
 import { awaitReply } from "../instance/database.ts";
@@ -107,7 +107,7 @@ async function surveyNodes(context: TenantContext, names: readonly string[]): Pr
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);
   const parts = inParts(names, NAMES_PER_SCRIPT).map((part) =>
-    surveyNames(store, namespace, part, timeLimits()),
+    listNamedLocks(store, namespace, part, timeLimits()),
   );
   return (await Promise.all(parts)).flat().map(({ serverNow, holder, ...lock }) => {
     const local = (at: number) => Math.floor(at + Date.now() - serverNow);

@@ -1,4 +1,4 @@
-import { storeConnection } from "../../../sdk/core/commands/index.ts";
+import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
 import type { SeenLock } from "./seen-lock.ts";

@@ -1,4 +1,4 @@
-import type { RecordedLock } from "../../../sdk/core/commands/index.ts";
+import type { RecordedLock } from "../../../sdk/core/commands/records.ts";
 
 /** A lock, with times by this service's clock. `waitingSince` is that of the first waiter that is not gone. */
 export type SeenLock = Omit<RecordedLock, "holder"> & {

@@ -1,5 +1,6 @@
-import { type Claim, createCleanUp } from "../../../sdk/core/commands/index.ts";
+import type { Claim } from "../../../sdk/core/commands/target.ts";
 import { systemClock } from "../../../sdk/core/index.ts";
+import { createCleanUp } from "../../../sdk/core/lease/clean-up.ts";
 import type { QueuedAnswer } from "../../protocol/index.ts";
 import { nameInMetadata } from "../../protocol/plain.ts";
 import { inBackground } from "../context.ts";

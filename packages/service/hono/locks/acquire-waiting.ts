@@ -1,4 +1,4 @@
-import type { Claim } from "../../../sdk/core/commands/index.ts";
+import type { Claim } from "../../../sdk/core/commands/target.ts";
 import { HoldfastError, type Json, type Lease, LockTimeoutError } from "../../../sdk/core/index.ts";
 import type { HeldLease } from "../../../sdk/core/lease/held-lease.ts";
 import { inBackground } from "../context.ts";

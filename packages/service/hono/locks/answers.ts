@@ -1,4 +1,4 @@
-import type { Claim } from "../../../sdk/core/commands/index.ts";
+import type { Claim } from "../../../sdk/core/commands/target.ts";
 import { HoldfastError, type LockTimeoutError } from "../../../sdk/core/index.ts";
 import type { LeaseBody } from "../../protocol/index.ts";
 import type { Recorded } from "../history/record.ts";

@@ -1,5 +1,5 @@
 import { base64url } from "jose";
-import type { Claim } from "../../../sdk/core/commands/index.ts";
+import type { Claim } from "../../../sdk/core/commands/target.ts";
 import { token } from "../../protocol/index.ts";
 import { digest, randomToken } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";

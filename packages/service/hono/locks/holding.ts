@@ -1,5 +1,6 @@
-import { type Claim, READ_WRITE_CAPACITY } from "../../../sdk/core/commands/index.ts";
+import type { Claim } from "../../../sdk/core/commands/target.ts";
 import { LockLostError } from "../../../sdk/core/index.ts";
+import { READ_WRITE_CAPACITY } from "../../../sdk/core/limits.ts";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/rights.ts";
 import { attemptHash } from "../digest.ts";

@@ -1,6 +1,7 @@
-import { storeConnection } from "../../../sdk/core/commands/index.ts";
-import { listNames } from "../../../sdk/core/commands/lock-commands.ts";
-import { type SurveyedLock, surveyNames } from "../../../sdk/core/commands/survey.ts";
+import { listNames } from "../../../sdk/core/commands/list-keys.ts";
+import { listNamedLocks } from "../../../sdk/core/commands/list-locks.ts";
+import type { ListedLock } from "../../../sdk/core/commands/records.ts";
+import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
 import { hasCode } from "../../../sdk/core/errors.ts";
 import type { Inspection } from "../../../sdk/core/index.ts";
 import { inspection, SHOWN } from "../../../sdk/core/kinds/inspection.ts";
@@ -74,12 +75,12 @@ async function readRows(context: TenantContext, names: readonly string[]): Promi
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);
   const parts = inParts(names, NAMES_PER_SCRIPT).map((part) =>
-    surveyNames(store, namespace, part, timeLimits()),
+    listNamedLocks(store, namespace, part, timeLimits()),
   );
   return (await Promise.all(parts)).flat().map(toRow);
 }
 
-function toRow({ serverNow, holder, ...lock }: SurveyedLock): LockRow {
+function toRow({ serverNow, holder, ...lock }: ListedLock): LockRow {
   const local = (moment: number) => Math.max(0, Math.floor(Date.now() + moment - serverNow));
   if (!holder) return lock;
   const { since, renewedAt = since, expiresAt } = holder;

@@ -1,16 +1,10 @@
-import {
-  type AcquireAllReply,
-  type AcquireMode,
-  type AcquireReply,
-  type AttemptTerms,
-  type Claim,
-  type LockCommands,
-  READ_WRITE_CAPACITY,
-  type RunOptions,
-  type Target,
-} from "../../../sdk/core/commands/index.ts";
-import { mutex } from "../../../sdk/core/commands/target.ts";
+import type { AcquireMode } from "../../../sdk/core/commands/acquire-arguments.ts";
+import type { LockCommands } from "../../../sdk/core/commands/lock-commands.ts";
+import type { AcquireAllReply, AcquireReply } from "../../../sdk/core/commands/replies.ts";
+import { type AttemptTerms, type Claim, mutex, type Target } from "../../../sdk/core/commands/target.ts";
 import type { AcquireOptions, Lease, Locks } from "../../../sdk/core/index.ts";
+import { READ_WRITE_CAPACITY } from "../../../sdk/core/limits.ts";
+import type { RunOptions } from "../../../sdk/core/store/store.ts";
 import type { routes } from "../../protocol/index.ts";
 import type { Input } from "../instance/context.ts";
 

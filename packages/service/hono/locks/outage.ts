@@ -1,6 +1,6 @@
-import type { RunOptions } from "../../../sdk/core/commands/index.ts";
 import { hasCode } from "../../../sdk/core/errors.ts";
 import { HoldfastError } from "../../../sdk/core/index.ts";
+import type { RunOptions } from "../../../sdk/core/store/store.ts";
 import type { Service } from "../instance/service.ts";
 import { perService } from "../instance/service.ts";
 

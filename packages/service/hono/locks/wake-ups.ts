@@ -1,5 +1,5 @@
 import { streamSSE } from "hono/streaming";
-import { latchNameOf } from "../../../sdk/core/commands/index.ts";
+import { latchNameOf } from "../../../sdk/core/commands/channels.ts";
 import { checkName } from "../accounts/rights.ts";
 import type { Handler } from "../instance/context.ts";
 import { Problem } from "../problem.ts";

@@ -1,5 +1,5 @@
 import type { Context, Env } from "hono";
-import { checkKnown, checkWhole } from "../../../sdk/core/commands/index.ts";
+import { checkKnown, checkWhole } from "../../../sdk/core/check.ts";
 import { invalid } from "../../../sdk/core/errors.ts";
 import type { OnceCall, OnceOptions } from "../../../sdk/cron/once/options.ts";
 import type { DefaultStoreOptions, StoreOptions } from "./connection.ts";

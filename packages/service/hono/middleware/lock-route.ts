@@ -1,5 +1,5 @@
 import type { Context, Env, MiddlewareHandler, Next } from "hono";
-import { checkKnown, checkMs } from "../../../sdk/core/commands/index.ts";
+import { checkKnown, checkMs } from "../../../sdk/core/check.ts";
 import { invalid } from "../../../sdk/core/errors.ts";
 import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";

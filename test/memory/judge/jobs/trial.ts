@@ -1,4 +1,5 @@
-import { type LockCommands, lockCommands } from "../../../../packages/sdk/core/commands/lock-commands.ts";
+import type { LockCommands } from "../../../../packages/sdk/core/commands/lock-commands.ts";
+import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
 import type { CronCommands, Task } from "../../../../packages/sdk/cron/commands.ts";
 import {
   jobKeys,

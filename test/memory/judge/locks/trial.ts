@@ -1,5 +1,6 @@
-import { lockCommands, type StoreCommands } from "../../../../packages/sdk/core/commands/lock-commands.ts";
-import { surveyNames } from "../../../../packages/sdk/core/commands/survey.ts";
+import { listNamedLocks } from "../../../../packages/sdk/core/commands/list-locks.ts";
+import type { StoreCommands } from "../../../../packages/sdk/core/commands/lock-commands.ts";
+import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
 import { hasSubscriber } from "../../../../packages/sdk/memory/database.ts";
 import { findLock, type Lock, type Waiter } from "../../../../packages/sdk/memory/lock/lock.ts";
 import { queueOf } from "../../../../packages/sdk/memory/lock/queue.ts";
@@ -84,7 +85,7 @@ export class LockTrial {
       if (!found) forgetOnServer(this.sides, this.sides.call("KEYS", `${key}*`) as string[]);
     }
     const summarize = async ({ store }: Side) =>
-      (await surveyNames(store, NAMESPACE, NAMES, {})).map(comparableSummary);
+      (await listNamedLocks(store, NAMESPACE, NAMES, {})).map(comparableSummary);
     agree("the locks", ...(await askBoth(this.sides, summarize)));
   }
 

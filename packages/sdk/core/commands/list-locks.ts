@@ -1,9 +1,10 @@
 import { checkKnown, checkSignal, checkWhole } from "../check.ts";
 import { checkListStart, checkNamespace, keyPattern, keysOf, nameOf } from "../names.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
-import { checkStore, isCommandStore } from "./connection.ts";
-import { scanKeys } from "./lock-commands.ts";
-import type { RecordedHolder, RecordedLock } from "./records.ts";
+import { isCommandStore } from "./command-store.ts";
+import { checkStore } from "./connection.ts";
+import { scanKeys } from "./list-keys.ts";
+import type { ListedLock } from "./records.ts";
 import {
   decodeLockKind,
   decodeMetadata,
@@ -18,7 +19,7 @@ import { scriptCaller } from "./script-caller.ts";
 import { listLocksScript } from "./scripts.generated.ts";
 import { perSlot, slotsOf } from "./slots.ts";
 
-export interface SurveyOptions {
+export interface ListLocksOptions {
   /** Only names with this prefix. Default: all. */
   readonly prefix?: string;
   /** The cursor of the previous page. Default: the beginning. */
@@ -29,22 +30,8 @@ export interface SurveyOptions {
   readonly signal?: AbortSignal;
 }
 
-/** One line about a lock. Times are the server's, in milliseconds since the epoch. */
-export interface SurveyedLock extends Omit<RecordedLock, "waitingSince" | "holder"> {
-  /** The server's time. */
-  readonly serverNow: number;
-  /** The holder whose lease ends first. */
-  readonly holder: SurveyedHolder | undefined;
-}
-
-export interface SurveyedHolder extends Omit<RecordedHolder, "attempt" | "fence"> {
-  /** SHA-1 of the attempt, in hex. */
-  readonly hash: string;
-  readonly since: number;
-}
-
-export interface SurveyPage {
-  readonly locks: readonly SurveyedLock[];
+export interface ListedPage {
+  readonly locks: readonly ListedLock[];
   /** For the next page; `undefined` after the last one. A page may be empty without being the last. */
   readonly cursor: string | undefined;
 }
@@ -63,21 +50,21 @@ export interface SurveyPage {
  * @throws HoldfastError `invalid-argument` for options that cannot work, and as the `run` of a store does.
  * @example
  * ```ts
- * const { locks, cursor } = await survey(store, "tenant-42", { prefix: "invoice:", limit: 50 });
+ * const { locks, cursor } = await listLocks(store, "tenant-42", { prefix: "invoice:", limit: 50 });
  * ```
  */
-export async function survey(
+export async function listLocks(
   store: Store,
   namespace: string,
-  options: SurveyOptions = {},
-): Promise<SurveyPage> {
+  options: ListLocksOptions = {},
+): Promise<ListedPage> {
   const {
     prefix = "",
     cursor = "0",
     limit = 100,
     signal,
-  } = checkKnown(options, ["prefix", "cursor", "limit", "signal"], "survey option");
-  checkStore("survey", store);
+  } = checkKnown(options, ["prefix", "cursor", "limit", "signal"], "listLocks option");
+  checkStore("listLocks", store);
   checkNamespace(namespace);
   checkListStart(prefix, cursor);
   checkWhole("limit", limit, 1, 100);
@@ -90,7 +77,7 @@ export async function survey(
     try {
       const once = { signal, retryWhile: () => !store.scan };
       const reply = await run(listLocksScript, "inspect", [], [cursor, pattern, limit], once);
-      const page = decodeSurvey(namespace, reply);
+      const page = decodePage(namespace, reply);
       return { locks: page.locks, cursor: last(page.cursor) };
     } catch (error) {
       // Scripts may be limited to the keys that they name.
@@ -102,20 +89,20 @@ export async function survey(
   const names = [...new Set(keys)]
     .filter((key) => keysOf(namespace, nameOf(namespace, key))[0] === key)
     .map((key) => nameOf(namespace, key));
-  return { locks: await surveyNames(store, namespace, names, { signal }), cursor: last(next) };
+  return { locks: await listNamedLocks(store, namespace, names, { signal }), cursor: last(next) };
 }
 
 /** Returns those of the names that are locks in use. */
-export async function surveyNames(
+export async function listNamedLocks(
   store: Store,
   namespace: string,
   names: readonly string[],
   options: RunOptions,
-): Promise<SurveyedLock[]> {
+): Promise<ListedLock[]> {
   if (isCommandStore(store)) return store.surveyNames(store, namespace, names, options);
   const run = scriptCaller(store, namespace, undefined);
   const locks = await perSlot(store, names, slotsOf(store, namespace), async (some) => {
-    const page = decodeSurvey(namespace, await run(listLocksScript, "inspect", some, ["0", "", 1], options));
+    const page = decodePage(namespace, await run(listLocksScript, "inspect", some, ["0", "", 1], options));
     const found = new Map(page.locks.map((lock) => [lock.name, lock]));
     return some.map((name) => found.get(name));
   });
@@ -123,7 +110,7 @@ export async function surveyNames(
 }
 
 /** The columns of `list-locks.lua`. Without a holder, its hash is empty. */
-const SURVEYED = {
+const COLUMNS = {
   key: text,
   kind: decodeLockKind,
   capacity: decodeWhole,
@@ -139,10 +126,10 @@ const SURVEYED = {
   renewedAt: decodeOptionalTime,
 };
 
-function decodeSurvey(namespace: string, reply: Reply): { cursor: string; locks: SurveyedLock[] } {
+function decodePage(namespace: string, reply: Reply): { cursor: string; locks: ListedLock[] } {
   const [cursor, now, lines] = list(reply);
   const serverNow = decodeWhole(now);
-  const locks = decodeRows(SURVEYED, lines).flatMap(
+  const locks = decodeRows(COLUMNS, lines).flatMap(
     ({ key, kind, hash, expiry, fence, mode, metadata, renewedAt, ...lock }) => {
       if (kind === "unused") return [];
       // The server may add a prefix to its keys.

@@ -1,0 +1,31 @@
+import { keyPattern, nameOf } from "../names.ts";
+import type { RunOptions, Store } from "../store/store.ts";
+import type { NamePage, NameQuery } from "./lock-commands.ts";
+import { decodeTexts } from "./replies.ts";
+import { listKeysScript } from "./scripts.generated.ts";
+
+/** Lists the names of a namespace that a store has, whether or not they are locks. */
+export async function listNames(
+  store: Store,
+  namespace: string,
+  { prefix, cursor, limit }: NameQuery,
+  options: RunOptions,
+): Promise<NamePage> {
+  const [next = "0", ...keys] = await scanKeys(store, cursor, keyPattern(namespace, prefix), limit, options);
+  return { names: [...new Set(keys)].map((key) => nameOf(namespace, key)), cursor: next };
+}
+
+/** Returns the next cursor and a page of keys: by SCAN if the store can send it, otherwise by a script. */
+export async function scanKeys(
+  store: Store,
+  cursor: string,
+  pattern: string,
+  count: number,
+  options: RunOptions,
+): Promise<string[]> {
+  return decodeTexts(
+    store.scan
+      ? await store.scan(cursor, pattern, count, options)
+      : await store.run(listKeysScript, [], [cursor, pattern, String(count)], options),
+  );
+}

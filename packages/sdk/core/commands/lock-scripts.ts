@@ -1,0 +1,89 @@
+import type { Emit } from "../events.ts";
+import type { Reply, Store } from "../store/store.ts";
+import { latchChannel, storedChannel } from "./channels.ts";
+import { isCommandStore } from "./command-store.ts";
+import { leaseCommands } from "./lease-scripts.ts";
+import { listNames } from "./list-keys.ts";
+import type { LockCommands, StoreCommands } from "./lock-commands.ts";
+import {
+  decodeAcquireAll,
+  decodeConvert,
+  decodeFlag,
+  decodeInspect,
+  decodeWhole,
+  type InspectReply,
+  list,
+} from "./replies.ts";
+import { checkReadable, isUnreadable, scriptCaller } from "./script-caller.ts";
+import {
+  acquireAllScript,
+  convertScript,
+  forceReleaseScript,
+  inspectScript,
+  latchScript,
+  resizeScript,
+} from "./scripts.generated.ts";
+import { failedAcrossSlots, perSlot } from "./slots.ts";
+import { encodeQueueEntry, mutex } from "./target.ts";
+
+/** All commands of locks, as calls of their scripts. */
+export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
+  if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
+  const run = scriptCaller(store, namespace, emit);
+  const lease = leaseCommands(store, namespace, emit);
+  const inspect: LockCommands["inspect"] = async (name, most, options) =>
+    decodeInspect(await run(inspectScript, "inspect", [name], [most], options));
+  return {
+    ...lease,
+    async acquireAll(names, claim, terms, options) {
+      const apart = { status: "apart" } as const;
+      if (new Set(names.map(lease.slotOf)).size > 1) return apart;
+      const args = [encodeQueueEntry(namespace, mutex(""), claim, terms)];
+      try {
+        return decodeAcquireAll(await run(acquireAllScript, "acquire", names, args, options), names.length);
+      } catch (error) {
+        if (failedAcrossSlots(store, error)) return apart;
+        throw error;
+      }
+    },
+    convert: async (name, { attempt, owner }, fence, mode, weight, options) =>
+      decodeConvert(
+        await run(convertScript, "extend", [name], [attempt, owner, fence, mode, weight], options),
+      ),
+    resize: async ({ name, kind, capacity }, attempt, options) => {
+      decodeWhole(await run(resizeScript, "extend", [name], [kind, capacity, attempt], options), 1);
+    },
+    inspect,
+    inspectAll: (names, most, options) =>
+      perSlot(store, names, lease.slotOf, async (some) => {
+        const [first, ...others] = some;
+        if (others.length === 0) return [await inspect(first, most, options).catch(noLock)];
+        const replies = list(await run(inspectScript, "inspect", some, [most], options));
+        return some.map((name, i) => inspected(name, replies[i]));
+      }),
+    async forceRelease(name, attempt, options, holder) {
+      const args = holder === undefined ? [attempt] : [attempt, holder];
+      return decodeFlag(await run(forceReleaseScript, "release", [name], args, options));
+    },
+    async latch(name, { count, keepMs, attempt, n }, options) {
+      const args = [count, keepMs, attempt, n, storedChannel(namespace, latchChannel(name))];
+      return decodeWhole(await run(latchScript, "latch", [name], args, options), 0, count);
+    },
+    list: (query, options) => listNames(store, namespace, query, options),
+  };
+}
+
+/** Decodes a script's reply for one of several names. */
+function inspected(name: string, reply: Reply = null): InspectReply | undefined {
+  try {
+    checkReadable(name, list(reply));
+    return decodeInspect(reply);
+  } catch (error) {
+    return noLock(error);
+  }
+}
+
+/** The database may have other keys that look like ours, and one record of a newer version must not end a list. */
+export function noLock(error: unknown): undefined {
+  if (!isUnreadable(error)) throw error;
+}
