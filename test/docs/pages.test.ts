@@ -50,6 +50,11 @@ it("docs/locks.md has a row for every option", () => {
 
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
+it("no page installs the package from a registry that does not have it, or from a placeholder", () => {
+  const wrong = /(?:install|add) holdfast(?!@file)|<URL/;
+  expect(pages.filter((page) => wrong.test(read(page)))).toEqual([]);
+});
+
 it.each(["CONTRIBUTING.md", "ARCHITECTURE.md"])("every path that %s names exists", (page) => {
   const paths = read(page).match(/(?<=`)(?:packages|test|tools|docs|apps)\/[\w./-]+(?=`)/g) ?? [];
   expect(paths).not.toEqual([]);
