@@ -34,13 +34,14 @@ test("a tab that is not used slows down and says so, until it is used again", as
   await visit.signIn({ tenant: "unused" });
   await page.getByText("Live", { exact: true }).waitFor();
   const looks = () => visit.requests.filter(({ url }) => url.includes("/v1/locks?")).length;
-  await page.clock.runFor(130_000);
+  await page.getByText("No locks are in use.").waitFor();
+  await page.clock.fastForward(130_000);
   await page.getByText(/This tab is not being used/).waitFor();
   await page.getByText("Paused", { exact: true }).waitFor();
   await visit.look("unused");
 
   const before = visit.requests.length;
-  for (let minute = 0; minute < 30; minute++) await page.clock.runFor(60_000);
+  for (let minute = 0; minute < 30; minute++) await page.clock.fastForward(60_000);
   // The list and what is stuck, each at most five times.
   expect(visit.requests.length - before).toBeLessThanOrEqual(10);
 

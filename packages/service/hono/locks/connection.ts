@@ -20,7 +20,7 @@ import { getOutage } from "./outage.ts";
 
 /** Edge runtimes do not allow requests to share I/O, so streams and timers belong to one request. Stores are shared. */
 
-export function getLockStore(c: ServiceContext): Store {
+function getLockStore(c: ServiceContext): Store {
   return c.get("service").lockStore(inBackground(c));
 }
 
