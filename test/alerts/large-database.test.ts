@@ -49,7 +49,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
 
   it("metrics, lists and the log say that locks are missing until the scan has covered it", async () => {
     const scene = await startScene(fixture);
-    await scene.addOtherKeys(560_000);
+    await scene.addOtherKeys(700_000);
     for (let i = 0; i < 20; i++) await scene.locks().acquire(`direct-${i}`, FOR_A_DAY);
     const first = await scene.call("GET", "/metrics");
     expect(first.text).toContain('holdfast_locks_complete{tenant=""} 0');
