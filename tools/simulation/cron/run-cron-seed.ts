@@ -21,6 +21,8 @@ const EPOCH_MS = Date.UTC(2026, 0, 1);
 const NAMESPACE = "sim";
 const JOB = "job";
 const KEEP_MS = 40 * 3_600_000;
+/** The record of a job outlives its results, by up to this long if it has a schedule. */
+const JOB_KEPT_MS = 400 * 24 * 3_600_000;
 /** About as many calls as a script of jobs makes. */
 const MAX_CALLS = 15;
 const CLIENTS = 4;
@@ -143,7 +145,7 @@ export async function runCronSeed(
   if (!scene.derived) await sweep();
   const expected = due.map((at) => (kind === "once" ? `key-${at}` : new Date(EPOCH_MS + at).toISOString()));
   for (const task of expected) if (!scene.derived && !judge.hasSucceeded(task)) judge.fail(`${task} is lost`);
-  await until(KEEP_MS + SETTLE_MS);
+  await until((kind === "cron" ? JOB_KEPT_MS : KEEP_MS) + SETTLE_MS);
   const left = server.command("KEYS", "*") as string[];
   if (left.length > 0) judge.fail(`${left.length} keys are left: ${left.slice(0, 3).join(" ")}`);
   return {

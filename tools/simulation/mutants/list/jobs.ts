@@ -18,6 +18,7 @@ export const JOBS: Mistakes = {
       replace:
         "if not exists then\n    redis.call('HSET', task.key, '-', '')\n    redis.call('PEXPIRE', task.key, ttl_ms)\n  end",
       primitive: "cron",
+      seed: 1,
     },
     "result-lost": {
       what: "The result is not stored.",
@@ -31,7 +32,8 @@ export const JOBS: Mistakes = {
       find: "  Task.set_ttl(task, ending.keep_ms)\n",
       replace:
         "  Task.set_ttl(task, ending.keep_ms)\n  Task.write(task, { state = ending.state, fence = ending.fence, round = ending.round, ended_at = 1, result = '', result_stored = 1 })\n",
-      primitive: "once",
+      primitive: "cron",
+      seed: 1,
     },
   },
   "../cron/scripts/begin.lua": {
@@ -64,6 +66,7 @@ export const JOBS: Mistakes = {
       replace:
         "    Task.set_ttl(task, task_ttl_ms(args))\n    Task.write(task, attempt)\n    reserve_job(args, job)\n  end",
       primitive: "cron",
+      seed: 115,
     },
   },
   "../cron/scripts/finish.lua": {
@@ -72,6 +75,7 @@ export const JOBS: Mistakes = {
       find: "  Task.record_ending(task, args)\n",
       replace: "  Runs.record_end(job, Runs.id(args), args)\n  Task.record_ending(task, args)\n",
       primitive: "cron",
+      seed: 1,
     },
   },
   "../cron/scripts/acquire-and-begin.lua": {
@@ -89,6 +93,7 @@ export const JOBS: Mistakes = {
       find: "if lock and is_held(lock) then",
       replace: "if lock then",
       primitive: "once",
+      seed: 1,
     },
   },
   "../cron/store/job-histories.ts": {
