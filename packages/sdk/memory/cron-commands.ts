@@ -2,11 +2,14 @@ import { subscribeTo } from "../core/commands/connection.ts";
 import type { RunOptions, Store } from "../core/store/store.ts";
 import type { CronStoreCommands } from "../cron/store/cron-store.ts";
 import type { InspectsLocks } from "../cron/store/job-histories.ts";
+import type { OnceCommands } from "../cron/store/once-commands.ts";
 import type { Step } from "./database.ts";
 import { begin } from "./jobs/begin.ts";
-import { finish, forget, reopen } from "./jobs/finish.ts";
+import { finish } from "./jobs/finish.ts";
+import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once.ts";
 import { type HasEnded, look, readHistory, readJobs } from "./jobs/read.ts";
 import { removeJob } from "./jobs/remove.ts";
+import { forget, reopen } from "./jobs/reset.ts";
 import { type AttemptId, listRunning } from "./jobs/task.ts";
 import { KEEP_MS } from "./lock/lock.ts";
 import { lockCommands } from "./lock-commands.ts";
@@ -56,5 +59,18 @@ export function cronCommands(
     jobs: ({ prefix, limit }, options) =>
       read("history", options, (step, hasEnded) => readJobs(step, prefix, limit, hasEnded)),
     subscribe: subscribeTo(store, namespace),
+  };
+}
+
+export function onceCommands(store: Store, namespace: string): OnceCommands {
+  const run = stepRunner(store, namespace);
+  return {
+    acquireAndBegin: (ask, target, claim, terms, mode, maxWaiters, options) =>
+      run("acquire-and-begin", options, (step) =>
+        acquireAndBegin(step, ask, { target, claim, terms }, mode, maxWaiters),
+      ),
+    finishAndRelease: (ask, lease, claim, options) =>
+      run("finish-and-release", options, (step) => finishAndRelease(step, ask, { ...lease, ...claim })),
+    withdrawStart: (call, options) => run("withdraw-start", options, (step) => withdrawStart(step, call)),
   };
 }

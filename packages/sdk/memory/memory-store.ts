@@ -6,7 +6,8 @@ import { keysOf } from "../core/names.ts";
 import { isWorkerd } from "../core/request-scope.ts";
 import type { Store } from "../core/store/store.ts";
 import type { CronStore } from "../cron/store/cron-store.ts";
-import { cronCommands } from "./cron-commands.ts";
+import type { OnceStore } from "../cron/store/once-commands.ts";
+import { cronCommands, onceCommands } from "./cron-commands.ts";
 import { createDatabase, type Database } from "./database.ts";
 import { guard } from "./guard.ts";
 import { summarize } from "./lock/inspect.ts";
@@ -40,13 +41,14 @@ export function memoryStore(options: MemoryStoreOptions = {}): Store {
 
 /** The store over a database. `now` returns whole milliseconds since the epoch. */
 export function storeOver(database: Database, now: () => number): Store {
-  const store: CommandStore & GuardStore & CronStore = {
+  const store: CommandStore & GuardStore & CronStore & OnceStore = {
     run: (script, _keys, _args, options = {}) => runScript(database, now(), script, options),
     // Under Cloudflare's test runner one request cannot wake another, so waiters poll with their own timers.
     ...(!isWorkerd() && { subscribe: database.channels.subscribe }),
     scan: async (_cursor, pattern) => ["0", ...findKeys(database, now(), pattern)],
     lockCommands,
     cronCommands,
+    onceCommands,
     surveyNames: (outer, namespace, asked, options) =>
       stepRunner(outer, namespace)("list-locks", options, (step) =>
         asked.flatMap((name) => summarize(step, name) ?? []),

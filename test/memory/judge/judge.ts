@@ -16,6 +16,8 @@ export interface Move<Trial> {
 
 /** A family of commands. `Trial` is what it knows during one sequence. */
 export interface Subject<Trial> {
+  /** Rare states that no sequence has reached yet. A long run must reach them all, or it proves too little. */
+  readonly unreached?: ReadonlySet<string>;
   begin(sides: Sides): Trial | Promise<Trial>;
   /** Its `next` draws the next move. It looks at the trial, so that most moves change something. */
   drawer(random: Random): { next(trial: Trial): Move<Trial> };

@@ -1,3 +1,3 @@
 import { judgeSeeds } from "./seeds.ts";
 
-judgeSeeds(100, 250);
+judgeSeeds(50, 250, { mustReachAll: true });

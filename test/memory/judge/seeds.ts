@@ -4,7 +4,7 @@ import { type Sides, startSides } from "./sides.ts";
 import { SUBJECTS } from "./subjects.ts";
 
 /** Registers a test for each subject. `HOLDFAST_PROPERTY_SEED=7` draws other sequences. */
-export function judgeSeeds(count: number, length: number): void {
+export function judgeSeeds(count: number, length: number, { mustReachAll = false } = {}): void {
   const first = (Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1) - 1) * count + 1;
   let emptySides: () => Sides;
   beforeAll(async () => {
@@ -19,6 +19,7 @@ export function judgeSeeds(count: number, length: number): void {
         const report = await judge(subject, emptySides, seed, length);
         if (report) expect.fail(report);
       }
+      if (mustReachAll) expect([...(subject.unreached ?? [])]).toEqual([]);
     },
   );
 }

@@ -1,5 +1,4 @@
 import { carriesWork } from "../../core/client/work.ts";
-import { isCommandStore } from "../../core/commands/command-store.ts";
 import { invalid } from "../../core/errors.ts";
 import {
   backendContext,
@@ -72,7 +71,7 @@ function onceOver(context: Context): Once {
 
 function chooseRequests(context: Context) {
   const { database } = context;
-  if (!database || isCommandStore(database.store) || !carriesWork(database.locks)) {
+  if (!database || !carriesWork(database.locks)) {
     const createTryStart = (plan: OncePlan) => startSeparately(context, plan);
     return { createTryStart, requestsPerTry: SEPARATE_REQUESTS_PER_TRY };
   }

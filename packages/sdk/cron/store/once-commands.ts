@@ -51,7 +51,13 @@ export interface OnceCommands {
   withdrawStart(call: OnceCallId, options: RunOptions): Promise<unknown>;
 }
 
+/** A store that implements these commands itself. */
+export interface OnceStore extends Store {
+  onceCommands(store: Store, namespace: string): OnceCommands;
+}
+
 export function onceCommands(store: Store, namespace: string, emit: Emit): OnceCommands {
+  if ("onceCommands" in store) return (store as OnceStore).onceCommands(store, namespace);
   const scripts = workScripts(store, namespace, emit);
   return {
     async acquireAndBegin(ask, ...acquire) {

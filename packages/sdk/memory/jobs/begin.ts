@@ -11,7 +11,16 @@ import {
   refuseAsSucceeded,
   refuseAsTooSoon,
 } from "./refusals.ts";
-import { compareAttempts, findTask, newTask, runId, runningKeepMs, saveTask } from "./task.ts";
+import {
+  compareAttempts,
+  findTask,
+  hasOtherFingerprint,
+  newTask,
+  runId,
+  runningKeepMs,
+  saveTask,
+  startAttempt,
+} from "./task.ts";
 
 /** Starts an attempt under a lease of the task's lock, or says why it cannot. Without a lease, it only says why. */
 export function begin(step: Step, ask: BeginAsk): BeginReply {
@@ -21,7 +30,7 @@ export function begin(step: Step, ask: BeginAsk): BeginReply {
   const job = "job" in ask.task ? jobs(step).get(ask.task.job) : undefined;
   const delivery = { step, ask, task, job };
 
-  if (hasOtherFingerprint(delivery)) return { state: "mismatch", now };
+  if (hasOtherFingerprint(task, ask.fingerprint)) return { state: "mismatch", now };
   if (task.state === "succeeded") return refuseAsSucceeded(delivery);
   const isRepetition = task.state === "running" && compareAttempts(ask, task.latest) === 0;
   if (isRepetition) return reportStart(delivery);
@@ -59,14 +68,7 @@ function answerWithoutLease(delivery: Delivery, isNew: boolean): BeginReply {
 
 function start({ step, ask, task, job }: Delivery): void {
   const { now } = step;
-  task.wasInterrupted ||= task.state === "abandoned";
-  task.state = "running";
-  task.attempts++;
-  task.latest = { fence: ask.fence, round: ask.round };
-  task.lock = ask.lock;
-  task.startedAt = now;
-  task.deadline = now + ask.lockAtMostForMs;
-  task.fingerprint = ask.fingerprint;
+  startAttempt(task, ask, now);
   if (task.previousAt === undefined) task.previousAt = findPreviousTime(job, ask);
   saveTask(step, task, runningKeepMs(ask));
   // A key of `once` keeps the previous error for the calls that waited for that attempt.
@@ -93,13 +95,6 @@ function reportStart({ step, ask, task }: Delivery): BeginReply {
     );
   }
   return { state: "began", now, attempt, previousAt, ...(task.wasInterrupted && { interrupted: true }) };
-}
-
-/** A key of `once` forgets its fingerprint when every attempt has ended with an error of its own. */
-function hasOtherFingerprint({ ask, task }: Delivery): boolean {
-  const isFree =
-    "once" in ask.task && (task.state === "failed" || task.state === "idle") && !task.wasInterrupted;
-  return !isFree && task.fingerprint !== "" && ask.fingerprint !== "" && task.fingerprint !== ask.fingerprint;
 }
 
 /** A later lease of its lock proves that an attempt has ended. Without that proof, it counts until its deadline. */

@@ -35,11 +35,13 @@ export function addRun(
   history.runs.splice(isOldestKept ? -2 : -1, 1);
 }
 
-/** Records how a run has ended. */
+/** Records how a run has ended, unless that has been done. */
 export function endRun(step: Step, task: Task, id: string, ending: Partial<RunRecord>): void {
   const history = "job" in task && histories(step).get(task.job);
   if (history)
-    history.runs = history.runs.map((run) => (run.id === id ? { ...run, ...copyJson(ending) } : run));
+    history.runs = history.runs.map((run) =>
+      run.id === id && run.state !== ending.state ? { ...run, ...copyJson(ending) } : run,
+    );
 }
 
 export function dropRun(step: Step, task: Task, id: string): void {

@@ -1,4 +1,4 @@
-import type { Task, TaskLock } from "../../cron/commands.ts";
+import type { BeginAsk, Task, TaskLock } from "../../cron/commands.ts";
 import { lockOf } from "../../cron/store/keys.ts";
 import { openTable, type Step } from "../database.ts";
 import type { Table } from "../table.ts";
@@ -6,7 +6,7 @@ import type { Table } from "../table.ts";
 // A task is an occurrence of a job, or a key of `once`. Its attempts run one at a time under an ordinary lock, and its
 // state says whether another one is needed.
 //
-// Read on in this order: begin.ts, finish.ts, job.ts.
+// Read on in this order: begin.ts, finish.ts, once.ts, job.ts.
 
 /** Identifies an attempt: the fencing token of its lease, and its number under that lease. Both only increase. */
 export interface AttemptId {
@@ -21,6 +21,8 @@ export interface TaskState {
   attempts: number;
   /** The latest attempt. Requests of earlier ones are stale. */
   latest: AttemptId;
+  /** For `once`: the call that began it. */
+  begunBy: string | undefined;
   lock: TaskLock;
   startedAt: number | null;
   endedAt: number | null;
@@ -50,12 +52,12 @@ export function saveTask(step: Step, task: TaskState, keepMs: number): void {
   tasks(step).set(keyOf(task.id), task);
 }
 
-/** The attempts that are recorded as running, and the names of their locks. */
+/** The attempts that may still run, and the names of their locks. */
 export function listRunning(step: Step): { attempt: AttemptId; lock: string; ageMs: number }[] {
   return tasks(step)
     .keys()
     .flatMap((key) => tasks(step).get(key) ?? [])
-    .filter(({ state }) => state === "running")
+    .filter(({ state, deadline }) => state === "running" && step.now < deadline)
     .map((task) => ({
       attempt: task.latest,
       lock: lockOf(task.id, task.lock),
@@ -69,6 +71,35 @@ function tasks(step: Step): Table<TaskState> {
 
 function keyOf(id: Task): string {
   return JSON.stringify("once" in id ? [id.once] : [id.job, id.occurrence]);
+}
+
+/** A key of `once` forgets its fingerprint when every attempt has ended with an error of its own. */
+export function hasOtherFingerprint(task: TaskState, fingerprint: string): boolean {
+  const isFree =
+    "once" in task.id && (task.state === "failed" || task.state === "idle") && !task.wasInterrupted;
+  return !isFree && task.fingerprint !== "" && fingerprint !== "" && task.fingerprint !== fingerprint;
+}
+
+export function startAttempt(
+  task: TaskState,
+  ask: Pick<BeginAsk, "fence" | "round" | "lock" | "lockAtMostForMs" | "fingerprint">,
+  now: number,
+): void {
+  task.wasInterrupted ||= task.state === "abandoned";
+  task.state = "running";
+  task.attempts++;
+  task.latest = { fence: ask.fence, round: ask.round };
+  task.begunBy = undefined;
+  task.lock = ask.lock;
+  task.startedAt = now;
+  task.deadline = now + ask.lockAtMostForMs;
+  task.fingerprint = ask.fingerprint;
+}
+
+/** The latest attempt never ran, so it does not count. The task keeps its id, so that its delayed requests are stale. */
+export function discountAttempt(task: TaskState): void {
+  task.attempts--;
+  task.state = task.attempts > 0 ? "failed" : "idle";
 }
 
 /** How long a task is kept while an attempt may still run. */
@@ -92,6 +123,7 @@ export function newTask(id: Task): TaskState {
     state: "idle",
     attempts: 0,
     latest: { fence: 0, round: 0 },
+    begunBy: undefined,
     lock: "job",
     startedAt: null,
     endedAt: null,

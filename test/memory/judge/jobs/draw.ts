@@ -2,6 +2,7 @@ import type { Random } from "../../../../packages/dev/testing/random.ts";
 import { DAY_MS } from "../../../../packages/sdk/core/limits.ts";
 import type { Task } from "../../../../packages/sdk/cron/commands.ts";
 import { drawJump, drawWeighted, type Subject } from "../judge.ts";
+import * as carried from "./carried.ts";
 import type { Delivery, Ending, JobMove } from "./moves.ts";
 import * as moves from "./moves.ts";
 import { JOB, JobTrial } from "./trial.ts";
@@ -62,6 +63,7 @@ class Drawer {
       [6, () => moves.askWithoutLease(this.#delivery(), random.chance(0.2), this.#ends())],
       [3, () => moves.reset(random.pick(this.#tasks), random.chance(0.7))],
       [1, () => moves.listJobs(random.pick(["", "rep", "other"]), random.pick([1, 5]))],
+      [0.3, () => moves.removeJob],
       [1, () => moves.readHistory(random.pick([1, 200]))],
       [7, () => moves.passTime(drawJump(random, trial.sides.now, trial.deadlines()))],
     ])();
@@ -70,6 +72,7 @@ class Drawer {
   #plan(): JobMove[] {
     const random = this.#random;
     const delivery = this.#delivery();
+    if ("once" in delivery.task && random.chance(0.7)) return this.#carriedPlan(delivery);
     const rounds = random.pick([[1], [1], [1, 2]]).flatMap((round) => [
       moves.begin(delivery, round, this.#ends()),
       moves.finish(delivery, round, drawEnding(random)),
@@ -77,6 +80,19 @@ class Drawer {
       ...(random.chance(0.1) ? [moves.finish(delivery, round, drawEnding(random))] : []),
     ]);
     return [moves.acquire(delivery, random.pick([100, 2000, 30_000])), ...rounds, moves.release(delivery)];
+  }
+
+  #carriedPlan(delivery: Delivery): JobMove[] {
+    const random = this.#random;
+    const begin = carried.acquireAndBegin(
+      delivery,
+      random.pick([100, 2000, 30_000]),
+      random.pick([0, 0, 1, 2]),
+    );
+    const ending = drawEnding(random);
+    if (ending.state === "withdrawn")
+      return [begin, carried.withdrawStart(delivery), moves.release(delivery)];
+    return [begin, carried.finishAndRelease(delivery, ending)];
   }
 
   #delivery(): Delivery {

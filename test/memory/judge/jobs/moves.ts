@@ -11,7 +11,7 @@ export type Delivery = Omit<BeginAsk, "fence" | "round" | "held" | "ends">;
 
 export type Ending = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error">;
 
-function claimOf({ id }: Delivery) {
+export function claimOf({ id }: Delivery) {
   return { attempt: id, owner: `owner-of-${id}` };
 }
 
@@ -22,7 +22,7 @@ export function acquire(delivery: Delivery, ttlMs: number): JobMove {
     async play(trial) {
       // Repeated acquires are judged with locks.
       if (trial.fences.has(delivery.id)) return;
-      const reply = await trial.send((_, locks) =>
+      const reply = await trial.send(({ locks }) =>
         locks.acquire(mutex(name), claimOf(delivery), { ...UNQUEUED, ttlMs }, "try", 0, {}),
       );
       if (typeof reply === "object" && reply.status === "granted") trial.fences.set(delivery.id, reply.fence);
@@ -31,7 +31,7 @@ export function acquire(delivery: Delivery, ttlMs: number): JobMove {
 }
 
 /** A request that only a delivery with a lease can send. That lease may have ended since. */
-function withLease(
+export function withLease(
   delivery: Delivery,
   text: string,
   send: (trial: JobTrial, fence: number) => Promise<unknown>,
@@ -48,13 +48,13 @@ function withLease(
 export function release(delivery: Delivery): JobMove {
   const name = lockOf(delivery.task, delivery.lock);
   return withLease(delivery, "releases its lock", (trial, fence) =>
-    trial.send(async (_, locks) => void (await locks.release([{ name, fence }], claimOf(delivery), {}))),
+    trial.send(async ({ locks }) => void (await locks.release([{ name, fence }], claimOf(delivery), {}))),
   );
 }
 
 export function begin(delivery: Delivery, round: number, ends: BeginAsk["ends"]): JobMove {
   return withLease(delivery, `begins round ${round}: ${describe({ ...delivery, ends })}`, (trial, fence) =>
-    trial.send((cron) => cron.begin({ ...delivery, fence, round, held: false, ends }, {})),
+    trial.send(({ cron }) => cron.begin({ ...delivery, fence, round, held: false, ends }, {})),
   );
 }
 
@@ -62,7 +62,7 @@ export function askWithoutLease(delivery: Delivery, held: boolean, ends: BeginAs
   return {
     text: `${delivery.id} asks without a lease: ${describe({ ...delivery, held, ends })}`,
     play: async (trial) =>
-      void (await trial.send((cron) => cron.begin({ ...delivery, fence: 0, round: 1, held, ends }, {}))),
+      void (await trial.send(({ cron }) => cron.begin({ ...delivery, fence: 0, round: 1, held, ends }, {}))),
   };
 }
 
@@ -70,7 +70,7 @@ export function finish(delivery: Delivery, round: number, ending: Ending): JobMo
   const { task, lockAtMostForMs, keepForMs, host, metadata } = delivery;
   const ask = { task, round, lockAtMostForMs, keepForMs, host, metadata, ...ending };
   return withLease(delivery, `finishes: ${describe(ask)}`, (trial, fence) =>
-    trial.send((cron) => cron.finish({ ...ask, fence }, {})),
+    trial.send(({ cron }) => cron.finish({ ...ask, fence }, {})),
   );
 }
 
@@ -79,23 +79,29 @@ export function reset(task: Task, force: boolean): JobMove {
   return {
     text: "once" in task ? `forget ${task.once}` : `reopen ${task.occurrence}${force ? " by force" : ""}`,
     play: async (trial) =>
-      void (await trial.send(async (cron) =>
+      void (await trial.send(async ({ cron }) =>
         "once" in task ? cron.forget?.(task, {}) : cron.reopen?.({ ...task, force }, {}),
       )),
   };
 }
 
+export const removeJob: JobMove = {
+  text: "remove the job",
+  play: async (trial) => void (await trial.send(async ({ cron }) => cron.removeJob?.({ job: JOB }, {}))),
+};
+
 export function listJobs(prefix: string, limit: number): JobMove {
   return {
     text: `list the jobs that begin with "${prefix}", with ${limit} runs`,
-    play: async (trial) => void (await trial.send((cron) => cron.jobs({ prefix, cursor: "0", limit }, {}))),
+    play: async (trial) =>
+      void (await trial.send(({ cron }) => cron.jobs({ prefix, cursor: "0", limit }, {}))),
   };
 }
 
 export function readHistory(limit: number): JobMove {
   return {
     text: `read ${limit} runs`,
-    play: async (trial) => void (await trial.send((cron) => cron.history({ job: JOB, limit }, {}))),
+    play: async (trial) => void (await trial.send(({ cron }) => cron.history({ job: JOB, limit }, {}))),
   };
 }
 
@@ -103,7 +109,7 @@ export function passTime(ms: number): JobMove {
   return { text: `${ms} ms pass`, play: (trial) => trial.passTime(ms) };
 }
 
-function describe(ask: object): string {
+export function describe(ask: object): string {
   return JSON.stringify(ask, (name, value) => (value && name !== "id" ? value : undefined)).replaceAll(
     '"',
     "",

@@ -9,10 +9,13 @@ import {
   taskKeys,
   taskLock,
 } from "../../../../packages/sdk/cron/store/keys.ts";
+import { type OnceCommands, onceCommands } from "../../../../packages/sdk/cron/store/once-commands.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/store/store-commands.ts";
 import { histories } from "../../../../packages/sdk/memory/jobs/history.ts";
 import { jobs } from "../../../../packages/sdk/memory/jobs/job.ts";
 import { findTask } from "../../../../packages/sdk/memory/jobs/task.ts";
+import { findHolder } from "../../../../packages/sdk/memory/lock/holders.ts";
+import { findLock } from "../../../../packages/sdk/memory/lock/lock.ts";
 import { names } from "../../../../packages/sdk/memory/names.ts";
 import { forgetOnServer, JOB_PAUSE_MS, SCHEDULE_SPARE_MS } from "../differences.ts";
 import { agree, askBoth } from "../judge.ts";
@@ -20,12 +23,20 @@ import { NAMESPACE, type Sides } from "../sides.ts";
 
 export const JOB = "report";
 
+interface Commands {
+  readonly cron: CronCommands;
+  readonly once: OnceCommands;
+  readonly locks: LockCommands;
+}
+
 /** One sequence of moves on the occurrences of a job, or on keys of `once`. */
 export class JobTrial {
   readonly sides: Sides;
   readonly tasks: readonly Task[];
   /** The fencing token of each delivery that got its lock. */
   readonly fences = new Map<string, number>();
+  /** The attempt that each call of `once` has begun with its lock. */
+  readonly attempts = new Map<string, number>();
 
   constructor(sides: Sides, tasks: readonly Task[]) {
     this.sides = sides;
@@ -38,10 +49,14 @@ export class JobTrial {
   }
 
   /** Sends a request, and compares its replies, its notifications, and the tasks and the history after it. */
-  async send<T>(request: (cron: CronCommands, locks: LockCommands) => Promise<T>): Promise<T | string> {
+  async send<T>(request: (commands: Commands) => Promise<T>): Promise<T | string> {
     const { sides } = this;
     const [memory, server] = await askBoth(sides, ({ store }) =>
-      request(storeCommands(store, NAMESPACE), lockCommands(store, NAMESPACE, undefined)),
+      request({
+        cron: storeCommands(store, NAMESPACE),
+        once: onceCommands(store, NAMESPACE, undefined),
+        locks: lockCommands(store, NAMESPACE, undefined),
+      }),
     );
     agree("the replies", memory, server);
     agree("the notifications", await sides.memory.received(), await sides.server.received());
@@ -65,6 +80,12 @@ export class JobTrial {
       storeCommands(store, NAMESPACE).history({ job: JOB, limit: 3 }, {}),
     );
     agree("the history", ...history);
+  }
+
+  /** Whether a lease is over, and its lock no longer remembers it although it is in use. See `differences.ts`. */
+  isTooLate(name: string, id: string): boolean {
+    const lock = findLock(this.sides.step(), name);
+    return lock !== undefined && this.fences.has(id) && !findHolder(lock, id) && !lock.outcomes.has(id);
   }
 
   /** When the memory store will forget something, or treat it differently. */

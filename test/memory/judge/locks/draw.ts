@@ -6,18 +6,27 @@ import { Callers, CHANNELS } from "./callers.ts";
 import type { Attempt, LockMove } from "./moves.ts";
 import * as moves from "./moves.ts";
 import { passTime, withPause } from "./pass-time.ts";
-import { LockTrial, NAMES } from "./trial.ts";
+import { LockTrial, NAMES, type RareState } from "./trial.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 type Kind = LockKind | "latch";
 
 const KINDS: readonly Kind[] = ["mutex", "readwrite", "semaphore", "latch"];
 
+const RARE_STATES: Readonly<Record<Kind, readonly RareState[]>> = {
+  mutex: ["a skipped waiter", "a batch"],
+  readwrite: ["more than 8 holders", "a batch"],
+  semaphore: ["more than 8 holders", "a batch"],
+  latch: [],
+};
+
 /** Sequences in which names are used as one kind, but for a few mistakes. */
 export function locks(kind: Kind): Subject<LockTrial> {
+  const unreached = new Set(RARE_STATES[kind]);
   return {
+    unreached,
     async begin(sides) {
-      const trial = new LockTrial(sides);
+      const trial = new LockTrial(sides, (state) => unreached.delete(state));
       for (const channel of [...CHANNELS, ...NAMES.map(latchChannel)])
         await moves.stream(channel, true).play(trial);
       return trial;

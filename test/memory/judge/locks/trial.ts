@@ -18,6 +18,8 @@ import { NAMESPACE, type Side, type Sides } from "../sides.ts";
 
 export const NAMES = ["a", "b"];
 
+export type RareState = "a skipped waiter" | "a batch" | "more than 8 holders";
+
 /** One sequence of moves on locks and latches. */
 export class LockTrial {
   readonly sides: Sides;
@@ -30,9 +32,11 @@ export class LockTrial {
   readonly #pollsAt = new Map<string, number>();
   readonly #unreachable = new Set<string>();
   readonly #arguments = new Map<object, unknown>();
+  readonly #onReached: (state: RareState) => void;
 
-  constructor(sides: Sides) {
+  constructor(sides: Sides, onReached: (state: RareState) => void) {
     this.sides = sides;
+    this.#onReached = onReached;
   }
 
   /** The lock as the memory store has it. */
@@ -61,7 +65,8 @@ export class LockTrial {
     const batches = queues.filter(
       ({ name, waiters }) => waiters.filter((one) => !this.queue(name).includes(one)).length >= BATCH,
     );
-    if (batches.length === 0) agree("the replies", comparableReply(memory), comparableReply(server));
+    if (batches.length > 0) this.#onReached("a batch");
+    else agree("the replies", comparableReply(memory), comparableReply(server));
 
     const {
       status,
@@ -116,6 +121,8 @@ export class LockTrial {
 
   #note(name: string): void {
     const lock = this.lock(name);
+    if (lock?.waiters.some(({ isSkipped }) => isSkipped)) this.#onReached("a skipped waiter");
+    if ((lock?.holders.length ?? 0) > 8) this.#onReached("more than 8 holders");
     for (const { attempt, fence } of lock?.holders ?? []) this.fences.set(`${name} ${attempt}`, fence);
     for (const attempt of lock?.outcomes.keys() ?? []) this.outcomes.add(`${name} ${attempt}`);
     for (const attempt of lock?.cancelled.keys() ?? []) this.cancelled.add(`${name} ${attempt}`);

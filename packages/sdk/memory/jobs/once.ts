@@ -1,0 +1,111 @@
+import type { AcquireMode } from "../../core/commands/lease-commands.ts";
+import type { Claim } from "../../core/commands/target.ts";
+import type { AcquiredWith, ReleasedWith } from "../../core/commands/work.ts";
+import type { FinishReply } from "../../cron/commands.ts";
+import type {
+  OnceBeginAsk,
+  OnceBeginReply,
+  OnceCallId,
+  OnceFinishAsk,
+} from "../../cron/store/once-commands.ts";
+import type { Step } from "../database.ts";
+import { acquire } from "../lock/acquire.ts";
+import { findOwnLease } from "../lock/holders.ts";
+import { release } from "../lock/leases.ts";
+import { findLock, type Request } from "../lock/lock.ts";
+import { judgeEnding, notifyWaiters, recordEnding } from "./finish.ts";
+import {
+  compareAttempts,
+  discountAttempt,
+  findTask,
+  hasOtherFingerprint,
+  newTask,
+  runningKeepMs,
+  saveTask,
+  startAttempt,
+  type TaskState,
+} from "./task.ts";
+
+// `once` begins with the grant of its lock, and finishes with the release. Calls that wait do not queue: all are
+// notified when an attempt ends, and read its result.
+
+/** Answers from what is known of the key if it can. Otherwise it tries to take the lock, and starts an attempt. */
+export function acquireAndBegin(
+  step: Step,
+  ask: OnceBeginAsk,
+  request: Request,
+  mode: AcquireMode,
+  maxWaiters: number,
+): AcquiredWith<OnceBeginReply> {
+  const task = findTask(step, ask.task) ?? newTask(ask.task);
+  // A repetition may hold the lock, which only an acquire tells it.
+  const answer = isRunningFor(task, ask) ? undefined : findAnswer(task, ask);
+  if (answer) return { lock: "skipped", work: answer };
+
+  const lock = acquire(step, request, mode, maxWaiters);
+  if (lock.status === "granted") return { lock, work: begin(step, task, ask, lock.fence) };
+  const isRunning = task.state === "running";
+  return { lock, work: { state: "busy", attempt: isRunning ? task.attempts : task.attempts + 1, isRunning } };
+}
+
+function findAnswer(
+  task: TaskState,
+  { fingerprint, awaitedAttempt }: OnceBeginAsk,
+): OnceBeginReply | undefined {
+  const { state, attempts, result, resultTypes, remembered, error } = task;
+  if (hasOtherFingerprint(task, fingerprint)) return { state: "mismatch" };
+  if (state === "succeeded") return { state, result, remembered, ...(resultTypes && { resultTypes }) };
+  if (awaitedAttempt === 0) return undefined;
+  if (state === "failed" && attempts >= awaitedAttempt) return { state, error: error ?? "Error" };
+  // Another call was quicker, and has begun the next attempt.
+  if (state === "running" && attempts > awaitedAttempt && error !== null) return { state: "failed", error };
+  return undefined;
+}
+
+function begin(step: Step, task: TaskState, ask: OnceBeginAsk, fence: number): OnceBeginReply {
+  const attempt = { ...ask, fence, round: 1, lock: "task" } as const;
+  if (isRunningFor(task, ask)) {
+    // The reply to an earlier request was lost, so the function has not run. This start replaces that one.
+    discountAttempt(task);
+  } else if (compareAttempts(attempt, task.latest) <= 0) {
+    return { state: "stale" };
+  } else if (task.state === "running") {
+    // The previous attempt has crashed, and has no error to share.
+    task.state = "abandoned";
+    task.error = null;
+  }
+  startAttempt(task, attempt, step.now);
+  task.begunBy = ask.id;
+  saveTask(step, task, runningKeepMs(ask));
+  return { state: "began", now: step.now, attempt: task.attempts, interrupted: task.wasInterrupted };
+}
+
+export function finishAndRelease(
+  step: Step,
+  ask: OnceFinishAsk,
+  lease: Claim & { readonly name: string; readonly fence: number },
+): ReleasedWith<FinishReply["state"]> {
+  const task = findTask(step, ask.task) ?? newTask(ask.task);
+  const ending = { ...ask, fence: lease.fence, round: 1 };
+  // Attempts start only under this lock, so none has started since if it is still held.
+  const lock = findLock(step, lease.name);
+  const isHeld = lock !== undefined && findOwnLease(lock, lease)?.fence === lease.fence;
+  const verdict = isHeld ? "new" : judgeEnding(task, ending);
+  if (verdict === "new" && ending.state !== "withdrawn") {
+    recordEnding(step, task, { ...ending, state: ending.state }, ask.endedAt);
+    task.attempts = ask.attempt;
+  }
+  const wasHeld = release(step, lease.name, lease);
+  notifyWaiters(step, ask.task);
+  return { wasHeld, work: verdict === "stale" ? "stale" : "recorded" };
+}
+
+/** Cancels the attempt that a call without a reply may have begun. */
+export function withdrawStart(step: Step, call: OnceCallId): void {
+  const task = findTask(step, call.task);
+  if (task && isRunningFor(task, call)) discountAttempt(task);
+}
+
+function isRunningFor(task: TaskState, { id }: OnceCallId): boolean {
+  return task.state === "running" && task.begunBy === id;
+}

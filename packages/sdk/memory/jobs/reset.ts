@@ -1,0 +1,30 @@
+import type { Reopened, Task } from "../../cron/commands.ts";
+import type { Step } from "../database.ts";
+import { endRun } from "./history.ts";
+import type { HasEnded } from "./read.ts";
+import { findTask, runId } from "./task.ts";
+
+/** Lets a task run again with all its attempts. */
+export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded): Reopened {
+  const task = findTask(step, id);
+  if (!task) return "unknown";
+  if (task.state === "succeeded" && !force) return "succeeded";
+  if (task.state === "running") {
+    if (!hasEnded(task)) return "running";
+    endRun(step, id, runId(task.latest), { state: "abandoned", endedAt: step.now });
+  }
+  Object.assign(task, { state: "idle", attempts: 0, result: null });
+  return "reopened";
+}
+
+/** Forgets a key of `once`. Returns false if it is running. */
+export function forget(step: Step, id: Task): boolean {
+  const task = findTask(step, id);
+  if (!task || task.state === "idle") return true;
+  if (task.state === "running" && step.now < task.deadline) return false;
+  // With a later round, delayed requests of the forgotten attempt are stale.
+  task.latest = { ...task.latest, round: task.latest.round + 1 };
+  Object.assign(task, { state: "idle", attempts: 0, wasInterrupted: false, fingerprint: "" });
+  Object.assign(task, { result: null, resultTypes: undefined, error: null });
+  return true;
+}
