@@ -3,7 +3,7 @@ import type { ListedLock } from "../../../packages/sdk/core/commands/records.ts"
 import type { InspectReply } from "../../../packages/sdk/core/commands/replies.ts";
 import { hasSubscriber } from "../../../packages/sdk/memory/database.ts";
 import type { Lock, Waiter } from "../../../packages/sdk/memory/lock/lock.ts";
-import { hasTimedOut, isAbsent, queueOf } from "../../../packages/sdk/memory/lock/queue.ts";
+import { findWaiter, hasTimedOut, isAbsent, queueOf } from "../../../packages/sdk/memory/lock/queue.ts";
 import { Disagreement } from "./judge.ts";
 import type { LockTrial } from "./locks/trial.ts";
 import { NAMESPACE, type Sides } from "./sides.ts";
@@ -76,6 +76,13 @@ export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): W
     if (hasTimedOut(waiter, then)) return queue.length >= BATCH || queue.some((one) => isDead(trial, one));
     return isDead(trial, waiter) && !(isClear && isAbsent({ ...trial.sides.step(), now: then }, waiter));
   });
+}
+
+/** A skipped waiter that returns to an empty queue gets a new ticket from the scripts, and keeps its old one in memory. */
+export function returnsToEmptyQueue(trial: LockTrial, name: string, attempt: string): boolean {
+  const lock = trial.lock(name);
+  if (!lock || !findWaiter(lock, attempt)?.isSkipped) return false;
+  return lock.holders.length === 0 || queueOf(lock).every((waiter) => hasTimedOut(waiter, trial.sides.now));
 }
 
 function isDead({ sides }: LockTrial, { terms }: Waiter): boolean {

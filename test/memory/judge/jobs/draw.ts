@@ -73,12 +73,13 @@ class Drawer {
     const random = this.#random;
     const delivery = this.#delivery();
     if ("once" in delivery.task && random.chance(0.7)) return this.#carriedPlan(delivery);
-    const rounds = random.pick([[1], [1], [1, 2]]).flatMap((round) => [
-      moves.begin(delivery, round, this.#ends()),
-      moves.finish(delivery, round, drawEnding(random)),
+    const rounds = random.pick([[1], [1], [1, 2]]).flatMap((round) => {
+      const ending = drawEnding(random);
       // A run that was given up may still succeed.
-      ...(random.chance(0.1) ? [moves.finish(delivery, round, drawEnding(random))] : []),
-    ]);
+      const late = ending.state === "abandoned" && random.chance(0.5) ? [LATE_SUCCESS] : [];
+      const finishes = [ending, ...late].map((one) => moves.finish(delivery, round, one));
+      return [moves.begin(delivery, round, this.#ends()), ...finishes];
+    });
     return [moves.acquire(delivery, random.pick([100, 2000, 30_000])), ...rounds, moves.release(delivery)];
   }
 
@@ -118,6 +119,12 @@ class Drawer {
   }
 }
 
+const LATE_SUCCESS: Ending = {
+  state: "succeeded",
+  result: null,
+  remembered: false,
+  error: "its lease had ended",
+};
 const UNSCHEDULED = { scheduledAt: null, schedule: null, timeZone: null };
 
 type Options = Omit<Delivery, "task" | "id" | "host" | "metadata" | "fingerprint" | "scheduledAt">;
@@ -141,7 +148,7 @@ function drawEnding(random: Random): Ending {
   return drawWeighted<Ending>(random, [
     [2, { ...none, state: "succeeded", result: `{"rows":${random.whole(1, 99)}}` }],
     [1, { ...none, state: "succeeded", result: '"2030-01-01"', resultTypes: '["Date"]' }],
-    [1, { ...none, state: "succeeded", remembered: false, error: "its lease had ended" }],
+    [1, LATE_SUCCESS],
     [6, { ...none, state: "failed", error: `error "${random.whole(1, 99)}"` }],
     [2, { ...none, state: "abandoned", error: "its lease was lost" }],
     [2, { ...none, state: "withdrawn" }],

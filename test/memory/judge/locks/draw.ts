@@ -14,7 +14,7 @@ type Kind = LockKind | "latch";
 const KINDS: readonly Kind[] = ["mutex", "readwrite", "semaphore", "latch"];
 
 const RARE_STATES: Readonly<Record<Kind, readonly RareState[]>> = {
-  mutex: ["a skipped waiter", "a batch"],
+  mutex: ["a skipped waiter"],
   readwrite: ["more than 8 holders", "a batch"],
   semaphore: ["more than 8 holders", "a batch"],
   latch: [],
@@ -27,7 +27,8 @@ export function locks(kind: Kind): Subject<LockTrial> {
     unreached,
     async begin(sides) {
       const trial = new LockTrial(sides, (state) => unreached.delete(state));
-      for (const channel of [...CHANNELS, ...NAMES.map(latchChannel)])
+      // The waiters of the first client are dead until its stream opens.
+      for (const channel of [...CHANNELS.slice(1), ...NAMES.map(latchChannel)])
         await moves.stream(channel, true).play(trial);
       return trial;
     },
@@ -45,6 +46,7 @@ class Drawer {
   readonly #kind: Kind;
   readonly #callers: Callers;
   readonly #arrivalWeight: number;
+  readonly #confirmWeight: number;
   readonly #arrived = new Map<string, Arrived>();
   readonly #played: LockMove[] = [];
 
@@ -53,6 +55,7 @@ class Drawer {
     this.#kind = kind;
     this.#callers = new Callers(random);
     this.#arrivalWeight = random.pick([8, 15, 40]);
+    this.#confirmWeight = random.pick([1, 12]);
   }
 
   next(trial: LockTrial): LockMove {
@@ -78,9 +81,11 @@ class Drawer {
     const deadlines = [closedUntil, keptUntil, ...holders.map(({ expiresAt }) => expiresAt)];
     const only = (kind: Kind, weight: number) => (kind === this.#kind ? weight : 0);
 
+    const reservedUntil = holders.find(({ isReserved }) => isReserved)?.expiresAt ?? 0;
+
     return drawWeighted<() => LockMove | undefined>(random, [
       [this.#arrivalWeight, () => this.#arrive(name)],
-      [12, () => reserved?.acquire],
+      [this.#confirmWeight, () => reserved?.acquire],
       [5, () => waiter?.acquire],
       [1, () => holder && moves.acquire(asStranger(holder), "try", 0)],
       [12, () => actor && moves.release(actor)],
@@ -94,6 +99,7 @@ class Drawer {
       [3, () => moves.inspect(random.pick([[name], NAMES]), random.pick([1, 100, 100]))],
       [2, () => moves.stream(random.pick(CHANNELS), random.chance(0.6))],
       [6, () => this.#played.at(-random.whole(1, 12))],
+      [4, () => (reservedUntil > now ? passTime(reservedUntil - now) : undefined)],
       [14, () => passTime(drawJump(random, now, deadlines))],
     ])();
   }

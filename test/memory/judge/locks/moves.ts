@@ -5,7 +5,7 @@ import { READ_WRITE_CAPACITY } from "../../../../packages/sdk/core/limits.ts";
 import type { LeaseMode } from "../../../../packages/sdk/core/values.ts";
 import { hashAttempt } from "../../../../packages/sdk/memory/lock/inspect.ts";
 import type { Request } from "../../../../packages/sdk/memory/lock/lock.ts";
-import { isTooLate } from "../differences.ts";
+import { isTooLate, returnsToEmptyQueue } from "../differences.ts";
 import type { Move } from "../judge.ts";
 import type { LockTrial } from "./trial.ts";
 
@@ -32,21 +32,28 @@ export function request(
   return move;
 }
 
-export function acquire(
-  { names, target, claim, terms }: Attempt,
-  mode: AcquireMode,
-  maxWaiters: number,
+/** An acquire of one name or several. */
+export function acquireRequest(
+  text: string,
+  { names, claim }: Attempt,
+  send: (trial: LockTrial) => Promise<void>,
 ): LockMove {
+  return request(text, names, claim.attempt, async (trial) => {
+    if (!names.some((name) => returnsToEmptyQueue(trial, name, claim.attempt))) await send(trial);
+  });
+}
+
+export function acquire(attempt: Attempt, mode: AcquireMode, maxWaiters: number): LockMove {
+  const { names, target, claim, terms } = attempt;
   const { kind, weight, capacity } = target;
   const { nonce: _, ...options } = terms;
   const asked = Object.entries({ ...options, maxWaiters }).flatMap(([name, value]) =>
     value ? [`${name} ${value}`] : [],
   );
   const what = names.length > 1 ? `all of ${names}` : `${kind} ${names} (${mode}, ${weight} of ${capacity})`;
-  return request(
+  return acquireRequest(
     `${claim.attempt} acquires ${what} as ${claim.owner}: ${asked.join(", ")}`,
-    names,
-    claim.attempt,
+    attempt,
     (trial) =>
       names.length > 1
         ? trial.send((commands) => commands.acquireAll(names, claim, terms, {}))

@@ -2,12 +2,12 @@ import type { AcquireMode } from "../../../../packages/sdk/core/commands/lease-c
 import type { ValueWrite } from "../../../../packages/sdk/core/commands/value-commands.ts";
 import { values } from "../../../../packages/sdk/memory/guard.ts";
 import { agree } from "../judge.ts";
-import { type Attempt, acquire, type LockMove, request } from "./moves.ts";
+import { type Attempt, acquire, acquireRequest, type LockMove, request } from "./moves.ts";
 
 /** The key of an update has the name of its lock. */
 export function acquireAndRead(attempt: Attempt, mode: AcquireMode, maxWaiters: number): LockMove {
-  const { names, target, claim, terms } = attempt;
-  return request(`${acquire(attempt, mode, maxWaiters).text}, and reads`, names, claim.attempt, (trial) =>
+  const { target, claim, terms } = attempt;
+  return acquireRequest(`${acquire(attempt, mode, maxWaiters).text}, and reads`, attempt, (trial) =>
     trial.send(async (commands) => {
       const reply = await commands.values?.acquireAndRead(
         target.name,
