@@ -3,7 +3,7 @@ import { type Caller, sleep } from "./caller.ts";
 import { convert, type Holding, release, weightOf } from "./holding.ts";
 import { unlessFaulty } from "./outcomes.ts";
 
-const LONGEST_DELIVERY_MS = 1000;
+const MAX_DELIVERY_MS = 1000;
 
 /**
  * Sends a lease to another process, which adopts it, works under it and releases it. The sender may convert it after
@@ -22,7 +22,7 @@ export async function handOver(sender: Caller, holding: Holding, renews: boolean
   record.handed(op, peer.client.name);
   sender.spawn(peer, () => adopt({ ...sender, ...peer }, holding, json));
   if (!renews && random.chance(0.7)) return;
-  await sleep(sender, random.magnitude(1, Math.min(LONGEST_DELIVERY_MS, holding.ttlMs)));
+  await sleep(sender, random.magnitude(1, Math.min(MAX_DELIVERY_MS, holding.ttlMs)));
   await restart(sender);
 }
 
@@ -32,7 +32,7 @@ async function adopt(
   json: LeaseJSON,
 ): Promise<void> {
   const { library, random, record } = adopter;
-  await sleep(adopter, random.magnitude(1, LONGEST_DELIVERY_MS));
+  await sleep(adopter, random.magnitude(1, MAX_DELIVERY_MS));
   const held = library.adopt?.(json, { renew: random.chance(0.5) });
   if (!held) return;
   const observe = () => record.observed(op, held, weightOf(held, choice));

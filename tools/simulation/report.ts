@@ -62,8 +62,8 @@ function listed(sums: ReadonlyMap<string, number>): string {
 
 /** How much of the history after a violation is shown. */
 const AFTER_MS = 1000;
-const MOST_SHOWN = 5;
-const MOST_FAULTS = 30;
+const MAX_SHOWN = 5;
+const MAX_FAULTS = 30;
 
 /** The report of a failing run: the violation, the faults that it needs, and the events around it. */
 export function failure(result: RunResult, repeat: string): string {
@@ -72,9 +72,9 @@ export function failure(result: RunResult, repeat: string): string {
   // Later events are irrelevant.
   const before = injected.filter(({ atMs }) => !first || atMs <= first.at);
   const lines = [`seed ${seed} (${primitive}${scene ? `, ${scene}` : ""}): ${violations.length} violations`];
-  for (const { promise, at, text } of violations.slice(0, MOST_SHOWN))
+  for (const { promise, at, text } of violations.slice(0, MAX_SHOWN))
     lines.push(`  ${promise} at ${at.toFixed(1)} ms: ${text}`);
-  const told = before.slice(-MOST_FAULTS);
+  const told = before.slice(-MAX_FAULTS);
   const last = told.length < before.length ? `the last ${told.length} of ` : "";
   lines.push(
     `${last}${before.length} faults are needed${told.length > 0 ? ":" : ""}`,

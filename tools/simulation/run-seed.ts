@@ -57,7 +57,7 @@ const SETTLE_MS = 1_000_000;
 /** After this, everything left on the server has expired. */
 const IDLE_MS = 600_000;
 /** Both take longer by this many usual TTLs, since leases are renewed and extended. */
-const LONGEST_HOLD_TTLS = 10;
+const MAX_HOLD_TTLS = 10;
 /** How many ended attempts of a name the server remembers. */
 const REMEMBERED = 16;
 /** How long the clean-up of failed calls, and noticing a free name, may take after the faults. */
@@ -90,7 +90,7 @@ export async function runSubject(subject: Subject, options: RunOptions): Promise
   simulation.onFault((fault) => write(inScene(fault, scene)));
   subject.watch(simulation, recorder);
 
-  const longestMs = LONGEST_HOLD_TTLS * habits.ttlMs + Math.max(...habits.lockDelaysMs);
+  const longestMs = MAX_HOLD_TTLS * habits.ttlMs + Math.max(...habits.lockDelaysMs);
   const { until, atRest, troubles } = await runClients({
     subject,
     simulation,

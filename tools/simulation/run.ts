@@ -12,7 +12,7 @@ import { shorten } from "./shorten.ts";
 // depend only on a seed.
 
 /** How many failing seeds are analysed. Others are only counted. */
-const MOST_EXPLAINED = 3;
+const MAX_EXPLAINED = 3;
 const SHORTENING_RUNS = 150;
 
 let options: SimulateOptions | "help" | undefined;
@@ -41,7 +41,7 @@ async function simulate({ seeds, from, primitive, scene, faults, jobs }: Simulat
     if (outcome.violations.length > 0) failing.push(run);
   });
   failing.sort((a, b) => a.seed - b.seed);
-  for (const run of failing.slice(0, MOST_EXPLAINED)) process.stdout.write(`${await explain(run)}\n\n`);
+  for (const run of failing.slice(0, MAX_EXPLAINED)) process.stdout.write(`${await explain(run)}\n\n`);
   if (failing.length > 0)
     process.stdout.write(`failing seeds: ${failing.map(({ seed }) => seed).join(" ")}\n`);
   process.stdout.write(`${summary(totals, performance.now() - started)}\n`);

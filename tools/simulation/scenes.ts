@@ -45,7 +45,7 @@ export interface Scene {
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 /** Long enough for clocks to reach the allowed drift within one lease. */
-const LONGEST_TTL_MS = 30_000;
+const MAX_TTL_MS = 30_000;
 
 export const USUAL_HABITS = {
   waitsMs: [0, 300, 3000, 10_000, 60_000, Number.POSITIVE_INFINITY],
@@ -63,7 +63,7 @@ const SHARDED = { shards: 3, spared: ["lose-data", "failover", "step-server-cloc
 
 /** A few clients with a few callers each, and leases of seconds. */
 function busy(random: Random): Scene {
-  const ttlMs = Math.ceil(random.magnitude(200, LONGEST_TTL_MS));
+  const ttlMs = Math.ceil(random.magnitude(200, MAX_TTL_MS));
   const habits = {
     ...USUAL_HABITS,
     names: drawNames(random, [1, 1, 2, 3, 10, 30]),
@@ -129,7 +129,7 @@ function shards(random: Random): Scene {
 
 /** Workers and Lambdas, each with one invocation at a time. */
 function serverless(random: Random): Scene {
-  const ttlMs = Math.ceil(random.magnitude(1000, LONGEST_TTL_MS));
+  const ttlMs = Math.ceil(random.magnitude(1000, MAX_TTL_MS));
   const habits = {
     ...USUAL_HABITS,
     names: drawNames(random, [1, 1, 2]),

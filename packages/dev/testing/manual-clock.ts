@@ -27,8 +27,8 @@ export interface ManualClock extends Clock {
 }
 
 const DEFAULT_WALL_MS = Date.UTC(2026, 0, 1);
-const LONGEST_TIMER_MS = 2_147_483_647;
-const MOST_TIMERS_AT_ONE_MOMENT = 10_000;
+const MAX_TIMER_MS = 2_147_483_647;
+const MAX_TIMERS_AT_ONE_MOMENT = 10_000;
 
 /**
  * Creates a clock for tests: time passes only in `advance` and `freeze`.
@@ -50,8 +50,8 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
     await nextTask();
     while (time.next(end)) {
       firedAtThisMoment = time.nowMs > moment ? 0 : firedAtThisMoment + 1;
-      if (firedAtThisMoment > MOST_TIMERS_AT_ONE_MOMENT)
-        throw new Error(`more than ${MOST_TIMERS_AT_ONE_MOMENT} timers fired without time passing`);
+      if (firedAtThisMoment > MAX_TIMERS_AT_ONE_MOMENT)
+        throw new Error(`more than ${MAX_TIMERS_AT_ONE_MOMENT} timers fired without time passing`);
       moment = time.nowMs;
       await nextTask();
     }
@@ -63,7 +63,7 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
     wall: () => time.nowMs + wallOffset,
     setTimeout(fn, ms) {
       // Real platforms fire such a timer at once, which would hide the mistake.
-      if (Number.isNaN(ms) || ms > LONGEST_TIMER_MS) throw new RangeError(`a timer cannot wait ${ms} ms`);
+      if (Number.isNaN(ms) || ms > MAX_TIMER_MS) throw new RangeError(`a timer cannot wait ${ms} ms`);
       return time.at(time.nowMs + Math.max(ms, 0), fn);
     },
     clearTimeout: (timer) => (timer as Planned | undefined)?.cancel(),

@@ -5,7 +5,7 @@ import { runKind } from "../run-kind.ts";
 import { MUTANTS } from "./list/index.ts";
 import { loadMutant, type Mutant } from "./mutant.ts";
 
-const MOST_TRIES = 50;
+const MAX_TRIES = 50;
 
 const { server } = await startSimulation({ seed: 1, faultsMs: 0 });
 
@@ -60,7 +60,7 @@ describe("some mutants", () => {
     const code = await loadMutant(mutant);
     const found = new Set<string>();
     // A seed gives another run whenever the code sends other requests.
-    for (const one of [seed, ...Array.from({ length: MOST_TRIES }, (_, i) => i + 1)]) {
+    for (const one of [seed, ...Array.from({ length: MAX_TRIES }, (_, i) => i + 1)]) {
       if (found.has(check)) break;
       const run = await runKind(code, { seed: one, primitive, scene, ...(faults && { faults }) });
       for (const { promise } of run.violations) found.add(promise);

@@ -14,7 +14,7 @@ interface Finale {
 }
 
 /** The longest lease of an abandoned worker that renews itself, with a margin. */
-const LONGEST_HOLD_TTLS = 10;
+const MAX_HOLD_TTLS = 10;
 const MARGIN_MS = 60_000;
 /** The pause before another try after "unavailable". */
 const AGAIN_MS = 1000;
@@ -59,7 +59,7 @@ export async function finale({ simulation, scene, connect, until }: Finale): Pro
 
   /** Returns the fencing token of the lease. */
   async function takeAndRelease(who: string, locks: Locks, name: string): Promise<number | undefined> {
-    const waitMs = Math.ceil(LONGEST_HOLD_TTLS * scene.habits.ttlMs + mendMs(scene)) + MARGIN_MS;
+    const waitMs = Math.ceil(MAX_HOLD_TTLS * scene.habits.ttlMs + mendMs(scene)) + MARGIN_MS;
     const by = time.nowMs + waitMs;
     for (;;) {
       const got = await ended(waitMs + MARGIN_MS, locks.acquire(name, { ttlMs: 2000, waitMs }));

@@ -2,8 +2,8 @@ import type { HistoryEvent } from "../../../packages/dev/testing/history/index.t
 import type { Machine, Random, VirtualTime } from "../../../packages/dev/testing/simulation/index.ts";
 import type { ClientRecorder } from "../recorder.ts";
 
-const LONGEST_DELAY_MS = 5000;
-const MOST_WRITES = 3;
+const MAX_DELAY_MS = 5000;
+const MAX_WRITES = 3;
 
 /** The protected resource. It rejects writes with a lower fencing token than it has seen. */
 export function createResource(time: VirtualTime, holdMs: number, write: (event: HistoryEvent) => void) {
@@ -20,7 +20,7 @@ export function createResource(time: VirtualTime, holdMs: number, write: (event:
     writtenBy({ clock }: Machine, record: ClientRecorder, random: Random): ClientRecorder {
       const inside = new Set<string>();
       const send = (op: string, names: readonly string[], fence: number) => {
-        const delays = names.map(() => random.magnitude(1, LONGEST_DELAY_MS));
+        const delays = names.map(() => random.magnitude(1, MAX_DELAY_MS));
         // The lease is not checked before the write: the client could pause in between anyway.
         if (!inside.has(op)) return;
         for (const [i, name] of names.entries())
@@ -33,7 +33,7 @@ export function createResource(time: VirtualTime, holdMs: number, write: (event:
           inside.add(op);
           const { names = [lease.name], fence } = lease;
           send(op, names, fence);
-          for (let i = 1; i < MOST_WRITES; i++)
+          for (let i = 1; i < MAX_WRITES; i++)
             clock.setTimeout(() => send(op, names, fence), holdMs * random.magnitude(0.1, 5));
         },
         note(event) {

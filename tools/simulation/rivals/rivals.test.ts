@@ -9,13 +9,13 @@ type Run = Pick<RunOptions, "seed" | "faults">;
 
 /** Faults that occur in every network. Each seed has some of them. */
 const FAULTS: readonly FaultKind[] = ["delay", "lose-request", "lose-reply", "status"];
-const MOST_SEEDS = 25;
+const MAX_SEEDS = 25;
 
 /** All findings, up to the first seed that has produced these. */
 async function search(name: RivalName, faults: readonly FaultKind[], wanted: readonly string[]) {
   const found = new Set<string>();
   const runs: Run[] = [];
-  for (let seed = 1; seed <= MOST_SEEDS && !wanted.every((check) => found.has(check)); seed++) {
+  for (let seed = 1; seed <= MAX_SEEDS && !wanted.every((check) => found.has(check)); seed++) {
     const run = { seed, faults };
     runs.push(run);
     for (const { promise } of (await runRival(name, run)).violations) found.add(promise);

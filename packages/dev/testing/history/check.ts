@@ -120,15 +120,15 @@ export type Measures = Omit<CheckOptions, "checks"> & { readonly toleranceMs: nu
 
 export const DEFAULT_TOLERANCE_MS = 5;
 
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 /** `op 9, op 10 and 4 more` */
 export function opsWords(history: History, ops: readonly Operation[]): string {
-  const named = ops.slice(0, MOST_NAMED).map((op) => {
+  const named = ops.slice(0, MAX_NAMED).map((op) => {
     const client = history.operations.get(op)?.client;
     return client === undefined ? `op ${op}` : `op ${op} (client ${client})`;
   });
-  if (ops.length > MOST_NAMED) named.push(`${ops.length - MOST_NAMED} more`);
+  if (ops.length > MAX_NAMED) named.push(`${ops.length - MAX_NAMED} more`);
   const last = named.pop() ?? "nobody";
   return named.length > 0 ? `${named.join(", ")} and ${last}` : last;
 }

@@ -22,11 +22,11 @@ export interface StruckClient {
   readonly networks: readonly Network[];
 }
 
-const MOST_OF_A_KIND = 4;
-const LONGEST_DOWN_MS = 2000;
-const LONGEST_STANDSTILL_MS = 20_000;
-const LONGEST_STEP_MS = 60_000;
-const LONGEST_LAG_MS = 1000;
+const MAX_OF_A_KIND = 4;
+const MAX_DOWN_MS = 2000;
+const MAX_STANDSTILL_MS = 20_000;
+const MAX_STEP_MS = 60_000;
+const MAX_LAG_MS = 1000;
 /** A client notices a change of the server's clock with the next answer. Every waiter polls at least every 30 s. */
 const STEP_NOTICED_AFTER_MS = 40_000;
 const SERVER_STEP_MS = [1000, 10_000] as const;
@@ -45,14 +45,14 @@ export function planDisasters({ kinds, random, faultsMs, time, server, injector,
   const suspends = kinds.has("suspend");
 
   for (const kind of Object.keys(DISASTERS) as Disaster[]) {
-    const times = random.whole(1, MOST_OF_A_KIND);
-    for (let i = 0; i < MOST_OF_A_KIND; i++) {
+    const times = random.whole(1, MAX_OF_A_KIND);
+    for (let i = 0; i < MAX_OF_A_KIND; i++) {
       const atMs = random.between(0, faultsMs);
       const chosen = random.between(0, 1);
-      const standstillMs = random.magnitude(20, LONGEST_STANDSTILL_MS);
-      const downMs = random.magnitude(1, LONGEST_DOWN_MS);
-      const lagMs = random.magnitude(1, LONGEST_LAG_MS);
-      const stepMs = random.magnitude(1, LONGEST_STEP_MS);
+      const standstillMs = random.magnitude(20, MAX_STANDSTILL_MS);
+      const downMs = random.magnitude(1, MAX_DOWN_MS);
+      const lagMs = random.magnitude(1, MAX_LAG_MS);
+      const stepMs = random.magnitude(1, MAX_STEP_MS);
       const serverStepMs = random.magnitude(...SERVER_STEP_MS);
       const back = random.chance(0.5);
       if (i >= times || !kinds.has(kind)) continue;

@@ -4,7 +4,7 @@ import type { Planned } from "../timeline.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 /** Any two real clocks differ in rate by at most this (assumption of promise P1). */
-export const MOST_DRIFT = 0.0095;
+export const MAX_DRIFT = 0.0095;
 const EPOCH_MS = Date.UTC(2026, 0, 1);
 /** Timers fire slightly late, and on some platforms slightly early. */
 const TIMER_JITTER_MS = [-0.5, 1.5] as const;
@@ -40,17 +40,17 @@ interface Timer {
 }
 
 /**
- * @param mostDrift how much the clock's rate may differ from the true rate.
+ * @param maxDrift how much the clock's rate may differ from the true rate.
  * @param stands whether the clock is that of a deployed Worker. It moves only when a message arrives or a timer fires,
  * and never past a timer that has not fired. Its monotonic clock is its wall clock, which nobody sets or stops.
  */
 export function createMachine(
   time: VirtualTime,
   random: Random,
-  mostDrift: number = MOST_DRIFT,
+  maxDrift: number = MAX_DRIFT,
   stands = false,
 ): Machine {
-  const rate = 1 + random.between(-mostDrift, mostDrift);
+  const rate = 1 + random.between(-maxDrift, maxDrift);
   const startMs = random.between(0, 1e6) + (stands ? EPOCH_MS : 0);
   let wallOffsetMs = EPOCH_MS + random.between(-1e5, 1e5);
   let stoppedMs = 0;

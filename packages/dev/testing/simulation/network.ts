@@ -12,10 +12,10 @@ export interface Network {
   heal(): void;
 }
 
-const LONGEST_DELAY_MS = 4000;
+const MAX_DELAY_MS = 4000;
 /** Most scripts run fewer commands. */
 const LATEST_STOP = 12;
-const LONGEST_REPEAT_MS = 1500;
+const MAX_REPEAT_MS = 1500;
 
 /** How much shorter the round trips of a near client are. */
 const NEAR = 1 / 20;
@@ -35,10 +35,10 @@ export function createNetwork(ends: Ends): Network {
     const [delay, late, lose, repeat, status, garbage] = [1, 2, 3, 4, 5, 6].map(() =>
       random.between(0, 1),
     ) as [number, number, number, number, number, number];
-    const delayMs = random.magnitude(20, LONGEST_DELAY_MS);
+    const delayMs = random.magnitude(20, MAX_DELAY_MS);
     // After how long the connection breaks if no answer arrives; undefined if never.
     const cutAfterMs = random.chance(0.5) ? random.magnitude(1, 500) : undefined;
-    const repeatAfterMs = random.magnitude(1, LONGEST_REPEAT_MS);
+    const repeatAfterMs = random.magnitude(1, MAX_REPEAT_MS);
     const code = random.pick([429, 500, 502, 503]);
     const acted = random.chance(0.4);
     const retryAfter = random.chance(0.3) ? "1" : undefined;

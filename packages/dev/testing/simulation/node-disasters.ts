@@ -25,13 +25,13 @@ const KINDS = [
   "isolate-server",
   "slow-server",
 ] as const;
-const MOST_OF_A_KIND = 4;
-const LONGEST_DOWN_MS = 40_000;
-const LONGEST_STANDSTILL_MS = 15_000;
-const LONGEST_LAG_MS = 1000;
-const LONGEST_PLOT_MS = 5000;
+const MAX_OF_A_KIND = 4;
+const MAX_DOWN_MS = 40_000;
+const MAX_STANDSTILL_MS = 15_000;
+const MAX_LAG_MS = 1000;
+const MAX_PLOT_MS = 5000;
 const SHORTLY_MS = 300;
-const LONGEST_SLOW_MS = 3000;
+const MAX_SLOW_MS = 3000;
 const STEP_MS = [1000, 20_000] as const;
 
 /**
@@ -61,18 +61,18 @@ export function planNodeDisasters(scene: NodeScene): void {
   };
 
   for (const kind of KINDS) {
-    const times = random.whole(1, MOST_OF_A_KIND);
-    for (let i = 0; i < MOST_OF_A_KIND; i++) {
+    const times = random.whole(1, MAX_OF_A_KIND);
+    for (let i = 0; i < MAX_OF_A_KIND; i++) {
       const atMs = random.between(0, faultsMs);
       const [chosen, whom] = [random.between(0, 1), random.between(0, 1)];
-      const standstillMs = random.magnitude(100, LONGEST_STANDSTILL_MS);
-      const downMs = random.magnitude(1, LONGEST_DOWN_MS);
-      const lagMs = random.magnitude(1, LONGEST_LAG_MS);
-      const slowMs = random.magnitude(20, LONGEST_SLOW_MS);
+      const standstillMs = random.magnitude(100, MAX_STANDSTILL_MS);
+      const downMs = random.magnitude(1, MAX_DOWN_MS);
+      const lagMs = random.magnitude(1, MAX_LAG_MS);
+      const slowMs = random.magnitude(20, MAX_SLOW_MS);
       const stepMs = random.magnitude(...STEP_MS);
       const back = random.chance(0.5);
       const too = nodes.map(() => random.chance(0.5));
-      const [beforeMs, soonMs] = [random.magnitude(500, LONGEST_PLOT_MS), random.magnitude(1, 500)];
+      const [beforeMs, soonMs] = [random.magnitude(500, MAX_PLOT_MS), random.magnitude(1, 500)];
       if (i >= times || !kinds.has(kind)) continue;
 
       const inject = (node: Node | undefined, lastsMs: number, strike: (node: Node) => void) => {

@@ -2,7 +2,7 @@ import type { Clock } from "../../../sdk/core/index.ts";
 import { createRandom, type Random } from "../random.ts";
 import { planDisasters, type StruckClient } from "./disasters.ts";
 import { createInjector, FAULT_KINDS, type FaultKind, type InjectedFault } from "./faults.ts";
-import { createMachine, type Machine, MOST_DRIFT } from "./machine.ts";
+import { createMachine, type Machine, MAX_DRIFT } from "./machine.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { type Node, planNodeDisasters } from "./node-disasters.ts";
 import { createPause, type Platform } from "./platforms.ts";
@@ -75,9 +75,9 @@ export interface Simulation {
 
 /** The lowest and highest probability of a fault per message. */
 const RATES = [0.003, 0.15] as const;
-/** Two clocks that differ this much from the true time are within `MOST_DRIFT` of each other. */
-const MOST_DRIFT_EACH = MOST_DRIFT / 2;
-const MOST_SKEW_MS = 30_000;
+/** Two clocks that differ this much from the true time are within `MAX_DRIFT` of each other. */
+const MAX_DRIFT_EACH = MAX_DRIFT / 2;
+const MAX_SKEW_MS = 30_000;
 
 /**
  * Starts a simulation. Planned disasters happen until `faultsMs`. The caller adds clients, starts their work and
@@ -124,11 +124,11 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
     injected: injector.injected,
     onFault: injector.onFault,
     addClient(name, { near = false, platform = "server" } = {}) {
-      const mostDrift = several ? MOST_DRIFT_EACH : MOST_DRIFT;
+      const maxDrift = several ? MAX_DRIFT_EACH : MAX_DRIFT;
       const machine = createMachine(
         time,
         createRandom(seed, `machine ${name}`),
-        mostDrift,
+        maxDrift,
         platform === "worker",
       );
       const networks = nodes.map(({ name: node, server }) => {
@@ -171,8 +171,8 @@ async function startNodes(
   return Promise.all(
     names.map(async (name) => {
       const random = createRandom(seed, `clock ${name}`);
-      const rate = 1 + random.between(-MOST_DRIFT_EACH, MOST_DRIFT_EACH);
-      const skewMs = random.between(0, MOST_SKEW_MS) * random.pick([-1, 0, 1]);
+      const rate = 1 + random.between(-MAX_DRIFT_EACH, MAX_DRIFT_EACH);
+      const skewMs = random.between(0, MAX_SKEW_MS) * random.pick([-1, 0, 1]);
       return { name, server: await startServer(time, { skewMs, rate: sameRate ? 1 : rate }) };
     }),
   );

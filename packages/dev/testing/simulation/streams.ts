@@ -59,7 +59,7 @@ interface Link {
   oneWayMs(): number;
 }
 
-const LONGEST_LATE_MS = 3000;
+const MAX_LATE_MS = 3000;
 /** After how long a server notices that the client disconnected. */
 const NOTICED_AFTER_MS = 30;
 
@@ -143,7 +143,7 @@ export function createStreams(ends: Ends, link: Link): Streams {
   ): void {
     const id = `${linkName}#${++wakeUps}`;
     const [lose, repeat] = [random.between(0, 1), random.between(0, 1)];
-    const lateMs = random.magnitude(1, LONGEST_LATE_MS);
+    const lateMs = random.magnitude(1, MAX_LATE_MS);
     const thereMs = link.oneWayMs();
     const lost = lose < injector.rate("lose-wake-up") && injector.inject("lose-wake-up", id, client);
     if (!lost) later(thereMs, () => line(data));

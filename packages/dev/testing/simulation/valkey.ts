@@ -8,7 +8,7 @@ import { valkeyWasm } from "../node/valkey-wasm.ts";
 const READABLE = 1;
 const WRITABLE = 2;
 const FIRST_DESCRIPTOR = 4096;
-const MOST_PASSES = 100;
+const MAX_PASSES = 100;
 const RUN_ID_LENGTH = 40;
 
 /** A real Valkey in this process, without sockets, with a simulated clock. */
@@ -180,7 +180,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
       // The first pass runs the commands, the second one writes replies and published messages.
       step();
       const all: Reply[] = [];
-      for (let pass = 0; pass < MOST_PASSES; pass++) {
+      for (let pass = 0; pass < MAX_PASSES; pass++) {
         step();
         all.push(...arrived());
         if (all.length === commands.length) return all;

@@ -82,7 +82,7 @@ export const PROMISES: Mistakes = {
       find: "hasTimeForPoll ? lastPollInMs : leftMs",
       replace: "leftMs",
       primitive: "mutex",
-      scene: "busy",
+      scene: "shards",
       faults: ["lose-wake-up", "stall-stream"],
     },
   },
