@@ -10,6 +10,7 @@ export const PROMISES: Mistakes = {
       primitive: "semaphore",
       scene: "busy",
       faults: [],
+      seed: 4,
     },
     "one-back-off-for-all-shards": {
       what: "A shard that does not answer delays the renewals on the others.",
@@ -28,6 +29,7 @@ export const PROMISES: Mistakes = {
       primitive: "rw",
       scene: "busy",
       faults: [],
+      seed: 3,
     },
     "conversions-overlap": {
       what: "A conversion does not wait for the one before it, whose late reply then undoes it.",
@@ -36,6 +38,7 @@ export const PROMISES: Mistakes = {
       primitive: "rw",
       scene: "busy",
       faults: ["delay"],
+      seed: 5,
     },
   },
   "lease/nested.ts": {
@@ -54,6 +57,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "busy",
       faults: [],
+      seed: 3,
     },
   },
   "lease/renewer.ts": {
@@ -64,6 +68,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "bulk",
       faults: ["partition", "lose-request"],
+      seed: 5,
     },
   },
   "queue/attempt.ts": {
@@ -74,6 +79,7 @@ export const PROMISES: Mistakes = {
       primitive: "rw",
       scene: "shards",
       faults: [],
+      seed: 6,
     },
   },
   "queue/poll-plan.ts": {
@@ -94,6 +100,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "serverless",
       faults: ["freeze-idle"],
+      seed: 3,
     },
   },
   "store/time-limit.ts": {
@@ -124,6 +131,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "bulk",
       faults: [],
+      seed: 5,
     },
   },
   "commands/slots.ts": {
