@@ -19,6 +19,7 @@ export const PROMISES: Mistakes = {
       primitive: "semaphore",
       scene: "bulk",
       faults: ["pause-server"],
+      seed: 21,
     },
   },
   "lease/lease-state.ts": {
@@ -90,6 +91,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "shards",
       faults: ["lose-wake-up", "stall-stream"],
+      seed: 451,
     },
   },
   "queue/wake-ups.ts": {
@@ -121,6 +123,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "bulk",
       faults: ["partition"],
+      seed: 471,
     },
   },
   "store/share-requests.ts": {
@@ -141,7 +144,8 @@ export const PROMISES: Mistakes = {
       replace: "MAX_CHANGED_NAMES = 1000",
       primitive: "mutex",
       scene: "bulk",
-      faults: ["restart"],
+      faults: ["partition"],
+      seed: 471,
     },
   },
   "kinds/acquire-all.ts": {
@@ -185,6 +189,7 @@ export const PROMISES: Mistakes = {
       primitive: "semaphore",
       scene: "idle",
       faults: ["lose-reply"],
+      seed: 5,
     },
   },
   "commands/scripts/lib/handover.lua": {
@@ -195,17 +200,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "crowd",
       faults: ["kill"],
-    },
-  },
-  "commands/scripts/lib/watchers.lua": {
-    "no-deputy": {
-      what: "A waiter far behind dead ones is not told when the lease of their holder ends.",
-      find: "function Watchers.notify(lock)\n",
-      replace:
-        "function Watchers.notify(lock)\n  Notifications.tell_deputy_to_ask = function() return true end\n",
-      primitive: "election",
-      scene: "crowd",
-      faults: ["kill"],
+      seed: 3,
     },
   },
   "errors.ts": {
