@@ -7,6 +7,8 @@ export type Platform = "server" | "worker" | "lambda";
 
 const FAULTS: Partial<Record<Platform, PlatformFault>> = { worker: "compute", lambda: "freeze-idle" };
 const PAUSE_MS = [1000, 30_000] as const;
+/** Connections outlast a shorter freeze. */
+const DROPS_AFTER_MS = 3000;
 
 /** Returns a client's `pause`: see `SimulatedClient`. */
 export function createPause(
@@ -23,7 +25,7 @@ export function createPause(
     const [drawn, ms, id] = [random.between(0, 1), random.magnitude(...PAUSE_MS), `${name}#${++pauses}`];
     // There are fewer pauses than messages, so each is more likely to have a fault.
     if (drawn >= Math.sqrt(injector.rate(kind)) || !injector.inject(kind, id, name, ms)) return false;
-    if (kind === "freeze-idle") for (const { streams } of networks) streams.drop();
+    if (kind === "freeze-idle" && ms >= DROPS_AFTER_MS) for (const { streams } of networks) streams.drop();
     await machine.block(ms);
     return true;
   };

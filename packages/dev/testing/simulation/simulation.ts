@@ -2,7 +2,7 @@ import type { Clock } from "../../../sdk/core/index.ts";
 import { createRandom, type Random } from "../random.ts";
 import { planDisasters, type StruckClient } from "./disasters.ts";
 import { createInjector, FAULT_KINDS, type FaultKind, type InjectedFault } from "./faults.ts";
-import { createMachine, type Machine, MAX_DRIFT } from "./machine.ts";
+import { createMachine, MAX_DRIFT, type Machine } from "./machine.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { type Node, planNodeDisasters } from "./node-disasters.ts";
 import { createPause, type Platform } from "./platforms.ts";

@@ -13,7 +13,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...mutants(WAITING),
   ...mutants(CLIENT),
   ...mutants(PROMISES),
-  ...mutants(UPDATES, { primitive: "update", scene: "busy" }),
+  ...mutants(UPDATES),
   ...mutants(QUORUM, { primitive: "quorum" }),
   ...mutants(JOBS),
 ];

@@ -102,7 +102,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "serverless",
       faults: ["freeze-idle"],
-      seed: 3,
+      seed: 7,
     },
   },
   "store/time-limit.ts": {
@@ -211,6 +211,7 @@ export const PROMISES: Mistakes = {
       primitive: "mutex",
       scene: "busy",
       faults: ["out-of-memory"],
+      seed: 4,
     },
   },
 };
