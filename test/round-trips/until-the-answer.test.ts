@@ -1,10 +1,11 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 
 // These run under virtual time only, where a duration is a count of round trips.
 // `npm run bench` measures the same in real time.
 
-const RTT_MS = 50;
+const RTT_MS = 20;
 const increment = (value: string | null) => String(Number(value) + 1);
 
 onEveryEngine("round trips", (fixture) => {
@@ -60,8 +61,11 @@ onEveryEngine("round trips", (fixture) => {
     ])(
       "each of 20 grants of %i ms takes at most %f, and %f requests",
       async (ttlMs, roundTrips, requests) => {
-        const cost = await measure(20, ({ locks }, name) => locks.request(name, { ttlMs }, () => {}));
-        expect(cost.roundTrips).toBeLessThanOrEqual(roundTrips);
+        const cost = await measure(20, ({ locks }, name) =>
+          locks.request(name, { ttlMs }, () => sleep(RTT_MS)),
+        );
+        // The work takes as long as a round trip.
+        expect(cost.roundTrips - 1).toBeLessThanOrEqual(roundTrips);
         expect(cost.requests).toBeLessThanOrEqual(requests);
       },
     );

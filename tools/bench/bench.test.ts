@@ -77,8 +77,7 @@ describe("each scenario runs once", () => {
     for (const { name } of peers) {
       expect(value(rows, "overlaps", name), name).toBe(0);
       expect(value(rows, "requests per grant", name), name).toBeGreaterThan(1);
-      expect(value(rows, "wall ÷ ideal", name), name).toBeGreaterThan(0.9);
-      expect(value(rows, "hand-over gap p50", name), name).toBeGreaterThan(0);
+      expect(value(rows, "round trips per handover", name), name).toBeGreaterThan(0);
     }
   });
 

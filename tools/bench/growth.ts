@@ -6,12 +6,17 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { type Bench, begin, newName, timed } from "./bench.ts";
 import type { Network } from "./network.ts";
 
-/** Measures what each item costs, with few items and with many. It should stay the same. */
+/**
+ * Measures what each item costs, with few items and with many. It should stay the same.
+ *
+ * @param detail - `bill`: requests and commands only. Time and memory mean little for few items.
+ */
 export async function costPerItem(
   bench: Bench,
   scenario: string,
   counts: readonly number[],
   works: readonly Work[],
+  detail: "bill" | "all" = "all",
 ): Promise<void> {
   const { network } = bench;
   await network.call("setRtt", 0);
@@ -27,9 +32,10 @@ export async function costPerItem(
       const { requests, billedCommands } = await network.call("meter");
       const full = await memory(network);
       await end?.();
-      add("time", "ms", tookMs / count);
       add("requests", "requests", requests / count);
       add("billed", "commands", billedCommands / count);
+      if (detail === "bill") continue;
+      add("time", "ms", tookMs / count);
       add("memory of the client", "bytes", Math.max(full.client - empty.client, 0) / count);
       add("memory of the server", "bytes", Math.max(full.server - empty.server, 0) / count);
     }

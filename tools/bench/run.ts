@@ -5,23 +5,32 @@ import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
 import { conditions } from "../support/conditions.ts";
 import { withResults } from "../support/markdown.ts";
 import { type Bench, createMeasurements, type Row } from "./bench.ts";
+import { roundTripTables } from "./edge/round-trips.ts";
+import { marketplaceTable } from "./marketplace/marketplace.ts";
 import { type EngineName, startNetwork } from "./network.ts";
-import { PARTS } from "./plan.ts";
+import { DEFAULT_PARTS, PARTS } from "./plan.ts";
 import { quorumTables } from "./quorum/workload.ts";
 import { tables } from "./table.ts";
 
 // `npm run bench`: compares locks. Writes bench/results.json.
 
 const RUNS = 3;
-/** `npm run tool -- bench-quorum` selects the other one. */
-const DEFAULT_PARTS = Object.keys(PARTS).filter((name) => name !== "quorum");
+/** The parts whose tables have a layout of their own. */
+const LAYOUTS: Readonly<Record<string, typeof tables>> = {
+  "round-trips": roundTripTables,
+  marketplace: marketplaceTable,
+  quorum: quorumTables,
+};
+const BY_DEFAULT = Object.keys(DEFAULT_PARTS);
+const ON_REQUEST = Object.keys(PARTS).filter((name) => !BY_DEFAULT.includes(name));
 const USAGE = `Usage: npm run bench -- [options]
 
-  --only <parts>      only these parts, separated by commas: ${Object.keys(PARTS).join(", ")};
-                      the default is all but quorum, which takes seven more minutes
+  --only <parts>      only these parts, separated by commas
+                      default: ${BY_DEFAULT.join(", ")}
+                      others: ${ON_REQUEST.join(", ")}
   --docs              also update the tables in docs/maintainers/benchmarks.md
   --engine <name>     redis-server (default), or embedded: the gateway's own Valkey, without the libraries that
-                      need TCP and without script times
+                      need TCP, the marketplace and script times
   --help              this text
 `;
 const RESULTS = new URL("../../bench/results.json", import.meta.url);
@@ -30,7 +39,7 @@ const PAGE = new URL("../../docs/maintainers/benchmarks.md", import.meta.url);
 const { values } = parseArgs({
   options: {
     engine: { type: "string", default: "redis-server" },
-    only: { type: "string", default: DEFAULT_PARTS.join() },
+    only: { type: "string", default: BY_DEFAULT.join() },
     docs: { type: "boolean", default: false },
     /** @deprecated Without effect: a run takes four minutes. */
     quick: { type: "boolean" },
@@ -87,17 +96,16 @@ async function main(engine: EngineName): Promise<void> {
       results.push([name, measurements.rows()]);
     }
   }
-  const run = `Medians of up to ${RUNS} runs on ${database}, at commit ${commit}. ${conditions()}.`;
-  const printed = results.map(([name, rows]) => {
-    return [name, name === "quorum" ? quorumTables(rows) : tables(rows)] as const;
-  });
+  const run = `${database}, commit ${commit}. ${conditions()}.`;
+  const printed = results
+    .filter(([, rows]) => rows.length > 0)
+    .map(([name, rows]) => [name, (LAYOUTS[name] ?? tables)(rows)] as const);
   mkdirSync(new URL(".", RESULTS), { recursive: true });
   const all = results.flatMap(([, rows]) => rows);
   writeFileSync(RESULTS, `${JSON.stringify(all, null, 2)}\n`);
   if (values.docs) {
-    // The comparison over several nodes is a run of its own.
-    const note = names.every((name) => name === "quorum") ? "quorum-run" : "run";
-    const measured = { [note]: run, ...Object.fromEntries(printed) };
+    // Parts can be measured separately, so each says when it was.
+    const measured = Object.fromEntries(printed.map(([name, text]) => [name, `${text}\n\n${run}`]));
     writeFileSync(PAGE, withResults(readFileSync(PAGE, "utf8"), measured));
   }
   process.stdout.write(`

@@ -1,8 +1,4 @@
-import { randomUUID } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Redis } from "ioredis";
-import { createLocks } from "../../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../../packages/sdk/redis/ioredis/index.ts";
 
 // The marketplace of "Redis in Action", chapters 4.4 and 6.2. An item is either in a user's inventory or on the
 // market with its price. The market is one sorted set, so all trades compete for it.
@@ -42,7 +38,7 @@ export function trades(redis: Redis): Trades {
 }
 
 /** The same with WATCH, repeated whenever another client has changed what was read (4.4). */
-function watchedTrades(redis: Redis): Trades {
+export function watchedTrades(redis: Redis): Trades {
   return {
     async list(item) {
       const inventory = inventoryOf(sellerOf(item));
@@ -129,55 +125,4 @@ export async function audit(redis: Redis, { sellers, buyers }: Books): Promise<v
   const earned = sum(await Promise.all([...sellers.keys()].map(funds))) - sellers.size * FUNDS;
   if (earned !== bought * PRICE)
     throw new Error(`sellers earned ${earned} by ${bought} purchases for ${PRICE} each`);
-}
-
-/** Much longer than any trade, so that no lease expires. */
-const TTL_MS = 10_000;
-/** The book's lock polls every millisecond. */
-const BOOK_PAUSE_MS = 1;
-const COMPARE_AND_DELETE = `if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end return 0`;
-
-type Locked = <T>(name: string, work: () => Promise<T>) => Promise<T>;
-
-/** Ways to protect concurrent trades, by their name in the tables. */
-export const GUARDS = {
-  WATCH: async (redis) => watchedTrades(redis),
-  "the book's lock": async (redis) => lockedTrades(redis, await bookLock(redis), () => MARKET),
-  holdfast: async (redis) => lockedTrades(redis, holdfastLock(redis, true), () => MARKET),
-  "holdfast, fair: false": async (redis) => lockedTrades(redis, holdfastLock(redis, false), () => MARKET),
-  "the book's lock, per item": async (redis) => lockedTrades(redis, await bookLock(redis), (item) => item),
-  "holdfast, per item": async (redis) => lockedTrades(redis, holdfastLock(redis, true), (item) => item),
-  "holdfast, per item, fair: false": async (redis) =>
-    lockedTrades(redis, holdfastLock(redis, false), (item) => item),
-} satisfies Record<string, (redis: Redis) => Promise<Trades>>;
-
-export type GuardName = keyof typeof GUARDS;
-
-function lockedTrades(redis: Redis, locked: Locked, nameFor: (item: string) => string): Trades {
-  const { list, buy } = trades(redis);
-  return {
-    list: (item) => locked(nameFor(item), () => list(item)),
-    buy: (buyer, item) => locked(nameFor(item), () => buy(buyer, item)),
-  };
-}
-
-/** The book's lock (6.2): SET NX until it succeeds, and a release that deletes only the caller's own value. */
-async function bookLock(redis: Redis): Promise<Locked> {
-  const digest = (await redis.script("LOAD", COMPARE_AND_DELETE)) as string;
-  return async (name, work) => {
-    const key = `lock:${name}`;
-    const id = randomUUID();
-    while ((await redis.set(key, id, "PX", TTL_MS, "NX")) === null) await sleep(BOOK_PAUSE_MS);
-    try {
-      return await work();
-    } finally {
-      await redis.evalsha(digest, 1, key, id);
-    }
-  };
-}
-
-function holdfastLock(redis: Redis, fair: boolean): Locked {
-  const locks = createLocks({ store: ioredisStore(redis) });
-  const options = { ttlMs: TTL_MS, waitMs: Number.POSITIVE_INFINITY, fair, renew: false };
-  return (name, work) => locks.request(name, options, work);
 }

@@ -1,8 +1,9 @@
 import { Redis } from "ioredis";
-import { startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { type Remote, startRemote } from "../../../test/support/remote.ts";
-import { type Bench, begin, inTurns } from "../bench.ts";
-import { audit, GUARDS, type GuardName } from "./market.ts";
+import { type Bench, begin, inTurns, type Row } from "../bench.ts";
+import { cell, grid, section } from "../table.ts";
+import { GUARDS, type GuardName } from "./guards.ts";
+import { audit } from "./market.ts";
 import type { Traded, TraderCalls } from "./trader.ts";
 
 export interface Crowd {
@@ -12,7 +13,6 @@ export interface Crowd {
 
 export const CROWDS: readonly Crowd[] = [
   { sellers: 1, buyers: 1 },
-  { sellers: 5, buyers: 1 },
   { sellers: 5, buyers: 5 },
 ];
 
@@ -23,11 +23,13 @@ type Trader = Remote<TraderCalls>;
 
 /** Runs sellers and buyers on one market. Each is a process with its own connection to a real redis-server. */
 export async function marketplace(
-  bench: Omit<Bench, "network">,
+  bench: Bench,
   crowds: readonly Crowd[],
+  rttsMs: readonly number[],
   openMs: number,
 ): Promise<void> {
-  await using server = await startRedisServer();
+  const { redis: server, tcpPort, call } = bench.network;
+  if (!server || tcpPort === undefined) return;
   await using stack = new AsyncDisposableStack();
   const redis = stack.adopt(new Redis({ port: server.port, host: "127.0.0.1" }), (it) => it.disconnect());
   const most = Math.max(...crowds.map(({ sellers, buyers }) => sellers + buyers));
@@ -38,55 +40,55 @@ export async function marketplace(
   );
   for (const trader of traders) stack.use(trader);
 
-  for (const crowd of crowds)
-    await inTurns(bench.runs, Object.keys(GUARDS) as GuardName[], async (guard) => {
-      const add = begin(bench, `marketplace, sellers + buyers: ${crowd.sellers} + ${crowd.buyers}`, guard);
-      await redis.flushall();
-      const { sellers, buyers, serverMicros } = await openMarket(redis, traders, crowd, guard, openMs);
-      const total = (of: readonly Done[], what: keyof Traded) =>
-        of.reduce((sum, { traded }) => sum + traded[what], 0);
-      const everybody = [...sellers, ...buyers];
-      add("purchases", "per second", (total(buyers, "counted") * 1000) / openMs);
-      add("listings", "per second", (total(sellers, "counted") * 1000) / openMs);
-      add("CPU of the clients per trade", "µs", total(everybody, "cpuMicros") / total(everybody, "all"));
-      add("CPU of the server per trade", "µs", serverMicros / total(everybody, "all"));
-    });
+  for (const rttMs of rttsMs) {
+    await call("setRtt", rttMs);
+    // Without a delay, the proxy would only take CPU time from the traders.
+    const port = rttMs > 0 ? tcpPort : server.port;
+    for (const crowd of crowds)
+      await inTurns(bench.runs, Object.keys(GUARDS) as GuardName[], async (guard) => {
+        const add = begin(bench, `${crowd.sellers} + ${crowd.buyers}`, guard, rttMs);
+        await redis.flushall();
+        const present = traders.slice(0, crowd.sellers + crowd.buyers);
+        await Promise.all(present.map((trader, i) => trader.call("enter", port, guard, userOf(crowd, i))));
+        const { sellers, buyers } = await openMarket(redis, present, crowd, openMs);
+        const perSecond = (of: readonly Traded[]) =>
+          (of.reduce((sum, { counted }) => sum + counted, 0) * 1000) / openMs;
+        add("purchases", "per second", Math.round(perSecond(buyers)));
+        add("listings", "per second", Math.round(perSecond(sellers)));
+      });
+  }
 }
 
-interface Done {
-  readonly user: string;
-  readonly traded: Traded;
-}
+const userOf = (crowd: Crowd, i: number) => `${i < crowd.sellers ? "seller" : "buyer"}-${i}`;
 
 async function openMarket(
   redis: Redis,
   traders: readonly Trader[],
   crowd: Crowd,
-  guard: GuardName,
   openMs: number,
-): Promise<{ sellers: Done[]; buyers: Done[]; serverMicros: number }> {
-  const present = traders.slice(0, crowd.sellers + crowd.buyers);
-  const user = (i: number) => `${i < crowd.sellers ? "seller" : "buyer"}-${i}`;
-  const port = Number(redis.options.port);
-  await Promise.all(present.map((trader, i) => trader.call("enter", port, guard, user(i))));
+): Promise<{ sellers: Traded[]; buyers: Traded[] }> {
   const countFrom = Date.now() + WARM_UP_MS;
   const hours = { countFrom, closeAt: countFrom + openMs };
-  const before = await serverCpuMicros(redis);
-  const done = await Promise.all(
-    present.map(async (trader, i) => {
-      const traded = await trader.call(i < crowd.sellers ? "sell" : "buy", user(i), hours);
-      return { user: user(i), traded };
-    }),
+  const traded = await Promise.all(
+    traders.map((trader, i) => trader.call(i < crowd.sellers ? "sell" : "buy", userOf(crowd, i), hours)),
   );
-  const serverMicros = (await serverCpuMicros(redis)) - before;
-  const [sellers, buyers] = [done.slice(0, crowd.sellers), done.slice(crowd.sellers)];
-  const books = (of: readonly Done[]) => new Map(of.map(({ user, traded }) => [user, traded.all]));
-  await audit(redis, { sellers: books(sellers), buyers: books(buyers) });
-  return { sellers, buyers, serverMicros };
+  const books = traded.map(({ all }, i) => [userOf(crowd, i), all] as const);
+  await audit(redis, {
+    sellers: new Map(books.slice(0, crowd.sellers)),
+    buyers: new Map(books.slice(crowd.sellers)),
+  });
+  return { sellers: traded.slice(0, crowd.sellers), buyers: traded.slice(crowd.sellers) };
 }
 
-async function serverCpuMicros(redis: Redis): Promise<number> {
-  const usage = await redis.info("cpu");
-  const seconds = (what: string) => Number(new RegExp(`^used_cpu_${what}:([0-9.]+)`, "m").exec(usage)?.[1]);
-  return (seconds("user") + seconds("sys")) * 1_000_000;
+/** One table, with a line for each guard and a column for each crowd and distance. */
+export function marketplaceTable(rows: readonly Row[]): string {
+  return section(
+    "purchases / listings per second, by sellers + buyers",
+    grid(
+      rows,
+      ({ peer }) => peer,
+      ({ scenario, rttMs }) => `${scenario}, RTT ${rttMs} ms`,
+      (metrics) => metrics.map(cell).join(" / "),
+    ),
+  );
 }

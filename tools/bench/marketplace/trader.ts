@@ -1,16 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { serve } from "../../../test/support/remote.ts";
-import {
-  accountOf,
-  FUNDS,
-  GUARDS,
-  type GuardName,
-  inventoryOf,
-  MARKET,
-  newItem,
-  type Trades,
-} from "./market.ts";
+import { GUARDS, type GuardName } from "./guards.ts";
+import { accountOf, FUNDS, inventoryOf, MARKET, newItem, type Trades } from "./market.ts";
 
 // A seller or a buyer, in its own process and with its own connection.
 
@@ -19,8 +11,6 @@ export interface Traded {
   readonly all: number;
   /** Those after the warm-up. */
   readonly counted: number;
-  /** CPU time of the process for all trades, in microseconds. */
-  readonly cpuMicros: number;
 }
 
 /** Times of the wall clock, which all processes share. */
@@ -74,15 +64,15 @@ function entered(): [Redis, Trades] {
 async function trade({ countFrom, closeAt }: Hours, once: () => Promise<boolean>): Promise<Traded> {
   let all = 0;
   let counted = 0;
-  const before = process.cpuUsage();
   while (Date.now() < closeAt) {
     if (!(await once())) continue;
     all++;
     const now = Date.now();
     if (now >= countFrom && now < closeAt) counted++;
   }
-  const { user, system } = process.cpuUsage(before);
-  return { all, counted, cpuMicros: user + system };
+  // A release in the background must not meet the next market.
+  await entered()[0].ping();
+  return { all, counted };
 }
 
 serve(calls, async () => redis?.disconnect());

@@ -65,10 +65,13 @@ export function redisAt(port: number, options: RedisOptions = {}): CountedRedis 
 /** The default: waiters are notified. */
 export const holdfast: Peer = peer("holdfast", (store) => store);
 
+/** With leases no longer than the claim window, which a waiter need not confirm. */
+export const holdfastShort: Peer = peer("holdfast (short leases)", (store) => store, 2000);
+
 /** With a store that cannot stream, so that waiters poll. */
 export const holdfastPolling: Peer = peer("holdfast (polling)", (store) => ({ run: store.run }));
 
-function peer(name: string, as: (store: Store) => Store): Peer {
+function peer(name: string, as: (store: Store) => Store, maxTtlMs = Number.POSITIVE_INFINITY): Peer {
   return {
     name,
     async connect({ url, token }) {
@@ -76,7 +79,7 @@ function peer(name: string, as: (store: Store) => Store): Peer {
       return {
         async acquire(name, ttlMs, mark) {
           const lease = await locks.acquire(name, {
-            ttlMs,
+            ttlMs: Math.min(ttlMs, maxTtlMs),
             waitMs: Number.POSITIVE_INFINITY,
             attemptId: mark,
           });

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Bench, compare, MARKS, newMark, newName, quantile } from "../bench.ts";
+import { type Bench, compare, MARKS, newMark, newName, quantile, timed } from "../bench.ts";
+import type { Network } from "../network.ts";
 import type { Peer, PeerClient } from "../peers/peer.ts";
 
 export interface ContentionScenario {
@@ -16,7 +17,7 @@ function title({ waiters, holdMs, spacingMs, clients }: ContentionScenario): str
   return `${waiters} × ${holdMs} ms, ${arrivals}, ${clients === "one" ? "one client" : `${waiters} clients`}`;
 }
 
-/** Many waiters for one name: requests, speed and order of the hand-overs. */
+/** Many waiters for one name: requests, speed and order of the handovers. */
 export async function contention(
   bench: Bench,
   rttMs: number,
@@ -28,6 +29,7 @@ export async function contention(
   await compare(bench, title(scenario), { rttMs, count }, peers, async (clients, add, peer) => {
     // Warm-up, to open connections and load scripts.
     for (const client of clients) await (await client.acquire(newName(), 5000, newMark())).release();
+    const bareMs = await bareRoundTripMs(network);
     const marks = Array.from({ length: scenario.waiters }, newMark);
     const sent = () => clients.reduce((sum, client) => sum + client.sent(), 0);
     const sentBefore = sent();
@@ -43,12 +45,18 @@ export async function contention(
     const arrived = arrivals.length === grants ? arrivals : marks;
     add("requests per grant", "requests", (peer.tcp ? sent() - sentBefore : requests) / grants);
     add("billed per grant", "commands", billedCommands / grants);
-    add("hand-over gap p50", "ms", result.gapMs);
-    add("worst gap", "ms", result.worstGapMs);
-    add("wall ÷ ideal", "×", result.wallOverIdeal);
+    add("round trips per handover", "×", result.gapMs / bareMs);
     add("order inversions", "%", inversions(arrived, result.granted));
     add("overlaps", "count", result.overlaps);
   });
+}
+
+/** The median time of a request that does nothing. */
+async function bareRoundTripMs({ url, token }: Network): Promise<number> {
+  const ping = { method: "POST", headers: { authorization: `Bearer ${token}` }, body: '["PING"]' };
+  const times: number[] = [];
+  for (let i = 0; i < 7; i++) times.push(await timed(async () => (await fetch(url, ping)).text()));
+  return quantile(times, 0.5);
 }
 
 /** Much longer than any hold, so that no lease expires. */
@@ -91,16 +99,9 @@ async function contend(
     const next = visits[i + 1];
     return next && next.askedAt < visit.releasedAt ? [next.grantedAt - visit.releasedAt] : [];
   });
-  const endedAt = Math.max(...visits.map((visit) => visit.releasedAt));
-  // The measured holds, since timers are some tenths of a millisecond late.
-  const heldMs = visits.reduce((sum, visit) => sum + visit.releasedAt - visit.grantedAt, 0);
-  const idealMs = Math.max(heldMs, (marks.length - 1) * spacingMs + holdMs);
   return {
-    /** The time from the first acquire to the last release, divided by the sum of all holds. */
-    wallOverIdeal: (endedAt - startedAt) / idealMs,
     /** The median time from sending a release to the next grant. `NaN` if nobody waited. */
     gapMs: quantile(gaps, 0.5),
-    worstGapMs: quantile(gaps, 1),
     /** How often a client was granted the lock while another one held it. */
     overlaps,
     /** The waiters, in the order of their grants. */

@@ -1,0 +1,34 @@
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
+import { type Bench, createMeasurements } from "../bench.ts";
+import { type Network, startNetwork } from "../network.ts";
+import { workerCpu } from "./cpu.ts";
+import { roundTrips, roundTripTables } from "./round-trips.ts";
+
+let network: Network;
+beforeAll(async () => {
+  network = await startNetwork(redisServerPath() === null ? "embedded" : "redis-server");
+});
+afterAll(() => network[Symbol.asyncDispose]());
+
+const newBench = (): Bench => ({ network, measurements: createMeasurements(), runs: 1, progress: () => {} });
+
+it("measures six uses of three libraries in workerd", { timeout: 120_000 }, async () => {
+  const bench = newBench();
+  await roundTrips(bench, [5]);
+  const rows = bench.measurements.rows();
+  expect(rows).toHaveLength(6 * 3 * 3);
+  const ours = (scenario: string, metric: string) =>
+    rows.find((row) => row.peer === "holdfast" && row.scenario === scenario && row.metric === metric)?.median;
+  expect(ours("read, change and write", "requests")).toBe(2);
+  expect(ours("once, a repetition", "requests")).toBe(1);
+  expect(roundTripTables(rows)).toMatch(/\| a free lock around work +\| +[\d.]+ \/ 2 \/ 7 \|/);
+});
+
+it.runIf(process.platform === "linux")("measures the CPU time of workerd", { timeout: 120_000 }, async () => {
+  const bench = newBench();
+  await workerCpu(bench, 3);
+  const rows = bench.measurements.rows();
+  expect(rows).toHaveLength(3 * 3);
+  for (const row of rows) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
+});

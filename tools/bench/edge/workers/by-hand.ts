@@ -1,0 +1,56 @@
+import { POLL_MS, post, sleep, TTL_MS, worker } from "./worker.ts";
+
+// SET NX and a compare-and-delete over `fetch`, with every trick of Holdfast: the release is in the background, a read
+// travels with the lock, and a write with its release. It has no queue, renewal, retries or time limits.
+
+const IF_HELD = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end ";
+const RELEASE = `${IF_HELD}return redis.call('DEL', KEYS[1])`;
+const WRITE_AND_RELEASE = `${IF_HELD}redis.call('SET', KEYS[2], ARGV[2], unpack(ARGV, 3)) return redis.call('DEL', KEYS[1])`;
+const READ_OR_LOCK =
+  "local kept = redis.call('GET', KEYS[2]) if kept then return kept end " +
+  "return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) and 1 or 0";
+
+interface Answer {
+  readonly result: string | number | null;
+}
+
+export default worker((database, waitUntil) => {
+  const id = crypto.randomUUID();
+  const send = async (...command: unknown[]) => (await post<Answer>(database, "", command)).result;
+  const take = (name: string) => ["SET", `lock:${name}`, id, "NX", "PX", TTL_MS];
+
+  async function writeAndRelease(key: string, value: string, ...lifetime: unknown[]): Promise<void> {
+    const released = await send("EVAL", WRITE_AND_RELEASE, 2, `lock:${key}`, key, id, value, ...lifetime);
+    if (released !== 1) throw new Error("the lock was lost");
+  }
+
+  return {
+    async locked(name, work) {
+      while ((await send(...take(name))) === null) await sleep(POLL_MS);
+      try {
+        await work();
+      } finally {
+        waitUntil(send("EVAL", RELEASE, 1, `lock:${name}`, id));
+      }
+    },
+    async update(key, change) {
+      for (;;) {
+        const [taken, read] = await post<[Answer, Answer]>(database, "/pipeline", [take(key), ["GET", key]]);
+        if (taken.result !== null)
+          return writeAndRelease(key, change(read.result as string | null), "KEEPTTL");
+        await sleep(POLL_MS);
+      }
+    },
+    async once(key, compute) {
+      for (;;) {
+        const found = await send("EVAL", READ_OR_LOCK, 2, `lock:${key}`, key, id, TTL_MS);
+        if (typeof found === "string") return found;
+        if (found === 1) break;
+        await sleep(POLL_MS);
+      }
+      const result = await compute();
+      await writeAndRelease(key, result, "PX", TTL_MS);
+      return result;
+    },
+  };
+});

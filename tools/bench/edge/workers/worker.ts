@@ -1,0 +1,71 @@
+// The Worker of the benchmark. Each library has an entry of its own, so that it pays for its own code only.
+
+export interface Database {
+  readonly url: string;
+  readonly token: string;
+}
+
+export type WaitUntil = (work: Promise<unknown>) => void;
+
+/** The three uses of a lock. Each waits for as long as it takes. */
+export interface Library {
+  locked(name: string, work: () => Promise<void>): Promise<unknown>;
+  update(key: string, change: (value: string | null) => string): Promise<unknown>;
+  once(key: string, compute: () => Promise<string>): Promise<string>;
+}
+
+/** The lease of every library. */
+export const TTL_MS = 30_000;
+/** The pause of the libraries that poll. */
+export const POLL_MS = 20;
+
+/** `ping` is one request to the database without a lock, `idle` none. */
+export type Use = keyof Library | "ping" | "idle";
+
+/** Times of the Worker's wall clock. */
+export interface Timing {
+  readonly startedAt: number;
+  readonly answeredAt: number;
+  /** When the function of `once` returned, if this call ran it. */
+  readonly computedAt?: number;
+}
+
+export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** Sends one command, or several in one request, over the REST protocol. */
+export async function post<T>({ url, token }: Database, path: string, body: unknown): Promise<T> {
+  const headers = { authorization: `Bearer ${token}` };
+  const response = await fetch(`${url}${path}`, { method: "POST", headers, body: JSON.stringify(body) });
+  if (!response.ok) throw new Error(`the database answered ${response.status}`);
+  return (await response.json()) as T;
+}
+
+/** Answers `/<use>?name=…&workMs=…` with its {@link Timing}. Each request creates its own client. */
+export function worker(connect: (database: Database, waitUntil: WaitUntil) => Library) {
+  return {
+    async fetch(request: Request, database: Database, ctx: { waitUntil: WaitUntil }): Promise<Response> {
+      const { pathname, searchParams } = new URL(request.url);
+      const name = searchParams.get("name") ?? "";
+      const workMs = Number(searchParams.get("workMs"));
+      const library = () => connect(database, (work) => ctx.waitUntil(work));
+      let computedAt: number | undefined;
+      const compute = async () => {
+        if (workMs > 0) await sleep(workMs);
+        computedAt = Date.now();
+        return "result";
+      };
+      const uses: Record<Use, () => Promise<unknown>> = {
+        idle: async () => {},
+        ping: () => post(database, "", ["PING"]),
+        locked: () => library().locked(name, async () => {}),
+        update: () => library().update(name, (value) => String(Number(value) + 1)),
+        async once() {
+          if ((await library().once(name, compute)) !== "result") throw new Error("once has lost its result");
+        },
+      };
+      const startedAt = Date.now();
+      await uses[pathname.slice(1) as Use]();
+      return Response.json({ startedAt, answeredAt: Date.now(), computedAt });
+    },
+  };
+}
