@@ -28,7 +28,7 @@ type Parts = Readonly<Record<string, (bench: Bench) => Promise<void>>>;
 /** The parts that run by default. Each has its tables in docs/maintainers/benchmarks.md. */
 export const DEFAULT_PARTS: Parts = {
   "round-trips": (bench) => roundTrips(bench, [5, 50]),
-  cpu: (bench) => workerCpu(bench, 150),
+  cpu: (bench) => workerCpu(bench, 100),
   size: sizes,
   async contention(bench) {
     const peers = [holdfast, holdfastShort, holdfastPolling, upstashLock(20), redisSemaphore, redlock];

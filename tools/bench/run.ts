@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { availableParallelism, loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
 import { conditions } from "../support/conditions.ts";
@@ -96,7 +97,11 @@ async function main(engine: EngineName): Promise<void> {
       results.push([name, measurements.rows()]);
     }
   }
-  const run = `${database}, commit ${commit}. ${conditions()}.`;
+  const isBusy = (loadavg()[1] ?? 0) > 2 * availableParallelism();
+  const warning = isBusy
+    ? " **The machine was overloaded: times, and counts that depend on them, mean little.**"
+    : "";
+  const run = `${database}, commit ${commit}. ${conditions()}.${warning}`;
   const printed = results
     .filter(([, rows]) => rows.length > 0)
     .map(([name, rows]) => [name, (LAYOUTS[name] ?? tables)(rows)] as const);

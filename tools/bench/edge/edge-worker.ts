@@ -5,11 +5,11 @@ import type { Network } from "../network.ts";
 import { withVersion } from "../peers/peer.ts";
 import type { Timing, Use } from "./workers/worker.ts";
 
-/** The entry in `workers/` of each library, by its name in the tables. */
+/** The Worker of each library, by its name in the tables. */
 const ENTRIES = {
-  holdfast: "holdfast.ts",
-  [withVersion("@upstash/lock")]: "upstash-lock.ts",
-  "by hand": "by-hand.ts",
+  holdfast: new URL("./workers/holdfast.ts", import.meta.url),
+  [withVersion("@upstash/lock")]: new URL("./workers/upstash-lock.ts", import.meta.url),
+  "by hand": new URL("./workers/by-hand.ts", import.meta.url),
 };
 
 /** A library with the code of its Worker. */
@@ -20,9 +20,9 @@ export interface EdgeLibrary {
 
 export function bundleLibraries(): Promise<EdgeLibrary[]> {
   return Promise.all(
-    Object.entries(ENTRIES).map(async ([name, file]) => ({
+    Object.entries(ENTRIES).map(async ([name, entry]) => ({
       name,
-      code: await bundleApp(fileURLToPath(new URL(`workers/${file}`, import.meta.url))),
+      code: await bundleApp(fileURLToPath(entry)),
     })),
   );
 }

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Bench, begin, newName, quantile, type Row } from "../bench.ts";
+import { type Bench, begin, newName, type Row } from "../bench.ts";
 import type { Network } from "../network.ts";
 import { cell, grid, section } from "../table.ts";
 import { bundleLibraries, type EdgeWorker, startEdgeWorker } from "./edge-worker.ts";
@@ -21,14 +21,14 @@ interface Scenario {
   run(worker: EdgeWorker, name: string, network: Network): Promise<number>;
 }
 
-/** The median time until the answer, of calls one after the other. */
-async function medianMs(worker: EdgeWorker, use: Use, nextName: () => string = newName): Promise<number> {
+/** The shortest time until the answer, of calls one after the other. A busy machine only ever adds to it. */
+async function fastestMs(worker: EdgeWorker, use: Use, nextName: () => string = newName): Promise<number> {
   const times: number[] = [];
   for (let i = 0; i < SAMPLES; i++) {
     const { startedAt, answeredAt } = await worker.call(use, nextName());
     times.push(answeredAt - startedAt);
   }
-  return quantile(times, 0.5);
+  return Math.min(...times);
 }
 
 const atOnce = (count: number, call: () => Promise<Timing>) =>
@@ -36,8 +36,8 @@ const atOnce = (count: number, call: () => Promise<Timing>) =>
 const lastAnswerAt = (timings: readonly Timing[]) => Math.max(...timings.map(({ answeredAt }) => answeredAt));
 
 const SCENARIOS: readonly Scenario[] = [
-  { title: "a free lock around work", calls: SAMPLES, run: (worker) => medianMs(worker, "locked") },
-  { title: "read, change and write", calls: SAMPLES, run: (worker) => medianMs(worker, "update") },
+  { title: "a free lock around work", calls: SAMPLES, run: (worker) => fastestMs(worker, "locked") },
+  { title: "read, change and write", calls: SAMPLES, run: (worker) => fastestMs(worker, "update") },
   {
     title: `the same by ${CHANGERS} at once, each change`,
     calls: CHANGERS,
@@ -48,12 +48,12 @@ const SCENARIOS: readonly Scenario[] = [
       return (lastAnswerAt(timings) - Math.min(...timings.map(({ startedAt }) => startedAt))) / CHANGERS;
     },
   },
-  { title: "once, the first call", calls: SAMPLES, run: (worker) => medianMs(worker, "once") },
+  { title: "once, the first call", calls: SAMPLES, run: (worker) => fastestMs(worker, "once") },
   {
     title: "once, a repetition",
     calls: SAMPLES,
     prepare: (worker, key) => worker.call("once", key),
-    run: (worker, key) => medianMs(worker, "once", () => key),
+    run: (worker, key) => fastestMs(worker, "once", () => key),
   },
   {
     title: `once, until the last of ${WAITERS} has the result`,
@@ -74,12 +74,12 @@ export async function roundTrips(bench: Bench, rttsMs: readonly number[]): Promi
     await using worker = await startEdgeWorker(network, library);
     // Warm-up, to load scripts, open connections and compile code.
     await network.call("setRtt", 0);
-    for (const use of ["locked", "update", "once"] as const) await medianMs(worker, use);
+    for (const use of ["locked", "update", "once"] as const) await fastestMs(worker, use);
     await atOnce(WAITERS, () => worker.call("update", "bench:warm"));
 
     for (const rttMs of rttsMs) {
       await network.call("setRtt", rttMs);
-      const bareMs = await medianMs(worker, "ping");
+      const bareMs = await fastestMs(worker, "ping");
       const awaitBackground = () => sleep(3 * bareMs);
       for (const { title, calls, prepare, run } of SCENARIOS) {
         const add = begin(bench, title, library.name, rttMs);
