@@ -1,4 +1,5 @@
 import { createGuard, createLocks } from "holdfast";
+import { createCron, createOnce } from "holdfast/cron";
 import { memoryStore } from "holdfast/memory";
 import { equal, type Scenario, until } from "./scenario.ts";
 
@@ -23,5 +24,18 @@ export const memory: Scenario = {
     equal((await guard.set("value", "new", { fence: next.fence })).outcome, "written", "the holder's write");
     equal((await guard.set("value", "old", { fence: held.fence })).outcome, "stale", "a late write");
     equal(await next.release(), "released", "release");
+    equal(await first.update("value", (value) => `${value}er`), "newer", "an update");
+
+    const once = createOnce({ store, ...platform });
+    const calls = await Promise.all([once(name, () => "first"), once(name, () => "second")]);
+    equal([calls[0].result, calls[1].result], ["first", "first"], "the results of once");
+
+    const deliver = () =>
+      createCron({ store, ...platform }).run({ job: name, occurrence: "message-1" }, () => {});
+    equal(
+      [(await deliver()).outcome, (await deliver()).outcome],
+      ["ran", "skipped"],
+      "two deliveries of a job",
+    );
   },
 };
