@@ -79,6 +79,25 @@ onEveryEngine("callers that wait for once", (f) => {
     await first;
   });
 
+  it("100 callers on 10 clients have the result together, also if the database lacks the scripts", async () => {
+    const key = f.name();
+    await f.gateway.command("SCRIPT", "FLUSH");
+    const clients = Array.from({ length: 10 }, () => cronClient(f));
+    for (const { network } of clients)
+      network.fail({ action: "delay-reply", delayMs: ROUND_TRIP_MS, times: Number.POSITIVE_INFINITY });
+    let readyAt = 0;
+    const compute = vi.fn(async () => {
+      await new Promise((resolve) => setTimeout(resolve, 500));
+      readyAt = performance.now();
+    });
+    const calls = clients.flatMap(({ once }) => Array.from({ length: 10 }, () => once(key, compute)));
+    await Promise.all(calls);
+    expect(compute).toHaveBeenCalledOnce();
+    // One more than otherwise, to load the script that finishes.
+    if (inject("time") === "virtual")
+      expect(performance.now() - readyAt).toBeLessThanOrEqual(4 * ROUND_TRIP_MS);
+  });
+
   it("the callers of one client share an event stream", async () => {
     const key = f.name();
     const { once, network } = await warmClient(f);
