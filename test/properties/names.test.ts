@@ -2,7 +2,7 @@ import slotOf from "cluster-key-slot";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createGuard, createLocks, HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
-import { keysOf, nameOf } from "../../packages/sdk/core/names.ts";
+import { buildKeys, parseName } from "../../packages/sdk/core/names.ts";
 import { named } from "./calls.ts";
 import { anything, names, namespaces, strings } from "./values.ts";
 
@@ -75,10 +75,10 @@ const slots = (keys: Iterable<string>) => new Set([...keys].map((key) => slotOf(
 
 describe("P11 names and keys", () => {
   it("a simple name is readable in its key, and any name can be read from it", () => {
-    expect(keysOf("app", "invoice:42/émile-🔒")[0]).toBe("app:{invoice:42/émile-🔒}");
+    expect(buildKeys("app", "invoice:42/émile-🔒")[0]).toBe("app:{invoice:42/émile-🔒}");
     fc.assert(
       fc.property(namespaces, names, (namespace, name) => {
-        expect(nameOf(namespace, keysOf(namespace, name)[0] ?? "")).toBe(name);
+        expect(parseName(namespace, buildKeys(namespace, name)[0] ?? "")).toBe(name);
       }),
     );
   });

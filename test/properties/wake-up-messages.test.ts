@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type ManualClock, manualClock } from "../../packages/dev/testing/index.ts";
-import { instant, remainingOf } from "../../packages/sdk/core/clock.ts";
+import { instant, msUntil } from "../../packages/sdk/core/clock.ts";
 import { createServerClock } from "../../packages/sdk/core/queue/server-clock.ts";
 
 /** A fault of one of a machine's two clocks. The SDK needs the other one to be right. */
@@ -88,7 +88,7 @@ describe("P1 leases from notifications", () => {
             .sort((a, b) => a - b)) {
             time.freeze(Math.max(moment - time.now(), 0));
             for (const { expiry, deadline } of heard)
-              if (remainingOf(clock, deadline) > 0) expect(shown()).toBeLessThan(expiry);
+              if (msUntil(clock, deadline) > 0) expect(shown()).toBeLessThan(expiry);
           }
           for (const answer of late.splice(0)) {
             if (answer.notedAt <= time.now()) estimate.note(answer.sentAt, answer.serverNow);
@@ -111,7 +111,7 @@ describe("P1 leases from notifications", () => {
             for (const { at, expiry, leaseMs } of granted) {
               const deadline = estimate.deadline(at, leaseMs);
               if (!deadline) continue;
-              if (remainingOf(clock, deadline) > 0) relied++;
+              if (msUntil(clock, deadline) > 0) relied++;
               heard.push({ expiry, deadline });
             }
           } else if (what === "disturb") clock.disturb(by);

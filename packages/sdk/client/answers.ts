@@ -13,7 +13,7 @@ function isWhole(value: unknown, min = 0, max: number = Number.MAX_SAFE_INTEGER)
 
 const isDuration = (value: unknown): value is number => isWhole(value, 0, DAY_MS);
 
-function leaseOf({ status, body }: Answer): LeaseBody | undefined {
+function readLease({ status, body }: Answer): LeaseBody | undefined {
   const lease = body.lease as LeaseBody | undefined;
   const isValid =
     status === 200 &&
@@ -27,14 +27,14 @@ function leaseOf({ status, body }: Answer): LeaseBody | undefined {
 }
 
 /** Reads what an error response says about the current holder. */
-function busyOf({ body }: Answer) {
+function readBusy({ body }: Answer) {
   const { freeInMs = 0, heldForMs = 0, position = 0, storeTime } = body;
   if (!isWhole(freeInMs) || !isWhole(heldForMs) || !isWhole(storeTime)) return undefined;
   return { freeInMs, heldForMs, place: position, serverNow: storeTime };
 }
 
 export function readAcquire(answer: Answer): AcquireReply | undefined {
-  const lease = leaseOf(answer);
+  const lease = readLease(answer);
   if (lease) {
     const { fence, remainingMs, owner, storeTime: serverNow = 0 } = lease;
     return { status: "granted", fence, remainingMs, owner, serverNow };
@@ -49,7 +49,7 @@ export function readAcquire(answer: Answer): AcquireReply | undefined {
   }
   const { code, retryInMs } = answer.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busy = code === "held" || code === "queue-full" ? busyOf(answer) : undefined;
+  const busy = code === "held" || code === "queue-full" ? readBusy(answer) : undefined;
   // On several nodes there is no queue, and earlier requests of this attempt may have left votes. They are withdrawn
   // when the attempt is given up.
   const again = isWhole(retryInMs) && { retryInMs, unsettled: true };
@@ -62,7 +62,7 @@ export function readHash({ body }: Answer): string | undefined {
 }
 
 export function readAcquireAll(answer: Answer, count: number): AcquireAllReply | undefined {
-  const lease = leaseOf(answer);
+  const lease = readLease(answer);
   if (lease) {
     const { fence, fences = [fence], remainingMs, owner, storeTime: serverNow = 0 } = lease;
     const known = Array.isArray(fences) && fences.length === count && fences.every((one) => isWhole(one, 1));
@@ -70,7 +70,7 @@ export function readAcquireAll(answer: Answer, count: number): AcquireAllReply |
   }
   const { code, blocked } = answer.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busy = code === "held" && isWhole(blocked, 0, count - 1) ? busyOf(answer) : undefined;
+  const busy = code === "held" && isWhole(blocked, 0, count - 1) ? readBusy(answer) : undefined;
   return busy && { status: "held", blocked: blocked as number, ...busy };
 }
 

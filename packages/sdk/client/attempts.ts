@@ -1,7 +1,7 @@
 import { groupBy } from "../core/commands/slots.ts";
 import type { AttemptTerms, Claim, Target } from "../core/commands/target.ts";
 import type { Clock } from "../core/index.ts";
-import { bytesOf, releases, withdrawals } from "./requests.ts";
+import { countBytes, releases, withdrawals } from "./requests.ts";
 import type { Call } from "./transport.ts";
 
 /** What an attempt may have at the service: a lease, a queue entry, or a request that is still being sent. */
@@ -37,7 +37,7 @@ export type OpenListener = (key: string, open: Open | undefined) => void;
 
 const MAX_RELEASED = 10_000;
 
-const keyOf = (name: string, { attempt, owner }: Claim) => `${attempt} ${owner} ${name}`;
+const entryKey = (name: string, { attempt, owner }: Claim) => `${attempt} ${owner} ${name}`;
 
 export type Attempts = ReturnType<typeof createAttempts>;
 
@@ -68,7 +68,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
   return {
     /** Call this before each request. Returns the time since the attempt's first request. */
     asked(target: Target, claim: Claim, terms: AttemptTerms): number {
-      const key = keyOf(target.name, claim);
+      const key = entryKey(target.name, claim);
       const known = entries.get(key);
       if (known) return clock.now() - known.since;
       sweep();
@@ -84,7 +84,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       return 0;
     },
     granted(name: string, claim: Claim, fence: number, remainingMs: number): void {
-      const key = keyOf(name, claim);
+      const key = entryKey(name, claim);
       const before = entries.get(key);
       const now = clock.now();
       const entry: Entry = { since: now, ...before, name, claim, fence, endsAt: now + remainingMs };
@@ -94,7 +94,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       if (before?.fence !== fence) notify(key, entry);
     },
     handedOver(name: string, claim: Claim): void {
-      const key = keyOf(name, claim);
+      const key = entryKey(name, claim);
       const entry = entries.get(key);
       if (!entry || entry.isHandedOver) return;
       entry.isHandedOver = true;
@@ -119,27 +119,27 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     },
     /** Returns how long the attempt waited, in the first request after a wake-up granted the lease. */
     unreportedWait(name: string, claim: Claim): number | undefined {
-      const entry = entries.get(keyOf(name, claim));
+      const entry = entries.get(entryKey(name, claim));
       const waitedMs = entry?.unreportedWait;
       if (entry) entry.unreportedWait = undefined;
       return waitedMs === undefined ? undefined : Math.round(waitedMs);
     },
     extended(name: string, claim: Claim, remainingMs: number): void {
-      const key = keyOf(name, claim);
+      const key = entryKey(name, claim);
       const entry = entries.get(key);
       if (entry && remainingMs > 0) entry.endsAt = clock.now() + remainingMs;
       else remove(key);
     },
-    ended: (name: string, claim: Claim): void => remove(keyOf(name, claim)),
+    ended: (name: string, claim: Claim): void => remove(entryKey(name, claim)),
     all,
     /** Whether the page has released what the attempt had. The attempt must not send further requests. */
-    isReleased: (claim: Claim): boolean => released.has(keyOf("", claim)),
+    isReleased: (claim: Claim): boolean => released.has(entryKey("", claim)),
     /** Forgets everything, since the page releases it. Waiting attempts notice with their next request. */
     abandon(): Open[] {
       const open = all();
       for (const { name, claim } of open) {
-        released.add(keyOf("", claim));
-        remove(keyOf(name, claim));
+        released.add(entryKey("", claim));
+        remove(entryKey(name, claim));
       }
       // The oldest attempts have certainly noticed by now.
       for (const key of released) if (released.size > MAX_RELEASED) released.delete(key);
@@ -153,8 +153,8 @@ const BEACON_BYTES = 60_000;
 
 export function releaseCalls(open: readonly Open[]): Call[] {
   const heldFirst = [...open].sort((a, b) => Number(!a.fence) - Number(!b.fence));
-  const attemptOf = (one: Open) => (one.fence ? keyOf("", one.claim) : one.asked?.terms);
-  return groupBy(heldFirst, attemptOf).flatMap((group) => {
+  const groupKey = (one: Open) => (one.fence ? entryKey("", one.claim) : one.asked?.terms);
+  return groupBy(heldFirst, groupKey).flatMap((group) => {
     const [{ fence, claim, asked }] = group;
     if (fence)
       return releases(
@@ -169,7 +169,7 @@ export function releaseCalls(open: readonly Open[]): Call[] {
 export function callsThatFit(calls: readonly Call[]): Call[] {
   let room = BEACON_BYTES;
   return calls.filter(({ body = {} }) => {
-    const bytes = bytesOf(body);
+    const bytes = countBytes(body);
     if (bytes > room) return false;
     room -= bytes;
     return true;

@@ -24,8 +24,8 @@ import {
   acquireBody,
   extensions,
   fits,
+  lockPath,
   pagePath,
-  pathOf,
   releases,
   withdrawals,
 } from "./requests.ts";
@@ -124,7 +124,7 @@ export function httpCommands(
       slotOf: () => 0,
       async acquire(target, claim, terms, acquireMode, maxWaiters, options) {
         const { name } = target;
-        const path = pathOf(name, "acquire");
+        const path = lockPath(name, "acquire");
         const waits = acquireMode === "wait" || acquireMode === "barge";
         let hash: string | undefined;
         const reply = await sendAcquire([name], claim, options, (options) => {
@@ -204,7 +204,7 @@ export function httpCommands(
       },
       async convert(name, claim, fence, mode, _weight, options) {
         const body = { owner: claim.owner, attemptId: claim.attempt, fence, mode };
-        const call = { path: pathOf(name, "convert"), body, name };
+        const call = { path: lockPath(name, "convert"), body, name };
         const reply = await send("extend", [name], options, call, readConvert);
         if (reply.status === "converted") attempts.granted(name, claim, reply.fence, reply.remainingMs);
         if (reply.status === "lost") attempts.ended(name, claim);
@@ -212,20 +212,20 @@ export function httpCommands(
       },
       async resize({ name, capacity }, attempt, options) {
         const body = { permits: capacity, attemptId: attempt };
-        const call = { path: pathOf(name, "resize"), body, name };
+        const call = { path: lockPath(name, "resize"), body, name };
         await send("extend", [name], options, call, readNothing);
       },
       inspect: async (name, _most, options) =>
-        send("inspect", [name], options, { method: "GET", path: pathOf(name), name }, readInspection),
+        send("inspect", [name], options, { method: "GET", path: lockPath(name), name }, readInspection),
       async forceRelease(name, attempt, options, only = "") {
         const one = /^\d{1,16}$/.test(only) ? { fence: Number(only) } : only !== "" && { holder: only };
         const body = { attemptId: attempt, ...one };
-        const call = { method: "DELETE", path: pathOf(name), body, name } as const;
+        const call = { method: "DELETE", path: lockPath(name), body, name } as const;
         return send("release", [name], options, call, readBroken);
       },
       async latch(name, { count, keepMs, attempt, n }, options) {
         const body = { count, keepMs, n, ...(attempt !== "" && { attemptId: attempt }) };
-        const path = pathOf(name, "count-down").replace("v1/locks/", "v1/latches/");
+        const path = lockPath(name, "count-down").replace("v1/locks/", "v1/latches/");
         return send("latch", [name], options, { path, body, name }, (answer) => readCount(answer, count));
       },
       async list(query, options) {

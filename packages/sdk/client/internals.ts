@@ -15,4 +15,4 @@ export interface ClientInternals {
   watchPlace(attempt: string, hear: (place: Place) => void): () => void;
 }
 
-export const internalsOf: WeakMap<object, ClientInternals> = new WeakMap();
+export const clientInternals: WeakMap<object, ClientInternals> = new WeakMap();

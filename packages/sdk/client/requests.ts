@@ -15,7 +15,7 @@ import type { Call } from "./transport.ts";
 const MAX_BYTES = 16_000;
 const MAX_ROWS = 100;
 
-export function pathOf(name: string, verb?: string): string {
+export function lockPath(name: string, verb?: string): string {
   return `v1/locks/${segment("lock", name)}${verb === undefined ? "" : `/${verb}`}`;
 }
 
@@ -39,7 +39,7 @@ function encoded(name: string): string {
   }
 }
 
-function kindOf({ kind, mode, capacity, weight }: Target): Partial<AcquireRequest> {
+function encodeKind({ kind, mode, capacity, weight }: Target): Partial<AcquireRequest> {
   if (kind === "semaphore") return { kind, permits: capacity, weight };
   return { kind: kind === "mutex" ? kind : mode === "shared" ? "read" : "write" };
 }
@@ -68,7 +68,7 @@ export function acquireBody(
     waitedMs === undefined || channel === undefined
       ? { waitMs: 0 }
       : { inQueue: { channel, nonce, forMs: placeMs, ...(waitedMs > 0 && { waitedMs }) } };
-  return { ...kindOf(target), ...commonFields(claim, terms), ...waits };
+  return { ...encodeKind(target), ...commonFields(claim, terms), ...waits };
 }
 
 export function acquireAllBody(
@@ -92,7 +92,7 @@ export function withdrawals(targets: readonly Target[], claim: Claim, terms: Att
     }));
   if (!first) return [];
   return [
-    { path: pathOf(first.name, "withdraw"), body: acquireBody(first, claim, terms, 0), name: first.name },
+    { path: lockPath(first.name, "withdraw"), body: acquireBody(first, claim, terms, 0), name: first.name },
   ];
 }
 
@@ -123,10 +123,10 @@ export function extensions(rows: readonly Extension[]): { call: Call; count: num
 }
 
 export function fits(body: object): boolean {
-  return bytesOf(body) <= MAX_BYTES;
+  return countBytes(body) <= MAX_BYTES;
 }
 
-export function bytesOf(body: object): number {
+export function countBytes(body: object): number {
   return new TextEncoder().encode(JSON.stringify(body)).length;
 }
 
@@ -134,7 +134,7 @@ function portions<Row extends object>(rows: readonly Row[], most: number = MAX_B
   const parts: Row[][] = [];
   let room = 0;
   for (const row of rows) {
-    const bytes = bytesOf(row) + 1;
+    const bytes = countBytes(row) + 1;
     const last = parts.at(-1);
     if (last && bytes <= room && last.length < MAX_ROWS) last.push(row);
     else {

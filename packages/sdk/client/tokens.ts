@@ -40,7 +40,7 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
     const newToken = await getToken({ refresh });
     if (!isToken(newToken)) throw new TypeError("no token");
     const now = clock.wall();
-    const end = expiryOf(newToken);
+    const end = readExpiry(newToken);
     token = newToken;
     // If a new token seems to have expired, the local clock is wrong. Let the service decide.
     endsAt = end > now ? end : Number.POSITIVE_INFINITY;
@@ -79,7 +79,7 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
 }
 
 /** In ms since the epoch. Without verification, since it only determines when to fetch the next token. */
-function expiryOf(token: string): number {
+function readExpiry(token: string): number {
   try {
     const payload = (token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/");
     const { exp } = JSON.parse(atob(payload)) as { exp?: unknown };

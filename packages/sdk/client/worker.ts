@@ -2,7 +2,7 @@ import { invalid } from "../core/errors.ts";
 import type { Clock } from "../core/index.ts";
 import type { Open, OpenListener } from "./attempts.ts";
 import type { Client } from "./client.ts";
-import { internalsOf } from "./internals.ts";
+import { clientInternals } from "./internals.ts";
 
 type FromWorker =
   /** The worker holds this Web Lock for as long as it runs. */
@@ -79,7 +79,7 @@ export function reportTo(port: MessagePort, clock: Clock, onLost: () => void): R
  * ```
  */
 export function watchWorker(client: Client): MessagePort {
-  const internals = internalsOf.get(client);
+  const internals = clientInternals.get(client);
   if (!internals) throw invalid("watchWorker needs a client created by createClient.");
   checkWebLocks("watchWorker");
   const { port1, port2 } = new MessageChannel();

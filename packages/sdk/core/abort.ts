@@ -67,18 +67,18 @@ const reasons = new WeakMap<AbortSignal, unknown>();
 /** Adds `reason` and `throwIfAborted` to the signals of older platforms, such as React Native. */
 export function completeSignal(signal: AbortSignal): AbortSignal {
   if (typeof signal.throwIfAborted === "function") return signal;
-  const reasonOf = () => {
+  const readReason = () => {
     if (signal.aborted && !reasons.has(signal))
       reasons.set(signal, Object.assign(new Error("This operation was aborted."), { name: "AbortError" }));
     return reasons.get(signal);
   };
   return Object.defineProperties(signal, {
-    reason: { configurable: true, get: reasonOf },
+    reason: { configurable: true, get: readReason },
     throwIfAborted: {
       configurable: true,
       writable: true,
       value() {
-        if (signal.aborted) throw reasonOf();
+        if (signal.aborted) throw readReason();
       },
     },
   });
@@ -98,7 +98,7 @@ export function abortWith(controller: AbortController, reason: unknown): void {
 export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal {
   const members: PropertyDescriptorMap = {};
   for (const name of ["aborted", "reason", "throwIfAborted"] as const) {
-    const { get, value } = memberOf(completeSignal(signal), name);
+    const { get, value } = findMember(completeSignal(signal), name);
     const checked = (read: () => unknown) => () => {
       check();
       return read.call(signal);
@@ -111,7 +111,7 @@ export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal
 }
 
 /** The member of the object or of its class. */
-function memberOf(object: object, name: string): PropertyDescriptor {
+function findMember(object: object, name: string): PropertyDescriptor {
   const own = Object.getOwnPropertyDescriptor(object, name);
-  return own ?? memberOf(Object.getPrototypeOf(object), name);
+  return own ?? findMember(Object.getPrototypeOf(object), name);
 }

@@ -116,7 +116,7 @@ export function atMost<T>(
 }
 
 /** A random number in [0, 1) for jitter. */
-export function chance(clock: Clock): number {
+export function randomFraction(clock: Clock): number {
   const [high = 0, low = 0] = clock.randomBytes(2);
   return (high * 256 + low) / 65_536;
 }
@@ -164,7 +164,7 @@ export interface Deadline {
   readonly ms: number;
 }
 
-export function remainingOf(clock: Clock, deadline: Deadline): number {
+export function msUntil(clock: Clock, deadline: Deadline): number {
   return deadline.ms - elapsedMs(clock, deadline.from);
 }
 

@@ -2,14 +2,14 @@ import { checkKnown, checkWhole } from "./check.ts";
 import {
   CLIENT_OPTIONS,
   type ClientOptions,
-  connectionOf,
+  connectToStore,
   createContext,
   type LocksOptions,
 } from "./client/context.ts";
 import { latchChannel } from "./commands/channels.ts";
 import type { Connection } from "./commands/connection.ts";
 import { lockCommands } from "./commands/lock-scripts.ts";
-import { token } from "./commands/target.ts";
+import { randomToken } from "./commands/target.ts";
 import { invalid } from "./errors.ts";
 import { acquireAll, checkNames } from "./kinds/acquire-all.ts";
 import { type Election, election } from "./kinds/election.ts";
@@ -112,7 +112,7 @@ export function createLocks(options: LocksOptions = {}): Locks {
 
 /** The same for another public function or class, which messages then name. */
 export function createLocksFor(maker: string, options: LocksOptions): Locks {
-  return locksOver(connectionOf(maker, options, lockCommands), options);
+  return locksOver(connectToStore(maker, options, lockCommands), options);
 }
 
 const CONNECTION_PARTS = ["commands", "subscribe", "revocable", "maker", "onHandOver", "owner", "staysOpen"];
@@ -160,7 +160,7 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
       const { fence } = checkKnown(options, ["fence"], "forceRelease option");
       if (fence !== undefined) checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
       return context.releases.after([name], undefined, () =>
-        context.commands.forceRelease(name, token(clock), {}, fence?.toString()),
+        context.commands.forceRelease(name, randomToken(clock), {}, fence?.toString()),
       );
     },
     adopt: (json, options) => adopt(context.current.keeper, json, options),

@@ -50,12 +50,12 @@ export function checkListStart(prefix: unknown, cursor: unknown): void {
  * The keys of a name: its record, its queue, its holders by attempt and by expiry, and its cancelled attempts. The
  * braces are a hash tag, so all of them are in one cluster slot.
  */
-export function keysOf(namespace: string, name: string): string[] {
+export function buildKeys(namespace: string, name: string): string[] {
   const key = `${namespace}:{${encodeName(name)}}`;
   return [key, `${key}:queue`, `${key}:holders`, `${key}:expiries`, `${key}:gone`];
 }
 
-/** The number of keys that `keysOf` returns. */
+/** The number of keys that `buildKeys` returns. */
 export const KEYS_PER_NAME = 5;
 
 /** A SCAN pattern for the record keys of all names with this prefix. */
@@ -65,7 +65,7 @@ export function keyPattern(namespace: string, prefix: string): string {
 }
 
 /** The name whose record key is given. */
-export function nameOf(namespace: string, key: string): string {
+export function parseName(namespace: string, key: string): string {
   return decodeName(key.slice(namespace.length + 2, -1));
 }
 

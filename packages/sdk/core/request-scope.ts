@@ -1,5 +1,5 @@
 /** Values are kept for this many requests. A request whose value was dropped gets a new one. */
-const MOST_REQUESTS = 3;
+const MAX_REQUESTS = 3;
 
 /**
  * Gives each request of a Cloudflare Worker its own value. Elsewhere all callers share one.
@@ -21,7 +21,7 @@ export function perRequest<T>(create: () => T): () => T {
     const current = known.find(({ isCurrent }) => isCurrent());
     if (current) return current.value;
     const created = { isCurrent: requestMark(), value: create() };
-    known = [created, ...known.slice(0, MOST_REQUESTS - 1)];
+    known = [created, ...known.slice(0, MAX_REQUESTS - 1)];
     return created.value;
   };
 }

@@ -2,7 +2,7 @@ import { checkKnown } from "../core/check.ts";
 import { type Clock, checkClock, systemClock } from "../core/clock.ts";
 import type { CommandStore } from "../core/commands/command-store.ts";
 import type { GuardStore } from "../core/commands/guard-command.ts";
-import { keysOf } from "../core/names.ts";
+import { buildKeys } from "../core/names.ts";
 import { isWorkerd } from "../core/request-scope.ts";
 import type { Store } from "../core/store/store.ts";
 import type { CronStore } from "../cron/store/cron-store.ts";
@@ -65,6 +65,6 @@ function findKeys(database: Database, now: number, pattern: string): string[] {
   const prefix = pattern.slice(0, -"*}".length).replace(/\\(.)/g, "$1");
   return names({ database, namespace, now })
     .keys()
-    .map((name) => keysOf(namespace, name)[0] as string)
+    .map((name) => buildKeys(namespace, name)[0] as string)
     .filter((key) => key.startsWith(prefix));
 }

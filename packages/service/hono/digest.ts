@@ -1,9 +1,9 @@
-import { token } from "../../sdk/core/commands/target.ts";
+import { randomToken as drawToken } from "../../sdk/core/commands/target.ts";
 import { systemClock } from "../../sdk/core/index.ts";
 
 /** 132 random bits as 22 characters of base64url. */
 export function randomToken(): string {
-  return token(systemClock);
+  return drawToken(systemClock);
 }
 
 /** The hash that identifies holders and waiters in inspections and the history. */

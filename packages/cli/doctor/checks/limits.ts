@@ -51,7 +51,7 @@ function inWords(bytes: number): string {
 /** Counts, without using any keys. */
 const BUSY = "local n = 0 for i = 1, tonumber(ARGV[1]) do n = n + 1 end return n";
 /** Some hosts stop a script after 250 ms. The check does not try longer ones than this. */
-const LONGEST_MS = 350;
+const MAX_SCRIPT_MS = 350;
 /** Takes less than a few milliseconds on any server. */
 const FIRST_COUNT = 100_000;
 /** The total time of all scripts. */
@@ -104,7 +104,7 @@ async function findLimit(context: Context): Promise<Finding> {
   let ranMs = 0;
   let most = 0;
   const began = performance.now();
-  for (let n = FIRST_COUNT; ranMs < LONGEST_MS * 0.92 && performance.now() - began < TOTAL_MS; ) {
+  for (let n = FIRST_COUNT; ranMs < MAX_SCRIPT_MS * 0.92 && performance.now() - began < TOTAL_MS; ) {
     context.signal.throwIfAborted();
     const { ms, answer } = await count(n);
     const tookMs = ms - idleMs;
@@ -113,7 +113,7 @@ async function findLimit(context: Context): Promise<Finding> {
     perMs = Math.max(perMs, n / Math.max(tookMs, MEASURABLE_MS));
     most = Math.max(most, n);
     ranMs = Math.round(most / perMs);
-    n *= Math.min(ranMs < SMALL_STEPS_MS ? 2 : 1.3, LONGEST_MS / Math.max(tookMs, 1));
+    n *= Math.min(ranMs < SMALL_STEPS_MS ? 2 : 1.3, MAX_SCRIPT_MS / Math.max(tookMs, 1));
     await sleep(systemClock, tookMs);
   }
   return success(`one of about ${ranMs} ms ran to its end; longer ones were not tried`, { ranMs });

@@ -8,7 +8,7 @@ import type {
   Reopened,
 } from "../../cron/index.ts";
 import type { Client } from "../client.ts";
-import { internalsOf } from "../internals.ts";
+import { clientInternals } from "../internals.ts";
 import { fits, pagePath, segment } from "../requests.ts";
 import type { Answer } from "../transport.ts";
 
@@ -28,7 +28,7 @@ import type { Answer } from "../transport.ts";
  * ```
  */
 export function cronCommands(client: Client): CronCommands {
-  const internals = internalsOf.get(client);
+  const internals = clientInternals.get(client);
   if (!internals) throw invalid("cronCommands needs a client created by createClient.");
   const { transport, subscribe } = internals;
   return {

@@ -1,6 +1,6 @@
 import type { Locks } from "../../core/index.ts";
 import type { Place } from "../attempts.ts";
-import { internalsOf } from "../internals.ts";
+import { clientInternals } from "../internals.ts";
 
 type ShownPlace = Omit<Place, "hash">;
 
@@ -47,7 +47,7 @@ export function followPlace(locks: Locks, name: string, attempt: string, show: (
     schedule();
   }
 
-  const unwatch = internalsOf.get(locks)?.watchPlace(attempt, (place) => {
+  const unwatch = clientInternals.get(locks)?.watchPlace(attempt, (place) => {
     hash = place.hash;
     update({ position: place.position, freeInMs: place.freeInMs });
     schedule();

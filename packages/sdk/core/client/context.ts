@@ -4,7 +4,7 @@ import { wakeUpChannel } from "../commands/channels.ts";
 import { type Connection, subscribeTo } from "../commands/connection.ts";
 import type { LeaseCommands } from "../commands/lease-commands.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
-import { token } from "../commands/target.ts";
+import { randomToken } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import { type Emit, type EventListener, emitter } from "../events.ts";
 import { LeaseKeeper } from "../lease/keeper.ts";
@@ -75,7 +75,7 @@ export function createContext<Commands extends LeaseCommands>(
     warnWithoutWaitUntil(maker, waitUntil);
     const shared = ownContext ?? captureContext();
     const keeper = new LeaseKeeper(clock, emit, commands, background, shared);
-    const channel = wakeUpChannel(token(clock));
+    const channel = wakeUpChannel(randomToken(clock));
     keeper.onHandOver = onHandOver;
     return {
       clock,
@@ -107,7 +107,7 @@ export function createContext<Commands extends LeaseCommands>(
 }
 
 /** The connection from the options. `maker` is the public function that was called. */
-export function connectionOf<Commands extends LeaseCommands>(
+export function connectToStore<Commands extends LeaseCommands>(
   maker: string,
   options: LocksOptions,
   commandsOf: (store: Store, namespace: string, emit: Emit) => Commands,

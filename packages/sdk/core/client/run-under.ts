@@ -1,4 +1,4 @@
-import { invalid, originalOf } from "../errors.ts";
+import { invalid, restoreAbortReason } from "../errors.ts";
 import { keepAlive, leave } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { outermost } from "../lease/nested.ts";
@@ -46,7 +46,7 @@ export async function runUnder<T>(
   try {
     return await fn(lease);
   } catch (error) {
-    throw originalOf(error, lease.signal);
+    throw restoreAbortReason(error, lease.signal);
   } finally {
     letExit();
     if (release === "background") context.releases.start(lease);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { systemClock } from "../clock.ts";
 import { isChannel, latchChannel, latchNameOf, wakeUpChannel } from "./channels.ts";
-import { token } from "./target.ts";
+import { randomToken } from "./target.ts";
 
 const name = fc
   .string({ unit: "binary", minLength: 1, maxLength: 512 })
@@ -21,7 +21,7 @@ describe("channels", () => {
   });
 
   it("distinguish the channel of a wait from that of a latch", () => {
-    const channel = wakeUpChannel(token(systemClock));
+    const channel = wakeUpChannel(randomToken(systemClock));
     expect(isChannel(channel)).toBe(true);
     expect(latchNameOf(channel)).toBeUndefined();
   });

@@ -22,9 +22,9 @@ export {
 } from "../check.ts";
 export {
   /** @deprecated An internal helper, without a successor. */
-  chance,
-  /** @deprecated An internal helper, without a successor. */
   checkClock,
+  /** @deprecated An internal helper, without a successor. */
+  randomFraction as chance,
   /** @deprecated An internal helper, without a successor. */
   sleep,
 } from "../clock.ts";
@@ -90,5 +90,5 @@ export {
   /** @deprecated Use `AttemptTerms`. */
   type AttemptTerms as Wish,
   /** @deprecated An internal helper, without a successor. */
-  token,
+  randomToken as token,
 } from "./target.ts";

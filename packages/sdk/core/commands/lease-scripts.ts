@@ -6,7 +6,7 @@ import type { LeaseCommandsOfStore } from "./lease-commands.ts";
 import { type AcquireReply, decodeAcquire, decodeNumbers } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
 import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
-import { forSeveral, hasOneSlot, MAX_CHANGED_NAMES, perSlot, slotsOf } from "./slots.ts";
+import { createSlotLookup, forSeveral, hasOneSlot, MAX_CHANGED_NAMES, perSlot } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UNQUEUED } from "./target.ts";
 import { valueCommands } from "./value-commands.ts";
 import { workScripts } from "./work.ts";
@@ -23,9 +23,9 @@ function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
 export function leaseCommands(store: Store, namespace: string, emit: Emit): LeaseCommandsOfStore {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
-  const slotOf = slotsOf(store, namespace);
+  const slotOf = createSlotLookup(store, namespace);
   // In a cluster, PUBLISH counts only the subscribers of one node.
-  const entryOf = (target: Target, claim: Claim, terms: AttemptTerms) =>
+  const encodeEntry = (target: Target, claim: Claim, terms: AttemptTerms) =>
     encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
 
   const ofEach = <Row extends { readonly name: string }>(
@@ -34,12 +34,12 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
   ) => {
     const [only] = rows;
     if (only && rows.length === 1) return request([only.name], [only]);
-    const namesOf = (group: readonly Row[]) => group.map(({ name }) => name);
+    const listNames = (group: readonly Row[]) => group.map(({ name }) => name);
     return perSlot(
       store,
       rows,
       ({ name }) => slotOf(name),
-      (group) => request(namesOf(group), group),
+      (group) => request(listNames(group), group),
       MAX_CHANGED_NAMES,
     );
   };
@@ -48,8 +48,8 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
     await ofEach(leftovers, async (names, group) => {
       const args = group.flatMap(({ claim, asked }) =>
         asked
-          ? [asked.target.kind, asked.target.capacity, entryOf(asked.target, claim, asked.terms)]
-          : ["", "", entryOf(mutex(""), claim, UNQUEUED)],
+          ? [asked.target.kind, asked.target.capacity, encodeEntry(asked.target, claim, asked.terms)]
+          : ["", "", encodeEntry(mutex(""), claim, UNQUEUED)],
       );
       await run(cancelScript, "release", names, args, options);
       return names.map(() => 1);

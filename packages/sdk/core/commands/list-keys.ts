@@ -1,4 +1,4 @@
-import { keyPattern, nameOf } from "../names.ts";
+import { keyPattern, parseName } from "../names.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import type { NamePage, NameQuery } from "./lock-commands.ts";
 import { decodeTexts } from "./replies.ts";
@@ -12,7 +12,7 @@ export async function listNames(
   options: RunOptions,
 ): Promise<NamePage> {
   const [next = "0", ...keys] = await scanKeys(store, cursor, keyPattern(namespace, prefix), limit, options);
-  return { names: [...new Set(keys)].map((key) => nameOf(namespace, key)), cursor: next };
+  return { names: [...new Set(keys)].map((key) => parseName(namespace, key)), cursor: next };
 }
 
 /** Returns the next cursor and a page of keys: by SCAN if the store can send it, otherwise by a script. */

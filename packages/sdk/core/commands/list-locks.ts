@@ -1,5 +1,5 @@
 import { checkKnown, checkSignal, checkWhole } from "../check.ts";
-import { checkListStart, checkNamespace, keyPattern, keysOf, nameOf } from "../names.ts";
+import { buildKeys, checkListStart, checkNamespace, keyPattern, parseName } from "../names.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { isCommandStore } from "./command-store.ts";
 import { checkStore } from "./connection.ts";
@@ -17,7 +17,7 @@ import {
 } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
 import { listLocksScript } from "./scripts.generated.ts";
-import { perSlot, slotsOf } from "./slots.ts";
+import { createSlotLookup, perSlot } from "./slots.ts";
 
 export interface ListLocksOptions {
   /** Only names with this prefix. Default: all. */
@@ -87,8 +87,8 @@ export async function listLocks(
   const [next = "0", ...keys] = await scanKeys(store, cursor, pattern, limit, { signal });
   // The database may have other keys that look like ours.
   const names = [...new Set(keys)]
-    .filter((key) => keysOf(namespace, nameOf(namespace, key))[0] === key)
-    .map((key) => nameOf(namespace, key));
+    .filter((key) => buildKeys(namespace, parseName(namespace, key))[0] === key)
+    .map((key) => parseName(namespace, key));
   return { locks: await listNamedLocks(store, namespace, names, { signal }), cursor: last(next) };
 }
 
@@ -101,7 +101,7 @@ export async function listNamedLocks(
 ): Promise<ListedLock[]> {
   if (isCommandStore(store)) return store.surveyNames(store, namespace, names, options);
   const run = scriptCaller(store, namespace, undefined);
-  const locks = await perSlot(store, names, slotsOf(store, namespace), async (some) => {
+  const locks = await perSlot(store, names, createSlotLookup(store, namespace), async (some) => {
     const page = decodePage(namespace, await run(listLocksScript, "inspect", some, ["0", "", 1], options));
     const found = new Map(page.locks.map((lock) => [lock.name, lock]));
     return some.map((name) => found.get(name));
@@ -133,7 +133,7 @@ function decodePage(namespace: string, reply: Reply): { cursor: string; locks: L
     ({ key, kind, hash, expiry, fence, mode, metadata, renewedAt, ...lock }) => {
       if (kind === "unused") return [];
       // The server may add a prefix to its keys.
-      const name = nameOf(namespace, key.slice(key.lastIndexOf(`${namespace}:{`)));
+      const name = parseName(namespace, key.slice(key.lastIndexOf(`${namespace}:{`)));
       const holder = hash !== "" && {
         hash,
         since: Math.floor(fence / 1000),

@@ -1,4 +1,4 @@
-import { checkNamespace, keyPattern, nameOf } from "../names.ts";
+import { checkNamespace, keyPattern, parseName } from "../names.ts";
 import type { Json, LeaseMode } from "../values.ts";
 import { decodeMetadata, decodeMode } from "./replies.ts";
 import type { LockKind } from "./target.ts";
@@ -83,7 +83,7 @@ export function readRecord(
   const [first] = live;
   const isWaitedFor = head !== "-";
   return {
-    name: nameOf(namespace, key),
+    name: parseName(namespace, key),
     kind,
     capacity: Number(capacity),
     used: held.hashed + live.reduce((sum, { weight }) => sum + Number(weight), 0),

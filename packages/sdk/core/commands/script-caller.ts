@@ -1,6 +1,6 @@
 import { HoldfastError, withCaller, withLock } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
-import { keysOf } from "../names.ts";
+import { buildKeys } from "../names.ts";
 import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
 import { decodeKind, decodeWhole } from "./replies.ts";
 
@@ -20,7 +20,7 @@ export type ScriptCaller = (
 export function scriptCaller(store: Store, namespace: string, emit: Emit): ScriptCaller {
   let muted = false;
   return async (script, during, names, args, options, moreKeys = []) => {
-    const keys = [...names.flatMap((name) => keysOf(namespace, name)), ...moreKeys];
+    const keys = [...names.flatMap((name) => buildKeys(namespace, name)), ...moreKeys];
     let reply: Reply;
     try {
       reply = await store.run(script, keys, args.map(String), reporting(options, emit, names, during));

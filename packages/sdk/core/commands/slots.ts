@@ -1,4 +1,4 @@
-import { keysOf } from "../names.ts";
+import { buildKeys } from "../names.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 
 /** The slot of a name. One script can use several names of the same slot. */
@@ -11,8 +11,8 @@ export type SlotOf = (name: string) => number | string;
  */
 const divided = new WeakSet<Store>();
 
-export function slotsOf(store: Store, namespace: string): SlotOf {
-  return (name) => store.slotOf?.(keysOf(namespace, name)[0] as string) ?? (divided.has(store) ? name : 0);
+export function createSlotLookup(store: Store, namespace: string): SlotOf {
+  return (name) => store.slotOf?.(buildKeys(namespace, name)[0] as string) ?? (divided.has(store) ? name : 0);
 }
 
 /** Whether one script can use any names together, as far as is known. */

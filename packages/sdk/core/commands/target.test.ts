@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { systemClock } from "../clock.ts";
-import { token } from "./target.ts";
+import { randomToken } from "./target.ts";
 
 const bytes = (fill: (i: number) => number) => ({
   ...systemClock,
@@ -9,18 +9,18 @@ const bytes = (fill: (i: number) => number) => ({
 
 describe("token", () => {
   it("is 22 characters of base64url, 6 bits of each random byte: 132 bits", () => {
-    expect(token(systemClock)).toMatch(/^[\w-]{22}$/);
-    const seen = new Set(Array.from({ length: 64 }, (_, byte) => token(bytes(() => byte))[0]));
+    expect(randomToken(systemClock)).toMatch(/^[\w-]{22}$/);
+    const seen = new Set(Array.from({ length: 64 }, (_, byte) => randomToken(bytes(() => byte))[0]));
     expect(seen.size).toBe(64);
     // The remaining 2 bits of each byte are ignored, so all characters are equally likely.
     for (let byte = 0; byte < 64; byte++)
-      expect(token(bytes(() => byte + 192))).toBe(token(bytes(() => byte)));
+      expect(randomToken(bytes(() => byte + 192))).toBe(randomToken(bytes(() => byte)));
   });
 
   it("uses each random byte once, and nothing else", () => {
-    const one = token(bytes((i) => i));
+    const one = randomToken(bytes((i) => i));
     for (let i = 0; i < 22; i++) {
-      const other = token(bytes((j) => (j === i ? 63 : j)));
+      const other = randomToken(bytes((j) => (j === i ? 63 : j)));
       expect([...other].filter((character, j) => character !== one[j]).length).toBe(1);
     }
   });

@@ -15,7 +15,7 @@ const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 const LENGTH = 22;
 
 /** 22 characters of base64url: 132 random bits. `count`: as many tokens in one text, since each draw takes long. */
-export function token(clock: Clock, count = 1): string {
+export function randomToken(clock: Clock, count = 1): string {
   let text = "";
   const bytes = clock.randomBytes(count * LENGTH);
   for (let i = 0; i < count * LENGTH; i++) text += ALPHABET[(bytes[i] as number) & 63];

@@ -1,5 +1,5 @@
 import { type HoldfastError, invalid, withLock } from "../errors.ts";
-import { keysOf } from "../names.ts";
+import { buildKeys } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
 import { garbage, list, text } from "./replies.ts";
 import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
@@ -44,7 +44,7 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
   return {
     async acquireAndRead(key, ...acquire) {
       const [{ name }] = acquire;
-      const [record = ""] = keysOf(namespace, name);
+      const [record = ""] = buildKeys(namespace, name);
       checkValueKey(namespace, key);
       if (store.slotOf?.(key) !== store.slotOf?.(record)) throw inOtherSlot(key, name);
       try {

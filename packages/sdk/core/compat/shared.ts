@@ -29,7 +29,7 @@ export type LockSource<Locks extends Mutexes = Mutexes> = Locks | Store | RestEn
  *
  * @throws HoldfastError `invalid-argument` for any other value.
  */
-export function locksOf<Locks extends Mutexes>(
+export function resolveLocks<Locks extends Mutexes>(
   className: string,
   source: LockSource<Locks>,
   create: (maker: string, options: LocksOptions) => Locks,

@@ -1,7 +1,7 @@
 import { abortWith, onAbort } from "../abort.ts";
 import { checkKnown, checkMs, checkSignal } from "../check.ts";
 import type { LocksContext } from "../client/context.ts";
-import { chance, sleep } from "../clock.ts";
+import { randomFraction, sleep } from "../clock.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
@@ -133,7 +133,7 @@ export function election(context: LocksContext, name: string): Election {
         known = leader?.fence;
         // Until soon after the lease expires, if that is earlier: a live leader renews it long before. Randomized, so that
         // many observers do not poll at once.
-        const spread = chance(clock);
+        const spread = randomFraction(clock);
         const leaseMs = leader ? Math.max(leader.expiresAt - clock.wall(), 0) : Number.POSITIVE_INFINITY;
         const pauseMs = Math.min(
           intervalMs * (0.75 + spread / 2),

@@ -1,7 +1,7 @@
 import { checkKnown, checkMs, checkSignal, checkWhole } from "../check.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
 import { type GuardAction, type GuardReply, guardCommand } from "../commands/guard-command.ts";
-import { token } from "../commands/target.ts";
+import { randomToken } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import { DAY_MS } from "../limits.ts";
 import { checkKeepsValues } from "../store/adapters.ts";
@@ -113,8 +113,8 @@ export function createGuard(options: GuardOptions = {}): Guard {
   ): Promise<GuardReply> {
     checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
     checkSignal(signal);
-    const fenceKey = fenceKeyOf(key);
-    writer ||= token(clock);
+    const fenceKey = buildFenceKey(key);
+    writer ||= randomToken(clock);
     return command({ key, fenceKey, keepMs, fence, writer, number: ++requests, action }, { signal });
   }
 
@@ -158,7 +158,7 @@ const MAX_KEY_LENGTH = 512;
  *
  * @throws HoldfastError `invalid-argument` for an invalid key, or one that cannot become a hash tag.
  */
-function fenceKeyOf(key: unknown): string {
+function buildFenceKey(key: unknown): string {
   if (typeof key !== "string" || key.length === 0 || key.length > MAX_KEY_LENGTH)
     throw invalid(`a guarded key must be a string of 1 to ${MAX_KEY_LENGTH} UTF-16 units.`);
   if (/\}(.*:)?:fence$/s.test(key)) throw invalid("this key stores the fencing token of another key.");

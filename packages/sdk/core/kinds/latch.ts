@@ -1,7 +1,7 @@
 import { checkKnown, checkMs, checkWhole } from "../check.ts";
 import type { LocksContext } from "../client/context.ts";
-import { chance, elapsedMs, instant } from "../clock.ts";
-import { token } from "../commands/target.ts";
+import { elapsedMs, instant, randomFraction } from "../clock.ts";
+import { randomToken } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/options.ts";
 import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
@@ -90,7 +90,7 @@ export function latch(
     const started = instant(clock);
     const leftMs = () => waitMs - elapsedMs(clock, started);
     const wakeUps = currentWakeUps();
-    const inbox = wakeUps.listen(token(clock));
+    const inbox = wakeUps.listen(randomToken(clock));
     const polling = pollingPace(clock, 2 * MAX_PAUSE_MS, false);
     let remaining: number | undefined;
     let subscribing = false;
@@ -112,7 +112,7 @@ export function latch(
         if (leftMs() <= 0) break;
         void subscribe();
         const pauseMs = wakeUps.open
-          ? HEARTBEAT_MS * (0.75 + chance(clock) / 4)
+          ? HEARTBEAT_MS * (0.75 + randomFraction(clock) / 4)
           : polling.next({ position: remaining, freeInMs: Number.POSITIVE_INFINITY });
         // If a notification is lost, poll before the open latch is deleted.
         await inbox.next(Math.min(pauseMs, keepMs / 3, leftMs()), signal);
@@ -134,7 +134,7 @@ export function latch(
     async countDown(n = 1, options = {}) {
       checkWhole("n", n, 1, MAX_LATCH_COUNT);
       const given = checkKnown(options, ["attemptId", "signal"], "countDown option");
-      const { signal, attemptId = token(clock) } = parseOptions(given, context.defaults, false);
+      const { signal, attemptId = randomToken(clock) } = parseOptions(given, context.defaults, false);
       return context.commands.latch(name, { count, keepMs, attempt: attemptId, n }, { signal });
     },
     async wait(options = {}) {

@@ -5,7 +5,7 @@ import {
   requestLock,
   tryAcquireLock,
 } from "../client/calls.ts";
-import { type ClientContext, connectionOf, createContext, type LocksOptions } from "../client/context.ts";
+import { type ClientContext, connectToStore, createContext, type LocksOptions } from "../client/context.ts";
 import { allowWork } from "../client/work.ts";
 import { leaseCommands } from "../commands/lease-scripts.ts";
 import { mutex } from "../commands/target.ts";
@@ -94,7 +94,7 @@ export function createMutexes(options: LocksOptions = {}): Mutexes {
 
 /** The same for another public function or class, which messages then name. */
 export function createMutexesFor(maker: string, options: LocksOptions): Mutexes {
-  const connection = connectionOf(maker, options, leaseCommands);
+  const connection = connectToStore(maker, options, leaseCommands);
   return mutexes(createContext(connection, options));
 }
 

@@ -1,7 +1,7 @@
 import { checkKnown, checkWhole } from "../check.ts";
 import { type LockVerbs, lockVerbs } from "../client/calls.ts";
 import type { LocksContext } from "../client/context.ts";
-import { type Target, token } from "../commands/target.ts";
+import { randomToken, type Target } from "../commands/target.ts";
 import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
 import { MAX_PERMITS } from "../limits.ts";
 
@@ -31,7 +31,7 @@ export function semaphore(context: LocksContext, name: string, options: { permit
     ...lockVerbs(context, target),
     async resize(permits) {
       check(permits);
-      await context.commands.resize({ ...target(), capacity: permits }, token(context.clock), {});
+      await context.commands.resize({ ...target(), capacity: permits }, randomToken(context.clock), {});
       capacity = permits;
     },
   };

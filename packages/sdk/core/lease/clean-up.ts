@@ -1,4 +1,4 @@
-import { type Clock, instant, remainingOf } from "../clock.ts";
+import { type Clock, instant, msUntil } from "../clock.ts";
 import type { Leftover } from "../commands/lease-commands.ts";
 import { hasCode } from "../errors.ts";
 import { captureContext } from "../request-scope.ts";
@@ -88,7 +88,7 @@ export function createCleanUp({
         const removal: Removal = {
           names: leftovers.map(({ name }) => name),
           inContext: captureContext(),
-          leftMs: () => remainingOf(clock, until),
+          leftMs: () => msUntil(clock, until),
           // Only if the runtime has dropped a request without settling it.
           resendAfterMs: () => 2 * MAX_LIMIT_MS,
           expire() {

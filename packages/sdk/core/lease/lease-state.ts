@@ -4,8 +4,8 @@ import {
   elapsedMs,
   type Instant,
   instant,
+  msUntil,
   reliableMs,
-  remainingOf,
 } from "../clock.ts";
 import { invalid, LockLostError, type LossReason } from "../errors.ts";
 import type { Emit } from "../events.ts";
@@ -91,7 +91,7 @@ export class LeaseState {
 
   /** The time until the deadline, even if the holder may not rely on it. */
   leftMs(): number {
-    return remainingOf(this.#clock, this.#deadline);
+    return msUntil(this.#clock, this.#deadline);
   }
 
   /** The time limit of a request about this lease: its own remaining time. */
@@ -106,7 +106,7 @@ export class LeaseState {
   /** Shortens an extension that would outlast `maxHoldMs`. */
   allowedTtlMs(ttlMs: number): number {
     if (!this.maxHold) return ttlMs;
-    return Math.max(Math.min(ttlMs, Math.floor(remainingOf(this.#clock, this.maxHold.deadline))), 1);
+    return Math.max(Math.min(ttlMs, Math.floor(msUntil(this.#clock, this.maxHold.deadline))), 1);
   }
 
   /** Runs an operation after the earlier ones have settled, so that a late reply cannot undo a later change. */
@@ -126,7 +126,7 @@ export class LeaseState {
       return;
     }
     const deadline = { from: sentAt, ms: reliableMs(remainingMs) };
-    if (!this.#isConfirmed || remainingOf(this.#clock, deadline) > this.leftMs()) this.#deadline = deadline;
+    if (!this.#isConfirmed || msUntil(this.#clock, deadline) > this.leftMs()) this.#deadline = deadline;
     this.#isConfirmed = true;
     this.#timer.set();
   }

@@ -1,4 +1,4 @@
-import { type Clock, instant, remainingOf } from "../clock.ts";
+import { type Clock, instant, msUntil } from "../clock.ts";
 import { captureContext, type InContext } from "../request-scope.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { LeaseTimer } from "./lease-timer.ts";
@@ -67,6 +67,6 @@ export class Renewal {
   }
 
   #holdLeftMs(): number {
-    return remainingOf(this.#clock, this.#maxHold.deadline);
+    return msUntil(this.#clock, this.#maxHold.deadline);
   }
 }

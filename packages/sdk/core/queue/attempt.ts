@@ -1,7 +1,7 @@
 import { attemptMs, elapsedMs, type Instant, instant } from "../clock.ts";
 import type { AcquireMode } from "../commands/lease-commands.ts";
 import type { AcquireReply } from "../commands/replies.ts";
-import { type AttemptTerms, type Claim, type Target, token } from "../commands/target.ts";
+import { type AttemptTerms, type Claim, randomToken, type Target } from "../commands/target.ts";
 import { attemptEnded, HoldfastError, UnacknowledgedError } from "../errors.ts";
 import { notify } from "../events.ts";
 import type { ParsedOptions } from "../lease/options.ts";
@@ -15,7 +15,10 @@ import { createServerClock, type ServerClock } from "./server-clock.ts";
 const CANCEL_MS = 60_000;
 
 /** Draws the id and the owner token of a new attempt, unless the caller has chosen them. */
-export function createClaim({ clock, owner = token(clock) }: WaitContext, options: ParsedOptions): Claim {
+export function createClaim(
+  { clock, owner = randomToken(clock) }: WaitContext,
+  options: ParsedOptions,
+): Claim {
   const { attemptId, purpose } = options;
   return { owner, attempt: attemptId ?? (purpose ? `${purpose}:${owner}` : owner) };
 }
@@ -52,7 +55,7 @@ export class Attempt {
     this.call = call;
     this.serverClock = createServerClock(clock);
     this.claim = claim;
-    this.terms = { ttlMs, metadata, lockDelayMs, claimMs, placeMs, channel, nonce: token(clock) };
+    this.terms = { ttlMs, metadata, lockDelayMs, claimMs, placeMs, channel, nonce: randomToken(clock) };
   }
 
   /**

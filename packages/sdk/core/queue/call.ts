@@ -1,6 +1,6 @@
 import { elapsedMs, type Instant, instant } from "../clock.ts";
 import type { Busy } from "../commands/replies.ts";
-import { adviceOf, LockTimeoutError, withCaller } from "../errors.ts";
+import { adviseOnTimeout, LockTimeoutError, withCaller } from "../errors.ts";
 import type { ParsedOptions } from "../lease/options.ts";
 import type { WaitContext } from "./context.ts";
 
@@ -67,7 +67,7 @@ export class Call {
     const busy = this.busy ?? { name, heldForMs: 0, freeInMs: 0, position: 0 };
     const waitedMs = this.waitedMs();
     const isOwn = [...this.#context.keeper.leases].some(({ terms }) => terms.names.includes(busy.name));
-    const advice = adviceOf(isOwn, this.options.waitMs, waitedMs);
+    const advice = adviseOnTimeout(isOwn, this.options.waitMs, waitedMs);
     return withCaller(new LockTimeoutError(busy.name, { ...busy, waitedMs }, advice), {}) as LockTimeoutError;
   }
 

@@ -1,4 +1,4 @@
-import { type Deadline, elapsedMs, type Instant, reliableMs, remainingOf } from "../clock.ts";
+import { type Deadline, elapsedMs, type Instant, msUntil, reliableMs } from "../clock.ts";
 import type { Claim } from "../commands/target.ts";
 import { HoldfastError, MissedLeaseError, overTooSoon } from "../errors.ts";
 import { combineAnswers, type ExtendContext, extendNames } from "../lease/extend.ts";
@@ -51,6 +51,6 @@ export async function secureDeadline(
     ({ sentAt, remainingMs } = answer);
   }
   const deadline = { from: sentAt, ms: reliableMs(Math.min(remainingMs, ttlMs)) };
-  if (remainingOf(clock, deadline) <= 0) throw new HoldfastError("unavailable", overTooSoon(name));
+  if (msUntil(clock, deadline) <= 0) throw new HoldfastError("unavailable", overTooSoon(name));
   return deadline;
 }

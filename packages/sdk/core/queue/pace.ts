@@ -1,4 +1,4 @@
-import { type Clock, chance } from "../clock.ts";
+import { type Clock, randomFraction } from "../clock.ts";
 
 /**
  * With notifications, a waiter polls only to keep its place, and in case it missed a notification. The interval is 5 s
@@ -48,7 +48,7 @@ export function wokenPace(clock: Clock, { claimMs, ttlMs }: { claimMs: number; t
       const ahead = Math.max(position - 1, 0);
       const staggerMs = ahead * claimMs * STAGGER_SHARE * (1 + ahead / STAGGER_DOUBLES_AT);
       const lateMs = Math.min(staggerMs, (ttlMs + claimMs / 2) / MAX_JITTER) * jitter(clock);
-      return Math.min(freeInMs + 1 + lateMs, heartbeatMs(position) * (0.75 + chance(clock) / 4));
+      return Math.min(freeInMs + 1 + lateMs, heartbeatMs(position) * (0.75 + randomFraction(clock) / 4));
     },
   };
 }
@@ -56,7 +56,7 @@ export function wokenPace(clock: Clock, { claimMs, ttlMs }: { claimMs: number; t
 const MAX_JITTER = 1.25;
 
 function jitter(clock: Clock): number {
-  return 1 + chance(clock) * (MAX_JITTER - 1);
+  return 1 + randomFraction(clock) * (MAX_JITTER - 1);
 }
 
 function heartbeatMs(position: number): number {
@@ -102,7 +102,7 @@ export function pollingPace(clock: Clock, claimMs: number, eager: boolean): Pace
       last = position;
       if (isSkipping) return 1;
       const basisMs = position <= 1 ? firstMs : position * PER_POSITION_MS;
-      const pauseMs = Math.min(basisMs * factor, claimMs / 2) * (0.75 + chance(clock) / 2);
+      const pauseMs = Math.min(basisMs * factor, claimMs / 2) * (0.75 + randomFraction(clock) / 2);
       return position <= 1 ? Math.min(pauseMs, freeInMs + 1) : pauseMs;
     },
   };

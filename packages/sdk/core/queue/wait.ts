@@ -1,4 +1,4 @@
-import { atMost, elapsedMs, type Instant, instant, remainingOf } from "../clock.ts";
+import { atMost, elapsedMs, type Instant, instant, msUntil } from "../clock.ts";
 import { hasCode, MissedLeaseError, UnacknowledgedError } from "../errors.ts";
 import type { Attempt } from "./attempt.ts";
 import type { BusyAnswer, Call } from "./call.ts";
@@ -161,7 +161,7 @@ export class Wait {
     if (ttlMs > claimMs || leaseMs < ttlMs || sendAcquire) return undefined;
     const deadline = this.#attempt.serverClock.deadline(serverNow, ttlMs);
     if (!deadline) return undefined;
-    const leftMs = remainingOf(clock, deadline);
+    const leftMs = msUntil(clock, deadline);
     // A confirmed lease would lack a round trip, too.
     const minLeftMs = Math.max(ttlMs * WHOLE_SHARE - this.#attempt.roundTripMs, ttlMs / 2);
     return leftMs >= minLeftMs ? { fence, owner: this.#attempt.claim.owner, deadline } : undefined;

@@ -1,7 +1,7 @@
 import type { Instant } from "../clock.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { lockCommands } from "../commands/lock-scripts.ts";
-import { token } from "../commands/target.ts";
+import { randomToken } from "../commands/target.ts";
 import type { Emit } from "../events.ts";
 import type { Store } from "../store/store.ts";
 import { parseOptions, type QuorumOptions, type QuorumSettings } from "./options.ts";
@@ -52,12 +52,12 @@ export function createQuorum(caller: string, stores: readonly Store[], options: 
     majority: Math.floor(nodes.length / 2) + 1,
     waiting: new Map(),
     tryName() {
-      random ??= token(clock);
+      random ??= randomToken(clock);
       tries = (tries + 1) % 36 ** 4;
       return random.slice(0, 4) + tries.toString(36).padStart(4, "0");
     },
     epochName() {
-      random ??= token(clock);
+      random ??= randomToken(clock);
       return `${random}.${++epochs}`;
     },
     background(work) {

@@ -1,6 +1,6 @@
 import { scanKeys } from "../commands/list-keys.ts";
 import { listNamedLocks } from "../commands/list-locks.ts";
-import { nameOf } from "../names.ts";
+import { parseName } from "../names.ts";
 import type { RunOptions } from "../store/store.ts";
 import { noMajority } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
@@ -57,7 +57,7 @@ async function omitListed(
 ): Promise<string[]> {
   const [namespace] = keys[0]?.split(":{", 1) ?? [];
   if (namespace === undefined) return [];
-  const names = keys.map((key) => nameOf(namespace, key));
+  const names = keys.map((key) => parseName(namespace, key));
   const known = await Promise.all(
     earlier.map((other) => ask(other, (run) => listNamedLocks(other.store, namespace, names, run))),
   );

@@ -2,7 +2,7 @@ import type { StoreCommands } from "../commands/lock-commands.ts";
 import { decodeMetadata } from "../commands/replies.ts";
 import { type AttemptTerms, mutex, type Target, UNQUEUED } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
-import { KEYS_PER_NAME, nameOf } from "../names.ts";
+import { KEYS_PER_NAME, parseName } from "../names.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { quorumCommands } from "./commands.ts";
 import type { Quorum } from "./quorum.ts";
@@ -21,7 +21,7 @@ export async function callScript(
   const records = keys.filter((_, i) => i % KEYS_PER_NAME === 0);
   const [first = ""] = records;
   const namespace = first.slice(0, first.indexOf(":{"));
-  const names = records.map((key) => nameOf(namespace, key));
+  const names = records.map((key) => parseName(namespace, key));
   const [name = ""] = names;
   const commands = quorumCommands(quorum, store, namespace, undefined);
   const at = (i: number) => args[i] ?? "";

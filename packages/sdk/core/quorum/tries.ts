@@ -1,4 +1,4 @@
-import { chance } from "../clock.ts";
+import { randomFraction } from "../clock.ts";
 import type { AcquireAllReply } from "../commands/replies.ts";
 import type { AttemptTerms, Claim } from "../commands/target.ts";
 import type { RunOptions } from "../store/store.ts";
@@ -74,7 +74,7 @@ function retryInMs(
 ): number {
   const rangeMs = Math.min(MIN_RANGE_MS * 2 ** splits, MAX_RANGE_MS);
   const heldRangeMs = Math.min(Math.max(heldForMs / 2, rangeMs), MAX_RANGE_MS);
-  const pauseMs = Math.max(heldRangeMs * chance(clock), MIN_PAUSE_MS);
-  const afterExpiryMs = freeInMs + MIN_PAUSE_MS + (rangeMs - MIN_PAUSE_MS) * chance(clock);
+  const pauseMs = Math.max(heldRangeMs * randomFraction(clock), MIN_PAUSE_MS);
+  const afterExpiryMs = freeInMs + MIN_PAUSE_MS + (rangeMs - MIN_PAUSE_MS) * randomFraction(clock);
   return Math.ceil(Math.min(pauseMs, afterExpiryMs));
 }

@@ -6,7 +6,7 @@ import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
 import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./replies.ts";
 import { parseRetryPolicy, type RetryPolicy, withRetries } from "./retry.ts";
 import { runScript } from "./script-runner.ts";
-import { outcomeOf, serverError } from "./server-error.ts";
+import { combineOutcomes, serverError } from "./server-error.ts";
 import { shareRequests } from "./share-requests.ts";
 import type { RunOptions, Store } from "./store.ts";
 import { type Listen, subscribeBy } from "./subscribe.ts";
@@ -86,7 +86,7 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
       options.onSend?.();
       const commands = next ? [command, next(limitMs)] : [command];
       const sent = await withTimeLimit(clock, limitMs, options, (signal) => send(commands, signal));
-      return "retry" in sent ? sent : outcomeOf(sent);
+      return "retry" in sent ? sent : combineOutcomes(sent);
     };
     return withRetries(clock, retry, timeoutMs, options, tryOnce, started);
   };

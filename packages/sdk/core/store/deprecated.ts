@@ -3,7 +3,7 @@ import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
 import type { CommandReply as AnyReply, NextCommand } from "./replies.ts";
 import type { TryFailure as Failure } from "./retry.ts";
 import { runScript, type ScriptServer } from "./script-runner.ts";
-import { retryOf } from "./server-error.ts";
+import { findRetryReason } from "./server-error.ts";
 import type { Reply, RunOptions, Script, Subscribe } from "./store.ts";
 
 // Functions for custom stores from before `createStore`, still exported from the main entry.
@@ -77,7 +77,7 @@ export function unproven<S extends Subscribe | undefined>(
 
 /** @deprecated Use `createStore` of `holdfast/store`, which retries while a server is busy. */
 export function isBusy(line: string): boolean {
-  return retryOf(line) === "busy";
+  return findRetryReason(line) === "busy";
 }
 
 function acksOf(options: Required<AcksOptions>): Acks {

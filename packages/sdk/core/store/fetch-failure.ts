@@ -36,7 +36,7 @@ export function networkFailure(error: unknown, { token, body }: Sent): TryFailur
   const secrets = body.split(/[^\w-]+/).filter(isSecret);
   if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
   // The code cannot contain a secret, so it is always shown.
-  const code = codeOf((error as Error | undefined)?.cause);
+  const code = findCode((error as Error | undefined)?.cause);
   const advice = UNREACHED.test(code) ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1" : "";
   return {
     retry: "network",
@@ -50,7 +50,7 @@ function isError(error: unknown): error is Error {
   return typeof (error as Error | undefined)?.stack === "string";
 }
 
-function codeOf(error: unknown): string {
+function findCode(error: unknown): string {
   const { code } = (error ?? {}) as { code?: unknown };
   return typeof code === "string" ? code : "";
 }
@@ -61,7 +61,7 @@ function isNetworkError(error: Error): boolean {
   if ("digest" in error) return false;
   // Compares the name, since the error may come from another realm.
   if (name === "TypeError") return !BUG.test(message);
-  return NETWORK.test(`${name} ${message}`) || [error, cause].some((one) => SYSTEM_CODE.test(codeOf(one)));
+  return NETWORK.test(`${name} ${message}`) || [error, cause].some((one) => SYSTEM_CODE.test(findCode(one)));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { CrossSlotError, UnacknowledgedError } from "../errors.ts";
-import { outcomeOf, serverError } from "./server-error.ts";
+import { combineOutcomes, serverError } from "./server-error.ts";
 
 /** How Redis 6.2, Redis 7 and Upstash report the error of a command in a script. */
 const inScript: [string, (line: string) => string][] = [
@@ -98,7 +98,7 @@ describe("serverError", () => {
   });
 });
 
-describe("outcomeOf", () => {
+describe("combineOutcomes", () => {
   it.each([
     "LOADING x",
     "BUSY x",
@@ -108,7 +108,7 @@ describe("outcomeOf", () => {
     "READONLY Writes are temporarily rejected due to server upgrade",
     "ERR Error running script: execution timed out",
   ])("%s is temporary: the request is retried for as long as the caller waits", (error) => {
-    expect(outcomeOf([{ error }])).toEqual({ retry: "busy", otherwise: [{ error }] });
+    expect(combineOutcomes([{ error }])).toEqual({ retry: "busy", otherwise: [{ error }] });
   });
 
   it.each([
@@ -117,7 +117,7 @@ describe("outcomeOf", () => {
     "BUSYGROUP x",
     "",
   ])("%s may leave a partial write: the request is retried a few times", (error) => {
-    expect(outcomeOf([{ error }])).toEqual({ retry: "status", otherwise: [{ error }] });
+    expect(combineOutcomes([{ error }])).toEqual({ retry: "status", otherwise: [{ error }] });
   });
 
   it.each([
@@ -126,15 +126,15 @@ describe("outcomeOf", () => {
     "ERR max requests limit exceeded",
     "ERR Unexpected flag in script shebang: allow-key-locking",
   ])("%s is final: the request is not retried", (error) => {
-    expect(outcomeOf([{ error }])).toEqual({ answer: [{ error }] });
+    expect(combineOutcomes([{ error }])).toEqual({ answer: [{ error }] });
   });
 
   it("a refused second command is an answer, unless the server is busy", () => {
     const reply = { result: 1 };
     const refused = { error: "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled." };
-    expect(outcomeOf([reply, refused])).toEqual({ answer: [reply, refused] });
+    expect(combineOutcomes([reply, refused])).toEqual({ answer: [reply, refused] });
     const busy = { error: "BUSY Redis is busy running a script." };
-    expect(outcomeOf([reply, busy])).toEqual({ retry: "busy", otherwise: [busy] });
-    expect(outcomeOf([{ error: "OOM x" }, busy])).toEqual({ answer: [{ error: "OOM x" }] });
+    expect(combineOutcomes([reply, busy])).toEqual({ retry: "busy", otherwise: [busy] });
+    expect(combineOutcomes([{ error: "OOM x" }, busy])).toEqual({ answer: [{ error: "OOM x" }] });
   });
 });

@@ -116,7 +116,7 @@ function classify(line: string): (Rule & { readonly match: string }) | undefined
 }
 
 /** Whether to retry a command that was answered with this error line, and how. */
-export function retryOf(line: string): Rule["retry"] {
+export function findRetryReason(line: string): Rule["retry"] {
   const rule = classify(line);
   // An unknown error may have ended the script halfway.
   return rule ? rule.retry : "status";
@@ -137,15 +137,15 @@ export function refusesAllCommands(line: string): boolean {
  * Decides from what became of a command, and of the one sent right after it, whether to retry. After the last try, the
  * error line counts as the answer.
  */
-export function outcomeOf([first, next]: readonly SendOutcome[]): TryOutcome<Replies> {
+export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutcome<Replies> {
   if (!first) return { retry: "network", text: "there was no reply" };
   if ("retry" in first) return first;
-  const retry = "error" in first && retryOf(first.error);
+  const retry = "error" in first && findRetryReason(first.error);
   if (retry) return { retry, otherwise: [first] };
   if ("error" in first || !next) return { answer: [first] };
   if ("retry" in next) return next;
   // Other errors of the second command are handled by the code that sent it.
-  const isBusy = "error" in next && retryOf(next.error) === "busy";
+  const isBusy = "error" in next && findRetryReason(next.error) === "busy";
   return isBusy ? { retry: "busy", otherwise: [next] } : { answer: [first, next] };
 }
 

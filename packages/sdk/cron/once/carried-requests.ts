@@ -1,6 +1,6 @@
 import { releaseWith, tryAcquireWith } from "../../core/client/work.ts";
 import { elapsedMs, instant } from "../../core/clock.ts";
-import { token } from "../../core/commands/target.ts";
+import { randomToken } from "../../core/commands/target.ts";
 import type { AcquireArguments } from "../../core/commands/work.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
@@ -55,7 +55,7 @@ export function startWithLock(
 
   return async (awaitedAttempt) => {
     plan.signal?.throwIfAborted();
-    const call = { task, id: token(clock) };
+    const call = { task, id: randomToken(clock) };
     try {
       return await tryStart(call, awaitedAttempt);
     } catch (error) {

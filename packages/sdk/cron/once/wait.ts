@@ -1,5 +1,5 @@
-import { atMost, type Clock, chance, elapsedMs, instant } from "../../core/clock.ts";
-import { token } from "../../core/commands/target.ts";
+import { atMost, type Clock, elapsedMs, instant, randomFraction } from "../../core/clock.ts";
+import { randomToken } from "../../core/commands/target.ts";
 import { LockTimeoutError } from "../../core/index.ts";
 import { WakeUps } from "../../core/queue/wake-ups.ts";
 import { perRequest } from "../../core/request-scope.ts";
@@ -54,7 +54,7 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
 
   function pauseMs({ isRunning, freeInMs }: Busy): number {
     const { firstMs, factor, maxMs } = wasListening && isRunning ? LISTENING : POLLING;
-    const pacedMs = Math.min(firstMs * factor ** polls++, maxMs) * (0.75 + chance(clock) / 4);
+    const pacedMs = Math.min(firstMs * factor ** polls++, maxMs) * (0.75 + randomFraction(clock) / 4);
     // A limited number of tries is spread over the whole wait.
     return Math.max(Math.min(pacedMs, Math.max(freeInMs + 1, POLLING.firstMs)), leftMs() / triesLeft);
   }
@@ -112,7 +112,7 @@ function createStreams(clock: Clock, subscribe: Subscribe | undefined): Streams 
       };
       byName.set(lockName, stream);
       stream.listeners++;
-      const inbox = stream.wakeUps.listen(token(clock));
+      const inbox = stream.wakeUps.listen(randomToken(clock));
       const close = () => {
         inbox.close();
         if (--stream.listeners === 0) byName.delete(lockName);

@@ -1,5 +1,5 @@
 import { abortedBy } from "../../core/abort.ts";
-import { chance, sleep } from "../../core/clock.ts";
+import { randomFraction, sleep } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
@@ -163,7 +163,7 @@ async function pauseBeforeRetry<T>(
 ): Promise<boolean> {
   if (!backoff) return false;
   const { firstMs, factor, maxMs } = backoff;
-  const pauseMs = Math.min(firstMs * factor ** (round - 2), maxMs) * (0.75 + chance(clock) / 2);
+  const pauseMs = Math.min(firstMs * factor ** (round - 2), maxMs) * (0.75 + randomFraction(clock) / 2);
   if (clock.now() + pauseMs >= leaseEndsAt) return false;
   const abort = abortedBy(lease.signal, signal);
   await sleep(clock, pauseMs, abort.signal).catch(() => {});

@@ -1,4 +1,4 @@
-import { token } from "../../core/commands/target.ts";
+import { randomToken } from "../../core/commands/target.ts";
 import { type AcquireOptions, HoldfastError, type Lease } from "../../core/index.ts";
 import type { BeginAsk, BeginReply } from "../commands.ts";
 import type { Context } from "../context.ts";
@@ -27,7 +27,7 @@ export interface StartRequests {
 export function createStartRequests(context: Context, plan: Plan): StartRequests {
   const { clock, commands, host } = context;
   const { ask, waits, signal } = plan;
-  const request = { ...ask, host, id: token(clock), held: false };
+  const request = { ...ask, host, id: randomToken(clock), held: false };
   const endsIf = (isFinal: boolean) => ({ running: isFinal || !waits.running, busy: isFinal || !waits.busy });
 
   async function askWithoutLease(

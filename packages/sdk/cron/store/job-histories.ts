@@ -2,7 +2,7 @@ import { isCommandStore } from "../../core/commands/command-store.ts";
 import { decodeInspect, list } from "../../core/commands/replies.ts";
 import { scriptCaller } from "../../core/commands/script-caller.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
-import { perSlot, slotsOf } from "../../core/commands/slots.ts";
+import { createSlotLookup, perSlot } from "../../core/commands/slots.ts";
 import type { Json, Reply, RunOptions, Script, Store } from "../../core/index.ts";
 import type { RunRecord, Task } from "../commands.ts";
 import { historyScript, lookScript } from "../scripts.generated.ts";
@@ -42,7 +42,7 @@ export function createReader(
   locks: InspectsLocks | undefined,
   run: RunScript,
 ): Reader {
-  const slotOf = slotsOf(store, namespace);
+  const slotOf = createSlotLookup(store, namespace);
 
   /** Makes a request for up to `most` rows in each slot. A row has the slot of its lock. */
   async function inScripts<Row, T>(
@@ -154,7 +154,7 @@ export async function inspectLocks(
     return Promise.all(names.map((name) => commands.inspect(name, 1, options)));
   }
   const run = scriptCaller(store, namespace, undefined);
-  return perSlot(store, names, slotsOf(store, namespace), async (some) => {
+  return perSlot(store, names, createSlotLookup(store, namespace), async (some) => {
     const reply = await run(inspectScript, "inspect", some, [1], options);
     return some.length === 1 ? [decodeInspect(reply)] : list(reply).map(decodeInspect);
   });

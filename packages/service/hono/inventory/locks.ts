@@ -1,6 +1,6 @@
 import { listNamedLocks } from "../../../sdk/core/commands/list-locks.ts";
 import { type RecordedLock, readRecord } from "../../../sdk/core/commands/records.ts";
-import { keysOf } from "../../../sdk/core/names.ts";
+import { buildKeys } from "../../../sdk/core/names.ts";
 import { cached } from "../instance/cached.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
@@ -69,7 +69,7 @@ export async function readLocks(context: TenantContext, scan: Scan): Promise<All
 
 async function readRecords(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
   const namespace = context.service.namespaceOf(context);
-  const keys = names.map((name) => keysOf(namespace, name)[0] ?? "");
+  const keys = names.map((name) => buildKeys(namespace, name)[0] ?? "");
   const pipeline = context.db.redis.pipeline().time();
   for (const part of inParts(keys, NAMES_PER_MGET)) pipeline.mget(...part);
   const [[seconds, micros], ...parts] = await awaitReply(

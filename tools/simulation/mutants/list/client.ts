@@ -127,12 +127,12 @@ export const CLIENT: Mistakes = {
     "new-attempt-for-each-request": {
       what: "Each request of a wait has a new attempt id.",
       find: "reply = await send(target, claim, this.terms,",
-      replace: "reply = await send(target, { ...claim, attempt: token(clock) }, this.terms,",
+      replace: "reply = await send(target, { ...claim, attempt: randomToken(clock) }, this.terms,",
     },
     "new-nonce-for-each-request": {
       what: "Each request of a wait has a new nonce, and so becomes another queue entry.",
       find: "reply = await send(target, claim, this.terms,",
-      replace: "reply = await send(target, claim, { ...this.terms, nonce: token(clock) },",
+      replace: "reply = await send(target, claim, { ...this.terms, nonce: randomToken(clock) },",
     },
     "unknown-not-taken-back": {
       what: "An unanswered acquire is not withdrawn.",
@@ -153,7 +153,7 @@ export const CLIENT: Mistakes = {
   "queue/grant.ts": {
     "late-reply-is-a-grant": {
       what: "An answer that arrives after the lease has expired counts as a grant.",
-      find: "if (remainingOf(clock, deadline) <= 0)",
+      find: "if (msUntil(clock, deadline) <= 0)",
       replace: "if (false)",
     },
   },

@@ -1,13 +1,13 @@
-import { chance, sleep, systemClock } from "../../clock.ts";
+import { randomFraction, sleep, systemClock } from "../../clock.ts";
 import { createLocksFor, type Locks } from "../../create-locks.ts";
 import { invalid } from "../../errors.ts";
 import { checkNames } from "../../kinds/acquire-all.ts";
 import { checkTtl } from "../../lease/options.ts";
-import { locksOf, tryThenWait } from "../shared.ts";
+import { resolveLocks, tryThenWait } from "../shared.ts";
 import { ErrorEmitter } from "./emitter.ts";
 import { type Attempts, ExecutionError, lostVoteError, ResourceLockedError } from "./errors.ts";
 import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./holding.ts";
-import { parseSettings, pauseOf, type Settings, waitOf } from "./settings.ts";
+import { parseSettings, retryPauseMs, type Settings, totalWaitMs } from "./settings.ts";
 import { collectVotes, countMajority, type Vote } from "./vote.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
@@ -49,7 +49,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     this.#quorum = countMajority(this.clients);
     if (this.clients.size === 0) throw invalid("Redlock needs at least one client.");
     for (const client of this.clients) {
-      const locks = locksOf("Redlock", client, createLocksFor);
+      const locks = resolveLocks("Redlock", client, createLocksFor);
       if (typeof locks.acquireAll !== "function") throw invalid("Redlock needs locks of createLocks.");
       this.#locks.set(client, locks);
     }
@@ -168,7 +168,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     const settings = parseSettings(given, this.settings);
     const { retryCount } = settings;
     const started = systemClock.now();
-    const leftMs = () => Math.max(waitOf(settings) - (systemClock.now() - started), 0);
+    const leftMs = () => Math.max(totalWaitMs(settings) - (systemClock.now() - started), 0);
     const attempts: Attempts = [];
     for (;;) {
       const { won, reasons, stats } = await tryOnce(leftMs());
@@ -179,7 +179,7 @@ export class Redlock extends ErrorEmitter<"error"> {
         ? retryCount === -1 || attempts.length <= retryCount
         : failed.code === "unavailable" && leftMs() > 0;
       if (!again) throw failed;
-      await sleep(systemClock, pauseOf(settings, chance(systemClock)));
+      await sleep(systemClock, retryPauseMs(settings, randomFraction(systemClock)));
     }
   }
 

@@ -44,11 +44,11 @@ export function parseSettings(given: Partial<Settings> = {}, otherwise: Settings
 }
 
 /** The duration of all retries, which is how long a waiter stays in the queue. */
-export function waitOf({ retryCount, retryDelay }: Settings): number {
+export function totalWaitMs({ retryCount, retryDelay }: Settings): number {
   return retryCount === -1 ? Number.POSITIVE_INFINITY : Math.min(retryCount * retryDelay, MAX_TIMER_MS);
 }
 
 /** The pause before the next try. Randomized, so that two clients that collided do not retry together. */
-export function pauseOf({ retryDelay, retryJitter }: Settings, chance: number): number {
+export function retryPauseMs({ retryDelay, retryJitter }: Settings, chance: number): number {
   return Math.max(0, retryDelay + (chance * 2 - 1) * retryJitter);
 }

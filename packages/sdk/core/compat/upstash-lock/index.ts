@@ -5,7 +5,7 @@ import { createMutexesFor, type Mutexes } from "../../kinds/mutexes.ts";
 import type { Lease } from "../../lease/lease.ts";
 import { DAY_MS, MIN_TTL_MS } from "../../limits.ts";
 import { checkName } from "../../names.ts";
-import { type LockSource, locksOf, tryThenWait } from "../shared.ts";
+import { type LockSource, resolveLocks, tryThenWait } from "../shared.ts";
 import { Callers } from "./callers.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
@@ -85,9 +85,9 @@ export class Lock {
   /** @throws HoldfastError `invalid-argument` for an id, client or number that cannot work. Does no I/O. */
   constructor({ id, redis, lease, retry }: LockCreateConfig) {
     checkName(id);
-    this.#locks = locksOf("Lock", redis, createMutexesFor);
+    this.#locks = resolveLocks("Lock", redis, createMutexesFor);
     this.id = id;
-    this.#terms = termsOf({ lease, retry }, DEFAULTS);
+    this.#terms = parseTerms({ lease, retry }, DEFAULTS);
   }
 
   /**
@@ -98,7 +98,7 @@ export class Lock {
    */
   async acquire(config: LockAcquireConfig = {}): Promise<boolean> {
     checkKnown(config, ["lease", "retry", "uuid"], "acquire option");
-    const { lease: ttlMs, attempts, delay } = termsOf(config, this.#terms);
+    const { lease: ttlMs, attempts, delay } = parseTerms(config, this.#terms);
     const waitMs = Math.min((attempts - 1) * delay, MAX_TIMER_MS);
     const acquire = (waitMs: number) => this.#locks.acquire(this.id, { ttlMs, waitMs });
     const requestedAt = systemClock.now();
@@ -179,7 +179,7 @@ interface Terms {
 
 const DEFAULTS: Terms = { lease: 10_000, attempts: 3, delay: 100 };
 
-function termsOf(
+function parseTerms(
   { lease, retry = {} }: { lease?: number | undefined; retry?: RetryConfig | undefined },
   otherwise: Terms,
 ): Terms {

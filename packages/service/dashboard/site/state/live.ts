@@ -12,7 +12,7 @@ const SILENCE_MS = 45_000;
 /** The stream stays open if the tab is hidden for less than this. */
 const HIDDEN_MS = 20_000;
 /** Edge platforms end long streams. A shorter one has failed. */
-const SHORTEST_MS = 5000;
+const STEADY_MS = 5000;
 
 export type LiveState = "connecting" | "live" | "reconnecting" | "offline" | "paused" | "off";
 
@@ -55,7 +55,7 @@ async function run(watching: Watching, ended: AbortSignal): Promise<void> {
         lastEventId = id;
         failures = 0;
       });
-      if (Date.now() - openedAt > SHORTEST_MS) {
+      if (Date.now() - openedAt > STEADY_MS) {
         failures = 0;
         continue; // The next stream continues after the last event.
       }
