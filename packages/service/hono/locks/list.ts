@@ -1,8 +1,8 @@
 import { listNames } from "../../../sdk/core/commands/list-keys.ts";
 import { listNamedLocks } from "../../../sdk/core/commands/list-locks.ts";
+import { noLock } from "../../../sdk/core/commands/lock-scripts.ts";
 import type { ListedLock } from "../../../sdk/core/commands/records.ts";
 import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
-import { hasCode } from "../../../sdk/core/errors.ts";
 import type { Inspection } from "../../../sdk/core/index.ts";
 import { inspection, SHOWN } from "../../../sdk/core/kinds/inspection.ts";
 import type { LockPageBody, LockRow } from "../../protocol/index.ts";
@@ -81,7 +81,9 @@ async function readRows(context: TenantContext, names: readonly string[]): Promi
 }
 
 function toRow({ serverNow, holder, ...lock }: ListedLock): LockRow {
-  const local = (moment: number) => Math.max(0, Math.floor(Date.now() + moment - serverNow));
+  // Read once, so that a lease that was never renewed has the same `renewedAt` as `since`.
+  const aheadMs = Date.now() - serverNow;
+  const local = (moment: number) => Math.max(0, Math.floor(moment + aheadMs));
   if (!holder) return lock;
   const { since, renewedAt = since, expiresAt } = holder;
   return {
@@ -95,19 +97,11 @@ async function readInspections(context: TenantContext, names: readonly string[])
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
   // A script for each name has the time to find all waiters that are gone. They share one request.
   const reading = names.map(async (name) => {
-    const reply = await commands.inspect(name, SHOWN, timeLimits()).catch(skipUnreadable);
+    const reply = await commands.inspect(name, SHOWN, timeLimits()).catch(noLock);
     return reply && reply.kind !== "unused" ? [inspection(name, reply, Date.now())] : [];
   });
   const found = (await Promise.all(reading)).flat();
   return { locks: found.map(summarize), inspections: await toInspectionBodies(context, found) };
-}
-
-const NEWER = /newer version/i;
-
-/** Other data under a name, or a record of a newer version, must not hide the other locks. */
-function skipUnreadable(error: unknown): undefined {
-  if (!hasCode(error, "kind-mismatch") && !(hasCode(error, "refused") && NEWER.test(String(error))))
-    throw error;
 }
 
 function summarize({

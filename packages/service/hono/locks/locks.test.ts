@@ -18,6 +18,22 @@ test.each([
   }
 });
 
+test("minFence raises the token of a lease and of the next one, but never lowers it", async () => {
+  const { name, path } = newLock();
+  const { owner, attemptId, fence } = (await post(`${path}/acquire`, { waitMs: 0 })).json.lease;
+  const extend = (minFence: number, more = {}) =>
+    post("/v1/leases/extend", { leases: [{ name, owner, attemptId, ttlMs: 60_000, minFence, ...more }] });
+  const raised = fence + 600_000_000;
+  expect((await extend(raised)).json.remainingMs[0]).toBeGreaterThan(0);
+  expect((await extend(fence)).json.remainingMs[0]).toBeGreaterThan(0);
+  expect((await extend(raised + 1, { owner: newToken() })).json.remainingMs).toEqual([0]);
+  expect((await extend(Number.MAX_SAFE_INTEGER)).json.remainingMs).toEqual([0]);
+  expectProblem(await extend(0.5), 422, "invalid-argument");
+  expect((await look(path)).json.holders).toMatchObject([{ fence: raised }]);
+  await post(`${path}/release`, { owner, fence: raised });
+  expect((await post(`${path}/acquire`, { waitMs: 0 })).json.lease.fence).toBeGreaterThan(raised);
+});
+
 test("a lease can be extended and released by its owner token, and each outcome is told", async () => {
   const { path } = newLock();
   const acquired = async (body: object = {}) =>
