@@ -3,12 +3,14 @@ import { onTestFinished } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import type { Alert } from "../../packages/service/hono/alerts/changes.ts";
+import { checkAll } from "../../packages/service/hono/alerts/check.ts";
 import {
   type LockServiceOptions,
   lockService,
   type ServiceEvent,
 } from "../../packages/service/hono/index.ts";
-import { type Ask, complete, OPERATOR } from "../../packages/service/hono/test-service.ts";
+import type { AlertsOptions } from "../../packages/service/hono/options/alerts.ts";
+import { type Ask, complete, lockApp, OPERATOR } from "../../packages/service/hono/test-service.ts";
 import { type Fixture, TOKEN } from "../support/fixture.ts";
 
 export const MINUTE_MS = 60_000;
@@ -18,7 +20,11 @@ const SECRET = "whsec_aG9sZGZhc3QtdGVzdHMtaG9sZGZhc3QtdGVzdHM=";
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** A service with alerts on an empty database, with what it sends to the database and to its webhook. */
-export async function startScene(fixture: Fixture, more: Partial<LockServiceOptions> = {}) {
+export async function startScene(
+  fixture: Fixture,
+  more: Partial<LockServiceOptions> = {},
+  rules: Partial<AlertsOptions> = {},
+) {
   const { gateway } = fixture;
   await gateway.command("FLUSHALL");
   const redis = { url: gateway.url, token: TOKEN };
@@ -42,18 +48,24 @@ export async function startScene(fixture: Fixture, more: Partial<LockServiceOpti
     globalThis.fetch = platform;
   });
 
+  const settings = {
+    webhooks: [{ url: WEBHOOK, secret: SECRET }],
+    dashboardUrl: "https://locks.example.com",
+    ...rules,
+  };
   let instances = 0;
+  const createOptions = (): LockServiceOptions => ({
+    redis,
+    namespace,
+    operatorKey: OPERATOR,
+    // Equal options would share their memory.
+    keyCacheMs: ++instances,
+    alerts: settings,
+    onEvent: (event) => event.type === "trouble" && troubles.push(event),
+    ...more,
+  });
   function startInstance() {
-    const app: Hono = lockService({
-      redis,
-      namespace,
-      operatorKey: OPERATOR,
-      // Equal options would share their memory.
-      keyCacheMs: ++instances,
-      alerts: { webhooks: [{ url: WEBHOOK, secret: SECRET }], dashboardUrl: "https://locks.example.com" },
-      onEvent: (event) => event.type === "trouble" && troubles.push(event),
-      ...more,
-    });
+    const app: Hono = lockService(createOptions());
     /** Returns the answer after all background work, with the number of requests that the service has sent. */
     return async (method: string, path: string, ask?: Ask) => {
       const before = requests.length;
@@ -71,6 +83,8 @@ export async function startScene(fixture: Fixture, more: Partial<LockServiceOpti
     troubles,
     call,
     startInstance,
+    /** Unlike a process, an isolate of a Worker does not begin by reading everything. */
+    checkInNewIsolate: () => checkAll(lockApp(createOptions()).context, settings, false),
     cron,
     /** Takes locks directly from the database. */
     locks: (tenant?: string) => createLocks({ store, namespace: namespaceOf(tenant) }),

@@ -194,6 +194,13 @@ test("Slack gets at most 50 blocks, which is its limit, and every text", async (
   for (const { text } of alerts) expect(shown).toContain(text);
 });
 
+test("no name makes a text longer than Slack accepts, which would refuse the whole message", async () => {
+  const { alerts } = findChanges(NOTHING, seen({ locks: [lockHeld("請".repeat(512), 3_600_000)] }), options);
+  const { body } = await messageFor({ url: "", kind: "slack" }, { alerts, resolved: [] }, "id", now);
+  const [section, context] = JSON.parse(body).blocks;
+  for (const { text } of [section.text, ...context.elements]) expect(text.length).toBeLessThanOrEqual(3000);
+});
+
 test("if the check of one tenant fails, the others still get their alerts", async () => {
   const options = service.options();
   const reported: unknown[] = [];

@@ -34,6 +34,8 @@ export const NOTHING: Reported = { open: [], quiet: {}, loss: "0-0" };
 export interface Changes {
   readonly alerts: readonly Alert[];
   readonly resolved: readonly Alert[];
+  /** How many reported problems are over. An alert about several is resolved with the last of them. */
+  readonly endedCount: number;
   /** To store once the webhook has them. */
   readonly reported: Reported;
 }
@@ -72,19 +74,20 @@ export function findChanges(reported: Reported, seen: Check, options: AlertsOpti
   }
 
   const isRead = (rule: Rule) => seen.complete[rule === "held" || rule === "waited" ? "locks" : "jobs"];
-  const isOver = ({ alert, keys: own }: (typeof open)[number]) =>
-    isRead(alert.rule) && own.every((key) => !keys.has(key));
+  // A problem that is over leaves its alert, so that it is reported if it comes again.
+  const earlier = reported.open.map((one) =>
+    isRead(one.alert.rule) ? { ...one, keys: one.keys.filter((key) => keys.has(key)) } : one,
+  );
+  const lasting = earlier.filter((one) => one.keys.length > 0);
   return {
     alerts: open.map(({ alert }) => alert),
-    resolved: reported.open
-      .filter(isOver)
+    resolved: earlier
+      .filter((one) => one.keys.length === 0)
       .map(({ alert }) => ({ ...alert, text: `Resolved: ${alert.text}` })),
+    endedCount: known.size - new Set(lasting.flatMap((one) => one.keys)).size,
     reported: {
       // A loss is over when it is reported.
-      open: [
-        ...reported.open.filter((one) => !isOver(one)),
-        ...open.filter(({ alert }) => alert.rule !== "loss"),
-      ],
+      open: [...lasting, ...open.filter(({ alert }) => alert.rule !== "loss")],
       quiet,
       loss,
     },
@@ -117,9 +120,7 @@ function alertFor(
     name,
     since,
   };
-  // A URL cannot contain half of a character, so the link of such a name leads to the list.
-  const path = group.length === 1 && name.isWellFormed() ? `/${encodeURIComponent(name)}` : "";
-  const url = `${page}${path}${query}`;
+  const url = `${page}${group.length === 1 ? toPath(name) : ""}${query}`;
   const toLine = (text: string) => toOneLine(tenant === undefined ? text : `[${tenant}] ${text}`);
   if (group.length === 1) return { ...about, text: toLine(first.text), url };
   const names = [...new Set(group.map((problem) => problem.name))].slice(0, MAX_NAMES);
@@ -127,6 +128,15 @@ function alertFor(
   const isAll = rule !== "loss" || group.length < MAX_LOSSES;
   const text = `${group.length}${isAll ? "" : " or more"} ${MANY[rule]}: ${shown}${names.length > 3 ? " and others" : ""}.`;
   return { ...about, names, text: toLine(text), url };
+}
+
+/** Slack refuses a whole message if one of its links has 3,000 characters. */
+const MAX_PATH_LENGTH = 2000;
+
+/** The link of a name that is too long for that, or has half of a character, leads to the list. */
+function toPath(name: string): string {
+  const path = name.isWellFormed() ? `/${encodeURIComponent(name)}` : "";
+  return path.length > MAX_PATH_LENGTH ? "" : path;
 }
 
 /** Line breaks, other control characters, changes of direction and halves of characters. */

@@ -40,7 +40,7 @@ export async function checkTenant(
   if (locks?.allRead === false || jobs?.complete === false)
     reportTrouble(context, "There are too many locks or jobs to check them all.");
 
-  const complete = { locks: locks?.allRead ?? false, jobs: jobs?.complete ?? false };
+  const complete = { locks: locks?.complete ?? false, jobs: jobs?.complete ?? false };
   const losses = history?.losses ?? [];
   const check = {
     now: Date.now(),
@@ -67,7 +67,11 @@ async function readLosses(
   context: TenantContext,
 ): Promise<{ losses: LockEventBody[]; nextAt: number | undefined }> {
   if (!context.service.options.hasHistory) return { losses: [], nextAt: undefined };
-  const isBehind = await processHistory(context);
+  // Losses that are already recorded still count if this fails, and the next check tries again.
+  const isBehind = await processHistory(context).catch((error) => {
+    reportTrouble(context, databaseProblem(error).message);
+    return true;
+  });
   const [losses, expiresAt] = await Promise.all([
     latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES),
     readNextExpiry(context),

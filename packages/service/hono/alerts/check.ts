@@ -53,8 +53,13 @@ async function checkDueTenants(
   own.db.reserve(SEND_REQUESTS + alerts.webhooks.length);
   const scan = await advanceScan(own, SCAN_PACE.monitor, READ_REQUESTS);
   const tenants = await readTenants(own, scan);
-  const all = [[undefined, signals.activeAt] as const, ...tenants.activeAt];
-  const due = all.filter(([tenant, activeAt]) => everything || isDue(known.get(tenant), activeAt, signals));
+  const all = new Map([[undefined, signals.activeAt], ...tenants.activeAt]);
+  // A tenant of which nothing is left gets a last check, which resolves its alerts.
+  const gone = [...known.keys()].filter((tenant) => !all.has(tenant));
+  const due = [
+    ...[...all].filter(([tenant, activeAt]) => everything || isDue(known.get(tenant), activeAt, signals)),
+    ...gone.map((tenant) => [tenant, 0] as const),
+  ];
   const results = await Promise.all(
     due.map(([tenant, activeAt]) => {
       const before = known.get(tenant);
@@ -79,7 +84,7 @@ async function checkDueTenants(
   await storePlans(
     own,
     signals,
-    all.flatMap(([tenant]) => known.get(tenant) ?? []),
+    [...known.values()].filter(({ tenant }) => all.has(tenant) || unsent.has(tenant)),
   );
   if (!scan.complete)
     reportTrouble(

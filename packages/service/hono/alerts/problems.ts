@@ -42,8 +42,9 @@ export function findProblems(
   const mine = locks.filter((lock) => !isLeadership(lock));
   return [
     ...jobs.flatMap((job) => {
-      // A problem lasts until the job succeeds, not until its next attempt begins.
-      if (job.state === "running" && isReported(`job ${job.job}`)) return [jobProblem("failed", job, now)];
+      // A problem lasts until the job succeeds, not until its next attempt begins or is missed.
+      const isUndecided = job.state === "running" || job.state === "missed";
+      if (isUndecided && isReported(`job ${job.job}`)) return [jobProblem("failed", job, now)];
       const rule = overdue && job.overdue ? "overdue" : failed && hasFailed(job) ? "failed" : undefined;
       return rule ? [jobProblem(rule, job, now)] : [];
     }),

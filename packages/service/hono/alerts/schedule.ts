@@ -38,11 +38,23 @@ const ACTIVE_MS = NOTE_EVERY_MS + 10_000;
 const latest = /* @__PURE__ */ perService((): { signals?: Signals } => ({}));
 
 /** `/healthz` calls this as its probe, so the check that follows it needs no command of its own. */
-export async function readSignals({ service, db }: TenantContext): Promise<Signals> {
-  const known = latest(service);
+export async function readSignals(context: TenantContext): Promise<Signals> {
+  const known = latest(context.service);
   if (known.signals && Math.abs(Date.now() - known.signals.readAt) < REUSED_MS) return known.signals;
-  // An instance that does not know a tenant yet sees its failures from the next minute on.
-  const tenants = known.signals?.plans.map(({ tenant }) => tenant) ?? [undefined];
+  const expected = new Set([undefined, ...(known.signals?.plans ?? []).map(({ tenant }) => tenant)]);
+  const signals = await readForTenants(context, [...expected]);
+  // An instance that did not know a tenant has not read its failures, and an isolate may not live to see the next minute.
+  const tenants = signals.plans.map(({ tenant }) => tenant);
+  known.signals = tenants.every((tenant) => expected.has(tenant))
+    ? signals
+    : await readForTenants(context, tenants);
+  return known.signals;
+}
+
+async function readForTenants(
+  { service, db }: TenantContext,
+  tenants: readonly (string | undefined)[],
+): Promise<Signals> {
   const { checks, activity } = sharedKeys(service);
   const keys = tenants.map((tenant) => failuresKey(service.namespaceOf({ tenant })));
   const [text, activeAt, ...failures] = await awaitReply(
@@ -51,13 +63,12 @@ export async function readSignals({ service, db }: TenantContext): Promise<Signa
   const plans = readStored<{ plans: Plan[] }>(text)?.plans ?? [];
   const noted = new Map(tenants.map((tenant, i) => [tenant, latestFailure(failures[i] ?? "")]));
   const failed = plans.filter(({ tenant, failure }) => (noted.get(tenant) ?? failure) !== failure);
-  known.signals = {
+  return {
     readAt: Date.now(),
     plans,
     activeAt: Number(activeAt ?? 0),
     failed: new Set(failed.map(({ tenant }) => tenant)),
   };
-  return known.signals;
 }
 
 export function latestFailure(failures: string): string {

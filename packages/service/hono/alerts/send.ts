@@ -64,8 +64,9 @@ async function sendTo(
   const chosen: Subject[] = [];
   let count = 0;
   for (const [i, subject] of subjects.entries()) {
-    const added = countChanges(compare(subject, stored[i]));
-    if (added === 0) continue;
+    const changes = compare(subject, stored[i]);
+    const added = countChanges(changes);
+    if (added === 0 && changes.endedCount === 0) continue;
     changed.push(subject);
     if (count < FULL_MESSAGE) chosen.push(subject);
     count += added;

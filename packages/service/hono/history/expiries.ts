@@ -1,3 +1,4 @@
+import { noLock } from "../../../sdk/core/commands/lock-scripts.ts";
 import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
 import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
@@ -20,7 +21,9 @@ export async function findExpired(
   const expired: NewEvent[] = [];
   await Promise.all(
     overdue.slice(0, MAX_DUE).map(async ([name, before]) => {
-      const ends = await currentEnds(context, name);
+      const ends = await currentEnds(context, name).catch(noLock);
+      // Nothing is known about the leases of a name that cannot be read, and it must not stop the others.
+      if (ends === undefined) return void holds.set(name, new Map());
       const after = new Map<string, Hold>();
       for (const [hash, hold] of before) {
         const expiresAt = ends.get(hash);

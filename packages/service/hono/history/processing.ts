@@ -24,7 +24,7 @@ const EVERY_MS = 15_000;
 /** A release just before the expiry is recorded after its response, and later if the database is slow. */
 const GRACE_MS = 3000;
 
-/** Never throws; the next call continues. Returns whether there is more to process. */
+/** Returns whether there is more to process. After a failure, the next call continues. */
 async function processSteps(context: TenantContext, steps: number): Promise<boolean> {
   if (!context.service.options.hasHistory) return false;
   const until = Date.now() + MAX_MS;
@@ -37,10 +37,9 @@ async function processSteps(context: TenantContext, steps: number): Promise<bool
       events.push(...found.events);
       more = found.more;
     }
-  } catch {
-    more = false; // The next request will report the failure.
+  } finally {
+    await keepLatest(context, events).catch(() => {});
   }
-  await keepLatest(context, events).catch(() => {});
   return more;
 }
 
@@ -52,9 +51,10 @@ export async function processHistory(context: TenantContext): Promise<boolean> {
   return more;
 }
 
-/** Processes new events before the history is shown, without a long delay. */
+/** Processes new events before the history is shown, without a long delay. It can be shown without them. */
 export async function catchUp(context: TenantContext): Promise<void> {
-  if (await processSteps(context, STEPS_WAITED_FOR)) context.waitUntil(processHistory(context));
+  const more = await processSteps(context, STEPS_WAITED_FOR).catch(() => false);
+  if (more) context.waitUntil(processHistory(context));
 }
 
 const lastChecks = /* @__PURE__ */ mapPerService<number>(1000);

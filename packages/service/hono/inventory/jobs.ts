@@ -124,7 +124,7 @@ function summarize(found: FoundJob): SeenJob {
   };
 }
 
-/** A job has failed until it succeeds, also while its next attempt runs. */
+/** A job has failed until it succeeds, also while its next attempt runs or is missed. */
 export function hasFailed({ state, error }: SeenJob): boolean {
-  return state === "failed" || state === "abandoned" || (state === "running" && error !== null);
+  return state === "failed" || state === "abandoned" || (state !== "succeeded" && error !== null);
 }

@@ -1,0 +1,108 @@
+import { describe, expect, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+
+onEveryEngine("alerts have no blind spots", (fixture) => {
+  describe("a problem is over", () => {
+    it("for one job of many that were reported together, so that its next failure is reported", async () => {
+      const scene = await startScene(fixture);
+      for (let i = 0; i < 21; i++) await scene.fail(`job-${i}`);
+      await scene.minutes(1);
+      expect(scene.alerts).toMatchObject([{ text: expect.stringMatching(/^21 jobs have failed/) }]);
+      await scene.cron().run({ job: "job-7", occurrence: "first" }, () => {});
+      await scene.minutes(17);
+      const second = { job: "job-7", occurrence: "second", throwOnFailure: false };
+      await scene.cron().run(second, () => Promise.reject(new Error("again")));
+      await scene.minutes(1);
+      expect(scene.alerts.slice(1)).toMatchObject([{ rule: "failed", name: "job-7" }]);
+      expect(scene.resolved).toEqual([]);
+    });
+
+    it("when the only lease of a tenant expires, although nothing of the tenant is left", async () => {
+      const scene = await startScene(fixture);
+      await scene.locks("acme").acquire("report", { ttlMs: 62 * MINUTE_MS, renew: false });
+      await sleep(60 * MINUTE_MS);
+      await scene.minutes(1);
+      expect(scene.alerts).toMatchObject([{ rule: "held", tenant: "acme" }]);
+      await scene.minutes(11);
+      expect(scene.resolved).toMatchObject([{ rule: "held", tenant: "acme" }]);
+    });
+  });
+
+  describe("a problem is not over", () => {
+    it("when a failed job misses its next time", async () => {
+      const scene = await startScene(fixture, {}, { overdue: false });
+      const job = { job: "backup", occurrence: "first", schedule: "*/10 * * * *", throwOnFailure: false };
+      await scene.cron().run(job, () => Promise.reject(new Error("no space left")));
+      await scene.minutes(35);
+      expect(scene.alerts).toMatchObject([{ rule: "failed", name: "backup" }]);
+      expect(scene.resolved).toEqual([]);
+      expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant=""} 1');
+    });
+
+    it("while the scan has not found its lock again", async () => {
+      const scene = await startScene(fixture);
+      await scene.locks().acquire("report", FOR_A_DAY);
+      await sleep(60 * MINUTE_MS);
+      await scene.minutes(1);
+      expect(scene.alerts).toMatchObject([{ rule: "held" }]);
+      // The database has grown, and a pass has begun that has not come to the lock yet.
+      const current = { startedAt: Date.now(), steps: 110, node: 0, cursor: "0", silent: 0 };
+      await fixture.gateway.command("SET", `${scene.namespace}:svc:scan`, JSON.stringify({ current }));
+      await scene.minutes(25);
+      expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
+    });
+  });
+
+  describe("a name that cannot be read", () => {
+    it.each([
+      ["other text", ["SET", "not a record"]],
+      ["a list", ["RPUSH", "x"]],
+    ] as const)(
+      "with %s in place of its record stops no other loss, and no list",
+      async (_, [command, value]) => {
+        const scene = await startScene(fixture);
+        for (const name of ["odd", "import"])
+          await scene.call("POST", `/v1/locks/${name}/acquire`, { body: { ttlMs: 10_000 } });
+        await fixture.gateway.command("DEL", `${scene.namespace}:{odd}`);
+        await fixture.gateway.command(command, `${scene.namespace}:{odd}`, value);
+        for (const query of ["", "sort=name", "details=true"])
+          expect((await scene.call("GET", `/v1/locks?${query}`)).json.locks, query).toMatchObject([
+            { name: "import" },
+          ]);
+        await scene.minutes(3);
+        expect(scene.alerts).toContainEqual(expect.objectContaining({ rule: "loss", name: "import" }));
+      },
+    );
+
+    it("stops no other job", async () => {
+      const scene = await startScene(fixture);
+      await scene.fail("backup");
+      await fixture.gateway.command("RPUSH", `${scene.namespace}:{cron:odd}:job`, "x");
+      await scene.minutes(2);
+      expect(scene.troubles).toEqual([]);
+      expect(scene.alerts).toMatchObject([{ rule: "failed", name: "backup" }]);
+    });
+  });
+
+  it("the log says so if the history cannot be processed", async () => {
+    const scene = await startScene(fixture);
+    await fixture.gateway.command("SET", `${scene.namespace}:svc:holds`, "not a hash");
+    await scene.call("POST", "/v1/locks/import/acquire", { body: { ttlMs: 10_000 } });
+    await scene.minutes(20);
+    expect(scene.troubles.at(-1)).toMatchObject({ during: "alerting" });
+    await fixture.gateway.command("DEL", `${scene.namespace}:svc:holds`);
+    await scene.minutes(1);
+    expect(scene.alerts).toMatchObject([{ rule: "loss", name: "import" }]);
+  });
+
+  it("a new isolate reports the failure of a tenant's job at its first check", async () => {
+    const scene = await startScene(fixture);
+    await scene.cron("acme").run({ job: "other", occurrence: "first" }, () => {});
+    await scene.minutes(2);
+    await scene.fail("backup", "acme");
+    await sleep(MINUTE_MS);
+    await scene.checkInNewIsolate();
+    expect(scene.alerts).toMatchObject([{ rule: "failed", tenant: "acme" }]);
+  });
+});
