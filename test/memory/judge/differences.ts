@@ -1,6 +1,7 @@
 import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
 import type { ListedLock } from "../../../packages/sdk/core/commands/records.ts";
 import type { InspectReply } from "../../../packages/sdk/core/commands/replies.ts";
+import type { JobHistory, JobPage } from "../../../packages/sdk/cron/commands.ts";
 import { hasSubscriber } from "../../../packages/sdk/memory/database.ts";
 import type { Lock, Waiter } from "../../../packages/sdk/memory/lock/lock.ts";
 import { findWaiter, hasTimedOut, isAbsent, queueOf } from "../../../packages/sdk/memory/lock/queue.ts";
@@ -134,4 +135,13 @@ function comparableHolder<Holder extends { renewedAt?: number | undefined }>(
   holder: Holder,
 ): Holder {
   return kind === "mutex" ? holder : { ...holder, renewedAt: undefined };
+}
+
+/** Skipped deliveries can keep a history longer than its job. The server may then take the last success from the runs. */
+export function comparableJobReply(reply: unknown): unknown {
+  const { jobs, runs, lastSucceededAt } = Object(reply) as Partial<JobPage & JobHistory>;
+  if (jobs) return { ...Object(reply), jobs: jobs.map(comparableJobReply) };
+  if (!runs) return reply;
+  const successes = runs.map(({ state, endedAt }) => (state === "succeeded" ? (endedAt ?? 0) : 0));
+  return { ...Object(reply), lastSucceededAt: lastSucceededAt ?? (Math.max(0, ...successes) || null) };
 }

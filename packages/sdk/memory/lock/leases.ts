@@ -46,10 +46,10 @@ export function release(step: Step, name: string, claim: Claim): boolean {
 
 /** Undoes an attempt that gave up: releases its lease, leaves the queue, and refuses its requests that arrive late. */
 export function cancel(step: Step, target: Target, claim: Claim): void {
-  const kind = names(step).get(target.name)?.kind ?? "unused";
-  // The attempt was refused, and has nothing here.
-  if (kind !== "unused" && kind !== target.kind) return;
-  const lock = openLock(step, target);
+  if (names(step).get(target.name)?.kind === "latch") return;
+  // An unknown name gets a lock, to remember the cancellation.
+  const known = findLock(step, target.name);
+  const lock = known && known.kind !== "unused" ? known : openLock(step, target);
   const holder = findOwnLease(lock, claim);
   if (holder) endLease(lock, holder, "released", step.now);
   leaveQueue(lock, claim.attempt);

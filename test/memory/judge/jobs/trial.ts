@@ -17,7 +17,7 @@ import { findTask } from "../../../../packages/sdk/memory/jobs/task.ts";
 import { findHolder } from "../../../../packages/sdk/memory/lock/holders.ts";
 import { findLock } from "../../../../packages/sdk/memory/lock/lock.ts";
 import { names } from "../../../../packages/sdk/memory/names.ts";
-import { forgetOnServer, JOB_PAUSE_MS, SCHEDULE_SPARE_MS } from "../differences.ts";
+import { comparableJobReply, forgetOnServer, JOB_PAUSE_MS, SCHEDULE_SPARE_MS } from "../differences.ts";
 import { agree, askBoth } from "../judge.ts";
 import { NAMESPACE, type Sides } from "../sides.ts";
 
@@ -58,7 +58,7 @@ export class JobTrial {
         locks: lockCommands(store, NAMESPACE, undefined),
       }),
     );
-    agree("the replies", memory, server);
+    agree("the replies", comparableJobReply(memory), comparableJobReply(server));
     agree("the notifications", await sides.memory.received(), await sides.server.received());
     await this.passTime(JOB_PAUSE_MS);
     return memory;
@@ -79,7 +79,7 @@ export class JobTrial {
     const history = await askBoth(sides, ({ store }) =>
       storeCommands(store, NAMESPACE).history({ job: JOB, limit: 3 }, {}),
     );
-    agree("the history", ...history);
+    agree("the history", comparableJobReply(history[0]), comparableJobReply(history[1]));
   }
 
   /** Whether a lease is over, and its lock no longer remembers it although it is in use. See `differences.ts`. */
