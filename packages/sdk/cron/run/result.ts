@@ -66,15 +66,15 @@ function nodeBuffer(): { isBuffer(value: unknown): boolean; from(bytes: number[]
 /** Never throws: the work is done, whatever it has returned. */
 export function encodeResult(result: unknown, maxLength: number): StoredResult {
   if (result === undefined) return { json: null };
-  const typed: [Path, string][] = [];
+  const walk: Walk = { typed: [], parents: new Set(), values: 0, maxLength };
   let json: string | undefined;
   try {
-    json = JSON.stringify(toJsonValue(result, [], typed, new Set()));
+    json = JSON.stringify(toJsonValue(result, [], walk));
   } catch (error) {
     return { json: null, refusal: error instanceof Error ? error.message : "it cannot be read" };
   }
   if (json === undefined) return { json: null, refusal: "it is not data" };
-  const types = typed.length > 0 ? JSON.stringify(typed) : undefined;
+  const types = walk.typed.length > 0 ? JSON.stringify(walk.typed) : undefined;
   if (json.length > maxLength)
     return { json: null, refusal: `it has ${json.length} characters of JSON, of at most ${maxLength}` };
   if (types !== undefined && types.length > MAX_TYPES_LENGTH)
@@ -84,12 +84,28 @@ export function encodeResult(result: unknown, maxLength: number): StoredResult {
 
 const MAX_TYPES_LENGTH = 1_000_000;
 
-/** Adds to `typed` from the inside out, which is the order in which the values can be restored. */
-function toJsonValue(value: unknown, path: Path, typed: [Path, string][], parents: Set<unknown>): unknown {
+/** The state of one pass through a result. */
+interface Walk {
+  /** From the inside out, which is the order in which the values can be restored. */
+  readonly typed: [Path, string][];
+  readonly parents: Set<unknown>;
+  readonly maxLength: number;
+  /** The values without parts so far. Each takes at least one character. */
+  values: number;
+}
+
+function toJsonValue(value: unknown, path: Path, walk: Walk): unknown {
+  // Reading a large result to its end would block the thread, and with it the renewal of the lease.
+  if (isPlainValue(value)) {
+    if (++walk.values > walk.maxLength)
+      throw new Error(`it has more than ${walk.maxLength} characters of JSON`);
+    return value;
+  }
+  const { typed, parents } = walk;
   if (parents.has(value)) throw new Error("it contains itself");
   const inner = (part: unknown, partPath: Path) => {
     parents.add(value);
-    const encoded = toJsonValue(part, partPath, typed, parents);
+    const encoded = toJsonValue(part, partPath, walk);
     parents.delete(value);
     return encoded;
   };
@@ -106,6 +122,10 @@ function toJsonValue(value: unknown, path: Path, typed: [Path, string][], parent
   if (data !== value) return inner(data, path);
   if (hidesItsContent(value)) throw new Error(`it contains a ${className(value)}`);
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, inner(part, [...path, key])]));
+}
+
+function isPlainValue(value: unknown): boolean {
+  return value === null || typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
 }
 
 /** Whether an object has content that is not in its fields, as a Response or an Error does. */
