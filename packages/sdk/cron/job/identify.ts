@@ -42,12 +42,12 @@ export function identify(options: CronRunOptions, wallMs: number): Delivery {
   const schedule = fired ?? declared;
   if (!schedule) throw invalid("cron.run needs an occurrence, or a schedule to derive it from.");
   const time = deriveTime(schedule, wallMs, skewMs);
+  // A forced start is made by hand, and is not expected to fit.
+  if (options.force) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
   // A scheduler that is known to be this late has not fired in another zone.
   const inOtherZone = lateMs > missedAfterMs ? occurrenceInOtherZone(schedule, wallMs, time) : undefined;
-  // A forced start is made by hand, and is not expected to fit.
-  const fitsNone =
-    !options.force && (inOtherZone !== undefined || lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs));
+  const fitsNone = inOtherZone !== undefined || lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
   return { occurrence: inOtherZone ?? occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
 }
 

@@ -80,12 +80,21 @@ const MIN_DEFAULT_SKEW_MS = 5000;
 export function deriveTime(schedule: Schedule, nowMs: number, skewMs?: number): number {
   const latest = schedule.atOrBefore(nowMs);
   const next = schedule.after(nowMs);
-  const intervalMs = latest === undefined || next === undefined ? Number.POSITIVE_INFINITY : next - latest;
-  const defaultSkewMs = Math.min(Math.max(intervalMs / 60, MIN_DEFAULT_SKEW_MS), MAX_DEFAULT_SKEW_MS);
-  if (next !== undefined && next - nowMs <= Math.min(skewMs ?? defaultSkewMs, intervalMs / 4)) return next;
+  if (next !== undefined) {
+    const intervalMs = next - (latest ?? Number.NEGATIVE_INFINITY);
+    if (next - nowMs <= Math.min(skewMs ?? defaultSkewMs(schedule, next, intervalMs), intervalMs / 4))
+      return next;
+  }
   if (latest === undefined)
     throw invalid("schedule has no time in the past: check its year, and this machine's clock.");
   return latest;
+}
+
+/** The interval after the time counts too: the first time of `* 9 * * *` must not take the firing of a minute before. */
+function defaultSkewMs(schedule: Schedule, time: number, intervalBeforeMs: number): number {
+  const intervalAfterMs = (schedule.after(time) ?? Number.POSITIVE_INFINITY) - time;
+  const skewMs = Math.min(intervalBeforeMs, intervalAfterMs) / 60;
+  return Math.min(Math.max(skewMs, MIN_DEFAULT_SKEW_MS), MAX_DEFAULT_SKEW_MS);
 }
 
 /** Time zones differ by multiples of this. */
@@ -106,7 +115,7 @@ export function occurrenceInOtherZone(
   latest: number,
 ): Occurrence | undefined {
   const minute = Math.floor((nowMs + MIN_DEFAULT_SKEW_MS) / MINUTE_MS) * MINUTE_MS;
-  if (minute - latest < ZONE_STEP_MS) return undefined;
+  if (minute <= latest) return undefined;
   const nearby = timesBetween(schedule, minute - DAY_MS, minute + DAY_MS, MAX_NEARBY_TIMES);
   const wouldBeLost = nearby.some((time, i) => {
     const previous = nearby[i - 1];

@@ -1,0 +1,42 @@
+import { expect, it } from "vitest";
+import { systemClock } from "../../../packages/sdk/core/index.ts";
+import { MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import { type CronRunOptions, createCron } from "../../../packages/sdk/cron/index.ts";
+import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+
+const NINE = Date.UTC(2026, 10, 24, 9);
+
+/** Returns a function that starts one job at any time of its machine's clock. */
+function createStarter(schedule: string) {
+  const store = memoryStore();
+  return (wallMs: number, options: Partial<CronRunOptions> = {}) => {
+    const cron = createCron({ store, clock: { ...systemClock, wall: () => wallMs } });
+    return cron.run({ job: "sync", schedule, ...options }, () => {});
+  };
+}
+
+it.each([
+  [5, 30],
+  [10, 30],
+  [5, -30],
+  [1, 30],
+  [1, -30],
+])(
+  "a crontab that fires every %i minutes of one hour, %i minutes late, runs each firing once",
+  async (step, lateMinutes) => {
+    const startAt = createStarter(`*/${step} 9 * * *`);
+    const wrong: string[] = [];
+    for (let minute = 0; minute < 60; minute += step) {
+      const at = NINE + (lateMinutes + minute) * MINUTE_MS;
+      const outcomes = [(await startAt(at + 1000)).outcome, (await startAt(at + 2000)).outcome];
+      if (outcomes.join() !== "ran,skipped") wrong.push(`${new Date(at).toISOString()} ${outcomes}`);
+    }
+    expect(wrong).toEqual([]);
+  },
+);
+
+it("a forced start runs the latest time again, also in a minute in which another zone fires", async () => {
+  const startAt = createStarter("0 7-9 * * *");
+  const { occurrence } = await startAt(NINE);
+  expect(await startAt(NINE + 75 * MINUTE_MS, { force: true })).toMatchObject({ outcome: "ran", occurrence });
+});
