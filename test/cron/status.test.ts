@@ -53,6 +53,16 @@ onEveryEngine("the status of a job", (f) => {
     expect(await run.outcome).toMatchObject({ outcome: "ran" });
   });
 
+  it("is failed, not missed, if an earlier time has run after the latest one failed", async () => {
+    const options = { job: f.name(), schedule: HOURLY, throwOnFailure: false };
+    const { cron } = cronClient(f);
+    await cron.run({ ...options, occurrence: hour(0) }, fails("down"));
+    await cron.run({ ...options, occurrence: hour(1) }, fails("down"));
+    const history = await historyOf(options.job);
+    const now = hour(0).getTime() + HOUR_MS - 1;
+    expect(jobStatus({ ...history, job: options.job, missedAfterMs: 1000, now }).state).toBe("failed");
+  });
+
   it("is running, although more deliveries were skipped meanwhile than are read", async () => {
     const job = f.name();
     const { cron } = cronClient(f);

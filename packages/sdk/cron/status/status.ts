@@ -34,7 +34,6 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
   const dueAt = times?.atOrBefore(now - allowedDelayMs(history));
   const unmetAt = times && runState !== "running" ? findUnmetTime(history, times, dueAt) : undefined;
   const overdue = dueAt !== undefined && unmetAt !== undefined && unmetAt <= dueAt;
-  const wasTried = overdue && latestRun !== undefined && runTime(latestRun) >= dueAt;
   return {
     job,
     schedule,
@@ -44,9 +43,15 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
     nextAt: toDate(times?.after(now)),
     overdue,
     overdueSince: overdue ? toDate(unmetAt) : null,
-    state: overdue && !wasTried ? "missed" : runState,
+    state: overdue ? stateOfDueTime(history, dueAt) : runState,
     error: findError(history),
   };
+}
+
+/** The latest run may be a repetition of an earlier time. */
+function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["state"] {
+  const run = runs.find((one) => hasStarted(one) && runTime(one) >= dueAt);
+  return run ? readState(run, now) : "missed";
 }
 
 function readState({ state, startedAt }: RunRecord, now: number): JobStatus["state"] {
