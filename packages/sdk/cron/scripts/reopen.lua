@@ -5,8 +5,8 @@
 -- reply {"reopened" | "succeeded" | "running" | "unknown", now}
 --       | {"newer", now}: the record has a later version's format
 --
--- One step, since an attempt could start between two. Token and round stay, so that delayed requests are
--- still refused.
+-- One step, since an attempt could start between two. The record stays, so that delayed requests are still
+-- refused.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
@@ -25,5 +25,8 @@ if task.state == 'running' then
   local job = Job.read(KEYS[2], KEYS[3], KEYS[4])
   Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = now })
 end
-Task.write(task, { state = 'idle', attempts = 0, result = '', result_types = '' })
+local reopened = { state = 'idle', attempts = 0, result = '', result_types = '' }
+-- With a later round, a repeated report of that success is stale. Any other attempt may still report one.
+if task.state == 'succeeded' then reopened.round = task.round + 1 end
+Task.write(task, reopened)
 return { 'reopened', now }

@@ -13,6 +13,8 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
     if (!hasEnded(task)) return "running";
     endRun(step, id, runId(task.latest), { state: "abandoned", endedAt: step.now });
   }
+  // With a later round, a repeated report of that success is stale. Any other attempt may still report one.
+  if (task.state === "succeeded") task.latest = { ...task.latest, round: task.latest.round + 1 };
   Object.assign(task, { state: "idle", attempts: 0, result: null });
   return "reopened";
 }
