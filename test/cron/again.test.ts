@@ -1,13 +1,14 @@
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { reopenTask } from "../../packages/sdk/cron/index.ts";
+import { finishScript } from "../../packages/sdk/cron/scripts.generated.ts";
 import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { cronClient, fails, startRun } from "./client.ts";
+import { cronClient, FINISH, fails, startRun } from "./client.ts";
 
 onEveryEngine("running an occurrence again", (f) => {
   const newTask = () => ({ job: f.name(), occurrence: "a" });
-  const reopen = (task: { job: string; occurrence: string }) =>
-    reopenTask(restStore({ url: f.gateway.url, token: TOKEN }), "holdfast", task);
+  const reopen = (task: { job: string; occurrence: string }, force = false) =>
+    reopenTask(restStore({ url: f.gateway.url, token: TOKEN }), "holdfast", task, { force });
 
   it("force runs one that has succeeded, and later deliveries get the new result", async () => {
     const task = newTask();
@@ -31,6 +32,39 @@ onEveryEngine("running an occurrence again", (f) => {
     expect(forced).toMatchObject({ outcome: "skipped", why: "running" });
     run.end();
     expect(await run.outcome).toMatchObject({ outcome: "ran", recorded: true });
+  });
+
+  it("a success that the network repeats does not undo the reopening", async () => {
+    const task = newTask();
+    const { cron, network } = cronClient(f);
+    let finish: readonly (readonly string[])[] = [];
+    network.fail({
+      action: "drop-request",
+      when(commands, count) {
+        if (FINISH(commands, count)) finish = commands;
+        return false;
+      },
+    });
+    await cron.run(task, () => "bad data");
+    expect(await reopen(task, true)).toBe("reopened");
+    expect(finish).not.toEqual([]);
+    for (const [, , ...words] of finish) await f.gateway.command("EVAL", finishScript.source, ...words);
+    expect(await cron.run(task, () => "good")).toMatchObject({ outcome: "ran" });
+  });
+
+  it("force for one of two schedules leaves the other's success of the same time", async () => {
+    const occurrence = new Date(Date.now() - (Date.now() % 3_600_000));
+    const task = { job: f.name(), occurrence };
+    const [first, second] = [
+      { ...task, firedBy: "*/15 * * * *" },
+      { ...task, firedBy: "0 * * * *" },
+    ];
+    const { cron } = cronClient(f);
+    for (const options of [first, second]) await cron.run(options, () => 1);
+    expect(await cron.run({ ...second, force: true }, () => 2)).toMatchObject({ outcome: "ran" });
+    expect(await cron.run(first, () => 3)).toMatchObject({ why: "succeeded", result: 1 });
+    expect(await cron.run({ ...first, force: true }, () => 4)).toMatchObject({ outcome: "ran" });
+    expect(await cron.run(second, () => 5)).toMatchObject({ why: "succeeded", result: 2 });
   });
 
   it("a killed run can be reopened once its lock has ended, long before its deadline", async () => {

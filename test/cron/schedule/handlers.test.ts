@@ -18,13 +18,22 @@ const ctx = { waitUntil: () => {} };
 const tomorrowAtSix = () => Math.ceil(Date.now() / DAY_MS) * DAY_MS + 6 * HOUR_MS;
 const work = (ms: number) => goTo(Date.now() + ms);
 
-function vercelRequest(schedule?: string, more: Record<string, string> = {}): Request {
+function vercelRequest(schedule?: string, more: Record<string, string> = {}, path = "/cron"): Request {
   const headers = {
     authorization: `Bearer ${SECRET}`,
     ...(schedule && { "x-vercel-cron-schedule": schedule }),
     ...more,
   };
-  return new Request("https://app.example/cron", { headers });
+  return new Request(`https://app.example${path}`, { headers });
+}
+
+/** A request of Vercel Schedules, for this minute. */
+function namedRequest(name: string): Request {
+  return vercelRequest(undefined, {
+    "x-vercel-schedule-name": name,
+    "x-vercel-schedule-scheduled-at": new Date(Date.now() - (Date.now() % MINUTE_MS)).toISOString(),
+    "x-vercel-schedule-expression": FULL,
+  });
 }
 
 onEveryEngine("one call", (f) => {
@@ -113,6 +122,43 @@ onEveryEngine("one call", (f) => {
       for (const schedule of [FULL, undefined, undefined])
         expect((await route(vercelRequest(schedule))).status).toBe(200);
       expect(fn).toHaveBeenCalledTimes(2);
+    });
+
+    it("runs a daily job that the free plan starts in its hour, but before its minute", async () => {
+      const [six, ran] = [tomorrowAtSix(), [] as unknown[]];
+      const route = vercelCron(f.name(), ({ scheduledAt }) => void ran.push(scheduledAt?.getTime()));
+      const startMinutes = [50, 0, 44, 59];
+      for (const [day, minute] of startMinutes.entries()) {
+        await goTo(six + day * DAY_MS + minute * MINUTE_MS);
+        expect((await route(vercelRequest("45 6 * * *"))).status).toBe(200);
+      }
+      expect(ran).toEqual(startMinutes.map((_, day) => six + day * DAY_MS + 45 * MINUTE_MS));
+    });
+
+    it("runs once for each path that is called at the same time with the same expression", async () => {
+      await goTo(tomorrowAtSix());
+      const fn = vi.fn();
+      const route = vercelCron(f.name(), fn);
+      const long = `/sync/${"x".repeat(200)}`;
+      const paths = ["/sync/a", "/sync/b", "/sync/b?full=1", `${long}1`, `${long}2`];
+      for (const path of [...paths, ...paths]) await route(vercelRequest(FULL, {}, path));
+      expect(fn).toHaveBeenCalledTimes(paths.length);
+    });
+
+    it("runs once for each named schedule of the same time", async () => {
+      await goTo(tomorrowAtSix());
+      const fn = vi.fn();
+      const route = vercelCron(f.name(), fn);
+      for (const name of ["full", "small", "full", "small"]) await route(namedRequest(name));
+      expect(fn).toHaveBeenCalledTimes(2);
+    });
+
+    it("shows a named schedule that has stopped as missed", async () => {
+      await goTo(tomorrowAtSix());
+      const job = f.name();
+      await vercelCron(job, () => {})(namedRequest("full"));
+      await work(DAY_MS + HOUR_MS);
+      expect((await cronClient(f).cron.status({ prefix: job })).jobs).toMatchObject([{ state: "missed" }]);
     });
 
     it("does not let a preview take the run of production", async () => {

@@ -4,6 +4,7 @@ import type { Context } from "../context.ts";
 import { lookUp } from "../history.ts";
 import { perform } from "../run/perform.ts";
 import type { Attempt, Ending } from "../run/plan.ts";
+import { createStartRequests, mismatchError } from "../run/start.ts";
 import { missedBetween } from "../status/missed.ts";
 import type { CronRunOptions } from "./options.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
@@ -20,21 +21,27 @@ export interface Run extends Attempt {
 
 type Work<T> = (run: Run) => T | Promise<T>;
 
-/** `cron.run`. */
+/**
+ * `cron.run`.
+ *
+ * @param trigger - Tells apart what fires at the same time with the same expression.
+ */
 export async function deliver<T>(
   context: Context,
   options: CronRunOptions,
   fn: Work<T>,
+  trigger?: string,
 ): Promise<Outcome<T>> {
   if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
   const wallMs = context.clock.wall();
-  let run = parseRun(options, wallMs);
+  let run = parseRun(options, wallMs, trigger);
   let ending: Ending<T>;
   try {
     ending = await runOccurrence(context, run, fn);
   } catch (error) {
-    // The expression that fired is the occurrence's fingerprint. Errors of the function are endings, not thrown.
-    const isTaken = run.fired && error instanceof HoldfastError && error.code === "kind-mismatch";
+    // What has fired is the occurrence's fingerprint. Errors of the function are endings, not thrown.
+    const isTaken =
+      run.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
     if (!isTaken) throw error;
     run = parseRunBeside(options, run, wallMs);
     ending = await runOccurrence(context, run, fn);
@@ -59,9 +66,13 @@ async function runOccurrence<T>(context: Context, run: ParsedRun, fn: Work<T>): 
 }
 
 /** A run that is going on is not reopened, so the start that follows finds it. */
-async function reopen({ commands }: Context, { task, plan }: ParsedRun): Promise<void> {
+async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
+  const { commands } = context;
   if (!commands.reopen)
     throw invalid("force needs a backend with the command reopen: add it, or pass a new occurrence.");
+  // The occurrence of this name may be that of another schedule.
+  const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).askOnArrival();
+  if (known?.state === "mismatch") throw mismatchError(plan);
   await commands.reopen({ ...task, force: true }, { signal: plan.signal });
 }
 

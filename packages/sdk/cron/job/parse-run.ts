@@ -12,8 +12,13 @@ import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
 const MIN_KEEP_MS = MINUTE_MS;
 const DEFAULT_ROUNDS = 3;
 
+interface Firing extends Delivery {
+  /** What has fired: the trigger and the expression. Empty if the call names neither. */
+  readonly fingerprint: string;
+}
+
 /** Checked options of a call. */
-export interface ParsedRun extends Delivery {
+export interface ParsedRun extends Firing {
   readonly plan: Plan;
   readonly task: JobTask;
   readonly former: JobTask | undefined;
@@ -23,7 +28,7 @@ export interface ParsedRun extends Delivery {
 }
 
 /** @throws HoldfastError `invalid-argument` before any request. */
-export function parseRun(options: CronRunOptions, wallMs: number): ParsedRun {
+export function parseRun(options: CronRunOptions, wallMs: number, trigger = ""): ParsedRun {
   const given = checkKnown(options, [...JOB_OPTIONS, ...COMMON], "cron.run option");
   const job = checkJob(given.job);
   const { onMissed, missedAfterMs } = given;
@@ -31,10 +36,14 @@ export function parseRun(options: CronRunOptions, wallMs: number): ParsedRun {
   if (missedAfterMs !== undefined)
     checkMs("missedAfterMs", missedAfterMs, TASK_LIMITS.missedAfterMs.min, TASK_LIMITS.missedAfterMs.max);
   const delivery = identify(given, wallMs);
+  const fingerprint = `${trigger} ${delivery.fired?.text ?? ""}`
+    .trim()
+    .slice(0, TASK_LIMITS.fingerprintLength);
+  const firing = { ...delivery, fingerprint };
   const task = { job, occurrence: delivery.occurrence.id };
   return {
-    ...delivery,
-    plan: createPlan(given, task, delivery, wallMs),
+    ...firing,
+    plan: createPlan(given, task, firing, wallMs),
     task,
     former: formerName(given.job, given.occurrence, task),
     force: checkFlag("force", given.force ?? false),
@@ -44,20 +53,17 @@ export function parseRun(options: CronRunOptions, wallMs: number): ParsedRun {
 }
 
 /**
- * Returns the same call for an occurrence whose time another expression of the job has taken. It is named after the
- * time and its own expression.
+ * Returns the same call for an occurrence whose time another schedule of the job has taken. It is named after the
+ * time and its own fingerprint.
  */
 export function parseRunBeside(options: CronRunOptions, first: ParsedRun, wallMs: number): ParsedRun {
-  const id = `${first.task.occurrence} (${first.plan.ask.fingerprint})`.slice(
-    0,
-    TASK_LIMITS.occurrenceLength,
-  );
+  const id = `${first.task.occurrence} (${first.fingerprint})`.slice(0, TASK_LIMITS.occurrenceLength);
   const task = { ...first.task, occurrence: id };
   return { ...first, task, former: undefined, plan: createPlan(options, task, first, wallMs) };
 }
 
-function createPlan(given: CronRunOptions, task: JobTask, delivery: Delivery, wallMs: number): Plan {
-  const { occurrence, schedule, fired } = delivery;
+function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs: number): Plan {
+  const { occurrence, schedule, fingerprint } = firing;
   const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = given;
   const lock = checkOneOf("overlap", overlap, ["skip", "queue", "allow"]) === "allow" ? "task" : "job";
   checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
@@ -76,7 +82,7 @@ function createPlan(given: CronRunOptions, task: JobTask, delivery: Delivery, wa
       // Earlier services refuse fields that they do not know.
       ...(missedAfterMs !== undefined && { missedAfterMs }),
       metadata: given.metadata ?? null,
-      fingerprint: fired?.text.slice(0, TASK_LIMITS.fingerprintLength) ?? "",
+      fingerprint,
     },
     lockName: lock === "job" ? jobLock(task.job) : taskLock(task),
     waits: { running: whenRunning === "wait", busy: overlap === "queue" },

@@ -34,6 +34,8 @@ interface Platform {
 interface Firing {
   readonly client: CronOptions;
   readonly run: Partial<CronRunOptions>;
+  /** What fired, if the expression does not tell it from other triggers. */
+  readonly trigger?: string;
 }
 
 /**
@@ -75,8 +77,11 @@ export function createHandler(
     // A start by hand may have no schedule, which these need.
     const { onMissed: _onMissed, timeZone: _timeZone, ...unscheduled } = call;
     const { firedBy } = firing.run;
-    const outcome = await deliver(context, (call.schedule ?? firedBy) ? call : unscheduled, (run) =>
-      work({ ...run, firedBy }),
+    const outcome = await deliver(
+      context,
+      (call.schedule ?? firedBy) ? call : unscheduled,
+      (run) => work({ ...run, firedBy }),
+      firing.trigger,
     );
     // The platform's log would show a duplicate like any other success.
     if (outcome.outcome === "waited" || (outcome.outcome === "skipped" && outcome.why === "succeeded"))

@@ -44,6 +44,7 @@ describe("fromVercel", () => {
       schedule: "0 3 * * *",
       firedBy: "0 3 * * *",
       missedAfterMs: 3_660_000,
+      skewMs: 60_000,
     });
     expect(fromVercel(request({}))).toEqual({});
     expect(() => fromVercel({ name: "report", executionId: "1", scheduledAt: "soon" })).toThrow(

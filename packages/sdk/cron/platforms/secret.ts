@@ -17,6 +17,7 @@ export async function carriesSecret(request: Request, secret: string | undefined
   return mine.reduce((different, byte, i) => different | (byte ^ (theirs[i] ?? 0)), 0) === 0;
 }
 
-async function digest(text: string): Promise<Uint8Array> {
+/** Returns the SHA-256 of the text. */
+export async function digest(text: string): Promise<Uint8Array> {
   return new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(text)));
 }

@@ -2,7 +2,7 @@ import { processVariables } from "../../core/platform.ts";
 import { MINUTE_MS } from "../check.ts";
 import { answerFor } from "./answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
-import { carriesSecret } from "./secret.ts";
+import { carriesSecret, digest } from "./secret.ts";
 import { fromVercel } from "./vercel.ts";
 
 const VERCEL = {
@@ -32,10 +32,12 @@ export function vercelCron(
   return async (request) => {
     const env = processVariables() as Variables;
     if (!(await carriesSecret(request, env.CRON_SECRET))) return refuse(env);
-    const fired = fromVercel(request);
+    const expression = request.headers.get("x-vercel-schedule-expression");
+    const fired = { ...(expression && { firedBy: expression }), ...fromVercel(request) };
     const isByHand = fired.occurrence === undefined && fired.firedBy === undefined;
     const run = { ...fired, ...(isByHand && { occurrence: occurrenceByHand() }), job: nameJob(job, env) };
-    const outcome = await handle({ client: { host: "vercel" }, run }, (attempt) => fn(attempt, request));
+    const firing = { client: { host: "vercel" }, run, trigger: await nameTrigger(request, fired.job) };
+    const outcome = await handle(firing, (attempt) => fn(attempt, request));
     // The answer does not contain the error.
     if ("error" in outcome)
       console.error(`holdfast: ${outcome.job} ${outcome.occurrence} failed:`, outcome.error);
@@ -52,6 +54,18 @@ function refuse({ CRON_SECRET }: Variables): Response {
         "variables to 16 or more random characters; Vercel then sends it with each run.",
     );
   return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
+}
+
+/** The trigger becomes part of an occurrence's name, whose length is limited. */
+const MAX_TRIGGER_LENGTH = 48;
+
+/** Schedules with the same expression differ in their name; the older cron jobs, in their path and query. */
+async function nameTrigger(request: Request, scheduleName: string | undefined): Promise<string> {
+  const { pathname, search } = new URL(request.url);
+  const name = scheduleName ?? pathname + search;
+  if (name.length <= MAX_TRIGGER_LENGTH) return name;
+  const hex = Array.from(await digest(name), (byte) => byte.toString(16).padStart(2, "0"));
+  return hex.join("").slice(0, MAX_TRIGGER_LENGTH);
 }
 
 /** Named after its minute, so that a repeated request does not run twice. */

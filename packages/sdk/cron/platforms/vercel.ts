@@ -21,7 +21,7 @@ type Known = Pick<
 const SCHEDULES_DELAY_MS = 16 * MINUTE_MS;
 /** On the free plan, which allows one run a day, the older cron jobs start at any time within their hour. */
 const DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
-const AT_MOST_DAILY = /^\d+ +\d+ /;
+const AT_MOST_DAILY = /^(\d+) +\d+ /;
 
 /**
  * Identifies the run of a Vercel schedule by its name and scheduled time, which does not include the start delay. The
@@ -63,9 +63,10 @@ function fromSchedule({ name, namespace = "default", executionId, scheduledAt }:
 }
 
 function fromCronJob(firedBy: string): Known {
+  const known = { schedule: firedBy, firedBy };
+  const [, minute] = AT_MOST_DAILY.exec(firedBy) ?? [];
   // The others start at any second of their minute, and the last seconds must not count for the next one.
-  const delay = AT_MOST_DAILY.test(firedBy)
-    ? { missedAfterMs: DAILY_DELAY_MS }
-    : { missedAfterMs: 2 * MINUTE_MS, skewMs: 0 };
-  return { schedule: firedBy, firedBy, ...delay };
+  if (minute === undefined) return { ...known, missedAfterMs: 2 * MINUTE_MS, skewMs: 0 };
+  // A start within the hour may come before the scheduled minute.
+  return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
 }
