@@ -16,7 +16,7 @@ local Overflow = require('locks.overflow')
 local Recent = require('locks.recent')
 
 local call_id, wanted = ARGV[1], ARGV[2]
--- The call is remembered with its reply, among the broken attempts.
+-- The call is remembered among the broken attempts: as ".id" if its reply was 0, as "!id" if it was 1.
 local call_marks = { [0] = '.' .. call_id, [1] = '!' .. call_id }
 
 local function find_wanted(holders)

@@ -37,8 +37,9 @@ local function granted(holder)
   return { 'granted', holder.fence, holder.expires_at - Clock.now(), holder.owner, Clock.now() }
 end
 
-local function busy(lock, status, number)
-  return { status, Holders.free_in(lock), Holders.last_granted_ago(lock.record), number, Clock.now() }
+-- `place`: the caller's position if it is queued, otherwise the number of waiters.
+local function busy(lock, status, place)
+  return { status, Holders.free_in(lock), Holders.last_granted_ago(lock.record), place, Clock.now() }
 end
 
 -- The attempt holds the lock already: by a reservation, or because this request is a repetition.
@@ -47,7 +48,8 @@ local function confirm(lock, request, holder)
   local waiter = request.waiter
   -- The attempt asked for less at first, or its lease was downgraded.
   if waiter.weight > holder.weight then return { 'ended' } end
-  -- It may still have an entry if it got the lock out of turn, or if another process shares the attempt.
+  -- A holder is normally no longer in the queue. It can be if it passed the queue, or if a second process
+  -- uses the same attempt id.
   local may_be_queued = request.barges or holder.owner ~= waiter.owner
   if may_be_queued and lock.record.first then Queue.leave(lock, waiter) end
   Holders.extend(lock, holder, waiter.ttl_ms)
@@ -89,7 +91,8 @@ function Acquire.run(lock, request)
   if lock.record.kind ~= request.kind then return Lock.mismatch(lock) end
   lock.caller = request.waiter
   Handover.expire(lock)
-  -- Waiters come first, the caller among them. But a steal would evict them at once.
+  -- The queue is served before this request is decided, so a caller at its front gets its reservation here
+  -- and confirms it below. A steal would end such reservations at once, so it serves the queue afterwards.
   if not request.steals then Handover.promote(lock) end
   local reply = decide(lock, request)
   if request.steals then Handover.promote(lock) end

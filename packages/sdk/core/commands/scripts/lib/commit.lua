@@ -5,6 +5,8 @@
 --   the SET                        the whole change takes effect
 --   after it                       only what others can do without: ignored entries stay until a later
 --                                  script or their TTL deletes them, and waiters poll for what they missed
+--
+-- So a stopped script has changed the lock either wholly or not at all, and the client repeats its request.
 local Notifications = require('locks.notifications')
 local Queue = require('locks.queue')
 local Save = require('locks.save')

@@ -12,7 +12,7 @@ local RollCall = require('locks.roll-call')
 
 local Handover = {}
 
--- A waiter that is asking right now gets this last chance.
+-- The waiter that sent this request is still waiting, so it never counts as timed out.
 local function has_timed_out(lock, waiter)
   if waiter.max_queue_ms == 0 or Lock.is_caller(lock, waiter) then return false end
   return waiter.ticket / 1000 + waiter.max_queue_ms < Clock.now()
@@ -45,11 +45,14 @@ local function serve_first(lock)
     -- Its client learns the reason when it asks.
     Notifications.postpone_ask(lock, waiter)
   elseif not Holders.has_room(record, waiter) then
+    -- The lock is busy, so there is nothing to call the roll for.
     record.roll_call_since = 0
     return false
   elseif record.roll_call_since > 0 and not RollCall.is_present(lock, waiter) then
-    -- One search is enough for a script.
-    return not lock.has_skipped and RollCall.skip_absent(lock)
+    -- During a roll call, only a waiter that is known to be alive gets the lock (roll-call.lua). A script
+    -- searches for absent waiters at most once.
+    if lock.has_skipped then return false end
+    return RollCall.skip_absent(lock)
   else
     reserve(lock, waiter)
   end

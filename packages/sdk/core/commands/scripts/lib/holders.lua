@@ -121,7 +121,8 @@ end
 
 function Holders.break_all(lock)
   local record = lock.record
-  -- If `broken` cannot list them all, forget their tokens. Otherwise their release would seem repeated.
+  -- `broken` may be too short to list them all, and a lease that is not listed counts as released if this
+  -- record granted its token (lib/release.lua). So the record forgets all tokens up to now.
   if record.overflow_weight > 0 or #record.holders > Recent.MAX_LENGTH then
     record.first_fence = record.fence + 1
   end

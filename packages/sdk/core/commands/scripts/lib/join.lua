@@ -7,11 +7,11 @@ local Save = require('locks.save')
 
 local Join = {}
 
--- Counts an entry that has just been added at the end.
+-- Counts an entry that has just been added at the end, and returns its position.
 local function count_as_last(record, ticket)
   record.last_ticket = ticket
   record.waiting = record.waiting + 1
-  return record.waiting + 1
+  return Queue.length(record)
 end
 
 local function keep_place(lock, ticket)
@@ -30,11 +30,14 @@ local function return_to_place(lock, waiter, ticket)
     record.waiting = record.waiting + 1
     return Queue.count_behind(lock, ticket) + 1
   end
-  -- It goes ahead of the first waiter. Leftovers would then count as waiters again, so delete them.
+  -- It goes ahead of the first waiter, which moves back into the set. Leftovers between their tickets would
+  -- then count as waiters again, so they are deleted. This script may have advanced the queue, and
+  -- what it has passed becomes a leftover only when the record is saved. So that comes first.
   Save.record(lock)
   Queue.delete_leftovers(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)
   record.waiting = record.waiting + 1
+  -- The first waiter is in the record, so its entry in the set is deleted after the commit.
   lock.left_entry = waiter.entry
   waiter.ticket = ticket
   Queue.set_first(record, waiter)

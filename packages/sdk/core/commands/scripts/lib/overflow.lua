@@ -114,8 +114,9 @@ local function delete_entries(lock, attempts)
   redis.call('ZREM', lock.keys.expiries, unpack(attempts))
 end
 
--- Shortens `record.hidden`, before the record is saved. A stopped script may have left their entries, so
--- these are deleted first. Entries that the saved record still counts must stay.
+-- Keeps `record.hidden` short, before the record is saved. An attempt may leave that set only when its entry
+-- is gone, and a stopped script may not have deleted it: so it is deleted here. What this script has removed
+-- from the overflow stays, since the record in the database still counts it.
 function Overflow.forget_hidden(lock)
   local attempts = {}
   for attempt in pairs(lock.record.hidden) do

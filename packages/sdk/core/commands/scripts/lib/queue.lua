@@ -90,10 +90,12 @@ end
 -- Removes the first waiter. The next one takes its place.
 function Queue.advance(lock)
   local record = lock.record
-  -- The next waiter, one more to know whether it is the last, and one in case an entry has just left.
+  -- Two are needed: the new first waiter, and one that shows whether anybody stays behind it. The third is
+  -- a spare, since read_behind omits an entry that has just left.
   local behind = Queue.read_behind(lock, 0, 3)
   if record.waiting > 0 then lock.has_queue_advanced = true end
   if #behind > 1 then
+    -- The count is an estimate, and must not reach 0 while the set has a waiter.
     record.waiting = math.max(record.waiting - 1, 1)
   else
     record.waiting = 0

@@ -7,8 +7,8 @@ local Save = require('locks.save')
 
 local Release = {}
 
--- For a lease that is gone. Beyond the attempts that it lists, the record knows which tokens it has granted:
--- such a lease was released unless it was broken.
+-- Whether a lease that is no longer held ended by a release. The record lists only the latest releases. An
+-- older lease counts as released if this record granted its token, and does not list it as broken.
 function Release.was_released(record, lease)
   if Recent.has(record.released, lease.attempt) then return true end
   local is_known = record.first_fence > 0

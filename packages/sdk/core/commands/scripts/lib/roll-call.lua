@@ -15,7 +15,8 @@ local RollCall = {}
 -- The share of its claim window in which a live waiter asks. One that polls pauses for 5/8 at most.
 local ANSWER_SHARE = 3 / 4
 
--- A confirmed lease is longer than a claim window. Mistaking a short lease for a reservation is harmless.
+-- A fencing token is the time of its grant, so this compares the length of the lease with a claim window. A
+-- confirmed lease is longer. Mistaking a short lease for a reservation is harmless.
 local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end

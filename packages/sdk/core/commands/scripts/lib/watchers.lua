@@ -17,15 +17,16 @@ local MAX_GUESSES = 4
 local NEAR_FRONT = 10
 
 local function has_outlook_changed(lock)
-  local now, before = Lock.outlook(lock.record), lock.outlook_before
-  return now.first ~= before.first
-    or now.next_change ~= before.next_change
-    or now.overflow_weight ~= before.overflow_weight
-    or now.roll_call_since ~= before.roll_call_since
+  local before, after = lock.outlook_before, Lock.outlook(lock.record)
+  return after.first ~= before.first
+    or after.next_change ~= before.next_change
+    or after.overflow_weight ~= before.overflow_weight
+    or after.roll_call_since ~= before.roll_call_since
 end
 
--- Whether the caller is waiting behind what looks like a reservation that nobody confirms. Its own stream
--- may not have been open when a deputy was needed.
+-- Whether the caller waits behind what looks like a reservation that nobody confirms: a lease that ends
+-- within a claim window, although a live waiter would have confirmed it by now. The deputy is then chosen
+-- again, since the caller's stream may not have been open the first time.
 local function is_caller_stuck(lock)
   if not lock.caller_position then return false end
   local claim_ms = lock.caller.claim_ms
@@ -40,6 +41,7 @@ local function is_caller_behind_one_client(lock)
   if not first.channel or not lock.caller.channel or first.channel == lock.caller.channel then
     return false
   end
+  -- Those between the first waiter and the caller. The last of them is read alone: that mostly settles it.
   local others_ahead = position - 2
   local right_ahead = Queue.read_behind(lock, others_ahead - 1, 1)[1]
   if not right_ahead or not Waiter.is_same_client(first, right_ahead) then return false end
