@@ -1,7 +1,8 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import type { LockTimeoutError } from "../../packages/sdk/core/index.ts";
+import { type LockTimeoutError, restStore } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { eventually, heldName, polling, untilWaiting } from "./queue.ts";
+import { enqueue, eventually, heldName, polling, restOptions, untilWaiting } from "./queue.ts";
 
 onEveryEngine("a temporary outage", (fixture) => {
   it("does not end the wait of a client that has its place in the queue", async () => {
@@ -24,6 +25,43 @@ onEveryEngine("a temporary outage", (fixture) => {
     network.fail({ action: "status", status: 503, times: 1000 });
     expect(await waiting).toMatchObject({ code: "timeout", position: 1 });
     await holder.release();
+  });
+
+  it("that ends within the claim window does not cost a notified waiter its turn", async () => {
+    const { name, holder } = await heldName(fixture);
+    const { locks, network } = fixture.client();
+    const cancel = new AbortController();
+    const [first, second] = await enqueue(fixture, name, [
+      () => locks.acquire(name),
+      () => fixture.client().locks.acquire(name, { signal: cancel.signal }),
+    ]);
+    await sleep(1000);
+    // The confirmation and all its retries.
+    network.fail({ action: "status", status: 503, times: 4 });
+    await holder.release();
+    expect(await Promise.race([first.then(() => "first"), second.then(() => "second")])).toBe("first");
+    cancel.abort();
+  });
+
+  it("is not flooded by the first waiter once the lease has ended", async () => {
+    const { name } = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 1000 });
+    let isDown = false;
+    let failed = 0;
+    const store = restStore({
+      ...restOptions(fixture),
+      retry: { retries: 0 },
+      async fetch(...request) {
+        if (!isDown) return fetch(...request);
+        failed++;
+        return new Response("", { status: 503 });
+      },
+    });
+    const waiting = fixture.client({ store }).locks.acquire(name, { waitMs: 3000 });
+    await untilWaiting(fixture, name, 1);
+    isDown = true;
+    await expect(waiting).rejects.toMatchObject({ code: "timeout" });
+    expect(failed).toBeLessThan(30);
+    isDown = false;
   });
 
   it("fails a wait at once that has no place yet", async () => {

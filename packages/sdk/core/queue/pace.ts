@@ -64,9 +64,13 @@ function heartbeatMs(position: number): number {
   return Math.min(FRONT_HEARTBEAT_MS + FAR_HEARTBEAT_MS * (position - FRONT), MAX_HEARTBEAT_MS);
 }
 
+/** A store that fails at once is not asked again sooner, even if the lock should be free by now. */
+const MIN_UNANSWERED_MS = 200;
+
 /** The assumed state after a poll without an answer. The next poll must come before the server deletes the queue. */
 export function unanswered(state: QueueState): QueueState {
-  return { ...state, position: Math.min(state.position, FRONT) };
+  const freeInMs = Math.max(state.freeInMs, MIN_UNANSWERED_MS);
+  return { ...state, position: Math.min(state.position, FRONT), freeInMs };
 }
 
 /** A queue seldom needs longer for one position, and hardly ever less than the second time. */

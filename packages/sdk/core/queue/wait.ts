@@ -150,6 +150,8 @@ export class Wait {
     if (grant) return grant;
     // Forged or stale notifications must not cause more requests than the call may send.
     if (this.#call.leftMs() <= 0 || this.#call.pollsLeft() < 0) throw this.#timeoutError();
+    // If the confirmation fails, the next poll must not wait for the end of the previous lease.
+    this.#call.noteBusy({ ...(this.#call.busy as BusyAnswer), position: 1, freeInMs: 0 });
     const { claimMs, ttlMs } = this.#call.options;
     return this.#ask(Math.min(claimMs, ttlMs));
   }
