@@ -1,15 +1,18 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
+import { createLocksOver, storeConnection } from "../../packages/sdk/core/commands/index.ts";
 import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { restOptions } from "../waiting/queue.ts";
 
 const never = () => new Promise<Response>(() => {});
+const readOnly: typeof fetch = async () => Response.json({ error: "READONLY" }, { status: 400 });
 
 const OUTAGES: Record<string, typeof fetch> = {
   "requests get no answer": never,
   "replies are lost": (...request) => fetch(...request).then(never),
   "a proxy answers 503": async () => new Response("", { status: 503 }),
+  "the server is read-only": readOnly,
 };
 
 onEveryEngine("P15 a renewed lease", (fixture) => {
@@ -53,6 +56,50 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     await locks.close();
   });
 
+  it.each([7000, 7250, 7500, 7750])("survives refusals that take a round trip, too: %i ms", async (ttlMs) => {
+    const roundTripMs = 400;
+    let isReadOnly = false;
+    const { locks } = await fixture.warmClient({
+      async fetch(...request) {
+        const send = isReadOnly ? readOnly : fetch;
+        await sleep(roundTripMs);
+        return send(...request);
+      },
+    });
+    const lease = await locks.acquire(fixture.name(), { ttlMs, renew: true });
+    isReadOnly = true;
+    await sleep(lease.remainingMs() - 1000 - roundTripMs);
+    isReadOnly = false;
+    await sleep(2500);
+    expect(await lease.release()).toBe("released");
+  });
+
+  it("does not wait for the cleanup of the calls that failed in the outage", async () => {
+    const roundTripMs = 80;
+    let isDown = false;
+    const store = restStore({
+      ...restOptions(fixture),
+      async fetch(...request) {
+        if (isDown) return new Response("", { status: 503 });
+        await sleep(roundTripMs);
+        return fetch(...request);
+      },
+    });
+    // Like the client of the lock service, it needs a request for each cleanup.
+    const commands = { ...storeConnection(store, "holdfast").commands, cancelAll: undefined };
+    const locks = createLocksOver({ commands });
+    const lease = await locks.acquire(fixture.name(), { ttlMs: 10_000, renew: true });
+    await sleep(3000);
+    isDown = true;
+    await sleep(2000);
+    await Promise.allSettled(Array.from({ length: 200 }, () => locks.tryAcquire(fixture.name())));
+    await sleep(lease.remainingMs() - 1000 - roundTripMs);
+    isDown = false;
+    await sleep(4000);
+    expect(lease.signal.aborted).toBe(false);
+    await locks.close();
+  });
+
   it("is not affected by a shard that does not answer", async () => {
     const rest = restStore({ ...restOptions(fixture), timeoutMs: 5000 });
     const silent = restStore({ ...restOptions(fixture), timeoutMs: 5000, fetch: never });
@@ -60,7 +107,8 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     let isFrozen = false;
     const store: Store = {
       slotOf,
-      run: (script, keys, ...more) => (isFrozen && slotOf(keys[0] ?? "") ? silent : rest).run(script, keys, ...more),
+      run: (script, keys, ...more) =>
+        (isFrozen && slotOf(keys[0] ?? "") ? silent : rest).run(script, keys, ...more),
     };
     const locks = createLocks({ store });
     const frozen = await locks.acquire(`frozen-${fixture.name()}`, { ttlMs: 45_000, renew: true });

@@ -35,9 +35,10 @@ export class LeaseKeeper {
     this.emit = emit;
     this.commands = commands;
     this.background = background;
-    const scheduler = createScheduler(clock, shared, (name) => commands.slotOf(name));
-    this.renewer = new Renewer({ clock, emit, commands, background }, scheduler);
-    this.cleanUp = createCleanUp({ clock, background, together: commands.cancelAll, scheduler });
+    // One for each, so that after an outage no renewal waits for the cleanup of the calls that failed in it.
+    const scheduler = () => createScheduler(clock, shared, (name) => commands.slotOf(name));
+    this.renewer = new Renewer({ clock, emit, commands, background }, scheduler());
+    this.cleanUp = createCleanUp({ clock, background, together: commands.cancelAll, scheduler: scheduler() });
   }
 
   /** Creates the state of a new lease, and keeps track of it until it ends. */

@@ -222,7 +222,8 @@ export class Lane {
     const names = entries.reduce((sum, { task }) => sum + task.names.length, 0);
     this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_SHARE));
     const [only] = entries;
-    if (only && entries.length === 1) only.retryAt = this.#clock.now() + backOffMs(only.failures);
+    if (only && entries.length === 1)
+      only.retryAt = sentAt + Math.min(backOffMs(only.failures), only.task.resendAfterMs());
   }
 }
 

@@ -11,7 +11,7 @@ export interface Scheduler {
 }
 
 /**
- * Sends the background requests of one client. Each slot has a lane of its own: slots may be on different servers, and
+ * Sends the renewals of one client, or its cleanups. Each slot has a lane of its own: slots may be on different servers, and
  * one that does not answer must not delay the others.
  *
  * A request for a single task runs in that task's context, all other work in `shared`.
