@@ -37,6 +37,17 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
     });
   });
 
+  it("is left to the adopter when the renewal of its sender reaches maxHoldMs", async () => {
+    const options = { ttlMs: 1000, renew: { maxHoldMs: 3000 } };
+    const lease = await fixture.client().locks.acquire(fixture.name(), options);
+    const adopted = fixture.client().locks.adopt(send(lease));
+    await adopted.extend(60_000);
+    await sleep(3500);
+    expect(lease.signal.reason).toMatchObject({ reason: "max-hold" });
+    expect(await isHeld(lease.name)).toBe(true);
+    expect(await adopted.release()).toBe("released");
+  });
+
   it("is released by close() of its adopter", async () => {
     const lease = await fixture.client().locks.acquire(fixture.name());
     const { locks } = fixture.client();
@@ -52,6 +63,18 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
       const adopted = fixture.client().locks.adopt(send(lease), { renew: true });
       await sleep(5000);
       expect(adopted.remainingMs()).toBeGreaterThan(0);
+      expect(await adopted.release()).toBe("released");
+    });
+
+    it("survives the loss of the request that asks for its mode", async () => {
+      const lease = await fixture.client().locks.readWrite(fixture.name()).write.acquire({ ttlMs: 3000 });
+      let requests = 0;
+      const { locks } = fixture.client({
+        timeoutMs: 5000,
+        fetch: (...request) => (++requests === 1 ? new Promise<Response>(() => {}) : fetch(...request)),
+      });
+      const adopted = locks.adopt(send(lease), { renew: true });
+      await sleep(6000);
       expect(await adopted.release()).toBe("released");
     });
 

@@ -33,7 +33,8 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
       const { locks, network } = await fixture.warmClient();
       const adopted = locks.adopt(lease.toJSON());
       await lock.downgrade(lease);
-      const isConversion = (commands: readonly (readonly string[])[]) => commands.flat().includes("exclusive");
+      const isConversion = (commands: readonly (readonly string[])[]) =>
+        commands.flat().includes("exclusive");
       network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: isConversion });
       await expect(adopted.extend()).rejects.toMatchObject({ code: "unavailable" });
       expect(adopted.remainingMs()).toBe(0);
@@ -42,7 +43,9 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
     it("changes nothing on the server if there was none", async () => {
       const lease = await lockOf(fixture.name()).write.acquire();
       await fixture.client().locks.adopt(lease.toJSON()).extend();
-      expect((await readState(fixture, lease.name)).holders).toMatchObject([{ mode: "exclusive", fence: lease.fence }]);
+      expect((await readState(fixture, lease.name)).holders).toMatchObject([
+        { mode: "exclusive", fence: lease.fence },
+      ]);
     });
   });
 
@@ -63,7 +66,30 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
     await sleep(200);
     await Promise.all([lock.downgrade(lease), upgrading]);
     expect(lease.mode).toBe("shared");
-    expect((await readState(fixture, lease.name)).holders).toMatchObject([{ mode: "shared", fence: lease.fence }]);
+    expect((await readState(fixture, lease.name)).holders).toMatchObject([
+      { mode: "shared", fence: lease.fence },
+    ]);
+  });
+});
+
+onEveryEngine("a conversion", (fixture) => {
+  it("goes to the lock of its lease, also through a lock of another namespace", async () => {
+    const name = fixture.name();
+    const own = fixture.client({ namespace: "a" }).locks.readWrite(name);
+    const lease = await own.write.acquire();
+    await fixture.client({ namespace: "b" }).locks.readWrite(name).downgrade(lease);
+    expect(await own.read.tryAcquire()).not.toBeNull();
+    expect(await lease.release()).toBe("released");
+  });
+
+  it("refuses a lease of another kind, whose weight it would change", async () => {
+    const { locks } = fixture.client();
+    const pool = locks.semaphore(fixture.name(), { permits: 3 });
+    const lease = await pool.acquire({ weight: 3 });
+    await expect(locks.readWrite(lease.name).downgrade(lease)).rejects.toMatchObject({
+      code: "invalid-argument",
+    });
+    expect(await pool.tryAcquire()).toBeNull();
   });
 });
 
@@ -72,7 +98,9 @@ onEveryEngine("within", (fixture) => {
     const name = fixture.name();
     const foreign = await fixture.client({ namespace: "a" }).locks.acquire(name);
     const { locks } = fixture.client({ namespace: "b" });
-    await expect(locks.tryAcquire(name, { within: foreign })).rejects.toThrow("another namespace or database");
+    await expect(locks.tryAcquire(name, { within: foreign })).rejects.toThrow(
+      "another namespace or database",
+    );
     expect(foreign.remainingMs()).toBeGreaterThan(0);
   });
 
@@ -88,7 +116,9 @@ onEveryEngine("within", (fixture) => {
     const adopted = locks.adopt(lease.toJSON());
     await lease.release();
     const work = vi.fn();
-    await expect(locks.request(lease.name, { within: adopted }, work)).rejects.toMatchObject({ code: "lost" });
+    await expect(locks.request(lease.name, { within: adopted }, work)).rejects.toMatchObject({
+      code: "lost",
+    });
     expect(work).not.toHaveBeenCalled();
   });
 });

@@ -1,7 +1,7 @@
 import { type LockVerbs, lockVerbs } from "../client/calls.ts";
 import type { LocksContext } from "../client/context.ts";
 import { invalid, withLock } from "../errors.ts";
-import { convert, MODE_WEIGHTS } from "../lease/convert.ts";
+import { convert, MODE_WEIGHTS, type SendConvert } from "../lease/convert.ts";
 import { isHeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
@@ -40,11 +40,14 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
     });
 
   const convertTo = (mode: LeaseMode) => async (lease: Lease) => {
-    if (!isHeldLease(lease) || lease.name !== name)
+    if (!isHeldLease(lease) || lease.name !== name || lease.leaseState.terms.kind !== "readwrite")
       throw invalid(`this is not an outermost lease of the read/write lock ${JSON.stringify(name)}.`);
     lease.checkHeld();
-    const { commands } = context;
-    await convert(commands.convert.bind(commands), lease.leaseState, mode).catch((error) => {
+    context.closing.check();
+    // Through the lease's own client: this one may use another namespace or database.
+    const { commands } = lease.keeper;
+    const send = commands.convert?.bind(commands) as SendConvert;
+    await convert(send, lease.leaseState, mode).catch((error) => {
       throw withLock(error, [name]);
     });
     lease.checkHeld();

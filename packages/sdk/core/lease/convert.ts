@@ -20,7 +20,7 @@ export const MODE_WEIGHTS: Readonly<Record<LeaseMode, number>> = {
  */
 export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
   return lease.inTurn(async () => {
-    await readMode(send, lease, { budgetMs: lease.budgetMs() });
+    await learnMode(send, lease, { budgetMs: lease.budgetMs() });
     // A conversion without an answer may have changed the fencing token. Repeating it returns the current one.
     const unanswered = lease.unansweredConversion;
     if (unanswered !== undefined && unanswered !== mode) await sendConversion(send, lease, unanswered);
@@ -48,22 +48,22 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
   return reply.status;
 }
 
-/** Asks the store for the mode and the fencing token of an adopted lease, whose JSON may be older than a conversion. */
-export function learnMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
-  return lease.inTurn(() => readMode(send, lease, options));
-}
-
 /**
+ * Asks the store for the mode and the fencing token of an adopted lease, whose JSON may be older than a conversion.
+ * Several calls may run at once, so that a lost request holds up no renewal.
+ *
  * The store takes a conversion from an earlier fencing token for a repetition. It changes nothing, and returns the
  * current token if the lease has the given mode.
  */
-async function readMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
+export async function learnMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
   if (lease.isModeKnown) return;
   const { claim, mode: modeInJson } = lease.terms;
   const earlierFence = lease.fence - 1;
   const otherMode = modeInJson === "shared" ? "exclusive" : "shared";
   for (const mode of [modeInJson, otherMode] as const) {
     const reply = await send(lease.name, claim, earlierFence, mode, MODE_WEIGHTS[mode], options);
+    // Another call was faster, and a conversion may have followed it.
+    if (lease.isModeKnown) return;
     if (reply.status !== "converted") continue;
     lease.recordMode(mode, MODE_WEIGHTS[mode], reply.fence);
     lease.isModeKnown = true;

@@ -77,9 +77,7 @@ export class Lock {
   readonly #terms: Terms;
   #lease: Lease | undefined;
   readonly #callers = new Callers();
-  /**
-   * When the lock should expire, by the local clock. A lease from the queue is shorter until it is confirmed.
-   */
+  /** When the lock should expire, by the local clock. `remainingMs()` is less by the allowance for drift. */
   #until = 0;
 
   /** @throws HoldfastError `invalid-argument` for an id, client or number that cannot work. Does no I/O. */
