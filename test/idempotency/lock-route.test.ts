@@ -95,6 +95,30 @@ onRealEngine("a route under a lock", (fixture) => {
     expect(await held()).toBe(false);
   });
 
+  it("holds the lock until a stream has ended that began after the time limit", async () => {
+    const [answered, wrote, finish] = [gate(), gate(), gate()];
+    const { post } = appWith(
+      async (c) => {
+        await answered.opened;
+        return streamText(c, async (stream) => {
+          // More than a stream buffers, so this goes on only if the body is read.
+          for (let i = 0; i < 10; i++) await stream.write("part");
+          wrote.open();
+          await finish.opened;
+        });
+      },
+      { timeoutMs: 20 },
+    );
+    const id = fixture.name();
+    const countHolders = async () => (await locks().inspect(`invoice:${id}`)).holders.length;
+    expect((await post(id)).status).toBe(504);
+    answered.open();
+    await wrote.opened;
+    expect(await countHolders()).toBe(1);
+    finish.open();
+    await expect.poll(countHolders, { timeout: 5000 }).toBe(0);
+  });
+
   it("releases the lock after a HEAD request, whose body nobody reads", async () => {
     const name = fixture.name();
     const app = new Hono();

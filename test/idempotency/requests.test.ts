@@ -83,6 +83,12 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect((await anyone.send({ user: "bob" })).headers.get("idempotent-replayed")).toBe("true");
   });
 
+  it.each([undefined, null])("lets no callers share their keys because scope returns %s", async (user) => {
+    const app = appOver(fixture, { options: { scope: () => user as never } });
+    app.hono.onError((error, c) => c.text(error.message, 500));
+    expect(await (await app.send({ user: "ann" })).text()).toMatch(/scope returned .* authenticat/);
+  });
+
   it("needs a valid key, unless the key is optional", async () => {
     const app = appOver(fixture);
     expect(await told(await app.send({ key: null }))).toBe("400 key-missing");

@@ -101,7 +101,7 @@ async function handleOnce<E extends Env>(
   settings: CheckedOptions<E>,
 ): Promise<Response | undefined> {
   const wasAnswered = c.finalized;
-  const name = `http:${await digest([await settings.scope(c), key])}`;
+  const name = `http:${await digest([await identifyCaller(c, settings), key])}`;
   const fingerprint = await fingerprintOf(c, settings.fingerprintHeaders, settings.maxRequestBytes);
   // A disconnect cancels a wait, but not a run that has started.
   const waiting = abortedBy(c.req.raw.signal);
@@ -138,6 +138,16 @@ async function handleOnce<E extends Env>(
   }
   if ("handling" in first) return awaitResponse(c, first, outcome, settings.timeoutMs);
   return replay(first.resultDropped ? TOO_LARGE : first.result);
+}
+
+/** @throws HoldfastError `invalid-argument` without a caller: all such requests would get each other's responses. */
+async function identifyCaller<E extends Env>(c: Context<E>, { scope }: CheckedOptions<E>): Promise<string> {
+  const caller: string | null | undefined = await scope(c);
+  if (caller !== undefined && caller !== null) return caller;
+  throw invalid(
+    `idempotency: scope returned ${caller}. Add idempotency after the middleware that authenticates the caller, or ` +
+      "return a constant if all callers may see all responses.",
+  );
 }
 
 /** Stands for a response that the lock service could not take. Its status is not known. */

@@ -1,5 +1,6 @@
 import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import { checkKnown, checkMs } from "../../../sdk/core/check.ts";
+import { sleep, systemClock } from "../../../sdk/core/clock.ts";
 import { invalid } from "../../../sdk/core/errors.ts";
 import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";
@@ -118,8 +119,13 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     throw error;
   }
   const { answeredEarly, ended, returned } = handling;
-  // A handler whose end cannot be seen keeps the lock for `maxHoldMs`.
-  const releaseAtEnd = () => ended.then(({ mayStillRun }) => (mayStillRun ? undefined : release()));
+  async function releaseAtEnd(): Promise<void> {
+    const { mayStillRun, isOvertaken, ownResponse } = await ended;
+    // A handler whose end cannot be seen keeps the lock for `maxHoldMs`.
+    if (mayStillRun) return;
+    if (isOvertaken && ownResponse) await discardBody(ownResponse, lease.signal);
+    await release();
+  }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
     void releaseAtEnd();
     throw error;
@@ -129,7 +135,7 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     return returned;
   }
   if (end.isOvertaken || end.hasRejected || end.mayStillRun) {
-    await releaseAtEnd();
+    await briefly(releaseAtEnd());
     return returned;
   }
   try {
@@ -139,6 +145,13 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     await release();
     throw error;
   }
+}
+
+/** Reads a response that no caller gets to its end, since a stream is written by work that still needs the lock. */
+async function discardBody(response: Response, signal: AbortSignal): Promise<void> {
+  // `idempotency` may want to store this response. It takes its copy first.
+  await sleep(systemClock, 0);
+  await response.body?.pipeTo(new WritableStream(), { signal }).catch(() => {});
 }
 
 function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E>) => RouteLocks {
