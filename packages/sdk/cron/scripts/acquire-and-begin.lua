@@ -92,7 +92,7 @@ if answer then return { { 'skipped' }, answer } end
 
 local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
 if not lock then return refusal end
-local of_lock = Acquire.run(lock, request)
-local status, fence = of_lock[1], of_lock[2]
-if status ~= 'granted' then return Notifications.mark_if_muted({ of_lock, describe_holder() }) end
-return Notifications.mark_if_muted({ of_lock, begin(fence) })
+local lock_reply = Acquire.run(lock, request)
+local status, fence = lock_reply[1], lock_reply[2]
+if status ~= 'granted' then return Notifications.mark_if_muted({ lock_reply, describe_holder() }) end
+return Notifications.mark_if_muted({ lock_reply, begin(fence) })

@@ -68,8 +68,9 @@ local call = { args = args, task = task, job = job }
 -- its lease has ended. Without that proof, it counts until its deadline.
 local function may_still_run()
   if task.state ~= 'running' then return false end
-  if args.fence > 0 and args.lock == task.lock then return false end
-  if task.lock == 'job' and job and job.fence > task.fence then return false end
+  local caller_has_its_lock = args.fence > 0 and args.lock == task.lock
+  local other_run_had_its_lock = task.lock == 'job' and job and job.fence > task.fence
+  if caller_has_its_lock or other_run_had_its_lock then return false end
   return now < task.deadline
 end
 
@@ -88,7 +89,7 @@ local function answer_without_lease()
     Start.close_previous_attempt(call)
     return Refuse.as_exhausted(call)
   end
-  if not Start.claim_arrival(call) then return Refuse.as_too_soon(call, job.arrival_until, true) end
+  if not Start.claim_arrival(call) then return Refuse.as_same_tick(call) end
   return Refuse.as_busy(call)
 end
 
@@ -96,16 +97,16 @@ local function answer_under_lease()
   if not Task.is_later_attempt(args, task) then return { 'stale', now } end
   Start.close_previous_attempt(call)
   if has_no_attempt_left() then return Refuse.as_exhausted(call) end
-  if is_reserved_for_other() then return Refuse.as_too_soon(call, job.reserved_until, args.final_if_busy) end
+  if is_reserved_for_other() then return Refuse.as_too_soon(call) end
   local attempt = Start.write_attempt(call)
-  return Start.report(call, attempt, job and job.listed_until < now)
+  return Start.report(call, attempt, { must_be_listed = job and job.listed_until < now })
 end
 
 if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
 if not is_once and not job then return { 'newer', now } end
 if task.state == 'running' and Task.is_same_attempt(args, task) then
   -- A repeated request. Its first execution may have been stopped before the later writes, or the listing.
-  return Start.report(call, task, true)
+  return Start.report(call, task, { must_be_listed = true })
 end
 if may_still_run() then return Refuse.as_running(call, task.deadline) end
 if args.fence == 0 then return answer_without_lease() end

@@ -53,7 +53,8 @@ local lock = Lock.read(Lock.keys(1))
 local answer = 'recorded'
 if lock and is_held(lock) then
   -- Attempts start only under this lock. So none has started since, and the record need not be read.
-  Task.record_ending({ key = task_key, state = 'running' }, ending)
+  local running_task = { key = task_key, state = 'running' }
+  Task.record_ending(running_task, ending)
 else
   answer = record_unless_stale()
 end

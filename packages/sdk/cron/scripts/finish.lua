@@ -84,11 +84,12 @@ if args.state == 'withdrawn' then
   return { 'recorded', now }
 end
 if verdict == 'new' then
+  -- The attempt counts even if its start has not arrived.
   args.attempts = math.max(task.attempts, 1)
   args.ended_at = now
   Task.record_ending(task, args)
 else
-  -- The first execution may have been stopped before the rest.
+  -- A repeated request. Its first execution may have been stopped before the writes below.
   args.ended_at = task.ended_at
 end
 record_in_job(args.ended_at)

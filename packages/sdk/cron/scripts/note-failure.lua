@@ -12,6 +12,8 @@ local line, ttl_ms, max_bytes = ARGV[1] .. '\n', ARGV[2], tonumber(ARGV[3])
 local earlier = redis.call('GET', failures_key) or ''
 if string.find(earlier, line, 1, true) then return 1 end
 
-local whole_lines = string.match(string.sub(earlier, 1, max_bytes), '^.*\n') or ''
+local newest_bytes = string.sub(earlier, 1, max_bytes)
+-- Up to the last line end, since the cut may be in the middle of a line.
+local whole_lines = string.match(newest_bytes, '^.*\n') or ''
 redis.call('SET', failures_key, line .. whole_lines, 'PX', ttl_ms)
 return 1

@@ -32,8 +32,9 @@ end
 local function pick_names_to_check(new_name)
   local count = redis.call('ZCARD', names_key)
   if count <= SHORT_LIST then return {} end
-  -- The first member is the placeholder.
-  local first = 1 + tonumber(string.sub(redis.sha1hex(new_name), 1, 6), 16) % (count - 1)
+  -- The hash of the name stands in for a random number. Member 0 is the placeholder.
+  local random = tonumber(string.sub(redis.sha1hex(new_name), 1, 6), 16)
+  local first = 1 + random % (count - 1)
   local names = {}
   for _, member in ipairs(redis.call('ZRANGE', names_key, first, first + NAMES_TO_CHECK - 1)) do
     table.insert(names, Listing.decode(member))

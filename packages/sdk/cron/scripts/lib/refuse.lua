@@ -50,10 +50,21 @@ function Refuse.as_busy(call)
   return { 'busy', Clock.now(), next_turn(call, Clock.now() + call.args.lock_at_most_ms) }
 end
 
-function Refuse.as_too_soon(call, free_at, is_final)
-  if not is_final then return { 'soon', Clock.now(), free_at } end
+local function skip_as_too_soon(call, free_at)
   record_skip(call, 'too-soon')
   return { 'soon', Clock.now(), next_turn(call, free_at) }
+end
+
+-- Another occurrence started less than lockAtLeastForMs ago. A call that queues waits until that is over.
+function Refuse.as_too_soon(call)
+  local free_at = call.job.reserved_until
+  if not call.args.final_if_busy then return { 'soon', Clock.now(), free_at } end
+  return skip_as_too_soon(call, free_at)
+end
+
+-- Another occurrence arrived less than lockAtLeastForMs ago. Waiting would only delay the duplicate.
+function Refuse.as_same_tick(call)
+  return skip_as_too_soon(call, call.job.arrival_until)
 end
 
 function Refuse.as_exhausted(call)

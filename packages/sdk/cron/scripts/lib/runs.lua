@@ -47,6 +47,7 @@ local function details_with_error(details, error_text)
   return without_closing_brace .. ',"error":' .. cjson.encode(error_text) .. '}'
 end
 
+-- Returns the JSON text of the occurrence, which ends at the first quote that is not escaped.
 local function occurrence_in(details)
   return string.match(details, '^{"occurrence":"(.-[^\\])"')
 end

@@ -27,7 +27,8 @@ end
 -- the same tick under another name, and would run after it if they queued.
 function Start.claim_arrival(call)
   local args, job = call.args, call.job
-  if not job or call.task.state or args.lock_at_least_ms == 0 then return true end
+  local is_new_occurrence = call.task.state == nil
+  if not job or not is_new_occurrence or args.lock_at_least_ms == 0 then return true end
   if Clock.now() < job.arrival_until then return job.arrival_of == args.occurrence end
   local claim = { arrival_until = Clock.now() + args.lock_at_least_ms, arrival_of = args.occurrence }
   Job.write(job, claim, task_ttl_ms(args))
@@ -69,6 +70,7 @@ end
 function Start.write_attempt(call)
   local args, task, job = call.args, call.task, call.job
   local attempt = Task.next_attempt(task, args)
+  -- The first attempt finds it. After that, the job's latest time is this task's own.
   attempt.previous_time = task.previous_time or find_previous_time(args, job)
   if job then
     attempt.error = ''
@@ -103,8 +105,9 @@ local function update_job(args, job, attempt, must_be_listed)
 end
 
 -- Does the writes that follow the start of an attempt, and returns the reply.
-function Start.report(call, attempt, must_be_listed)
+function Start.report(call, attempt, options)
   local args, job = call.args, call.job
+  local must_be_listed = options.must_be_listed
   local listing = 0
   if job then
     update_job(args, job, attempt, must_be_listed)

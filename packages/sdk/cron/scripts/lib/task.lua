@@ -71,7 +71,7 @@ function Task.write(task, changes)
   Hash.write(task.key, TASK_FIELDS, changes)
 end
 
--- Call it before `Task.write`.
+-- Call it before `Task.write`. A task without a state has no record yet, and gets one with the TTL.
 function Task.set_ttl(task, ttl_ms)
   local exists = task.state and redis.call('PEXPIRE', task.key, Form.digits(ttl_ms)) == 1
   if not exists then Ttl.create(task.key, Ttl.HASH, ttl_ms) end
