@@ -5,7 +5,7 @@ import { type ConnectOptions, connected } from "../connect.ts";
 import { EXIT, Failure, usage } from "../failure.ts";
 import { lockText } from "../output/locks.ts";
 import { print, printable } from "../output/text.ts";
-import { connects, whole } from "./shared.ts";
+import { addConnectionOptions, whole } from "./shared.ts";
 
 interface BreakOptions extends ConnectOptions {
   readonly reason: string;
@@ -40,7 +40,7 @@ export function breakCommand(parent: Command): void {
     .option("-y, --yes", "do not ask for confirmation")
     .option("--json", "print JSON")
     .addHelpText("after", EXAMPLES);
-  connects(command).action(async (name: string, options: BreakOptions) => {
+  addConnectionOptions(command).action(async (name: string, options: BreakOptions) => {
     const { reason, fence, yes, json } = options;
     if (reason.trim() === "" || reason.length > 200) throw usage("--reason has 1 to 200 characters.");
     if (!yes && !process.stdin.isTTY)

@@ -13,7 +13,7 @@ import { reportOf, reportText } from "../doctor/report.ts";
 import { environment } from "../environment.ts";
 import { EXIT } from "../failure.ts";
 import { print } from "../output/text.ts";
-import { connects, type Given } from "./shared.ts";
+import { addConnectionOptions, type Given } from "./shared.ts";
 
 /** In the order of the report. The first check opens the connection. */
 const CHECKS: readonly Check[] = [
@@ -61,7 +61,7 @@ export function doctorCommand(parent: Command, given: Given): void {
     )
     .option("--json", "print JSON")
     .addHelpText("after", EXAMPLES);
-  connects(command).action(async (options: DoctorOptions) => {
+  addConnectionOptions(command).action(async (options: DoctorOptions) => {
     const { connection, scriptLimit = false, json } = options;
     const env = environment(connection);
     const namespace = options.namespace || env.HOLDFAST_NAMESPACE || "holdfast";

@@ -14,7 +14,7 @@ import { supervise } from "../child/supervise.ts";
 import { type ConnectOptions, connected } from "../connect.ts";
 import { EXIT, Failure, usage } from "../failure.ts";
 import { printMessage, span } from "../output/text.ts";
-import { choice, connects, duration, type Given, readCommand, time, whole } from "./shared.ts";
+import { addConnectionOptions, choice, duration, type Given, readCommand, time, whole } from "./shared.ts";
 
 export interface HoldOptions extends ConnectOptions {
   readonly ttlMs: number;
@@ -81,7 +81,7 @@ function patience(text: string): number {
 /** Adds the options of commands that run another one while they hold a lock. */
 export function addHoldOptions(command: Command, what: string): Command {
   const grace = "time between SIGTERM and SIGKILL (default: a third of --ttl, 8s at most)";
-  return connects(
+  return addConnectionOptions(
     command
       .addOption(time("--ttl <duration>", "ttlMs", `how long a crashed machine blocks the ${what}`, "30s"))
       .addOption(time("--grace <duration>", "graceMs", grace))

@@ -2,7 +2,7 @@ import type { Command } from "commander";
 import { createCronOver } from "../../sdk/cron/index.ts";
 import { type ConnectOptions, connected } from "../connect.ts";
 import { print, printable } from "../output/text.ts";
-import { connects } from "./shared.ts";
+import { addConnectionOptions } from "./shared.ts";
 
 const EXAMPLES = `
 Its history is deleted. Its occurrences are still remembered, and its next run lists it again.
@@ -18,7 +18,7 @@ export function removeJobCommand(parent: Command): void {
     .description("remove a job that is no longer scheduled, so that it does not count as missed")
     .argument("<job>", "the job's name")
     .addHelpText("after", EXAMPLES);
-  connects(command).action(async (job: string, options: ConnectOptions) => {
+  addConnectionOptions(command).action(async (job: string, options: ConnectOptions) => {
     await connected(options, async ({ jobs, locks }) => {
       const removed = await createCronOver({ commands: jobs, locks }).remove(job);
       print(

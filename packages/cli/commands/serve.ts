@@ -9,7 +9,7 @@ import { EXIT, Failure } from "../failure.ts";
 import { printMessage } from "../output/text.ts";
 import { useProxy } from "../proxy.ts";
 import { checkRedisUrl } from "../tcp-store.ts";
-import { connects, whole } from "./shared.ts";
+import { addConnectionOptions, whole } from "./shared.ts";
 
 interface ServeOptions extends ConnectOptions {
   readonly port?: number;
@@ -43,7 +43,7 @@ export function serveCommand(parent: Command): void {
     .option("--port <number>", `the port, 0 for any free one (default: $PORT, else ${DEFAULT_PORT})`, port)
     .option("--host <address>", "the address to listen on; 0.0.0.0 is every interface", "127.0.0.1")
     .addHelpText("after", HELP);
-  connects(command).action(async (options: ServeOptions) => {
+  addConnectionOptions(command).action(async (options: ServeOptions) => {
     using signals = listenToSignals();
     await serve(options, signals.waiting);
   });

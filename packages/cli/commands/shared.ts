@@ -13,7 +13,7 @@ export interface Given {
 }
 
 /** Adds the options for the connection. The name `--env-file` is not possible, since Node itself would take it. */
-export function connects(command: Command): Command {
+export function addConnectionOptions(command: Command): Command {
   return command
     .option("--connection <file>", "also read the connection from a file with NAME=value lines")
     .option("--namespace <name>", "the namespace of the locks (default: $HOLDFAST_NAMESPACE, else holdfast)");

@@ -7,7 +7,7 @@ import { type ConnectOptions, connected } from "../connect.ts";
 import { jobJson, jobsText, runJson, runsText } from "../output/jobs.ts";
 import { lockJson, locksText, lockText } from "../output/locks.ts";
 import { print } from "../output/text.ts";
-import { connects, duration, whole } from "./shared.ts";
+import { addConnectionOptions, duration, whole } from "./shared.ts";
 
 /** The commands that show something, once or repeatedly. */
 
@@ -116,7 +116,7 @@ const CLEAR = "\u001b[H\u001b[2J\u001b[3J";
 
 /** Adds the options for the connection, `--json` and `--watch`. */
 function addShowOptions(command: Command): Command {
-  return connects(
+  return addConnectionOptions(
     command
       .option("--json", "print JSON")
       .option("--watch [duration]", "repeat this at an interval (default: 2s)", pause),

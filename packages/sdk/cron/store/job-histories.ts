@@ -6,7 +6,7 @@ import { createSlotLookup, perSlot } from "../../core/commands/slots.ts";
 import type { Json, Reply, RunOptions, Script, Store } from "../../core/index.ts";
 import type { RunRecord, Task } from "../commands.ts";
 import { historyScript, lookScript } from "../scripts.generated.ts";
-import { jobKeys, jobLock, lockOf, taskKeys } from "./keys.ts";
+import { chooseLockName, jobKeys, jobLock, taskKeys } from "./keys.ts";
 import { decodeHistories, decodeLook, type FoundJob, type FoundTask } from "./replies.ts";
 
 /** Limits per script, since a long script is stopped. A task costs one command, a job three. */
@@ -48,19 +48,19 @@ export function createReader(
   async function inScripts<Row, T>(
     rows: readonly Row[],
     most: number,
-    lockOf: (row: Row) => string,
+    lockNameFor: (row: Row) => string,
     request: (part: readonly Row[]) => Promise<readonly T[]>,
   ): Promise<T[]> {
     const parts = inParts(rows, most).map((part) =>
-      perSlot(store, part, (row) => slotOf(lockOf(row)), request),
+      perSlot(store, part, (row) => slotOf(lockNameFor(row)), request),
     );
     return (await Promise.all(parts)).flat();
   }
 
   async function look(tasks: readonly Task[], results: boolean, options: RunOptions): Promise<FoundTasks> {
     let now = 0;
-    const jobLockOf = (task: Task) => lockOf(task, "job");
-    const found = await inScripts(tasks, TASKS_PER_SCRIPT, jobLockOf, async (part) => {
+    const jobLockFor = (task: Task) => chooseLockName(task, "job");
+    const found = await inScripts(tasks, TASKS_PER_SCRIPT, jobLockFor, async (part) => {
       const keys = part.map((task) => taskKeys(namespace, task)[0] ?? "");
       const reply = decodeLook(await run(lookScript, keys, [Number(results)], options), part.length);
       now = reply.now;
@@ -174,7 +174,7 @@ async function endedRuns(
 ): Promise<readonly FoundTask[]> {
   const running = found.flatMap((run, i) => {
     const task = tasks[i];
-    return task && run?.record.state === "running" ? { run, name: lockOf(task, run.lock) } : [];
+    return task && run?.record.state === "running" ? { run, name: chooseLockName(task, run.lock) } : [];
   });
   if (running.length === 0) return [];
   const hasEnded = (run: FoundTask, lock: LockState | undefined) => {

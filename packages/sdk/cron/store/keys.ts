@@ -19,7 +19,7 @@ export function onceChannel(lockName: string): string {
   return latchChannel(lockName);
 }
 
-export function lockOf(task: Task, lock: TaskLock): string {
+export function chooseLockName(task: Task, lock: TaskLock): string {
   return lock === "job" && "job" in task ? jobLock(task.job) : taskLock(task);
 }
 

@@ -75,7 +75,7 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
     async history({ job, limit }, options) {
       const [found] = await readJobs(reader, [job], limit, options);
       if (!found || found.unknown) throw newerFormat();
-      return historyOf(found);
+      return toHistory(found);
     },
     async jobs({ prefix, cursor, limit }, options) {
       const { names, cursor: next } = await list.page(prefix, cursor, options);
@@ -83,7 +83,7 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
       const removedJobs = jobs.filter((job) => !isThere(job)).map(({ job }) => job);
       const shown = jobs.filter(isThere);
       return {
-        jobs: shown.map((found) => ({ job: found.job, ...historyOf(found) })),
+        jobs: shown.map((found) => ({ job: found.job, ...toHistory(found) })),
         cursor: await list.remove(removedJobs, next, options),
       };
     },
@@ -96,7 +96,7 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
   };
 }
 
-function historyOf({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
+function toHistory({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
   return history;
 }
 
@@ -112,11 +112,11 @@ function beginArguments(ask: BeginAsk, listedMs: number): unknown[] {
     ask.scheduledAt ?? "-",
     ask.schedule ?? "",
     ask.timeZone ?? "",
-    detailsOf(ask.task, ask.host, ask.metadata, null),
+    encodeDetails(ask.task, ask.host, ask.metadata, null),
     ask.fingerprint,
     ask.id,
     ...[ask.held, ask.ends.running, ask.ends.busy].map(Number),
-    occurrenceOf(ask.task),
+    readOccurrenceId(ask.task),
     listedMs,
     ask.missedAfterMs ?? 0,
   ];
@@ -131,25 +131,25 @@ function finishArguments(namespace: string, ask: FinishAsk): unknown[] {
     Number(ask.remembered),
     ask.error ?? "",
     ask.keepForMs,
-    detailsOf(ask.task, ask.host, ask.metadata, ask.error),
+    encodeDetails(ask.task, ask.host, ask.metadata, ask.error),
     ask.lockAtMostForMs,
     ask.resultTypes ?? "",
     "once" in ask.task ? storedChannel(namespace, onceChannel(taskLock(ask.task))) : "",
   ];
 }
 
-function occurrenceOf(task: Task): string {
+function readOccurrenceId(task: Task): string {
   return "once" in task ? "" : task.occurrence;
 }
 
-function detailsOf(
+function encodeDetails(
   task: Task,
   host: string | null,
   metadata: RunDetails["metadata"],
   error: string | null,
 ): string {
   return JSON.stringify({
-    occurrence: occurrenceOf(task),
+    occurrence: readOccurrenceId(task),
     ...(host !== null && { host }),
     ...(metadata !== null && { metadata }),
     ...(error !== null && { error }),

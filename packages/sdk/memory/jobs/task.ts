@@ -1,5 +1,5 @@
 import type { BeginAsk, Task, TaskLock } from "../../cron/commands.ts";
-import { lockOf } from "../../cron/store/keys.ts";
+import { chooseLockName } from "../../cron/store/keys.ts";
 import { openTable, type Step } from "../database.ts";
 import type { Table } from "../table.ts";
 
@@ -60,7 +60,7 @@ export function listRunning(step: Step): { attempt: AttemptId; lock: string; age
     .filter(({ state, deadline }) => state === "running" && step.now < deadline)
     .map((task) => ({
       attempt: task.latest,
-      lock: lockOf(task.id, task.lock),
+      lock: chooseLockName(task.id, task.lock),
       ageMs: step.now - (task.startedAt ?? 0),
     }));
 }

@@ -1,6 +1,6 @@
 import { mutex, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../../../packages/sdk/cron/commands.ts";
-import { lockOf } from "../../../../packages/sdk/cron/store/keys.ts";
+import { chooseLockName } from "../../../../packages/sdk/cron/store/keys.ts";
 import type { Move } from "../judge.ts";
 import { JOB, type JobTrial } from "./trial.ts";
 
@@ -16,7 +16,7 @@ export function claimOf({ id }: Delivery) {
 }
 
 export function acquire(delivery: Delivery, ttlMs: number): JobMove {
-  const name = lockOf(delivery.task, delivery.lock);
+  const name = chooseLockName(delivery.task, delivery.lock);
   return {
     text: `${delivery.id} tries to lock ${name} for ${ttlMs} ms`,
     async play(trial) {
@@ -46,7 +46,7 @@ export function withLease(
 }
 
 export function release(delivery: Delivery): JobMove {
-  const name = lockOf(delivery.task, delivery.lock);
+  const name = chooseLockName(delivery.task, delivery.lock);
   return withLease(delivery, "releases its lock", (trial, fence) =>
     trial.send(async ({ locks }) => void (await locks.release([{ name, fence }], claimOf(delivery), {}))),
   );
