@@ -17,6 +17,13 @@ onEveryEngine("the result of once", (f) => {
     return [first, again].map((one) => (one.status === "fulfilled" ? one.value : { thrown: one.reason }));
   }
 
+  it("is remembered although the function has released its lease", async () => {
+    const key = f.name();
+    const call = () => cronClient(f).once(key, ({ lease }) => lease.release().then(() => "done"));
+    expect(await call()).toMatchObject({ outcome: "ran", recorded: true });
+    expect(await call()).toEqual({ outcome: "remembered", result: "done" });
+  });
+
   it.each<[string, unknown]>([
     ["null", null],
     ["an empty text", ""],

@@ -26,7 +26,7 @@ export function startWithLock(
     const finishAlone = finishCommand(context, plan, lease.fence, 1);
     return (record, options) => {
       // The lease is lost, or the function has released it.
-      if (lease.signal.aborted) return finishAlone(record, options);
+      if (lease.remainingMs() === 0) return finishAlone(record, options);
       const endedAt = beganAt + Math.round(elapsedMs(clock, began));
       const ask = { task, keepForMs, attempt, endedAt, ...record };
       return releaseWith(lease, (...release) => commands.finishAndRelease(ask, ...release));
