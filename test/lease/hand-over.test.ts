@@ -56,6 +56,14 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
     expect(await isHeld(lease.name)).toBe(false);
   });
 
+  it("can be extended after its first TTL if its sender had extended it by more", async () => {
+    const lease = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 1000 });
+    await lease.extend(60_000);
+    const adopted = fixture.client().locks.adopt(send(lease));
+    await sleep(5000);
+    expect(await adopted.extend()).toBeGreaterThan(50_000);
+  });
+
   describe("with renew", () => {
     it("is renewed from the moment of its adoption", async () => {
       const lease = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 1000 });

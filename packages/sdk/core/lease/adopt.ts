@@ -2,7 +2,7 @@ import { checkKnown } from "../check.ts";
 import { instant, reliableMs } from "../clock.ts";
 import type { LockKind } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
-import { TOKEN_PATTERN } from "../limits.ts";
+import { DAY_MS, TOKEN_PATTERN } from "../limits.ts";
 import { checkName } from "../names.ts";
 import { startLease } from "./held-lease.ts";
 import type { LeaseKeeper } from "./keeper.ts";
@@ -20,9 +20,12 @@ export function adopt(keeper: LeaseKeeper, value: unknown, options: AdoptOptions
   const { renew = false } = checkKnown(options, ["renew"], "adopt option");
   const terms = parseLeaseJSON(value);
   const maxHoldMs = parseMaxHoldMs(renew, terms.ttlMs);
-  // `expiresAt` is by the other process's clock, so it cannot be trusted here. The lease was granted before now, so it
-  // ends within one TTL from now, unless it has been extended.
-  const deadline = { from: instant(keeper.clock), ms: reliableMs(terms.ttlMs) };
+  // Nobody relies on this deadline, since `expiresAt` is by the other process's clock. It ends a lease that is never
+  // extended. The lease was granted before now, so it ends within one TTL, unless its sender has extended it by more.
+  const { expiresAt } = value as LeaseJSON;
+  const reportedMs = expiresAt - Math.max(keeper.clock.wall(), terms.acquiredAt);
+  const ms = Math.max(reliableMs(terms.ttlMs), Math.min(reportedMs, DAY_MS));
+  const deadline = { from: instant(keeper.clock), ms };
   return startLease(keeper, terms, deadline, { maxHoldMs, origin: "adopted" });
 }
 

@@ -49,21 +49,22 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
 }
 
 /**
- * Asks the store for the mode and the fencing token of an adopted lease, whose JSON may be older than a conversion.
+ * Asks the store for the mode and the fencing token of a lease that another process may have converted.
  * Several calls may run at once, so that a lost request holds up no renewal.
  *
  * The store takes a conversion from an earlier fencing token for a repetition. It changes nothing, and returns the
  * current token if the lease has the given mode.
  */
 export async function learnMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
-  if (lease.isModeKnown) return;
-  const { claim, mode: modeInJson } = lease.terms;
+  if (!lease.needsModeCheck) return;
+  const { terms } = lease;
+  const { claim, mode: knownMode } = terms;
   const earlierFence = lease.fence - 1;
-  const otherMode = modeInJson === "shared" ? "exclusive" : "shared";
-  for (const mode of [modeInJson, otherMode] as const) {
+  const otherMode = knownMode === "shared" ? "exclusive" : "shared";
+  for (const mode of [knownMode, otherMode] as const) {
     const reply = await send(lease.name, claim, earlierFence, mode, MODE_WEIGHTS[mode], options);
-    // Another call was faster, and a conversion may have followed it.
-    if (lease.isModeKnown) return;
+    // Another call was faster, or this client has converted the lease meanwhile.
+    if (lease.terms !== terms) return;
     if (reply.status !== "converted") continue;
     lease.recordMode(mode, MODE_WEIGHTS[mode], reply.fence);
     lease.isModeKnown = true;

@@ -43,8 +43,8 @@ export async function sendExtensions(
 ): Promise<TimedExtendAnswer[]> {
   const { clock } = context;
   const started = instant(clock);
-  const adopted = extensions.filter(({ lease }) => !lease.isModeKnown);
-  const failures = adopted.length > 0 ? await learnModes(context, adopted, options) : undefined;
+  const unsure = extensions.filter(({ lease }) => lease.needsModeCheck);
+  const failures = unsure.length > 0 ? await learnModes(context, unsure, options) : undefined;
   const rows = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
     terms.names.map((name) => ({ name, ...terms.claim, ttlMs })),
   );

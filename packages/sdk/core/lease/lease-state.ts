@@ -34,6 +34,7 @@ export class LeaseState {
 
   readonly #clock: Clock;
   readonly #emit: Emit;
+  readonly #origin: LeaseOrigin;
   readonly #since: Instant;
   readonly #timer: LeaseTimer;
   readonly #endListeners: (() => void)[] = [];
@@ -46,6 +47,7 @@ export class LeaseState {
   constructor(clock: Clock, emit: Emit, terms: LeaseTerms, deadline: Deadline, origin: LeaseOrigin) {
     this.#clock = clock;
     this.#emit = emit;
+    this.#origin = origin;
     this.#since = instant(clock);
     this.#terms = terms;
     this.#deadline = deadline;
@@ -76,6 +78,13 @@ export class LeaseState {
   /** False for an adopted lease until the store has extended it, since its expiry is by another process's clock. */
   get isConfirmed(): boolean {
     return this.#isConfirmed;
+  }
+
+  /** Whether to ask the store for the mode. Another process that has this write lease too may have downgraded it. */
+  get needsModeCheck(): boolean {
+    if (!this.isModeKnown) return true;
+    const isInOtherProcess = this.isHandedOver || this.#origin === "adopted";
+    return isInOtherProcess && this.#terms.kind === "readwrite" && this.#terms.mode === "exclusive";
   }
 
   get hasEnded(): boolean {
