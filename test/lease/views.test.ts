@@ -49,17 +49,20 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
     });
   });
 
-  it.each(["sender", "adopter"])("the %s learns of the other's downgrade with its next renewal", async (who) => {
-    const name = fixture.name();
-    const sender = await lockOf(name).write.acquire({ ttlMs: 3000, renew: true });
-    const adopter = fixture.client().locks.adopt(sender.toJSON(), { renew: true });
-    await adopter.extend();
-    const [own, other] = who === "sender" ? [sender, adopter] : [adopter, sender];
-    await lockOf(name).downgrade(other);
-    await sleep(1500);
-    expect([own.mode, own.fence]).toEqual(["shared", other.fence]);
-    await own.release();
-  });
+  it.each(["sender", "adopter"])(
+    "the %s learns of the other's downgrade with its next renewal",
+    async (who) => {
+      const name = fixture.name();
+      const sender = await lockOf(name).write.acquire({ ttlMs: 3000, renew: true });
+      const adopter = fixture.client().locks.adopt(sender.toJSON(), { renew: true });
+      await adopter.extend();
+      const [own, other] = who === "sender" ? [sender, adopter] : [adopter, sender];
+      await lockOf(name).downgrade(other);
+      await sleep(1500);
+      expect([own.mode, own.fence]).toEqual(["shared", other.fence]);
+      await own.release();
+    },
+  );
 
   it("a nested write lease follows a downgrade", async () => {
     const lock = lockOf(fixture.name());

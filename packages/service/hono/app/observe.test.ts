@@ -69,7 +69,7 @@ test("the history has the events of locks, and neither it nor other events conta
   expect(others.status).toBe(409);
   const { owner, fence } = lease;
   await post("/v1/locks/a/release", { owner, attemptId, fence });
-  await post("/v1/locks/a/release", { owner, attemptId });
+  await post("/v1/locks/a/release", { owner, attemptId: "attempt-that-had-no-lease" });
   await post("/v1/locks/a/acquire", { waitMs: 0 });
   await complete(app, "DELETE", "/v1/locks/a", { body: { reason: "it hangs" } });
 
