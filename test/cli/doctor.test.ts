@@ -57,7 +57,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
     expect(checks.connection?.found).toMatch(/^(Redis|Valkey) \d+\.\d+\.\d+, [\d.]+ ms away$/);
     const { freeRequests, handOverRequests } = checks["hand-over"]?.data ?? {};
     // On a busy machine, one of the rounds may need one more.
-    expect([freeRequests, Math.round(Number(handOverRequests))]).toEqual([2, 2]);
+    expect([freeRequests, Math.round(Number(handOverRequests))]).toEqual([2, 3]);
     expect(checks.cost?.data?.freeCommands).toBeGreaterThan(5);
     expect(await f.gateway.command("DBSIZE")).toBe(0);
   });
@@ -131,7 +131,7 @@ describe("holdfast doctor with problems", () => {
     const { report, checks, out } = await examine({ rest: gateway.url, token: "wrong-secret-token" });
     const cure = expect.stringContaining("token");
     expect(checks.connection).toMatchObject({ status: "not-allowed", severity: "error", cure });
-    expect(report.checks).toHaveLength(16);
+    expect(report.checks).toHaveLength(17);
     expect(report.keysLeft).toBe(0);
     expect(out).not.toContain("wrong-secret");
   });
@@ -172,7 +172,7 @@ describe("holdfast doctor with problems", () => {
     expect(performance.now() - began).toBeLessThan(20_000);
     expect(report.ok).toBe(false);
     expect(statuses).toMatchObject({ connection: "unknown", eviction: "unknown", "hand-over": "unknown" });
-    expect(report.checks).toHaveLength(16);
+    expect(report.checks).toHaveLength(17);
   });
 
   it("strict key locking causes no problem, and the time limit of scripts can be measured", async () => {
