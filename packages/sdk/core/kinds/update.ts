@@ -139,7 +139,7 @@ function notAString(key: string, name: string): unknown {
 function unknownOutcome(key: string, name: string, cause?: unknown): unknown {
   const why =
     cause instanceof HoldfastError ? cause.message : "the lease had ended when the request was answered.";
-  const message = `the key ${JSON.stringify(key)} may or may not have been written; read it before you repeat the change. Cause: ${why}`;
+  const message = `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before you repeat the change. Cause: ${why}`;
   return withLock(new HoldfastError("unknown-outcome", message, cause === undefined ? {} : { cause }), [
     name,
   ]);

@@ -41,8 +41,8 @@ async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Pr
   let staleLeases = 0;
   for (;;) {
     const start = await tryStart(awaitedAttempt).catch((error: unknown) => {
-      // A poll without an answer does not end a wait that has time left.
-      if (busy && hasCode(error, "unavailable") && !wait.isOver()) return busy;
+      // An outage does not end a wait that has time left. The attempt may have ended, so the next poll comes soon.
+      if (busy && isOutage(error) && !wait.isOver()) return { ...busy, isRunning: false };
       throw error;
     });
     if (start.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
@@ -51,4 +51,11 @@ async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Pr
     if (plan.shareFailure) awaitedAttempt ||= busy.attempt;
     await wait.pause(busy);
   }
+}
+
+/** During a failover, the database is read-only. */
+function isOutage(error: unknown): boolean {
+  return (
+    hasCode(error, "unavailable", "refused") && (error.code === "unavailable" || error.reason === "read-only")
+  );
 }

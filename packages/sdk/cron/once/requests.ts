@@ -6,7 +6,7 @@ export interface Busy {
   readonly state: "busy";
   /** The number of the attempt that it runs, or is about to start. */
   readonly attempt: number;
-  /** False if its attempt has not started yet, or has ended: the lock is then about to change. */
+  /** False if its attempt has not started yet, or may have ended: the lock is then about to change. */
   readonly isRunning: boolean;
   /** When its lease ends unless it is renewed, and how long ago it was granted. */
   readonly freeInMs: number;

@@ -53,8 +53,8 @@ function asBusy(error: unknown): LockTimeoutError {
 
 /** A running attempt of `once` keeps the error of the one before it. */
 function hasFailed({ state, attempt, error }: TaskRecord, awaitedAttempt: number): boolean {
-  if (state === "failed") return attempt >= awaitedAttempt;
-  return state === "running" && attempt > awaitedAttempt && error !== null;
+  if (error === null || state === "succeeded") return false;
+  return state === "running" ? attempt > awaitedAttempt : attempt >= awaitedAttempt;
 }
 
 function finalAnswer(refusal: Refusal): Start {

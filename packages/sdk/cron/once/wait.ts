@@ -1,4 +1,4 @@
-import { atMost, type Clock, elapsedMs, instant, randomFraction } from "../../core/clock.ts";
+import { atMost, type Clock, elapsedMs, instant, randomFraction, sleep } from "../../core/clock.ts";
 import { randomToken } from "../../core/commands/target.ts";
 import { LockTimeoutError } from "../../core/index.ts";
 import { WakeUps } from "../../core/queue/wake-ups.ts";
@@ -51,12 +51,31 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
   let wasListening = false;
   let graceMs = STREAM_GRACE_MS;
   let polls = 0;
+  let notifications = 0;
+
+  function growingMs({ firstMs, factor, maxMs }: typeof POLLING, step: number): number {
+    return Math.min(firstMs * factor ** step, maxMs) * (0.75 + randomFraction(clock) / 4);
+  }
 
   function pauseMs({ isRunning, freeInMs }: Busy): number {
-    const { firstMs, factor, maxMs } = wasListening && isRunning ? LISTENING : POLLING;
-    const pacedMs = Math.min(firstMs * factor ** polls++, maxMs) * (0.75 + randomFraction(clock) / 4);
+    const pacedMs = growingMs(wasListening && isRunning ? LISTENING : POLLING, polls++);
     // A limited number of tries is spread over the whole wait.
     return Math.max(Math.min(pacedMs, Math.max(freeInMs + 1, POLLING.firstMs)), leftMs() / triesLeft);
+  }
+
+  /**
+   * Waits for at most `ms`. Each failed attempt notifies all calls, and one of them runs next. So further notifications
+   * are followed no faster than polls: a call would otherwise send a request for each other call.
+   */
+  async function awaitNotification(inbox: Listener["inbox"], ms: number): Promise<void> {
+    const quietMs = notifications === 0 ? 0 : Math.min(growingMs(POLLING, notifications - 1), ms);
+    if (quietMs > 0) await sleep(clock, quietMs, signal);
+    if (!(await inbox.next(ms - quietMs, signal))) return;
+    while (await inbox.next(0, signal)) {
+      // The next try answers these, too.
+    }
+    notifications++;
+    polls = 0;
   }
 
   return {
@@ -83,7 +102,7 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
       }
       // The attempt may have ended just before the stream was open.
       const mayHaveMissed = wakeUps.open && !wasListening;
-      if (!mayHaveMissed && (await inbox.next(Math.min(pauseMs(busy), leftMs()), signal))) polls = 0;
+      if (!mayHaveMissed) await awaitNotification(inbox, Math.min(pauseMs(busy), leftMs()));
       signal?.throwIfAborted();
       wasListening = wakeUps.open;
       triesLeft--;

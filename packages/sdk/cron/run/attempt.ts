@@ -20,6 +20,8 @@ export interface StartedAttempt {
 /** Returns what to store of a result, and for how long if that is not the plan's time. Never throws. */
 export type StoreResult<T> = (result: T | ThrownSuccess) => StoredResult & { readonly keepForMs?: number };
 
+const TOO_LARGE: StoredResult = { json: null, refusal: "it is too large for the database" };
+
 /** Runs the function once, and records how it ended. */
 export async function runAttempt<T>(
   context: Context,
@@ -39,10 +41,10 @@ export async function runAttempt<T>(
   const durationMs = clock.now() - startedMs;
 
   async function end(record: EndRecord & { readonly state: "succeeded" | "failed" | "abandoned" }) {
-    const state = await recordEnd(clock, plan.ttlMs, lease, () => started.finish(record, {}));
-    const recorded = state === "recorded";
+    const ended = await recordEnd(clock, plan.ttlMs, lease, started.finish, record);
+    const recorded = ended.state === "recorded";
     emit({ type: "run-ended", task, attempt, fence, state: record.state, recorded, durationMs });
-    return state;
+    return ended;
   }
 
   if (settled.status === "rejected") {
@@ -56,9 +58,9 @@ export async function runAttempt<T>(
     return { state: "failed", error, attempt, attemptsLeft };
   }
   const result = settled.value;
-  const stored = storeResult(result);
-  const { json, types, refusal, keepForMs } = stored;
-  const state = await end({
+  const offered = storeResult(result);
+  const { json, types, refusal, keepForMs } = offered;
+  const { state, wasTooLarge } = await end({
     state: "succeeded",
     result: json,
     ...(types !== undefined && { resultTypes: types }),
@@ -69,7 +71,18 @@ export async function runAttempt<T>(
   });
   if (state === "stale") throw lostError(lease);
   const recorded = state === "recorded";
-  return { state: "ran", result, attempt, fence, recorded, refusal, stored, startedAt, durationMs };
+  const stored = wasTooLarge ? TOO_LARGE : offered;
+  return {
+    state: "ran",
+    result,
+    attempt,
+    fence,
+    recorded,
+    refusal: stored.refusal,
+    stored,
+    startedAt,
+    durationMs,
+  };
 }
 
 async function callFunction<T>(

@@ -30,20 +30,37 @@ export function finishCommand(
 const FIRST_PAUSE_MS = 250;
 const MAX_PAUSE_MS = 5000;
 
-/** Retries for one TTL while the lease is held, and once more after that. Returns `undefined` without an answer. */
+export interface RecordedEnd {
+  /** `undefined` without an answer. */
+  readonly state: FinishReply["state"] | undefined;
+  /** Whether the store refused the size of the result, so that the end was sent without it. */
+  readonly wasTooLarge: boolean;
+}
+
+/** Retries for one TTL while the lease is held, and once more after that. */
 export async function recordEnd(
   clock: Clock,
   ttlMs: number,
   lease: Lease,
-  send: () => Promise<FinishReply["state"]>,
-): Promise<FinishReply["state"] | undefined> {
+  finish: Finish,
+  record: EndRecord,
+): Promise<RecordedEnd> {
   const until = clock.now() + ttlMs;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
     const isLast = lease.signal.aborted || clock.now() >= until;
     try {
-      return await send();
+      return { state: await finish(record, {}), wasTooLarge: false };
     } catch (error) {
-      if (isLast || hasCode(error, "unauthorized")) return undefined;
+      if (record.result !== null && hasCode(error, "refused") && error.reason === "too-large") {
+        const { resultTypes: _, ...rest } = record;
+        const { state } = await recordEnd(clock, ttlMs, lease, finish, {
+          ...rest,
+          result: null,
+          remembered: false,
+        });
+        return { state, wasTooLarge: true };
+      }
+      if (isLast || hasCode(error, "unauthorized")) return { state: undefined, wasTooLarge: false };
     }
     await sleep(clock, pauseMs);
   }

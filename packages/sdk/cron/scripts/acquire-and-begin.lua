@@ -36,11 +36,13 @@ local ttl_ms = Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
 local task = Task.create_or_read(KEYS[6], ttl_ms)
 if not task then return { { 'skipped' }, { 'newer' } } end
 
+-- For a task that has not succeeded. An attempt that threw after its lease was lost has failed, too.
 local function has_awaited_attempt_failed()
   if args.awaited_attempt == 0 then return false end
-  if task.state == 'failed' then return task.attempts >= args.awaited_attempt end
+  if (task.error or '') == '' then return false end
   -- Another call was quicker, and has begun the next attempt.
-  return task.state == 'running' and task.attempts > args.awaited_attempt and (task.error or '') ~= ''
+  if task.state == 'running' then return task.attempts > args.awaited_attempt end
+  return task.attempts >= args.awaited_attempt
 end
 
 -- Returns nil if the call needs the lock.
@@ -53,7 +55,7 @@ local function find_answer()
   if task.state == 'succeeded' then
     return { 'succeeded', task.result_stored, task.result, task.result_types or '' }
   end
-  if has_awaited_attempt_failed() then return { 'failed', task.error or '' } end
+  if has_awaited_attempt_failed() then return { 'failed', task.error } end
   return nil
 end
 

@@ -55,11 +55,10 @@ function findAnswer(
   const { state, attempts, result, resultTypes, remembered, error } = task;
   if (hasOtherFingerprint(task, fingerprint)) return { state: "mismatch" };
   if (state === "succeeded") return { state, result, remembered, ...(resultTypes && { resultTypes }) };
-  if (awaitedAttempt === 0) return undefined;
-  if (state === "failed" && attempts >= awaitedAttempt) return { state, error: error ?? "Error" };
-  // Another call was quicker, and has begun the next attempt.
-  if (state === "running" && attempts > awaitedAttempt && error !== null) return { state: "failed", error };
-  return undefined;
+  if (awaitedAttempt === 0 || error === null) return undefined;
+  // A running attempt keeps the error of the one before it: another call was quicker, and has begun the next.
+  const failedAttempt = state === "running" ? attempts - 1 : attempts;
+  return failedAttempt >= awaitedAttempt ? { state: "failed", error } : undefined;
 }
 
 function begin(step: Step, task: TaskState, ask: OnceBeginAsk, fence: number): OnceBeginReply {

@@ -1,0 +1,103 @@
+import { expect, it, vi } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { createOnce, type OnceRun } from "../../packages/sdk/cron/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { cronClient } from "./client.ts";
+
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+onEveryEngine("once in trouble", (f) => {
+  /** Starts a call that lasts until `end` is called. */
+  async function startCall(key: string, keepForMs = 60_000) {
+    const [began, ended] = [gate(), gate()];
+    const run = async () => {
+      began.open();
+      await ended.opened;
+      return "first";
+    };
+    const outcome = cronClient(f).once(key, run, { keepForMs });
+    await began.opened;
+    return { outcome, end: ended.open };
+  }
+
+  /** A client whose commands get the error that `refusal` returns. */
+  function refusedClient(refusal: () => string | undefined) {
+    const refusing: typeof fetch = async (url, init) => {
+      const error = String(url).includes("subscribe") ? undefined : refusal();
+      return error ? Response.json({ error }, { status: 400 }) : fetch(url, init);
+    };
+    return createOnce({ store: restStore({ url: f.gateway.url, token: TOKEN, fetch: refusing }) });
+  }
+
+  it("a result that the database refuses as too large is dropped, and the function does not run again", async () => {
+    const key = f.name();
+    const { once, network } = cronClient(f);
+    const isLarge = (commands: readonly (readonly string[])[]) => commands.join().length > 100_000;
+    network.fail({ action: "status", status: 413, times: Number.POSITIVE_INFINITY, when: isLarge });
+    const large = vi.fn(() => "x".repeat(100_000));
+    const { result, ...first } = await once(key, large, { ttlMs: 2000 });
+    expect(first).toMatchObject({ recorded: true, resultDropped: expect.stringContaining("too large") });
+    expect(result).toHaveLength(100_000);
+    expect(await once(key, large)).toMatchObject({ outcome: "remembered", result: undefined });
+    expect(large).toHaveBeenCalledOnce();
+  });
+
+  it("a waiting call outlasts a failover", async () => {
+    const key = f.name();
+    const { end } = await startCall(key);
+    let requests = 0;
+    // More than the store repeats by itself.
+    const isReadOnly = () => ++requests > 1 && requests < 8;
+    const once = refusedClient(() => (isReadOnly() ? "READONLY this is a replica" : undefined));
+    const waiting = once(key, () => "again").catch(String);
+    await vi.waitFor(() => expect(requests).toBeGreaterThan(4), 10_000);
+    end();
+    expect(await waiting).toEqual({ outcome: "remembered", result: "first" });
+  });
+
+  it("a waiting call whose request fails after the notification asks again before the result expires", async () => {
+    const key = f.name();
+    const { end } = await startCall(key, 1000);
+    const { once, network } = cronClient(f);
+    const waiting = once(key, () => "again");
+    // It has asked, subscribed, and asked again.
+    await vi.waitFor(() => expect(network.requests).toHaveLength(3), 10_000);
+    network.fail({ action: "status", times: 4 });
+    end();
+    expect(await waiting).toEqual({ outcome: "remembered", result: "first" });
+  });
+
+  it("a waiting call does not send a request for each failure of the others", async () => {
+    const key = f.name();
+    const { end } = await startCall(key);
+    const { once, network } = cronClient(f);
+    const waiting = once(key, () => "again");
+    await vi.waitFor(() => expect(network.requests).toHaveLength(3), 10_000);
+    // What it sees while 60 others fail in turn: a notification, and then the lock is busy again.
+    for (let failures = 0; failures < 60; failures++) {
+      await f.gateway.command("PUBLISH", `holdfast:latch:once_003a${key}`, "ask");
+      await sleep(50);
+    }
+    end();
+    expect(await waiting).toEqual({ outcome: "remembered", result: "first" });
+    expect(network.requests.length).toBeGreaterThan(8);
+    expect(network.requests.length).toBeLessThan(25);
+  });
+
+  it.each([
+    ["with the lock", () => ({})],
+    ["by separate requests", () => ({ locks: f.client().locks })],
+  ])("shareFailure includes a run that lockAtMostForMs has ended (%s)", async (_, optionsOf) => {
+    const key = f.name();
+    const hangs = vi.fn(
+      ({ signal }: OnceRun) =>
+        new Promise((__, reject) => signal.addEventListener("abort", () => reject(new Error("no answer")))),
+    );
+    const call = () =>
+      cronClient(f, optionsOf()).once(key, hangs, { lockAtMostForMs: 2000, shareFailure: true });
+    const errors = await Promise.all([1, 2, 3].map(() => call().catch(String)));
+    expect(errors).toEqual(Array(3).fill("Error: no answer"));
+    expect(hangs).toHaveBeenCalledOnce();
+  });
+});
