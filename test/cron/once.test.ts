@@ -149,6 +149,20 @@ onEveryEngine("once", (f) => {
       });
     });
 
+    it("P3 forgets only once, however late the network repeats its request", async () => {
+      const key = f.name();
+      const { once, network } = cronClient(f);
+      const requests = [];
+      for (const result of ["old", "older"]) {
+        await once(key, () => result);
+        await once.forget(key);
+        requests.push(...network.requests.slice(-1));
+      }
+      await once(key, () => "new");
+      for (const request of requests) await f.deliver(request);
+      expect(await once(key, () => "again")).toEqual({ outcome: "remembered", result: "new" });
+    });
+
     it("leaves a running call alone, and stores nothing for an unknown key", async () => {
       const [key, unknown] = [f.name(), f.name()];
       const { once } = cronClient(f);

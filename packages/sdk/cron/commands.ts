@@ -165,6 +165,12 @@ export interface JobPage {
 /** Only a task that was `reopened` runs again. The other values say why nothing changed. */
 export type Reopened = "reopened" | "succeeded" | "running" | "unknown";
 
+export interface ForgetAsk {
+  readonly once: string;
+  /** The same in all repetitions of the request, so that they do not forget a later result. */
+  readonly id: string;
+}
+
 /** Commands on the state of jobs and tasks. */
 export interface CronCommands {
   begin(ask: BeginAsk, options: RunOptions): Promise<BeginReply>;
@@ -188,7 +194,7 @@ export interface CronCommands {
   /** Deletes a job's schedule and history. The records of its occurrences stay. Returns false for an unknown job. */
   removeJob?(ask: { readonly job: string }, options: RunOptions): Promise<boolean>;
   /** Forgets the result, the attempts and the fingerprint of a key of `once`. Returns false if it is running. */
-  forget?(task: { readonly once: string }, options: RunOptions): Promise<boolean>;
+  forget?(ask: ForgetAsk, options: RunOptions): Promise<boolean>;
   /** Subscribes to the channel on which `finish` announces the end of an attempt of `once`. Without it, calls poll. */
   readonly subscribe?: Subscribe | undefined;
 }

@@ -45,7 +45,7 @@ export function cronCommands(
   return {
     begin: (ask, options) => run("begin", options, (step) => begin(step, ask)),
     finish: (ask, options) => run("finish", options, (step) => finish(step, ask)),
-    forget: (task, options) => run("forget", options, (step) => forget(step, task)),
+    forget: (ask, options) => run("forget", options, (step) => forget(step, ask)),
     removeJob: ({ job }, options) => run("remove-job", options, (step) => removeJob(step, job)),
     reopen: ({ force, ...task }, options) =>
       read("reopen", options, (step, hasEnded) => reopen(step, task, force, hasEnded)),

@@ -107,7 +107,12 @@ export const finishAnswer = z
   .object({ state: z.enum(["recorded", "stale"]), ...now })
   .openapi("TaskFinished");
 
-const forgetBody = z.strictObject({ once: text(LIMITS.keyLength) }).openapi("ForgetTask");
+const forgetBody = z
+  .strictObject({
+    once: text(LIMITS.keyLength),
+    id: token.describe("A new one for each call, and the same when it is repeated."),
+  })
+  .openapi("ForgetTask");
 
 const forgetAnswer = z
   .object({ forgotten: z.boolean().describe("False while a call with this key is running.") })

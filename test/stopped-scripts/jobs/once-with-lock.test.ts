@@ -4,6 +4,8 @@ import type { OnceRun } from "../../../packages/sdk/cron/index.ts";
 import {
   acquireAndBeginScript,
   finishAndReleaseScript,
+  forgetScript,
+  withdrawStartScript,
 } from "../../../packages/sdk/cron/scripts.generated.ts";
 import { cronClient, fails, running } from "../../cron/client.ts";
 import { onRealEngine } from "../../support/fixture.ts";
@@ -18,14 +20,18 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
   }
 
   /** Plays the scene with a new key for each point, until the script is no longer stopped. */
-  async function atEachPoint(script: Script, scene: (key: string, stop: () => void) => Promise<void>) {
+  async function atEachPoint(
+    script: Script,
+    scene: (key: string, stop: () => void) => Promise<void>,
+    minPoints = 5,
+  ) {
     for (let afterCalls = 0; ; afterCalls++) {
       const key = f.name();
       const when = ({ commands }: { commands: readonly (readonly string[])[] }) =>
         running(script)(commands, 0) && commands.flat().includes(`holdfast:{once:${key}}:task`);
       await scene(key, () => void f.gateway.faults.inject({ action: "stop-script", afterCalls, when }));
       await expectLifetimes(key);
-      if (!f.gateway.faults.lastScript?.stopped) return expect(afterCalls).toBeGreaterThan(4);
+      if (!f.gateway.faults.lastScript?.stopped) return expect(afterCalls).toBeGreaterThanOrEqual(minPoints);
     }
   }
 
@@ -80,5 +86,64 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
         else if (runs > 0) expect(result).toEqual({ attempt: 2, interrupted: true });
         expect(await cronClient(f).once(key, () => "third")).toEqual({ outcome: "remembered", result });
       }));
+  });
+
+  describe("forget", () => {
+    /** Plays the scene at each point, on a key that has a result. */
+    function withResult(scene: (key: string, stop: () => void) => Promise<void>) {
+      const play = async (key: string, stop: () => void) => {
+        const { once } = await warmClient();
+        await once.forget(f.name());
+        await once(key, () => new Date(0), { fingerprint: "a" });
+        await scene(key, stop);
+      };
+      return atEachPoint(forgetScript, play, 3);
+    }
+
+    it("a repetition completes it", () =>
+      withResult(async (key, stop) => {
+        const { once } = cronClient(f);
+        stop();
+        expect(await once.forget(key)).toBe(true);
+        const { result } = await once(key, describeRun, { fingerprint: "b" });
+        expect(result).toEqual({ attempt: 1, interrupted: false });
+      }));
+
+    it("without a repetition, the result is whole or gone", async () => {
+      const results: unknown[] = [];
+      await withResult(async (key, stop) => {
+        const { once, network } = cronClient(f);
+        network.fail({ action: "status", times: Number.POSITIVE_INFINITY, when: (_, index) => index > 0 });
+        stop();
+        await once.forget(key).catch(() => {});
+        results.push((await cronClient(f).once<unknown>(key, describeRun)).result);
+      });
+      const gone = { attempt: 1, interrupted: false };
+      for (const result of results) expect([new Date(0), gone]).toContainEqual(result);
+      expect([results[0], results.at(-1)]).toEqual([new Date(0), gone]);
+    });
+  });
+
+  it.each([
+    ["the first attempt", 1],
+    ["an attempt after a failure", 2],
+  ])("withdraw-start: a repetition cancels %s", (_, attempt) => {
+    const scene = async (key: string, stop: () => void) => {
+      const work: Promise<unknown>[] = [];
+      const { once, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
+      /** Begins an attempt and loses all replies. */
+      async function loseStart(of: string) {
+        network.fail({ action: "status", afterExecuting: true, times: 4 });
+        await expect(once(of, () => expect.unreachable())).rejects.toMatchObject({ code: "unavailable" });
+        await Promise.all(work);
+      }
+      await once(f.name(), () => "loads the scripts");
+      await loseStart(f.name());
+      if (attempt === 2) await once(key, fails("declined")).catch(() => {});
+      stop();
+      await loseStart(key);
+      expect((await once(key, describeRun)).result).toEqual({ attempt, interrupted: false });
+    };
+    return atEachPoint(withdrawStartScript, scene, 2);
   });
 });

@@ -80,8 +80,8 @@ export function cronCommands(client: Client): CronCommands {
       transport.call({ method: "DELETE", path: `v1/jobs/${segment("job", job)}` }, options, ({ body }) =>
         typeof body.removed === "boolean" ? body.removed : undefined,
       ),
-    forget: (task, options) =>
-      transport.call({ path: "v1/tasks/forget", body: task }, options, ({ body }) =>
+    forget: (ask, options) =>
+      transport.call({ path: "v1/tasks/forget", body: ask }, options, ({ body }) =>
         typeof body.forgotten === "boolean" ? body.forgotten : undefined,
       ),
   };

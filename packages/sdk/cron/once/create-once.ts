@@ -1,4 +1,5 @@
 import { carriesWork } from "../../core/client/work.ts";
+import { randomToken } from "../../core/commands/target.ts";
 import { invalid } from "../../core/errors.ts";
 import {
   backendContext,
@@ -61,9 +62,9 @@ function onceOver(context: Context): Once {
   };
 
   async function forget(key: string): Promise<boolean> {
-    const task = { once: checkKey(key) };
+    const ask = { once: checkKey(key), id: randomToken(clock) };
     if (!commands.forget) throw invalid("once.forget needs a backend whose commands include forget.");
-    return commands.forget(task, {});
+    return commands.forget(ask, {});
   }
 
   return Object.assign(once, { forget });

@@ -1,17 +1,24 @@
 -- Forgets the result and the fingerprint of a key of `once`, unless it is running.
 --
 -- KEYS  1 the task
+-- ARGV  1 the id of the call
 -- reply {"forgotten" | "running", now}
 --       | {"newer", now}: the record has a later version's format
 --
 -- One step, since an attempt could start between two.
 --@acknowledged forgotten
 local Clock = require('locks.clock')
+local Recent = require('locks.recent')
 local Task = require('jobs.task')
+
+local call_id = ARGV[1]
 
 local now = Clock.now()
 local task = Task.read(KEYS[1])
 if not task then return { 'newer', now } end
+local forgotten_by = task.forgotten_by or Recent.EMPTY
+-- A repeated request must not forget a later result.
+if Recent.has(forgotten_by, call_id) then return { 'forgotten', now } end
 if task.state == 'running' and now < task.deadline then return { 'running', now } end
 if task.state and task.state ~= 'idle' then
   -- The record stays, with a later round, so that delayed requests of the forgotten attempt are stale.
@@ -24,6 +31,7 @@ if task.state and task.state ~= 'idle' then
     result = '',
     result_types = '',
     error = '',
+    forgotten_by = Recent.add(forgotten_by, call_id),
   })
 end
 return { 'forgotten', now }

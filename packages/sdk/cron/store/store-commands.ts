@@ -90,8 +90,8 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
     reopen: async ({ force, ...task }, options) => reopen(reader, run, namespace, { task, force }, options),
     removeJob: async ({ job }, options) =>
       decodeRemoveJob(await run(removeJobScript, jobKeys(namespace, job), [], options)),
-    forget: async (task, options) =>
-      decodeForget(await run(forgetScript, taskKeys(namespace, task), [], options)),
+    forget: async ({ once, id }, options) =>
+      decodeForget(await run(forgetScript, taskKeys(namespace, { once }), [id], options)),
     subscribe: subscribeTo(store, namespace),
   };
 }

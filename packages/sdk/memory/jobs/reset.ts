@@ -1,4 +1,4 @@
-import type { Reopened, Task } from "../../cron/commands.ts";
+import type { ForgetAsk, Reopened, Task } from "../../cron/commands.ts";
 import type { Step } from "../database.ts";
 import { endRun } from "./history.ts";
 import type { HasEnded } from "./read.ts";
@@ -19,11 +19,15 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
   return "reopened";
 }
 
+const MAX_FORGETTING_CALLS = 16;
+
 /** Forgets a key of `once`. Returns false if it is running. */
-export function forget(step: Step, id: Task): boolean {
-  const task = findTask(step, id);
-  if (!task || task.state === "idle") return true;
+export function forget(step: Step, { once, id }: ForgetAsk): boolean {
+  const task = findTask(step, { once });
+  // A repeated request must not forget a later result.
+  if (!task || task.state === "idle" || task.forgottenBy.includes(id)) return true;
   if (task.state === "running" && step.now < task.deadline) return false;
+  task.forgottenBy = [id, ...task.forgottenBy].slice(0, MAX_FORGETTING_CALLS);
   // With a later round, delayed requests of the forgotten attempt are stale.
   task.latest = { ...task.latest, round: task.latest.round + 1 };
   Object.assign(task, { state: "idle", attempts: 0, wasInterrupted: false, fingerprint: "" });

@@ -23,6 +23,8 @@ export interface TaskState {
   latest: AttemptId;
   /** For `once`: the call that began it. */
   begunBy: string | undefined;
+  /** For `once`: the latest calls that have forgotten the key, newest first. */
+  forgottenBy: readonly string[];
   lock: TaskLock;
   startedAt: number | null;
   endedAt: number | null;
@@ -124,6 +126,7 @@ export function newTask(id: Task): TaskState {
     attempts: 0,
     latest: { fence: 0, round: 0 },
     begunBy: undefined,
+    forgottenBy: [],
     lock: "job",
     startedAt: null,
     endedAt: null,

@@ -53,7 +53,7 @@ const BODIES: Readonly<Record<string, object>> = {
     ...{ fingerprint: "", id: "id-of-the-call", held: true, ends: { running: true, busy: true } },
   },
   "POST /v1/tasks/finish": { ...run, state: "failed", result: null, remembered: false, error: "x" },
-  "POST /v1/tasks/forget": { once: SECRET },
+  "POST /v1/tasks/forget": { once: SECRET, id: "id-of-the-call" },
   "POST /v1/tasks/look": { tasks: [task] },
   "POST /v1/jobs/{job}/again": { occurrence: "first" },
   "POST /v1/tasks/again": { runs: [task] },

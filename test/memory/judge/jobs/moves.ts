@@ -76,11 +76,14 @@ export function finish(delivery: Delivery, round: number, ending: Ending): JobMo
 
 /** Reopens an occurrence, or forgets a key of `once`. */
 export function reset(task: Task, force: boolean): JobMove {
+  // Only two ids, so that requests are repeated.
+  const id = force ? "one-call" : "another-call";
   return {
-    text: "once" in task ? `forget ${task.once}` : `reopen ${task.occurrence}${force ? " by force" : ""}`,
+    text:
+      "once" in task ? `${id} forgets ${task.once}` : `reopen ${task.occurrence}${force ? " by force" : ""}`,
     play: async (trial) =>
       void (await trial.send(async ({ cron }) =>
-        "once" in task ? cron.forget?.(task, {}) : cron.reopen?.({ ...task, force }, {}),
+        "once" in task ? cron.forget?.({ ...task, id }, {}) : cron.reopen?.({ ...task, force }, {}),
       )),
   };
 }

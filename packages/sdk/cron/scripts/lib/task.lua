@@ -25,6 +25,8 @@ local TASK_FIELDS = {
   Hash.number('round', 'round', 0),
   -- For `once`: the call that began the latest attempt (once.lua).
   Hash.text('begun_by', 'call'),
+  -- For `once`: the latest calls that have forgotten the key (forget.lua).
+  Hash.text('forgotten_by', 'forgotten'),
   Hash.number('started_at', 'started'),
   Hash.number('ended_at', 'ended'),
   -- When the latest attempt must have ended.
