@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { Redis } from "@upstash/redis";
 import { describe, expect, it, vi } from "vitest";
 import type { RecordedRequest } from "../../../packages/dev/testing/index.ts";
-import type { Lease } from "../../../packages/sdk/core/index.ts";
-import { type Client, onEveryEngine } from "../../support/fixture.ts";
+import { createLocks, type Lease } from "../../../packages/sdk/core/index.ts";
+import { upstashStore } from "../../../packages/sdk/upstash/index.ts";
+import { type Client, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 const isWrite = (commands: readonly (readonly string[])[]) => commands.flat().includes("mine");
@@ -145,7 +147,27 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBeNull();
     });
 
-    it("but a refusal of the only try is passed on", async () => {
+    it("when a Redis client has repeated the write by itself, and only the repetition is refused", async () => {
+      const key = fixture.name();
+      const redis = new Redis({ url: fixture.gateway.url, token: TOKEN, responseEncoding: false });
+      const locks = createLocks({ store: upstashStore(redis) });
+      await locks.update(key, increment);
+      const send = globalThis.fetch;
+      const loseReply = () => Promise.reject(new TypeError("fetch failed"));
+      const refusal = Response.json({ error: "ERR max requests limit exceeded" }, { status: 400 });
+      const change = () => {
+        globalThis.fetch = vi
+          .fn(send)
+          .mockImplementationOnce((...request) => send(...request).then(loseReply))
+          .mockResolvedValueOnce(refusal);
+        return "mine";
+      };
+      const outcome = await locks.update(key, change).catch((error) => error);
+      globalThis.fetch = send;
+      expect([outcome, await read(key)]).toMatchObject([UNKNOWN, "mine"]);
+    });
+
+    it("but a request that is too large has not written", async () => {
       const { locks, network } = await client();
       network.fail({ action: "status", status: 413, when: isWrite });
       await expect(locks.update(fixture.name(), () => "mine")).rejects.toMatchObject({ reason: "too-large" });

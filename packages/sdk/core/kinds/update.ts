@@ -4,7 +4,7 @@ import { parseRelease, runToEnd, runUnder } from "../client/run-under.ts";
 import { releaseWith, takeWith } from "../client/work.ts";
 import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
 import type { ValueCommands, ValueWrite, WriteStatus } from "../commands/value-commands.ts";
-import { HoldfastError, hasCode, invalid, LockLostError, UnacknowledgedError, withLock } from "../errors.ts";
+import { HoldfastError, hasCode, invalid, LockLostError, withLock } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { parseOptions, type RequestOptions } from "../lease/options.ts";
@@ -85,7 +85,8 @@ async function writeIfHeld(
       values.writeAndRelease(key, write, held, claim, { ...options, onRetry }),
     );
   } catch (error) {
-    const mayHaveRun = wasRetried || hasCode(error, "unavailable") || error instanceof UnacknowledgedError;
+    // A refusal may answer a repetition, since Redis clients repeat requests by themselves. But size refuses each try.
+    const mayHaveRun = wasRetried || !(hasCode(error, "refused") && error.reason === "too-large");
     throw mayHaveRun ? unknownOutcome(key, name, error) : error;
   }
   if (status === "written") return;
