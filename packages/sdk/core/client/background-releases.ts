@@ -6,11 +6,11 @@ import { isWorkerd } from "../request-scope.ts";
 /** How often a Worker looks whether a release has ended. Its requests may not wait for each other's promises. */
 const POLL_MS = 2;
 
-/** The releases of one name that are on their way. */
-interface Releasing {
-  readonly ended: Promise<unknown>;
-  /** When the latest of them began. */
+/** A release that is on its way. */
+interface Release {
+  readonly name: string;
   readonly startedAt: number;
+  readonly ended: Promise<void>;
 }
 
 /**
@@ -19,39 +19,39 @@ interface Releasing {
  */
 export class BackgroundReleases {
   readonly #clock: Clock;
-  readonly #byName = new Map<string, Releasing>();
+  readonly #byName = new Map<string, Set<Release>>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
   start(lease: Lease): void {
+    // No release waits for another: in a Worker, its own request may have ended before that one does.
+    const forget = () => this.#forget(release);
     const { name } = lease;
-    const ended = Promise.allSettled([leave(lease), this.#byName.get(name)?.ended]);
-    const releasing = { ended, startedAt: this.#clock.now() };
-    this.#byName.set(name, releasing);
-    void ended.then(() => this.#forget(name, releasing));
+    const release: Release = { name, startedAt: this.#clock.now(), ended: leave(lease).then(forget, forget) };
+    this.#byName.set(name, (this.#byName.get(name) ?? new Set<Release>()).add(release));
   }
 
   /** Makes the call after the releases of these names; at once if there are none. */
   after<T>(names: readonly string[], signal: AbortSignal | undefined, call: () => Promise<T>): Promise<T> {
-    const busy = names.filter((name) => this.#byName.has(name));
-    if (busy.length === 0) return call();
-    return Promise.all(busy.map((name) => this.#awaitEnd(name, signal))).then(call);
+    const releases = names.flatMap((name) => [...(this.#byName.get(name) ?? [])]);
+    return releases.length === 0 ? call() : this.#awaitEnds(releases, signal).then(call);
   }
 
-  async #awaitEnd(name: string, signal: AbortSignal | undefined): Promise<void> {
+  async #awaitEnds(releases: readonly Release[], signal: AbortSignal | undefined): Promise<void> {
     const clock = this.#clock;
-    const releasing = this.#byName.get(name) as Releasing;
     if (isWorkerd()) {
-      const isOpen = () =>
-        this.#byName.get(name) === releasing && clock.now() - releasing.startedAt < LEAVE_MS;
-      while (isOpen()) await sleep(clock, POLL_MS, signal);
-    } else await atMost(clock, LEAVE_MS, releasing.ended, signal);
-    this.#forget(name, releasing);
+      const isOpen = (release: Release) =>
+        this.#byName.get(release.name)?.has(release) && clock.now() - release.startedAt < LEAVE_MS;
+      while (releases.some(isOpen)) await sleep(clock, POLL_MS, signal);
+    } else await atMost(clock, LEAVE_MS, Promise.all(releases.map(({ ended }) => ended)), signal);
+    // A Worker may have dropped a release together with its request.
+    for (const release of releases) this.#forget(release);
   }
 
-  #forget(name: string, releasing: Releasing): void {
-    if (this.#byName.get(name) === releasing) this.#byName.delete(name);
+  #forget(release: Release): void {
+    const open = this.#byName.get(release.name);
+    if (open?.delete(release) && open.size === 0) this.#byName.delete(release.name);
   }
 }

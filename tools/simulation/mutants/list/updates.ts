@@ -35,8 +35,8 @@ export const UPDATES: Mistakes = {
   "client/background-releases.ts": {
     "own-release-in-the-way": {
       what: "A client's next call overtakes its own release in the background.",
-      find: "if (busy.length === 0) return call();",
-      replace: "if (busy) return call();",
+      find: "return releases.length === 0 ? call()",
+      replace: "return releases ? call()",
       primitive: "mutex",
       scene: "busy",
       faults: [],

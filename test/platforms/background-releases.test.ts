@@ -1,0 +1,18 @@
+import { fileURLToPath } from "node:url";
+import { expect, it, onTestFinished } from "vitest";
+import { bundleApp } from "../support/bundle.ts";
+import { deployedCompatibility } from "../support/worker.ts";
+import { startWorkerd } from "../support/workerd.ts";
+
+it("in a Worker, a call does not wait for releases that have ended in another order than they began", async () => {
+  const code = await bundleApp(fileURLToPath(new URL("background-releases-worker.ts", import.meta.url)));
+  const worker = await startWorkerd({
+    name: "releases",
+    modules: new Map([["index.js", code]]),
+    compatibility: await deployedCompatibility(),
+  });
+  onTestFinished(() => worker.stop());
+  const ask = async (path: string) => (await fetch(`${worker.url}/${path}`)).text();
+  for (const path of ["start/first", "start/second", "end/second", "end/first"]) await ask(path);
+  expect(await ask("call")).toBe('["second","first"]');
+});
