@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { delimiter } from "node:path";
 import { fileURLToPath } from "node:url";
-import { isCi } from "../../packages/dev/testing/node/engines.ts";
-import { installServer } from "../../scripts/system-packages.ts";
+import { findCondaInstaller, installFromConda } from "../../scripts/programs/conda.ts";
+import { serversHome } from "../../scripts/programs/redis-server.ts";
 
 // `npm test -- versions`: the tests of the scripts on other servers than the one that is installed, from the oldest to
 // the newest that is supported. They are installed from conda-forge into node_modules/.servers.
@@ -27,16 +27,20 @@ const TESTS = [
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
-if (spawnSync("micromamba", ["--version"]).error) {
+/** The usual exit code of a test that cannot run here. `.ci/run` counts it as skipped, and says so at its end. */
+const SKIPPED = 77;
+
+// Only conda-forge has these versions, and neither npm nor Debian 12 has an installer for it.
+if (findCondaInstaller() === undefined) {
   console.error(
-    `${isCi() ? "FAILED" : "NOT RUN"}: micromamba is not installed, which installs the servers. See https://mamba.readthedocs.io`,
+    "NOT RUN: micromamba is not installed, which installs the servers. See https://mamba.readthedocs.io",
   );
-  process.exit(isCi() ? 1 : 0);
+  process.exit(SKIPPED);
 }
 const failed = Object.entries(SERVERS).filter(([name, server]) => {
   console.log(`\n${name}`);
   // Tests look for `redis-server` on the PATH.
-  const PATH = `${installServer(server)}${delimiter}${process.env.PATH}`;
+  const PATH = `${installFromConda(server, serversHome())}${delimiter}${process.env.PATH}`;
   const { status } = spawnSync(
     "npx",
     ["vitest", "run", "--project", "timed", "-t", "\\[redis-server\\]", ...TESTS],

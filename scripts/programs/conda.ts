@@ -1,0 +1,41 @@
+import { spawnSync } from "node:child_process";
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { findProgram } from "../../packages/dev/testing/node/redis-process.ts";
+
+/** The program of this machine that installs from conda-forge, if it has one. */
+export function findCondaInstaller(): string | undefined {
+  return ["micromamba", "mamba", "conda"].find((name) => findProgram(name) !== null);
+}
+
+/**
+ * Installs a server from conda-forge below `home`, unless it is there.
+ *
+ * @param server - Name and version, such as "valkey-server=9.1.0".
+ * @returns the folder of its programs. Each of them has a `redis-server`.
+ * @throws Error if there is no installer, or with its output.
+ */
+export function installFromConda(server: string, home: string): string {
+  const folder = join(home, server);
+  if (!isComplete(folder, server)) {
+    const installer = findCondaInstaller();
+    if (installer === undefined)
+      throw new Error("there is no micromamba, which installs it from conda-forge");
+    rmSync(folder, { recursive: true, force: true });
+    const create = ["create", "--yes", "--quiet", "--prefix", folder, "--override-channels"];
+    const { status, stdout, stderr } = spawnSync(installer, [...create, "--channel", "conda-forge", server], {
+      encoding: "utf8",
+    });
+    if (status !== 0) throw new Error(`${installer} did not install ${server}: ${stderr || stdout}`);
+  }
+  return join(folder, "bin");
+}
+
+/** A package's entry is written after all of its files. */
+function isComplete(folder: string, server: string): boolean {
+  try {
+    return readdirSync(join(folder, "conda-meta")).some((file) => file.startsWith(server.replace("=", "-")));
+  } catch {
+    return false;
+  }
+}

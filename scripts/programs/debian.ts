@@ -1,0 +1,79 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { findProgram } from "../../packages/dev/testing/node/redis-process.ts";
+
+/**
+ * Unpacks the Redis of Debian or Ubuntu below `home`, unless it is there, with the libraries that this machine lacks.
+ * It needs no rights, and installs nothing into the system.
+ *
+ * @returns the folder of its `redis-server`.
+ * @throws Error if there is no apt-get, or with the output of what failed.
+ */
+export function unpackFromDebian(home: string): string {
+  const folder = join(home, "debian");
+  const launcher = join(folder, "launcher/redis-server");
+  if (existsSync(launcher)) return dirname(launcher);
+  if (findProgram("apt-get") === null) throw new Error("there is no apt-get, which downloads Debian's");
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(dirname(launcher), { recursive: true });
+  unpackPackages(["redis-server", "redis-tools"], folder);
+  const libraries = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((file) => /\.so(?:\.|$)/.test(file))
+    .map((file) => dirname(join(folder, file)));
+  const libraryPath = [...new Set(libraries)].join(":");
+  const command = `LD_LIBRARY_PATH=${quote(libraryPath)} exec ${quote(join(folder, "usr/bin/redis-server"))}`;
+  runOrThrow("/bin/sh", ["-c", `${command} --version`]);
+  // Written last, so it shows that all is there. With `exec`, the signals of tests reach the server itself.
+  writeFileSync(launcher, `#!/bin/sh\n${command} "$@"\n`, { mode: 0o755 });
+  return dirname(launcher);
+}
+
+/** With lists of its own, since those of the system may be missing or old, and only root can update them. */
+function unpackPackages(names: readonly string[], folder: string): void {
+  const work = mkdtempSync(join(tmpdir(), "holdfast-apt-"));
+  const [lists, archives] = [join(work, "lists"), join(work, "archives")];
+  const settings = [`Dir::State::Lists=${lists}`, `Dir::Cache=${work}`, "Debug::NoLocking=true"];
+  const apt = ["-qq", ...settings.flatMap((setting) => ["-o", setting])];
+  try {
+    for (const parent of [lists, archives]) mkdirSync(join(parent, "partial"), { recursive: true });
+    // Without retries: a source of other programs that is out of reach must not delay this.
+    runOrThrow("apt-get", [...apt, "-o", "Acquire::Retries=0", "update"]);
+    const onlyDownload = ["--download-only", "--reinstall", "--no-install-recommends"];
+    runOrThrow("apt-get", [...apt, "install", "--yes", ...onlyDownload, ...names]);
+    for (const file of readdirSync(archives).filter((name) => name.endsWith(".deb")))
+      runOrThrow("dpkg-deb", ["--extract", join(archives, file), folder]);
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
+}
+
+/**
+ * Installs a package into the system.
+ *
+ * @throws Error unless this is root on Debian, or with the output of apt-get.
+ */
+export function installOnDebian(name: string): void {
+  if (process.getuid?.() !== 0 || findProgram("apt-get") === null)
+    throw new Error("this is not root on Debian, so nothing was installed");
+  console.error(`${name} is missing; installing it with apt-get`);
+  runOrThrow("apt-get", ["-qq", "update"]);
+  runOrThrow("apt-get", ["-qq", "install", "--yes", "--no-install-recommends", name]);
+}
+
+function runOrThrow(command: string, args: readonly string[]): void {
+  const { status, error, stdout, stderr } = spawnSync(command, args, {
+    env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
+    stdio: ["ignore", "pipe", "pipe"],
+    encoding: "utf8",
+    timeout: 300_000,
+  });
+  if (status === 0) return;
+  const output = `${stdout ?? ""}${stderr ?? ""}`.trim().split("\n").slice(-5).join("\n");
+  throw new Error(`${command} ${args.join(" ")} failed: ${error?.message ?? `exit ${status}`}\n${output}`);
+}
+
+function quote(text: string): string {
+  return `'${text.replaceAll("'", "'\\''")}'`;
+}

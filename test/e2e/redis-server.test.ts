@@ -1,0 +1,37 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { bringRedisServer } from "../../scripts/programs/redis-server.ts";
+
+// What `npm start` and `npm test` do on a machine that has neither a Redis nor an installer for conda-forge.
+
+function useBareMachine(programs: readonly string[]): string {
+  const folder = mkdtempSync(join(tmpdir(), "holdfast's machine-"));
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(folder, { recursive: true });
+  });
+  mkdirSync(join(folder, "bin"));
+  for (const name of programs) symlinkSync(join("/usr/bin", name), join(folder, "bin", name));
+  vi.stubEnv("PATH", join(folder, "bin"));
+  return join(folder, "node_modules");
+}
+
+it.runIf(existsSync("/usr/bin/apt-get"))(
+  "Debian's Redis is unpacked into node_modules",
+  { timeout: 300_000 },
+  () => {
+    const modules = useBareMachine(
+      readdirSync("/usr/bin").filter((name) => !/redis|valkey|mamba|conda/.test(name)),
+    );
+    bringRedisServer(modules);
+    const version = execFileSync(join(modules, ".bin/redis-server"), ["--version"], { encoding: "utf8" });
+    expect(version).toMatch(/^Redis server v=/);
+  },
+);
+
+it("without a source, the error names both", () => {
+  expect(() => bringRedisServer(useBareMachine([]))).toThrow(/no micromamba.*no apt-get/);
+});
