@@ -2,6 +2,7 @@
 // the programs that a task needs, so that a fresh clone with Node 20 and npm needs no other command, and it gives tests
 // and tools the terminal. turbo.json has the builds and the checks. JavaScript, since Node 20 cannot load TypeScript.
 import { spawnSync } from "node:child_process";
+import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { argv, env, execPath, exit } from "node:process";
 import { fileURLToPath } from "node:url";
@@ -50,12 +51,13 @@ const TESTS = {
 };
 
 /** Each is a script `check:<name>` in package.json, and a task in turbo.json. */
-const CHECKS = ["lint", "lua", "types", "package", "edge", "exports", "size", "unused"];
+const CHECKS_OF_SOURCES = ["lint", "lua", "unused"];
+const CHECKS = [...CHECKS_OF_SOURCES, "types", "package", "edge", "exports", "size"];
 
 /** @type {Record<string, Task>} */
 const TOOLS = {
   aliases: { run: ["node", "scripts/package/aliases.ts"], built: "package" },
-  apps: { run: [...TURBO, ...BUILDS.apps] },
+  apps: { run: ["node", "scripts/require-node.mjs"], built: "apps" },
   bench: { run: ["node", "tools/bench/run.ts"], needs: REDIS, built: "package" },
   "bench-quorum": { run: ["node", "tools/bench/run.ts", "--only", "quorum"], needs: REDIS },
   change: { run: ["npx", ...PNPM, "change"] },
@@ -79,7 +81,9 @@ if (kind === "test") {
 } else if (kind === "check") {
   const named = given.filter((name) => CHECKS.includes(name));
   const rest = given.filter((name) => !CHECKS.includes(name));
-  const tasks = (named.length > 0 ? named : CHECKS).map((name) => `check:${name}`);
+  const checks = named.length > 0 ? named : CHECKS;
+  const tasks = checks.map((name) => `check:${name}`);
+  if (checks.some((name) => !CHECKS_OF_SOURCES.includes(name))) removeBuild();
   // With an argument such as --update, a check changes files: a cache cannot do that for it.
   const uncached = rest.length > 0 ? ["--force", "--", ...rest] : [];
   exit(
@@ -104,6 +108,11 @@ function install() {
   if (status !== 0) exit(status);
 }
 
+/** Turbo restores a cached build over what is there. The chunks of another commit would stay, and be packed. */
+function removeBuild() {
+  rmSync(join(ROOT, "dist"), { recursive: true, force: true });
+}
+
 /**
  * @param {Task | undefined} task
  * @param {string[]} rest
@@ -115,6 +124,7 @@ function perform(task, rest) {
     needs = [],
     built,
   } = task;
+  if (built) removeBuild();
   const steps = [
     ["node", "scripts/require-node.mjs"],
     ...(needs.length > 0 ? [["node", "scripts/system-packages.ts", ...needs]] : []),
