@@ -112,6 +112,17 @@ onEveryEngine("recipes", (f) => {
     expect(ran).toEqual([1600, 5300]);
   });
 
+  it("only the last of 40 calls within the quiet time runs", async () => {
+    const [{ debounce }, name] = [await load("debounce.ts"), f.name()];
+    const ran: number[] = [];
+    const calls = Array.from({ length: 40 }, async (_, i) => {
+      await sleep(i * 100);
+      await debounce(name, 10_000, async () => void ran.push(i));
+    });
+    await Promise.all(calls);
+    expect(ran).toEqual([39]);
+  });
+
   it("20 calls to a partner keep 5 bodies streaming at most", async () => {
     const { callPartner } = await load("partner.ts");
     const [streaming, toDatabase] = [{ now: 0, most: 0 }, fetch];

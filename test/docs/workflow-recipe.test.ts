@@ -1,0 +1,76 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { modulesOf } from "./page-modules.ts";
+
+// The recipe for Workflows where it takes minutes, under virtual time. worker-recipes.test.ts runs it in workerd.
+
+const { path } = modulesOf(["docs/recipes.md"]);
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+const IMPORT_URL = "https://importer.test";
+
+interface StepConfig {
+  readonly retries?: { readonly limit: number; readonly delay: number; readonly backoff?: string };
+}
+type Work = () => Promise<unknown>;
+
+/** Repeats a step that fails, by default as Cloudflare does. */
+const step = {
+  async do(_name: string, ...rest: [Work] | [StepConfig, Work]) {
+    const [{ retries = { limit: 5, delay: 10_000 } }, work] = rest.length === 1 ? [{}, ...rest] : rest;
+    for (let failures = 0; ; failures++)
+      try {
+        return await work();
+      } catch (error) {
+        if (failures === retries.limit) throw error;
+        await sleep(retries.backoff === "constant" ? retries.delay : retries.delay * 2 ** failures);
+      }
+  },
+};
+
+onEveryEngine("a Workflow", (f) => {
+  let loads = 0;
+  /** Returns the importer's answers, which are `statuses` and then 200. */
+  async function runImport(instanceId: string, statuses: number[] = [], steps = step): Promise<number[]> {
+    const env = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
+    vi.doMock("cloudflare:workers", () => ({ env, waitUntil() {}, WorkflowEntrypoint: class {} }));
+    const [answers, toDatabase] = [[] as number[], fetch];
+    vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
+      if (url !== IMPORT_URL) return toDatabase(url, init);
+      const status = statuses[answers.length] ?? 200;
+      answers.push(status);
+      return new Response(null, { status });
+    });
+    onTestFinished(() => {
+      vi.unstubAllGlobals();
+      vi.doUnmock("cloudflare:workers");
+    });
+    const { Import } = await import(`${path("workflow.ts")}?instance=${++loads}`);
+    await new Import().run({ instanceId, payload: { url: IMPORT_URL } }, steps);
+    return answers;
+  }
+
+  it("outlasts the lease of one that died", async () => {
+    await f.client().locks.acquire("import", { ttlMs: 600_000 });
+    expect(await runImport("after-a-dead-one")).toEqual([200]);
+  });
+
+  it("may have a short id", async () => {
+    expect(await runImport("run-7")).toEqual([200]);
+  });
+
+  it("repeats an import that was refused", async () => {
+    expect(await runImport("refused-at-first", [500])).toEqual([500, 200]);
+  });
+
+  it("keeps its lease if the result of the first step is lost", async () => {
+    const twice: typeof step = {
+      async do(name, ...rest) {
+        const result = await step.do(name, ...rest);
+        if (name === "lock")
+          expect(await step.do(name, ...rest)).toMatchObject({ fence: Object(result).fence });
+        return result;
+      },
+    };
+    expect(await runImport("repeated-step", [], twice)).toEqual([200]);
+  });
+});
