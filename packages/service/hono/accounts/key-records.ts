@@ -50,7 +50,8 @@ export async function removeKeys(
   tenant: string | undefined,
   ids: readonly string[],
 ): Promise<void> {
-  const all = service.redis.multi();
+  // No transaction, since a full database refuses those. The first command revokes, and the others only clean up.
+  const all = service.redis.pipeline();
   all
     .hdel(recordsKey(service), ...ids)
     .srem(indexKey(service, tenant), ...ids)

@@ -328,7 +328,7 @@ test("a key is revoked even if the reply was lost", async () => {
   service.gateway.faults.inject({
     action: "drop-reply",
     times: 2,
-    when: ({ path }) => path === "/multi-exec",
+    when: ({ path }) => path === "/pipeline",
   });
   expectProblem(await caller.call("DELETE", `/v1/keys/${id}`), 503, "unavailable");
   service.gateway.faults.clear();

@@ -1,0 +1,15 @@
+import { expect, it } from "vitest";
+import { startScene } from "../alerts/scene.ts";
+import { onRealEngine } from "../support/fixture.ts";
+
+// The engine of virtual time accepts transactions when it is full, unlike redis-server.
+onRealEngine("the lock service with a full database", (fixture) => {
+  it("revokes an API key", async () => {
+    const scene = await startScene(fixture);
+    const body = { label: "leaked", scopes: ["locks:read"] };
+    const { id, key } = (await scene.call("POST", "/v1/keys", { body })).json;
+    await fixture.gateway.command("CONFIG", "SET", "maxmemory", 1);
+    expect((await scene.call("DELETE", `/v1/keys/${id}`)).status).toBe(204);
+    expect((await scene.startInstance()("GET", "/v1/me", { token: key })).status).toBe(401);
+  });
+});
