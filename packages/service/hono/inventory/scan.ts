@@ -77,13 +77,18 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
   const found = sortKeys(service, keys.flat());
   const isSmall = !stored?.current && !progress.current && keys.length <= db.lockStores.length;
   if (isSmall) {
-    if (stored) await awaitReply(db.redis.del(key));
+    if (stored) await awaitReply(db.redis.del(key)).catch(() => {});
     return { ...describe(progress, pace), exact: found };
   }
-  // The names come first: a step must not count before they are stored.
-  await storeFound(context, found);
-  await awaitReply(db.redis.set(key, JSON.stringify(progress), { px: TTL_MS }));
-  return describe(progress, pace);
+  try {
+    // The names come first: a step must not count before they are stored.
+    await storeFound(context, found);
+    await awaitReply(db.redis.set(key, JSON.stringify(progress), { px: TTL_MS }));
+    return describe(progress, pace);
+  } catch {
+    // A database that is full or read-only still has the names of the earlier pass, and the caller shows its age.
+    return describe(stored ?? {}, pace);
+  }
 }
 
 function nextStepAt({ current, last }: Progress, pace: Pace): number {

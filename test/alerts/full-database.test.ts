@@ -1,0 +1,37 @@
+import { expect, it, onTestFinished } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+
+onEveryEngine("a database that is full", (fixture) => {
+  async function fill(): Promise<void> {
+    onTestFinished(async () => void (await fixture.gateway.command("CONFIG", "SET", "maxmemory", 0)));
+    await fixture.gateway.command("CONFIG", "SET", "maxmemory", 1);
+  }
+
+  it.each([0, 40_000])("still shows its locks and jobs, beside %i other keys", async (otherKeys) => {
+    const scene = await startScene(fixture);
+    await scene.addOtherKeys(otherKeys);
+    await scene.locks().acquire("report", FOR_A_DAY);
+    await scene.fail("backup");
+    await scene.call("GET", "/metrics");
+    await fill();
+    await sleep(20 * MINUTE_MS);
+    for (const path of ["/v1/locks", "/v1/locks?sort=name", "/v1/stuck"])
+      expect((await scene.call("GET", path)).text, path).toContain('"name":"report"');
+    for (const path of ["/v1/jobs", "/v1/overview", "/v1/history", "/v1/keys", "/v1/audit"])
+      expect((await scene.call("GET", path)).status, path).toBe(200);
+    const { text } = await scene.call("GET", "/metrics");
+    expect(text).toContain('holdfast_locks_held{tenant=""} 1');
+    expect(text).toContain('holdfast_jobs_failed{tenant=""} 1');
+    expect(scene.troubles).toContainEqual(expect.objectContaining({ during: "alerting" }));
+  });
+
+  it("says that the list is incomplete if the scan cannot store what it finds", async () => {
+    const scene = await startScene(fixture);
+    await scene.addOtherKeys(40_000);
+    await scene.locks().acquire("report", FOR_A_DAY);
+    await fill();
+    expect((await scene.call("GET", "/v1/locks?sort=name")).json).toMatchObject({ complete: false });
+    expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_locks_complete{tenant=""} 0');
+  });
+});
