@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 onEveryEngine("alerts have no blind spots", (fixture) => {
   describe("a problem is over", () => {
@@ -38,6 +38,15 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
       expect(scene.alerts).toMatchObject([{ rule: "failed", name: "backup" }]);
       expect(scene.resolved).toEqual([]);
       expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant=""} 1');
+    });
+
+    it("when all jobs are read again in a large database, and the job's name has half an emoji", async () => {
+      const scene = await startScene(fixture);
+      await scene.addOtherKeys(40_000);
+      await scene.minutes(1);
+      await scene.fail("backup \ud83d");
+      await scene.minutes(35);
+      expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
     });
 
     it("while the scan has not found its lock again", async () => {
@@ -94,6 +103,54 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     await fixture.gateway.command("DEL", `${scene.namespace}:svc:holds`);
     await scene.minutes(1);
     expect(scene.alerts).toMatchObject([{ rule: "loss", name: "import" }]);
+  });
+
+  it("all of many jobs that fail at once are counted, although only the latest failures are noted", async () => {
+    const scene = await startScene(fixture, { alerts: undefined } as object);
+    await scene.cron().run({ job: "other", occurrence: "first" }, () => {});
+    await scene.call("GET", "/metrics");
+    for (let i = 0; i < 100; i++) await scene.fail(`${"report-".repeat(15)}${i}`);
+    expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant=""} 100');
+  });
+
+  it("the operator's metrics count the expired lease of a tenant that sends no further request", async () => {
+    const scene = await startScene(fixture, { alerts: undefined } as object);
+    const headers = inTenant("acme");
+    await scene.call("POST", "/v1/locks/import/acquire", { body: { ttlMs: 10_000 }, headers });
+    await sleep(MINUTE_MS);
+    const { text } = await scene.call("GET", "/metrics");
+    expect(text).toContain('holdfast_lock_events_total{tenant="acme",type="expired"} 1');
+  });
+
+  it("a holder cannot hide the long holds of later ones by raising the fencing token", async () => {
+    const scene = await startScene(fixture);
+    const { lease } = (await scene.call("POST", "/v1/locks/report/acquire", { body: {} })).json;
+    const { name, owner, attemptId, ttlMs } = lease;
+    const leases = [{ name, owner, attemptId, ttlMs, minFence: lease.fence + 600 * MINUTE_MS * 1000 }];
+    await scene.call("POST", "/v1/leases/extend", { body: { leases } });
+    await scene.call("POST", "/v1/locks/report/release", { body: { owner } });
+    await scene.locks().acquire("report", FOR_A_DAY);
+    await sleep(60 * MINUTE_MS);
+    await scene.minutes(1);
+    expect(scene.alerts).toMatchObject([{ rule: "held", name: "report" }]);
+  });
+
+  it("names still get a common token if the database has given one that is far ahead", async () => {
+    const scene = await startScene(fixture);
+    const acquire = async (name: string) => {
+      const { lease } = (await scene.call("POST", `/v1/locks/${name}/acquire`, { body: {} })).json;
+      return { name, owner: lease.owner, attemptId: lease.attemptId, ttlMs: 60_000 };
+    };
+    const held = [await acquire("first"), await acquire("second")];
+    // The record is as if the database's clock had been set back by an hour since the grant.
+    const key = `${scene.namespace}:{first}`;
+    const { lastFence } = (await scene.call("GET", "/v1/locks/first")).json;
+    const minFence = lastFence + 60 * MINUTE_MS * 1000;
+    const record = String(await fixture.gateway.command("GET", key));
+    await fixture.gateway.command("SET", key, record.replaceAll(String(lastFence), String(minFence)));
+    const leases = held.map((lease) => ({ ...lease, minFence }));
+    await scene.call("POST", "/v1/leases/extend", { body: { leases } });
+    expect((await scene.call("GET", "/v1/locks/second")).json.holders).toMatchObject([{ fence: minFence }]);
   });
 
   it("a new isolate reports the failure of a tenant's job at its first check", async () => {

@@ -127,5 +127,19 @@ onEveryEngine("alerts", (fixture) => {
       const { text } = await scene.call("GET", "/metrics");
       expect(text.match(/^holdfast_locks_held\{tenant=".+"\} 1$/gm)).toHaveLength(tenants.length);
     }, 120_000);
+
+    it("are off, and the metrics alone count all expiries with fewer than 50 requests", async () => {
+      const scene = await startScene(fixture, { alerts: undefined } as object);
+      await scene.addOtherKeys(100_000);
+      const tenants = Array.from({ length: 60 }, (_, i) => `tenant-${i}`);
+      for (const tenant of tenants)
+        await scene.call("POST", "/v1/locks/a/acquire", { body: { ttlMs: 1000 }, headers: inTenant(tenant) });
+      for (let i = 0; i < 2; i++) {
+        await sleep(MINUTE_MS);
+        expect((await scene.call("GET", "/metrics")).requests).toBeLessThan(50);
+      }
+      const { text } = await scene.call("GET", "/metrics");
+      expect(text.match(/^holdfast_lock_events_total\{.+"expired"\} 1$/gm)).toHaveLength(tenants.length);
+    }, 120_000);
   });
 });

@@ -71,7 +71,7 @@ const several = <T extends z.ZodType>(row: T) => z.array(row).min(LIMITS.names.m
 const minFence = fence
   .optional()
   .describe(
-    "Raises the lease's fencing token to this, so that names that were acquired one by one share a token.",
+    "Raises the lease's fencing token to this, so that names that were acquired one by one share a token. It must be the token of one of the leases, or at most a minute ahead of the clock.",
   );
 
 export const extendAllBody = z

@@ -19,7 +19,7 @@ const ADD_MS = 2000;
 /** How long the progress or completion of a scan is remembered. Only the first release leaves jobs unlisted. */
 const SCANNED_MS = 30 * 86_400_000;
 const FAILURES_KEPT_MS = 86_400_000;
-/** Enough for about 200 failures. The lock service finds older ones when it next reads all jobs. */
+/** Enough for about 200 failures. After more, the lock service reads all jobs. */
 const MAX_FAILURES_BYTES = 8000;
 
 /** Returns the jobs with failures that were noted between two readings of `failuresKey`. */
@@ -27,6 +27,14 @@ export function findNewFailures(before: string, now: string): string[] {
   const known = new Set(before.split("\n"));
   const added = now.split("\n").filter((line) => line !== "" && !known.has(line));
   return [...new Set(added.map((line) => decodeName(line.slice(line.indexOf(" ") + 1))))];
+}
+
+/** Whether so many failures were noted between two readings that the first of them may have been dropped. */
+export function mayLackFailures(before: string, now: string): boolean {
+  const [latestKnown = ""] = before.split("\n", 1);
+  if (latestKnown !== "" && now.includes(latestKnown)) return false;
+  // Only whole lines are kept, so a full list can be shorter than its limit.
+  return new TextEncoder().encode(now).length > MAX_FAILURES_BYTES / 2;
 }
 
 /** Whether the job has any data. Of a job in a later format, only the name is known. */

@@ -1,6 +1,6 @@
 import { jobStatus } from "../../../sdk/cron/index.ts";
 import { allowedDelayMs } from "../../../sdk/cron/status/due.ts";
-import { findNewFailures, isThere } from "../../../sdk/cron/store/job-list.ts";
+import { findNewFailures, isThere, mayLackFailures } from "../../../sdk/cron/store/job-list.ts";
 import { createJobOverview } from "../../../sdk/cron/store/job-overview.ts";
 import { failuresKey } from "../../../sdk/cron/store/keys.ts";
 import type { FoundJob } from "../../../sdk/cron/store/replies.ts";
@@ -58,19 +58,33 @@ export async function readJobs(
   const [text, noted] = await awaitReply(reading);
   const stored = readStored<AllJobs>(text) as AllJobs | undefined;
   const failures = noted ?? "";
-  const isFresh = stored !== undefined && Date.now() - stored.readAt < maxAgeMs(stored.jobs.length);
-  const all = isFresh ? await readChanged(context, stored, failures) : await readAll(context, scan, failures);
+  const isFresh =
+    stored !== undefined &&
+    Date.now() - stored.readAt < maxAgeMs(stored.jobs.length) &&
+    !mayLackFailures(stored.failures, failures);
+  const all = isFresh
+    ? await readChanged(context, stored, failures)
+    : await readAll(context, scan, stored, failures);
   // Without it, the next request reads the jobs again.
   if (all !== stored)
     await awaitReply(db.redis.set(keys.jobs, JSON.stringify(all), { px: TTL_MS })).catch(() => {});
   return all;
 }
 
-async function readAll(context: TenantContext, scan: Scan, failures: string): Promise<AllJobs> {
+async function readAll(
+  context: TenantContext,
+  scan: Scan,
+  stored: AllJobs | undefined,
+  failures: string,
+): Promise<AllJobs> {
   const readAt = Date.now();
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const listed = await list.names(MAX_JOBS, timeLimits());
-  const names = [...new Set([...listed, ...(scan.exact?.get(context.tenant)?.jobs ?? [])])];
+  // The list lacks a job if adding it has failed, or if its name has half of a character.
+  const seen = (stored?.jobs ?? []).map(({ job }) => job);
+  const failed = findNewFailures(stored?.failures ?? "", failures);
+  const scanned = scan.exact?.get(context.tenant)?.jobs ?? [];
+  const names = [...new Set([...listed, ...seen, ...failed, ...scanned])];
   const jobs: SeenJob[] = [];
   const gone: string[] = [];
   let complete = listed.length < MAX_JOBS;

@@ -1,3 +1,4 @@
+import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
 import type { Claim } from "../../../sdk/core/commands/target.ts";
 import { LockLostError } from "../../../sdk/core/index.ts";
 import { READ_WRITE_CAPACITY } from "../../../sdk/core/limits.ts";
@@ -7,6 +8,7 @@ import { attemptHash } from "../digest.ts";
 import { type Recorded, record } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
+import { batchedLockStore, tenantContext } from "../instance/tenant.ts";
 import { Problem } from "../problem.ts";
 import { leaseBody } from "./answers.ts";
 import { callName, heldClaim } from "./claim.ts";
@@ -113,6 +115,7 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
     checkName(c, name);
     checkTtl(c, ttlMs, `leases.${i}.ttlMs`);
   }
+  await checkMinFence(c, leases);
   const rows = await Promise.all(
     leases.map(async ({ name, ttlMs, minFence, ...held }) => ({
       ...(await heldClaim(c, held)),
@@ -140,6 +143,33 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
   );
   return c.json({ remainingMs }, 200);
 };
+
+/** Allows for the difference between the clocks of this service and the database. */
+const MAX_FENCE_AHEAD_MS = 60_000;
+
+/**
+ * Hold times count from the fencing token, so a token in the future would hide the long holds of later holders. The
+ * error is no 422, since clients repeat the request without `minFence` after that.
+ */
+async function checkMinFence(
+  c: ServiceContext,
+  leases: readonly { readonly name: string; readonly minFence?: number | undefined }[],
+): Promise<void> {
+  const highest = Math.max(...leases.map(({ minFence = 0 }) => minFence));
+  if (highest <= (Date.now() + MAX_FENCE_AHEAD_MS) * 1000) return;
+  // The database itself gives such tokens if its clock is ahead, or was set back.
+  const { commands } = storeConnection(
+    batchedLockStore(tenantContext(c)),
+    c.var.service.namespaceOf(c.var.principal),
+    {},
+  );
+  const locks = await Promise.all(leases.map(({ name }) => commands.inspect(name, 1, timeLimits())));
+  if (locks.some(({ holders }) => holders.some(({ fence }) => fence >= highest))) return;
+  throw new Problem(
+    "forbidden",
+    "minFence is more than a minute ahead of this service's clock. Send the fencing token of one of these leases.",
+  );
+}
 
 export const countDown: Handler<"countDown"> = async (
   c,

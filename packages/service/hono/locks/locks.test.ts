@@ -23,11 +23,12 @@ test("minFence raises the token of a lease and of the next one, but never lowers
   const { owner, attemptId, fence } = (await post(`${path}/acquire`, { waitMs: 0 })).json.lease;
   const extend = (minFence: number, more = {}) =>
     post("/v1/leases/extend", { leases: [{ name, owner, attemptId, ttlMs: 60_000, minFence, ...more }] });
-  const raised = fence + 600_000_000;
+  const raised = fence + 30_000_000;
   expect((await extend(raised)).json.remainingMs[0]).toBeGreaterThan(0);
   expect((await extend(fence)).json.remainingMs[0]).toBeGreaterThan(0);
   expect((await extend(raised + 1, { owner: newToken() })).json.remainingMs).toEqual([0]);
-  expect((await extend(Number.MAX_SAFE_INTEGER)).json.remainingMs).toEqual([0]);
+  for (const ahead of [fence + 600_000_000, Number.MAX_SAFE_INTEGER])
+    expectProblem(await extend(ahead), 403, "forbidden");
   expectProblem(await extend(0.5), 422, "invalid-argument");
   expect((await look(path)).json.holders).toMatchObject([{ fence: raised }]);
   await post(`${path}/release`, { owner, fence: raised });

@@ -1,3 +1,4 @@
+import { DAY_MS } from "../../../sdk/core/limits.ts";
 import { exposition, type TenantCounters } from "../history/counters.ts";
 import { catchUp } from "../history/processing.ts";
 import type { ServiceContext } from "../instance/context.ts";
@@ -11,6 +12,9 @@ import type { Principal } from "../options/options.ts";
 import { CONTENT_TYPE, family } from "../prometheus.ts";
 import { formatGauges, readGauges } from "./gauges.ts";
 
+/** Twice the longest lease. A tenant that has been quiet for longer has no expiry left to count. */
+const MAX_QUIET_MS = 2 * DAY_MS;
+
 /** `GET /metrics`: those of the principal's tenant, or for the operator those of all tenants. */
 export async function metrics(c: ServiceContext): Promise<Response> {
   const { principal, service } = c.var;
@@ -20,11 +24,16 @@ export async function metrics(c: ServiceContext): Promise<Response> {
   const tenants = seesAllTenants(principal) ? await readTenants(own, scan) : undefined;
   const others = [...(tenants?.activeAt.keys() ?? [])].sort().map((tenant) => forTenant(own, tenant));
   const all = [own, ...others];
-  const [counters, gauges] = await Promise.all([
-    // Counters are kept for all names together, so a key with prefixes cannot have its part of them.
-    principal.prefixes.includes("") ? Promise.all(all.map(readCounters)) : [],
+  const active = others.filter(
+    ({ tenant = "" }) => Date.now() - (tenants?.activeAt.get(tenant) ?? 0) < MAX_QUIET_MS,
+  );
+  const [gauges] = await Promise.all([
     Promise.all(all.map((context) => readGauges(context, principal, scan))),
+    // A tenant whose only holder has crashed sends no request that would record the expiry.
+    Promise.all(active.map(catchUp)),
   ]);
+  // Counters are kept for all names together, so a key with prefixes cannot have its part of them.
+  const counters = principal.prefixes.includes("") ? await Promise.all(all.map(readCounters)) : [];
   // The nodes are shared by all tenants, so only the operator sees their counters.
   const shared = tenants ? notices(service) + formatTenantsComplete(tenants.complete) : "";
   return c.body(exposition(counters) + formatGauges(gauges) + shared, 200, { "content-type": CONTENT_TYPE });
