@@ -19,7 +19,7 @@ export const PROMPT_MS = 1000;
 /** The longest delay of a message or timeout of a request, with a margin. */
 export const FELT_MS = 6000;
 /** An answer takes up to 45 ms. A lease of several names may need two more round trips for its last one. */
-export const TRAVEL_MS = 300;
+const TRAVEL_MS = 300;
 /** A second and a round trip, and another one if the server has lost its scripts. */
 const RECOVERY_MS = 1200;
 /** The limit for all tries of a request, and a margin. */

@@ -58,7 +58,7 @@ function writesOfOlderGrants(history: readonly HistoryEvent[]): Violation[] {
 }
 
 /** The operation that has a node's vote for a name, and for how long. */
-export function voteOf(server: SimulatedServer, name: string): { op: string; leftMs: number } | undefined {
+function voteOf(server: SimulatedServer, name: string): { op: string; leftMs: number } | undefined {
   const record = server.command("GET", `${NAMESPACE}:{${name}}`) as string | null;
   const [holder] = readName({ record: record ?? undefined, holders: [], queue: [] }).holders;
   const leftMs = Math.round((holder?.until ?? 0) - server.wallMs());
