@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
@@ -113,6 +114,33 @@ onEveryEngine("one call", (f) => {
     it("answers a failure with 500, and logs its error", async () => {
       const answer = await vercelCron(f.name(), fails("no rows"))(vercelRequest(FULL));
       expect([answer.status, logged]).toEqual([500, [expect.stringContaining("no rows")]]);
+    });
+
+    it.each([0, 50_000])(
+      "aborts the signal before Vercel ends a function that waited %i ms",
+      async (waitMs) => {
+        const job = f.name();
+        const { cron } = cronClient(f);
+        const other = cron.run({ job, occurrence: "other" }, () => work(waitMs));
+        await work(100);
+        const calledAt = Date.now();
+        const fn = vi.fn(({ signal }) => once(signal, "abort").then(() => signal.throwIfAborted()));
+        const { status } = await vercelCron(job, fn)(vercelRequest(FULL));
+        expect(Date.now() - calledAt).toBeGreaterThan(5 * MINUTE_MS - 10_000);
+        expect(Date.now() - calledAt).toBeLessThan(5 * MINUTE_MS);
+        expect([status, fn.mock.calls.length]).toEqual([500, 1]);
+        expect(await cron.history(job)).toContainEqual(
+          expect.objectContaining({ state: "failed", error: expect.stringContaining("about to end") }),
+        );
+        await other;
+      },
+    );
+
+    it("lets a function run for longer if lockAtMostForMs allows it", async () => {
+      const fn = ({ signal }: { signal: AbortSignal }) =>
+        work(6 * MINUTE_MS).then(() => signal.throwIfAborted());
+      const route = vercelCron(f.name(), fn, { lockAtMostForMs: 10 * MINUTE_MS });
+      expect((await route(vercelRequest(FULL))).status).toBe(200);
     });
 
     it("runs a request by hand after a success, once", async () => {

@@ -1,4 +1,4 @@
-import { checkKnown } from "../../core/check.ts";
+import { checkKnown, checkSignal } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { checkJob } from "../check.ts";
 import { type CronOptions, storeContext } from "../context.ts";
@@ -6,6 +6,7 @@ import { deliver, type Run } from "../job/deliver.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
 import type { Outcome } from "../job/outcome.ts";
 import { COMMON } from "../run/options.ts";
+import { abortBeforeLimit } from "./time-limit.ts";
 
 // What `cloudflareCron` and `vercelCron` share.
 
@@ -27,7 +28,8 @@ export interface ScheduledRun extends Run {
 interface Platform {
   /** The public function that was called. */
   readonly maker: string;
-  readonly defaults: Pick<CronRunOptions, "lockAtMostForMs" | "waitMs" | "maxRequests">;
+  /** `lockAtMostForMs` is the time after which the platform ends a delivery. */
+  readonly defaults: Pick<CronRunOptions, "waitMs" | "maxRequests"> & { readonly lockAtMostForMs: number };
 }
 
 /** One delivery, as the platform describes it. */
@@ -56,12 +58,16 @@ export function createHandler(
   const runOptions = [...JOB_OPTIONS, ...COMMON].filter((key) => !NOT_OFFERED.some((one) => one === key));
   checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
   const { store, namespace, host, onEvent, ...given } = options;
+  checkSignal(given.signal);
   const settings = {
     overlap: "queue",
     whenRunning: "wait",
     backoff: { firstMs: 1000 },
     ...defaults,
   } as const;
+  // With times of its own, the app may have another limit.
+  const hasOwnTimes = given.lockAtMostForMs !== undefined || given.waitMs !== undefined;
+  const limitMs = hasOwnTimes ? undefined : defaults.lockAtMostForMs;
 
   return async (firing: Firing, work: (run: ScheduledRun) => unknown): Promise<Outcome<unknown>> => {
     const { env, ...client } = firing.client;
@@ -73,7 +79,8 @@ export function createHandler(
       ...(host !== undefined && { host }),
       ...(onEvent !== undefined && { onEvent }),
     });
-    const call: CronRunOptions = { job, ...settings, ...firing.run, ...given, throwOnFailure: false };
+    const { signal, stop } = abortBeforeLimit(context.clock, limitMs, given.signal);
+    const call: CronRunOptions = { job, ...settings, ...firing.run, ...given, signal, throwOnFailure: false };
     // A start by hand may have no schedule, which these need.
     const { onMissed: _onMissed, timeZone: _timeZone, ...unscheduled } = call;
     const { firedBy } = firing.run;
@@ -82,7 +89,7 @@ export function createHandler(
       (call.schedule ?? firedBy) ? call : unscheduled,
       (run) => work({ ...run, firedBy }),
       firing.trigger,
-    );
+    ).finally(stop);
     // The platform's log would show a duplicate like any other success.
     if (outcome.outcome === "waited" || (outcome.outcome === "skipped" && outcome.why === "succeeded"))
       console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: it has already succeeded.`);

@@ -1,0 +1,35 @@
+import { abortedBy } from "../../core/abort.ts";
+import { sleep } from "../../core/clock.ts";
+import { type Clock, HoldfastError } from "../../core/index.ts";
+
+/** For the function to stop, and for its end to be recorded. */
+const STOP_MS = 5000;
+
+/**
+ * Returns a signal that aborts with the given one, and shortly before the platform ends a delivery. The lease cannot do
+ * that: its time begins after the wait for it, and the platform's begins before.
+ */
+export function abortBeforeLimit(
+  clock: Clock,
+  limitMs: number | undefined,
+  given: AbortSignal | undefined,
+): ReturnType<typeof abortedBy> {
+  if (limitMs === undefined) return abortedBy(given);
+  const timeUp = new AbortController();
+  const stopped = new AbortController();
+  const message =
+    `the platform is about to end this delivery, after ${limitMs} ms. Shorten the work, or if the platform allows ` +
+    "more time, raise lockAtMostForMs.";
+  sleep(clock, limitMs - STOP_MS, stopped.signal).then(
+    () => timeUp.abort(new HoldfastError("timeout", message)),
+    () => {},
+  );
+  const abort = abortedBy(given, timeUp.signal);
+  return {
+    signal: abort.signal,
+    stop() {
+      stopped.abort();
+      abort.stop();
+    },
+  };
+}
