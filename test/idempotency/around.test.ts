@@ -2,6 +2,7 @@ import { Hono, type MiddlewareHandler } from "hono";
 import { every } from "hono/combine";
 import { cors } from "hono/cors";
 import { HTTPException } from "hono/http-exception";
+import { streamText } from "hono/streaming";
 import { timeout } from "hono/timeout";
 import { validator } from "hono/validator";
 import { describe, expect, it, vi } from "vitest";
@@ -134,6 +135,39 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(charge).toHaveBeenCalledOnce();
   });
 
+  describe.each(["the app", "a mounted app"])(
+    "with an onError of %s that always adds Retry-After",
+    (whose) => {
+      it.each([
+        ["an Error is stored", () => new Error("half done"), 1],
+        ["an HTTPException is stored", () => new HTTPException(500), 1],
+        ["an HTTPException with its own Retry-After frees the key", tryAgain, 2],
+      ])("%s", async (_, createError, runs) => {
+        const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+        const charge = vi.fn(() => Promise.reject(createError()));
+        const app = new Hono();
+        app.use(idempotency({ store }));
+        const routes = whose === "the app" ? app : new Hono();
+        routes.onError((_, c) => c.text("sorry", 503, { "retry-after": "1" })).post("/pay", charge);
+        if (routes !== app) app.route("/", routes);
+        const request = { method: "POST", headers: byAnn() };
+        for (let i = 0; i < 2; i++) expect(await (await app.request("/pay", request)).text()).toBe("sorry");
+        expect(charge).toHaveBeenCalledTimes(runs);
+      });
+    },
+  );
+
+  it("a handler that sets Retry-After and then throws frees the key", async () => {
+    const { runs, send } = payments(
+      (guard) => [guard],
+      (c) => {
+        c.header("retry-after", "1");
+        throw new HTTPException(503);
+      },
+    );
+    expect([(await send()).status, (await send()).status, runs.count]).toEqual([503, 503, 2]);
+  });
+
   it("a handler may both set c.res and return the response", async () => {
     const { send } = payments(
       (guard) => [cors(), guard],
@@ -181,6 +215,18 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, (await send()).status]).toEqual([504, 409]);
     await vi.waitFor(async () => expect((await send()).status).toBe(201), PATIENCE);
     expect(runs.count).toBe(2);
+  });
+
+  it("lockRoute holds the lock until a stream has ended, though a middleware has thrown after it began", async () => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const broken: MiddlewareHandler = (_, next) => next().then(() => Promise.reject(new HTTPException(502)));
+    const app = new Hono().post("/chat", lockRoute(fixture.name(), { store }), broken, (c) =>
+      streamText(c, () => pause(3000)),
+    );
+    const send = async () => (await app.request("/chat", { method: "POST" })).status;
+    expect([await send(), await send()]).toEqual([502, 409]);
+    await vi.waitFor(async () => expect(await send()).toBe(502), PATIENCE);
+    await pause(3000);
   });
 
   it.each<[string, () => Response | Promise<Response>]>([

@@ -95,6 +95,21 @@ onRealEngine("a route under a lock", (fixture) => {
     expect(await held()).toBe(false);
   });
 
+  it.each(["GET", "HEAD"])("aborts the signal only if the stream of a %s is left unread", async (method) => {
+    const signals: AbortSignal[] = [];
+    const name = fixture.name();
+    const app = new Hono().get("/chat", lockRoute(name, { store: store() }), (c) =>
+      streamText(c, async () => {
+        signals.push(c.var.lease.signal);
+        if (c.req.query("endless")) await new Promise(() => {});
+      }),
+    );
+    await (await app.request("/chat")).text();
+    await (await app.request("/chat?endless=1", { method })).body?.cancel();
+    expect(signals.map(({ reason }) => reason?.code)).toEqual([undefined, "lost"]);
+    expect((await locks().inspect(name)).held).toBe(false);
+  });
+
   it("holds the lock until a stream has ended that began after the time limit", async () => {
     const [answered, wrote, finish] = [gate(), gate(), gate()];
     const { post } = appWith(

@@ -57,8 +57,12 @@ function withBody(raw: Request, body: Bytes): Request {
   }
 }
 
-/** Returns the same body, but delays its end until `atEnd` has settled. If the reader cancels, `atEnd` runs as well. */
-export function endingWith(body: Stream, atEnd: () => Promise<unknown>): Stream {
+/** Returns the same body, but delays its end until `atEnd` has settled. If the reader cancels, `atCancel` runs. */
+export function endingWith(
+  body: Stream,
+  atEnd: () => Promise<unknown>,
+  atCancel: () => Promise<unknown>,
+): Stream {
   const reader = body.getReader();
   return new ReadableStream({
     async pull(controller) {
@@ -73,7 +77,7 @@ export function endingWith(body: Stream, atEnd: () => Promise<unknown>): Stream 
       controller.close();
     },
     async cancel(reason) {
-      await Promise.allSettled([reader.cancel(reason), atEnd()]);
+      await Promise.allSettled([reader.cancel(reason), atCancel()]);
     },
   });
 }

@@ -20,7 +20,7 @@ export interface HandlingEnd {
   readonly error: unknown;
   /** Whether the handler has begun. If not, that step is a middleware, such as a validator. */
   readonly hasHandlerBegun: boolean;
-  /** Whether other code has set Retry-After. Hono copies it into the responses that are created afterwards. */
+  /** Whether a Retry-After may be from other code: from `onError`, or set earlier, since Hono copies it into responses. */
   readonly inheritsRetryAfter: boolean;
   /** Whether the caller got another response, such as that of a timeout. `c.res` must then be left alone. */
   readonly isOvertaken: boolean;

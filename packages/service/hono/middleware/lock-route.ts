@@ -2,13 +2,15 @@ import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import { checkKnown, checkMs } from "../../../sdk/core/check.ts";
 import { sleep, systemClock } from "../../../sdk/core/clock.ts";
 import { invalid } from "../../../sdk/core/errors.ts";
-import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
+import { HoldfastError, type Lease, LockLostError } from "../../../sdk/core/index.ts";
+import { isHeldLease } from "../../../sdk/core/lease/held-lease.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";
 import { endingWith, isStream, readUpTo } from "../bodies.ts";
 import { waitUntilOf, withResolvers } from "../context.ts";
 import { briefly, clientFor, type DefaultStoreOptions, type StoreOptions } from "./connection.ts";
-import { type Handling, startHandling } from "./handler.ts";
+import { type Handling, type HandlingEnd, startHandling } from "./handler.ts";
 import { dropAnswer, refusalFor, responseToDisconnected } from "./refusal.ts";
+import { isSameResponse } from "./step-run.ts";
 import { checkTimeout, withTimeout } from "./time-limit.ts";
 
 interface Settings {
@@ -41,7 +43,7 @@ export type LockRouteOptions<E extends Env = Env> = Settings &
 
 /** The variables in `c.var` for handlers behind {@link lockRoute}. */
 export interface LockRouteVariables {
-  /** The lease. `signal` aborts when the lock is lost; send `fence` with each write. */
+  /** The lease. `signal` aborts when the lock is lost, or the caller leaves a stream. Send `fence` with each write. */
   lease: Lease;
 }
 
@@ -120,10 +122,10 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
   }
   const { answeredEarly, ended, returned } = handling;
   async function releaseAtEnd(): Promise<void> {
-    const { mayStillRun, isOvertaken, ownResponse } = await ended;
+    const end = await ended;
     // A handler whose end cannot be seen keeps the lock for `maxHoldMs`.
-    if (mayStillRun) return;
-    if (isOvertaken && ownResponse) await discardBody(ownResponse, lease.signal);
+    if (end.mayStillRun) return;
+    if (end.ownResponse && isUnsent(c, end)) await discardBody(end.ownResponse, lease.signal);
     await release();
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
@@ -134,17 +136,25 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     void releaseAtEnd();
     return returned;
   }
-  if (end.isOvertaken || end.hasRejected || end.mayStillRun) {
+  if (isUnsent(c, end) || end.hasRejected || end.mayStillRun) {
     await briefly(releaseAtEnd());
     return returned;
   }
   try {
     lease.signal.throwIfAborted();
-    await holdUntilSent(c, release);
+    await holdUntilSent(c, lease, release);
   } catch (error) {
     await release();
     throw error;
   }
+}
+
+/** Whether the caller gets another response than the handler's: an earlier one, or the error of a middleware. */
+function isUnsent(c: Context, { isOvertaken, ownResponse, error }: HandlingEnd): boolean {
+  const hasMiddlewareThrown = c.error !== undefined && error === undefined;
+  return (
+    isOvertaken || (hasMiddlewareThrown && ownResponse !== undefined && !isSameResponse(ownResponse, c.res))
+  );
 }
 
 /** Reads a response that no caller gets to its end, since a stream is written by work that still needs the lock. */
@@ -169,8 +179,11 @@ function releaseOnce(c: Context, lease: Lease): () => Promise<void> {
   const ended = withResolvers();
   const end = () => ended.resolve();
   waitUntilOf(c)?.(ended.promise);
-  lease.signal.addEventListener("abort", end, { once: true });
   let released: Promise<void> | undefined;
+  function endUnlessReleasing(): void {
+    if (!released) end();
+  }
+  lease.signal.addEventListener("abort", endUnlessReleasing, { once: true });
   return () => {
     // A failed release continues in the background, or the lease expires.
     released ??= lease.release().then(end, end);
@@ -178,15 +191,26 @@ function releaseOnce(c: Context, lease: Lease): () => Promise<void> {
   };
 }
 
-async function holdUntilSent(c: Context, release: () => Promise<void>): Promise<void> {
+const UNREAD =
+  "the lock is released, since nobody reads the response any more. Stop the work that writes it.";
+
+async function holdUntilSent(c: Context, lease: Lease, release: () => Promise<void>): Promise<void> {
+  /** The work that writes a cancelled body may go on, and its end cannot be seen. */
+  function releaseAndAbort(): Promise<void> {
+    const released = release();
+    if (isHeldLease(lease)) lease.abortSignal(new HoldfastError("lost", UNREAD));
+    return released;
+  }
   const response = c.res;
+  if (response.body === null) return release();
   // Nobody reads the body of a response to HEAD.
-  const isHead = c.req.method === "HEAD";
-  if (isHead) await response.body?.cancel();
-  if (isHead || response.body === null) return release();
+  if (c.req.method === "HEAD") return response.body.cancel().then(releaseAndAbort);
   const body = isStream(response)
     ? { longer: response.body }
     : await readUpTo(response.body, COLLECTED_BYTES);
   if ("whole" in body) await release();
-  c.res = new Response("whole" in body ? body.whole : endingWith(body.longer, release), response);
+  c.res = new Response(
+    "whole" in body ? body.whole : endingWith(body.longer, release, releaseAndAbort),
+    response,
+  );
 }

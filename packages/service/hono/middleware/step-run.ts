@@ -7,6 +7,7 @@ export interface StepRun {
   readonly isHandler: boolean;
   /** Whether it may be several in one, as made by `every()`. */
   readonly mayBeCombined: boolean;
+  /** Whether a Retry-After in its response may be from other code: an earlier response, or `onError`. */
   inheritsRetryAfter: boolean;
   /** Whether another response was given before its own. */
   isLate: boolean;
@@ -41,7 +42,9 @@ export function noteMountedEnd(c: Context, run: StepRun, whose: MountedResponse,
   // The earlier response is gone, so its headers are not known.
   run.inheritsRetryAfter ||= run.isLate;
   run.response = c.res;
-  if (c.error !== errorBefore) run.thrown = { error: c.error };
+  if (c.error === errorBefore) return;
+  run.thrown = { error: c.error };
+  run.inheritsRetryAfter ||= run.isHandler && !carriesRetryAfter(c.error);
 }
 
 export function noteError(c: Context, run: StepRun, error: unknown): void {
@@ -51,16 +54,22 @@ export function noteError(c: Context, run: StepRun, error: unknown): void {
   });
   run.isLate = c.finalized;
   if (run.isLate) run.inheritsRetryAfter ||= hasRetryAfter(c);
+  // `onError` may add the header to every error, and does not know what the handler has done.
+  run.inheritsRetryAfter ||= run.isHandler && !hasRetryAfter(c) && !carriesRetryAfter(error);
 }
 
 /** Hono copies a response to add headers, and keeps its body. */
-function isSameResponse(one: Response, other: Response): boolean {
+export function isSameResponse(one: Response, other: Response): boolean {
   return one === other || (one.body !== null && one.body === other.body);
 }
 
 /** Does not read `c.res`: that would create a response, and change how Hono merges headers. */
 function hasRetryAfter(c: Context): boolean {
   return c.newResponse(null, 200).headers.has("retry-after");
+}
+
+function carriesRetryAfter(error: unknown): boolean {
+  return isHttpException(error) && error.getResponse().headers.has("retry-after");
 }
 
 /** Not `instanceof`: the app may have another copy of Hono. */
