@@ -2,7 +2,7 @@ import { Hono, type MiddlewareHandler } from "hono";
 import { every } from "hono/combine";
 import { cors } from "hono/cors";
 import { HTTPException } from "hono/http-exception";
-import { streamText } from "hono/streaming";
+import { stream, streamText } from "hono/streaming";
 import { timeout } from "hono/timeout";
 import { validator } from "hono/validator";
 import { describe, expect, it, vi } from "vitest";
@@ -215,6 +215,14 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, (await send()).status]).toEqual([504, 409]);
     await vi.waitFor(async () => expect((await send()).status).toBe(201), PATIENCE);
     expect(runs.count).toBe(2);
+  });
+
+  it("lockRoute answers 503 if the lock is lost while it collects a slow body", async () => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const app = new Hono().post("/export", lockRoute(fixture.name(), { store, maxHoldMs: 1000 }), (c) =>
+      stream(c, () => pause(2000)),
+    );
+    expect((await app.request("/export", { method: "POST" })).status).toBe(503);
   });
 
   it("lockRoute holds the lock until a stream has ended, though a middleware has thrown after it began", async () => {

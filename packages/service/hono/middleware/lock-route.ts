@@ -208,7 +208,11 @@ async function holdUntilSent(c: Context, lease: Lease, release: () => Promise<vo
   const body = isStream(response)
     ? { longer: response.body }
     : await readUpTo(response.body, COLLECTED_BYTES);
-  if ("whole" in body) await release();
+  if ("whole" in body) {
+    // The work that writes the body may have taken its time.
+    lease.signal.throwIfAborted();
+    await release();
+  }
   c.res = new Response(
     "whole" in body ? body.whole : endingWith(body.longer, release, releaseAndAbort),
     response,
