@@ -56,6 +56,17 @@ describe("time", () => {
     expect(await locks.tryAcquire("order")).not.toBeNull();
   });
 
+  it("P2 tokens increase when it goes back, as it does after a test with fake timers", async () => {
+    const locks = client();
+    const token = () => locks.request("order", ({ fence }) => fence);
+    await vi.advanceTimersByTimeAsync(3_600_000);
+    const earlier = await token();
+    await vi.advanceTimersByTimeAsync(120_000);
+    expect((await locks.list()).locks).toEqual([]);
+    vi.useRealTimers();
+    expect(await token()).toBeGreaterThan(earlier);
+  });
+
   it("P9 no timer and no name is left a minute after the last lease", async () => {
     const locks = client();
     await Promise.all([locks.request("order", () => {}), locks.request("order", () => {})]);

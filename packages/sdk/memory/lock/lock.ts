@@ -1,7 +1,8 @@
 import type { AttemptTerms, Claim, LockKind, Target } from "../../core/commands/target.ts";
 import type { LeaseMode } from "../../core/values.ts";
-import type { Step } from "../database.ts";
+import { openTable, type Step } from "../database.ts";
 import { kindMismatch, names } from "../names.ts";
+import type { Table } from "../table.ts";
 
 // The state of a lock. All kinds are one state machine: a name has a capacity, each holder takes its weight of it, and
 // the others wait in a queue. A mutex has a capacity of 1, a semaphore its permits, and a writer weighs as much as all
@@ -87,7 +88,7 @@ export function findLock(step: Step, name: string): Lock | undefined {
 export function readLock(step: Step, name: string): Lock {
   const found = names(step).get(name);
   if (found?.kind === "latch") throw kindMismatch(name, found);
-  return (found as Lock | undefined) ?? unusedLock(step.now);
+  return (found as Lock | undefined) ?? unusedLock(step.now, fenceAhead(step, name));
 }
 
 /**
@@ -100,6 +101,7 @@ export function openLock(step: Step, { name, kind, capacity }: Target): Lock {
   if (lock.kind === "unused") {
     Object.assign(lock, { kind, capacity });
     names(step).set(name, lock);
+    latestLocks(step).set(name, { lock, keptUntil: Number.POSITIVE_INFINITY });
   }
   if (lock.kind !== kind) throw kindMismatch(name, lock);
   return lock;
@@ -114,14 +116,28 @@ export function hasEnded(lock: Lock, attempt: string, now: number): boolean {
   return lock.outcomes.has(attempt) || (lock.cancelled.get(attempt) ?? 0) > now;
 }
 
-function unusedLock(now: number): Lock {
+/** The latest lock of each name, even if it is forgotten. */
+function latestLocks(step: Step): Table<{ lock: Lock; keptUntil: number }> {
+  return openTable(step, "latest locks");
+}
+
+/**
+ * The last fencing token of a forgotten name, if the clock is behind it; otherwise 0. The clock goes back after every test
+ * that has advanced fake timers, and tokens must increase all the same.
+ */
+function fenceAhead(step: Step, name: string): number {
+  const fence = latestLocks(step).get(name)?.lock.fence ?? 0;
+  return fence >= step.now * 1000 ? fence : 0;
+}
+
+function unusedLock(now: number, fence: number): Lock {
   return {
     kind: "unused",
     capacity: 1,
     isResized: false,
     holders: [],
     waiters: [],
-    fence: 0,
+    fence,
     firstFence: 0,
     closedUntil: 0,
     outcomes: new Map(),
