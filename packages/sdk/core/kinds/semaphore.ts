@@ -15,7 +15,7 @@ export interface Semaphore extends LockVerbs<AcquireOptions & Weight, TryAcquire
   /**
    * Changes the number of permits for everyone: 1 to 1,000,000. Current leases stay; if they take more than the new
    * number, new ones wait for releases. Later callers are limited by both this number and their own `permits`, until
-   * the name has been unused for a minute.
+   * the name is forgotten: after a minute without use at the earliest.
    */
   resize(permits: number): Promise<void>;
 }
