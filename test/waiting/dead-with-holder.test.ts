@@ -14,13 +14,18 @@ type Connect = (options?: { fetch: typeof fetch }) => Locks;
  * A holder and its waiters die while a live client waits behind them. Returns how long after the end of the lease that
  * one gets the lock.
  */
-async function delayBehind(f: Fixture, connect: Connect, doomed: { clients: number; waitersEach: number }) {
+async function delayBehind(
+  f: Fixture,
+  connect: Connect,
+  doomed: { clients: number; waitersEach: number; lockDelayMs?: number },
+) {
   const name = f.name();
+  const doomedTerms = { ...TERMS, lockDelayMs: doomed.lockDelayMs ?? 0 };
   const { fetch, die } = killableNetwork();
   const clients = Array.from({ length: doomed.clients }, () => connect({ fetch }));
-  await clients[0]?.acquire(name, { ...TERMS, renew: true });
+  await clients[0]?.acquire(name, { ...doomedTerms, renew: true });
   for (const locks of clients)
-    for (let i = 0; i < doomed.waitersEach; i++) locks.acquire(name, TERMS).catch(() => {});
+    for (let i = 0; i < doomed.waitersEach; i++) locks.acquire(name, doomedTerms).catch(() => {});
   await untilWaiting(f, name, doomed.clients * doomed.waitersEach);
   const waiting = connect().acquire(name, TERMS);
   await sleep(2 * CLAIM_MS);
@@ -42,6 +47,15 @@ onEveryEngine("P7 a holder that dies with its waiters", (f) => {
 
   it("so do waiters that poll", async () => {
     expect(await delayBehind(f, polls, { clients: 1, waitersEach: many / 2 })).toBeLessThan(2 * CLAIM_MS);
+  });
+
+  it.each([
+    ["are notified", notified],
+    ["poll", polls],
+  ])("waiters that %s add one lock-delay to the holder's, not one each", async (_, connect) => {
+    const lockDelayMs = 2000;
+    const doomed = { clients: 1, waitersEach: 6, lockDelayMs };
+    expect(await delayBehind(f, connect, doomed)).toBeLessThan(2 * (CLAIM_MS + lockDelayMs));
   });
 
   it("waiters of many clients cost one TTL more", async () => {

@@ -46,7 +46,7 @@ end
 -- "granted" always means the whole TTL from now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
-  -- The attempt asked for less at first, or its lease was downgraded.
+  -- The lease is less than this request asks for: it was downgraded, or the attempt id was used before.
   if waiter.weight > holder.weight then return { 'ended' } end
   -- A holder is normally no longer in the queue. It can be if it passed the queue, or if a second process
   -- uses the same attempt id.

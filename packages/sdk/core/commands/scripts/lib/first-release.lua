@@ -38,16 +38,22 @@ function FirstRelease.encode_shared(record, stored, shared)
   stored.used = stored.used + shared.padding
 end
 
-function FirstRelease.decode_shared(record, stored, shared)
-  record.overflow_weight = math.max(stored.used - shared.padding, 0)
-  if stored.closed_until == shared.shown_closed_until then return end
-  -- It has changed the time: to a later one for a lock-delay, or to an earlier one by stealing the lock.
-  record.closed_until = stored.closed_until
-  if stored.closed_until > shared.shown_closed_until then return end
+local function break_holders_in_record(record)
   for _, holder in ipairs(record.holders) do
     record.broken = Recent.add(record.broken, holder.attempt)
   end
   record.holders = {}
+end
+
+-- Undoes encode_shared. If the stored `closed_until` is no longer the time that was shown, the first release
+-- has written the record since.
+function FirstRelease.decode_shared(record, stored, shared)
+  record.overflow_weight = math.max(stored.used - shared.padding, 0)
+  local has_started_lock_delay = stored.closed_until > shared.shown_closed_until
+  local has_stolen = stored.closed_until < shared.shown_closed_until
+  if has_started_lock_delay or has_stolen then record.closed_until = stored.closed_until end
+  -- Its steal has ended only the leases that it can see.
+  if has_stolen then break_holders_in_record(record) end
 end
 
 -- 3. Its waiters for a shared lock send no capacity. They could not extend a lease that is in the record,

@@ -44,15 +44,15 @@ local function serve_first(lock)
     Queue.advance(lock)
     -- Its client learns the reason when it asks.
     Notifications.postpone_ask(lock, waiter)
-  elseif not Holders.has_room(record, waiter) then
-    -- The lock is busy, so there is nothing to call the roll for.
-    record.roll_call_since = 0
-    return false
   elseif record.roll_call_since > 0 and not RollCall.is_present(lock, waiter) then
-    -- During a roll call, only a waiter that is known to be alive gets the lock (roll-call.lua). A script
-    -- searches for absent waiters at most once.
+    -- A roll call lasts until the first waiter is known to be alive (roll-call.lua). It also runs during a
+    -- lock-delay, or each dead waiter would cause another. A script searches for absent waiters only once.
     if lock.has_skipped then return false end
     return RollCall.skip_absent(lock)
+  elseif not Holders.has_room(record, waiter) then
+    -- If there was a roll call, this waiter has answered it.
+    record.roll_call_since = 0
+    return false
   else
     reserve(lock, waiter)
   end

@@ -36,7 +36,7 @@ function Holders.used_weight(record)
 end
 
 -- The capacity that applies to a waiter: the one that its client passed, but at most that of the latest
--- resize. A resize replaces the number of those that were already waiting.
+-- resize. A waiter that joined before the resize gets the new capacity, even if that is greater.
 function Holders.capacity_for(record, waiter)
   local passed = waiter.capacity or record.capacity
   if record.resized_at == 0 then return passed end
@@ -83,8 +83,8 @@ function Holders.move_to_record(lock, holder)
   table.insert(lock.record.holders, holder)
 end
 
--- Makes the lease last at least `ttl_ms` from now. A repetition adds nothing up, and a late one takes
--- nothing from a holder that relies on a later expiry.
+-- Makes the lease last at least `ttl_ms` from now. It never shortens the lease, so a repeated or late
+-- request does no harm.
 function Holders.extend(lock, holder, ttl_ms)
   if holder.expires_at >= Clock.now() + ttl_ms then return end
   Holders.move_to_record(lock, holder)
@@ -121,8 +121,8 @@ end
 
 function Holders.break_all(lock)
   local record = lock.record
-  -- `broken` may be too short to list them all, and a lease that is not listed counts as released if this
-  -- record granted its token (lib/release.lua). So the record forgets all tokens up to now.
+  -- `broken` may be too short for all these holders. One that is not listed would be told "released" if its
+  -- token is at least `first_fence` (lib/release.lua), so `first_fence` moves past all their tokens.
   if record.overflow_weight > 0 or #record.holders > Recent.MAX_LENGTH then
     record.first_fence = record.fence + 1
   end

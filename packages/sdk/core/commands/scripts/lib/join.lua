@@ -31,8 +31,8 @@ local function return_to_place(lock, waiter, ticket)
     return Queue.count_behind(lock, ticket) + 1
   end
   -- It goes ahead of the first waiter, which moves back into the set. Leftovers between their tickets would
-  -- then count as waiters again, so they are deleted. This script may have advanced the queue, and
-  -- what it has passed becomes a leftover only when the record is saved. So that comes first.
+  -- then count as waiters again, so they are deleted. The record is saved first: if this script has advanced
+  -- the queue, the record in the database still counts some of those entries as waiters.
   Save.record(lock)
   Queue.delete_leftovers(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)

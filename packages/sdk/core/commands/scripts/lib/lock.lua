@@ -54,8 +54,9 @@ function Lock.from_text(keys, text)
     -- The record as it is in the database.
     saved_text = text,
     outlook_before = Lock.outlook(record),
-    -- Whether the name had no record; whether it had no kind, with or without a record.
+    -- Whether the name had no record.
     is_new = false,
+    -- Whether it had no record, or one of the kind "unused".
     was_unused = false,
     -- The waiter that sent this request, if it is an acquire; and its position, if it is in the queue.
     caller = nil,

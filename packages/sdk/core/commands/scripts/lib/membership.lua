@@ -20,7 +20,7 @@ local STORED = {
     { 'epoch', tostring },
     -- When the recovery is over, so that the server can be admitted.
     { 'recovered_at', tonumber },
-    -- Every token that it gives is greater than this, and so than every token that it has forgotten.
+    -- At least every token that it may have forgotten. It gives only greater ones.
     { 'min_fence', tonumber },
     -- The greatest token that it has given or accepted, for any name.
     { 'max_fence', tonumber },

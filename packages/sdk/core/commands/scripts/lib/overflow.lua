@@ -115,8 +115,8 @@ local function delete_entries(lock, attempts)
 end
 
 -- Keeps `record.hidden` short, before the record is saved. An attempt may leave that set only when its entry
--- is gone, and a stopped script may not have deleted it: so it is deleted here. What this script has removed
--- from the overflow stays, since the record in the database still counts it.
+-- is gone, and a stopped script may not have deleted it: so it is deleted here. The entries in
+-- `obsolete_holders` must wait until after the SET, since the record in the database may still count them.
 function Overflow.forget_hidden(lock)
   local attempts = {}
   for attempt in pairs(lock.record.hidden) do

@@ -126,7 +126,8 @@ function Queue.skip(lock, waiters)
   end
   Queue.add(lock, unpack(entries))
   -- The count is an estimate, so only Queue.advance, which reads the set, may make it 0.
-  if record.waiting > 0 then record.waiting = math.max(record.waiting - (#waiters - 1), 1) end
+  local skipped_behind = #waiters - 1
+  if record.waiting > 0 then record.waiting = math.max(record.waiting - skipped_behind, 1) end
   Queue.advance(lock)
   lock.has_skipped = true
 end
@@ -157,6 +158,7 @@ function Queue.clean_up(lock)
   if lock.left_entry then redis.call('ZREM', key, lock.left_entry) end
   if lock.has_queue_advanced then delete_leftovers_if_due(lock) end
   if lock.has_skipped then
+    -- Skipped waiters have minus their ticket as score, so the oldest are those nearest to 0.
     local oldest_ticket = (Clock.now() - SKIPPED_MS) * 1000
     redis.call('ZREMRANGEBYSCORE', key, Form.digits(-oldest_ticket), -1)
   end

@@ -146,7 +146,8 @@ function Record.decode(text)
   end
   local first = Form.decode(FIRST, stored.first)
   if first then record.first = Waiter.decode(first.entry, first.ticket) end
-  if record.first and stored.attempt == '-' then record.roll_call_since = stored.time end
+  local has_mutex_holder = stored.attempt ~= '-'
+  if record.first and not has_mutex_holder then record.roll_call_since = stored.time end
   FirstRelease.decode_cancelled(record, stored)
   ExtraFields.decode(record, string.sub(text, tab))
   return record

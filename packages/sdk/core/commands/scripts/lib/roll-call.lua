@@ -25,9 +25,9 @@ end
 function RollCall.consider(record, holder)
   local first = record.first
   if not first then return end
+  -- The reasons: the lease was an unconfirmed reservation; or the first waiter polls, and has to ask anyway.
   local is_unconfirmed = was_unconfirmed(holder, first.claim_ms)
   local first_polls = first.channel == nil
-  -- A waiter that polls has to ask anyway, so for it every expiry is reason enough.
   if not is_unconfirmed and not first_polls then return end
   if is_unconfirmed and first_polls then
     -- It needs no message, so its time has been running since the reservation ended.

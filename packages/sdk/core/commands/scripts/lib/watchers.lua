@@ -41,8 +41,9 @@ local function is_caller_behind_one_client(lock)
   if not first.channel or not lock.caller.channel or first.channel == lock.caller.channel then
     return false
   end
-  -- Those between the first waiter and the caller. The last of them is read alone: that mostly settles it.
+  -- The number of waiters between the first one and the caller.
   local others_ahead = position - 2
+  -- One entry is cheaper to read than all, and mostly belongs to another client already.
   local right_ahead = Queue.read_behind(lock, others_ahead - 1, 1)[1]
   if not right_ahead or not Waiter.is_same_client(first, right_ahead) then return false end
   for _, waiter in ipairs(Queue.read_behind(lock, 0, math.min(others_ahead, Limits.reads))) do
