@@ -40,7 +40,7 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
     });
 
   const convertTo = (mode: LeaseMode) => async (lease: Lease) => {
-    if (!isHeldLease(lease) || lease.name !== name || lease.leaseState.terms.kind !== "readwrite")
+    if (!isHeldLease(lease) || lease.name !== name || !lease.leaseState.mayBeReadWrite)
       throw invalid(`this is not an outermost lease of the read/write lock ${JSON.stringify(name)}.`);
     lease.checkHeld();
     context.closing.check();

@@ -103,6 +103,24 @@ describe("cleanup", () => {
     await Promise.all([...work, vi.advanceTimersByTimeAsync(5000)]);
   });
 
+  it("starts slowly after an outage, and gives requests that have failed more time", async () => {
+    const { send, add, work } = queue({ batches: false });
+    send.mockImplementation(unavailable);
+    for (let i = 0; i < 8; i++) void add();
+    await vi.advanceTimersByTimeAsync(0);
+    let open = 0;
+    const concurrent: number[] = [];
+    send.mockClear().mockImplementation(async () => {
+      concurrent.push(++open);
+      await new Promise((resolve) => setTimeout(resolve, 100));
+      open--;
+    });
+    await Promise.all([...work, vi.advanceTimersByTimeAsync(5000)]);
+    expect(concurrent.slice(0, 3)).toEqual([1, 1, 2]);
+    expect(Math.max(...concurrent)).toBeLessThanOrEqual(4);
+    for (const [, { budgetMs }] of send.mock.calls) expect(budgetMs).toBeGreaterThanOrEqual(2000);
+  });
+
   it("drops a task when its lease has expired", async () => {
     const { send, add, work } = queue();
     send.mockImplementation(unavailable);

@@ -89,6 +89,7 @@ export function createCleanUp({
           names: leftovers.map(({ name }) => name),
           inContext: captureContext(),
           leftMs: () => msUntil(clock, until),
+          isUrgent: false,
           // Only if the runtime has dropped a request without settling it.
           resendAfterMs: () => 2 * MAX_LIMIT_MS,
           expire() {

@@ -11,6 +11,8 @@ export interface Task {
   leftMs(): number;
   /** Called when that time has passed. */
   expire(): void;
+  /** Whether it is sent at full speed after an outage. Other tasks start slowly, so as not to overload a store that recovers. */
+  readonly isUrgent: boolean;
   /** How long a request of its lane may stay without an answer before another one is sent. */
   resendAfterMs(): number;
   /**
@@ -21,7 +23,7 @@ export interface Task {
 }
 
 export interface BatchState {
-  /** The lane's failed requests in a row. */
+  /** Failures in a row: of the lane, or of one of these tasks if that has more. */
   readonly failures: number;
   /** Whether an overdue request is still open. */
   readonly isResent: boolean;
@@ -67,6 +69,8 @@ export class Lane {
   readonly #requests = new Set<Request>();
   #overdueRequests = 0;
   #failures = 0;
+  /** Concurrent requests for tasks that are not urgent: one after a failure, and one more with each success. */
+  #window = MAX_REQUESTS;
   /** The size of a request, as far as the store accepts it. */
   #maxNames = MAX_BATCH_NAMES;
   /** The timer alone is not enough for a pause: a Worker drops timers together with the request that set them. */
@@ -136,7 +140,9 @@ export class Lane {
   }
 
   #hasRoom(): boolean {
-    return this.#requests.size < (this.#failures > 0 ? 1 : MAX_REQUESTS);
+    if (this.#failures > 0) return this.#requests.size === 0;
+    const isUrgent = [...this.#entries.keys()].some((task) => task.isUrgent);
+    return this.#requests.size < (isUrgent ? MAX_REQUESTS : this.#window);
   }
 
   /** When a request becomes overdue, or a task that waits may be sent. */
@@ -172,7 +178,8 @@ export class Lane {
   async #send(request: Request): Promise<void> {
     const tasks = request.entries.map(({ task }) => task);
     const [first] = tasks as [Task];
-    const state = { failures: this.#failures, isResent: this.#overdueRequests > 0 };
+    const failures = Math.max(this.#failures, ...request.entries.map((entry) => entry.failures));
+    const state = { failures, isResent: this.#overdueRequests > 0 };
     this.#requests.add(request);
     for (const entry of request.entries) entry.isSent = true;
     const errors = await new Promise<readonly unknown[]>((resolve) => {
@@ -201,12 +208,14 @@ export class Lane {
   }
 
   #sendAgain(entry: Entry): void {
+    this.#window = 1;
     entry.isSent = false;
     entry.failures++;
   }
 
   #noteSuccess(): void {
     this.#failures = 0;
+    this.#window = Math.min(this.#window + 1, MAX_REQUESTS);
     this.#maxNames = Math.min(this.#maxNames * 2, MAX_BATCH_NAMES);
   }
 

@@ -80,6 +80,12 @@ export class LeaseState {
     return this.#isConfirmed;
   }
 
+  /** The JSON of the first versions has no kind, and is adopted as a mutex. */
+  get mayBeReadWrite(): boolean {
+    const { kind } = this.#terms;
+    return kind === "readwrite" || (kind === "mutex" && this.#origin === "adopted");
+  }
+
   /** Whether to ask the store for the mode. Another process that has this write lease too may have downgraded it. */
   get needsModeCheck(): boolean {
     if (!this.isModeKnown) return true;

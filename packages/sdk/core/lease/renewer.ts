@@ -60,6 +60,7 @@ export class Renewer {
       names: lease.terms.names,
       inContext: renewal.inContext,
       leftMs: () => (lease.hasEnded ? 0 : lease.leftMs()),
+      isUrgent: true,
       resendAfterMs: () => resendAfterMs(lease.leftMs()),
       expire: () => this.#stop(task),
       send: this.#send,
