@@ -91,8 +91,9 @@ async function history(scene: Scene): Promise<() => Promise<void>> {
   const skipped = await there.run(again, () => "never");
   expect(skipped).toMatchObject({ outcome: "skipped", why: "succeeded" });
 
-  const late = { job: "jobs:late", schedule: "* * * * *", throwOnFailure: false };
-  await here.run({ ...late, occurrence: new Date(second) }, () => {
+  // Without missedAfterMs, the lateness of this run would count as its scheduler's usual delay.
+  const late = { job: "jobs:late", schedule: "* * * * *", missedAfterMs: 60_000, throwOnFailure: false };
+  await here.run({ ...late, occurrence: new Date(second - HOUR) }, () => {
     throw new Error("its database is gone");
   });
   await here.run({ job: "jobs:<b>b\u202eold</b>", occurrence: "by hand" }, () => {});
