@@ -125,12 +125,15 @@ export interface KeyTtls {
 }
 
 const SHOWN = 5;
+/** The service keeps its index of names for a month, in a fixed number of keys. They only need some TTL. */
+const SERVICE_INDEX = /:svc:(locks|activity)$/;
 
 async function keyTtls(mostMs: number): Promise<KeyTtls> {
   const keys = (await command("KEYS", "*")) as string[];
   const read = keys.map(async (key) => ({ key, ttlMs: Number(await command("PTTL", key)) }));
   // -2: it has expired meanwhile.
-  const ttls = (await Promise.all(read)).filter(({ ttlMs }) => ttlMs !== -2);
+  const present = (await Promise.all(read)).filter(({ ttlMs }) => ttlMs !== -2);
+  const ttls = present.filter(({ key, ttlMs }) => ttlMs < 0 || !SERVICE_INDEX.test(key));
   return {
     keys: ttls.length,
     longestMs: ttls.reduce((longest, { ttlMs }) => Math.max(longest, ttlMs), 0),

@@ -60,7 +60,7 @@ const IDLE_TIMEOUT_MS = 45_000;
  * The longest TTL that a key may have: the queue of a lease of 10 s is kept for 120 s, and both are in a record that
  * lasts 60 s longer each.
  */
-export const LONGEST_TTL_MS = 250_000;
+export const MAX_TTL_MS = 250_000;
 /** How long the engine may take to delete an expired key. */
 const EXPIRY_DELAY_MS = 10_000;
 const POLL_MS = 250;
@@ -91,11 +91,16 @@ export async function comeToRest(
   const idleAfterMs = performance.now() - stopped;
 
   // The history is kept for days, so with it only keys without any TTL are found.
-  const ttls = await gateway.call("keyTtls", history ? Number.MAX_SAFE_INTEGER : LONGEST_TTL_MS);
+  const ttls = await gateway.call("keyTtls", history ? Number.MAX_SAFE_INTEGER : MAX_TTL_MS);
   const isOver = ({ keys }: { readonly keys: number }) => keys === 0;
   const emptied =
     drain && ttls.tooLong.length === 0
-      ? await poll(() => gateway.call("engine"), isOver, ttls.longestMs + EXPIRY_DELAY_MS, signal)
+      ? await poll(
+          () => gateway.call("keyTtls", MAX_TTL_MS),
+          isOver,
+          ttls.longestMs + EXPIRY_DELAY_MS,
+          signal,
+        )
       : undefined;
   return {
     /** The kinds of the cycles that still ran a minute later. */

@@ -1,7 +1,7 @@
 import { markdownTable } from "../support/markdown.ts";
 import type { LoadReport } from "./load.ts";
 import { type MemoryTrend, megabytes, SETTLED_AFTER_MINUTES } from "./memory-trends.ts";
-import { LONGEST_TTL_MS } from "./problems.ts";
+import { MAX_TTL_MS } from "./problems.ts";
 import { type Sample, total } from "./sample.ts";
 import { CONCURRENCY } from "./timings.ts";
 
@@ -130,7 +130,7 @@ function restText({ rest, options }: LoadReport): string {
       ? `${seconds(idleAfterMs)} s after the last cycle no timer, socket or event stream was left.`
       : "Not all clients became idle.";
   if (options.history) return idle;
-  const keys = `The longest TTL of ${figure(ttls.keys)} keys was ${seconds(ttls.longestMs)} s (allowed: ${LONGEST_TTL_MS / 1000} s)`;
+  const keys = `The longest TTL of ${figure(ttls.keys)} keys was ${seconds(ttls.longestMs)} s (allowed: ${MAX_TTL_MS / 1000} s)`;
   return keysLeft === undefined || emptyAfterMs === undefined
     ? `${idle} ${keys}.`
     : `${idle} ${keys}; ${seconds(emptyAfterMs)} s after the last cycle ${figure(keysLeft)} keys were left.`;
