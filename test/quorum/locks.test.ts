@@ -98,7 +98,7 @@ onNodes("a quorum", 3, (f) => {
     expect(await (await locks.acquireAll([one, two])).release()).toBe("released");
     expect(await (await createMutexes({ store: wrapper }).acquire(one)).release()).toBe("released");
     expect(calls).toEqual(
-      "acquire extend inspect survey release acquire-all release acquire release".split(" "),
+      "acquire extend inspect list-locks release acquire-all release acquire release".split(" "),
     );
   });
 

@@ -122,7 +122,10 @@ describe("misuse of a quorum", () => {
     const error = await createLocks({ store: quorumStore(stores) })
       .tryAcquire("a")
       .catch((error: unknown) => error);
-    expect(error).toMatchObject({ code: "unauthorized", message: expect.stringMatching(/^node-\d: /) });
+    expect(error).toMatchObject({
+      code: "unauthorized",
+      message: expect.stringMatching(/^lock "a": node-\d: /),
+    });
     await expect(foundQuorum(stores)).rejects.toThrow("node-1: ");
     await gateway.close();
   });

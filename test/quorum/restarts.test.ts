@@ -90,7 +90,9 @@ onNodes("a node that lost its data", 3, (f) => {
     const locks = createLocks({ store: quorumStore(nodes) });
     await expect(locks.tryAcquire(f.name())).rejects.toMatchObject({
       code: "invalid-argument",
-      message: "node-2 and node-3 of the quorum are the same database; each node needs its own.",
+      message: expect.stringContaining(
+        "node-2 and node-3 of the quorum are the same database; each node needs its own.",
+      ),
     });
   });
 });

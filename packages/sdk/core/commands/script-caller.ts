@@ -74,7 +74,7 @@ export function checkReadable(names: string | undefined | readonly string[], rep
   throw withCaller(withLock(error, name === undefined ? [] : [name]), {});
 }
 
-function kindMismatch(name: string | undefined, [, kind, capacity]: readonly Reply[]): HoldfastError {
+export function kindMismatch(name: string | undefined, [, kind, capacity]: readonly Reply[]): HoldfastError {
   const used = kind
     ? `as a ${decodeKind(kind)} of capacity ${decodeWhole(capacity)}`
     : "by something that is not a lock";

@@ -26,8 +26,8 @@ export function createClaim(
 /** The time limits of one request. */
 export interface AskLimits {
   readonly budgetMs: number;
-  /** How long what it asks for lasts. Several tries must fit into that. Default: `ttlMs`. */
-  readonly lastsMs?: number | undefined;
+  /** For a confirmation: how long the reservation lasts. Several tries must fit into that. */
+  readonly reservedMs?: number | undefined;
 }
 
 /** The requests of one attempt. All have the same claim, so that the store counts them as one. */
@@ -64,7 +64,7 @@ export class Attempt {
    *
    * @throws LockTimeoutError if the queue is full.
    */
-  async ask(acquireMode: AcquireMode, { budgetMs, lastsMs }: AskLimits): Promise<Grant | undefined> {
+  async ask(acquireMode: AcquireMode, { budgetMs, reservedMs }: AskLimits): Promise<Grant | undefined> {
     const { clock, commands, keeper } = this.#context;
     const { call, claim, target } = this;
     const { attemptId, maxWaiters, sendAcquire, signal, ttlMs } = call.options;
@@ -72,7 +72,8 @@ export class Attempt {
     const run: RunOptions = {
       signal,
       budgetMs,
-      attemptMs: attemptMs(lastsMs ?? ttlMs),
+      attemptMs: attemptMs(ttlMs),
+      urgentMs: reservedMs && attemptMs(reservedMs),
       // A call that waits for the lock also waits for a busy server.
       patienceMs: acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0,
       onStaleClock: () => call.restart(),

@@ -82,13 +82,13 @@ export class Wait {
   }
 
   /** Sends the attempt's request. Returns `undefined` if the wait goes on. */
-  async #ask(lastsMs?: number): Promise<Grant | undefined> {
+  async #ask(reservedMs?: number): Promise<Grant | undefined> {
     const { clock, wakeUps } = this.#context;
     const { fair, ttlMs } = this.#call.options;
     const wasListening = this.#inbox !== undefined && wakeUps.open;
     try {
       const budgetMs = Math.min(this.#call.leftMs(), ttlMs);
-      const grant = await this.#attempt.ask(fair ? "wait" : "barge", { budgetMs, lastsMs });
+      const grant = await this.#attempt.ask(fair ? "wait" : "barge", { budgetMs, reservedMs });
       this.#answeredAt = instant(clock);
       this.#latest = { wasAnswered: true, wasListening, endedAt: clock.now() };
       return grant;

@@ -1,12 +1,11 @@
 import { listNames } from "../commands/list-keys.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
-import type { InspectReply } from "../commands/replies.ts";
-import { checkReadable, scriptCaller } from "../commands/script-caller.ts";
+import { kindMismatch, scriptCaller } from "../commands/script-caller.ts";
 import { invalid } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
 import type { RunOptions, Script, Store } from "../store/store.ts";
 import { extend } from "./extend.ts";
-import { inspect } from "./inspect.ts";
+import { findUnreadable, inspect } from "./inspect.ts";
 import { createQuorumClient, type Quorum } from "./quorum.ts";
 import { endAttempt, forceRelease } from "./release.ts";
 import { toAttempt, tryToAcquire } from "./tries.ts";
@@ -60,8 +59,8 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
       ),
     async inspect(name, limit, options) {
       const [state] = await inspectAll([name], limit, options);
-      if (!state) checkReadable(name, ["kind"]);
-      return state as InspectReply;
+      if (!state) throw (await findUnreadable(client, name, options)) ?? kindMismatch(name, []);
+      return state;
     },
     inspectAll,
     list: (query, options) => listNames(store, namespace, query, options),

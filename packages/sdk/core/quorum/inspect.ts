@@ -1,6 +1,7 @@
 import { listNamedLocks } from "../commands/list-locks.ts";
 import type { ListedLock } from "../commands/records.ts";
 import type { InspectReply } from "../commands/replies.ts";
+import { isUnreadable } from "../commands/script-caller.ts";
 import { groupBy } from "../commands/slots.ts";
 import type { RunOptions } from "../store/store.ts";
 import { readHealth } from "./health.ts";
@@ -41,6 +42,18 @@ export async function inspect(
     });
     return { ...merge(client, states), nodes };
   });
+}
+
+/** For a name that is no lock: the error with which a node says what it has instead, if one does. */
+export async function findUnreadable(
+  client: QuorumClient,
+  name: string,
+  options: RunOptions,
+): Promise<unknown> {
+  const { errors } = await askAll(client, options, (node, nodeOptions) =>
+    client.commandsFor(node).inspect(name, 1, nodeOptions),
+  );
+  return errors.find(isUnreadable);
 }
 
 /** Merges the states of a name on several nodes into what a majority agrees on. */

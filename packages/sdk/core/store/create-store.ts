@@ -88,7 +88,8 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
       const sent = await withTimeLimit(clock, limitMs, options, (signal) => send(commands, signal));
       return "retry" in sent ? sent : combineOutcomes(sent);
     };
-    return withRetries(clock, retry, timeoutMs, options, tryOnce, started);
+    const limits = next ? { ...options, urgentMs: undefined } : options;
+    return withRetries(clock, retry, timeoutMs, limits, tryOnce, started);
   };
 
   const server = { clock, ask, traits, acks, loaders: () => scope().loaders };
