@@ -50,7 +50,7 @@ export async function callsInHelp(file: string, command: readonly string[] = [])
   ]);
   const calls = flags.flatMap((flag) => (flag ? [[...command, flag].join(" ")] : []));
   const [, listed = ""] = /^Commands:\n([\s\S]*?)(?:\n\n|$(?![\s\S]))/m.exec(help) ?? [];
-  for (const [, name = ""] of listed.matchAll(/^ {2}(\w+)/gm))
+  for (const [, name = ""] of listed.matchAll(/^ {2}([\w-]+)/gm))
     if (name !== "help")
       calls.push([...command, name].join(" "), ...(await callsInHelp(file, [...command, name])));
   return calls;
