@@ -22,7 +22,7 @@ export const QUORUM: Mistakes = {
       find: "    state = Membership.RECOVERING,",
       replace: "    state = Membership.VOTING,",
       faults: ["lose-data", "isolate-server"],
-      seed: 47,
+      seed: 4,
     },
     "restart-waits-too-little": {
       what: "A node that came back is admitted before the leases have ended that it forgot.",
@@ -60,7 +60,8 @@ export const QUORUM: Mistakes = {
       what: "The votes of a failed try are not withdrawn.",
       find: ".filter((node) => matches(ballot.votes.get(node)))",
       replace: ".filter(() => false)",
-      seed: 41,
+      faults: [],
+      seed: 2,
     },
     "silent-nodes-left-out": {
       what: "A failed try withdraws only the votes that it knows of.",
