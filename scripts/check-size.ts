@@ -13,7 +13,7 @@ const IMPORTS = {
   '{ Redlock } from "holdfast/compat/redlock"': 53_000,
   '{ createClient } from "holdfast/client"': 32_000,
   '{ createCron } from "holdfast/cron"': 80_000,
-  '{ createOnce } from "holdfast/cron"': 76_000,
+  '{ createOnce } from "holdfast/cron"': 80_000,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 

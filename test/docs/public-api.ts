@@ -16,7 +16,14 @@ export function readPublicApi(detailed: readonly string[]): PublicApi {
   const files = Object.entries(ENTRIES).map(([entry, file]) => [entry, join(PACKAGES, file)] as const);
   const program = ts.createProgram(
     files.map(([, file]) => file),
-    { strict: true, noEmit: true, allowImportingTsExtensions: true, module: ts.ModuleKind.Preserve, target: ts.ScriptTarget.ESNext, types: [] },
+    {
+      strict: true,
+      noEmit: true,
+      allowImportingTsExtensions: true,
+      module: ts.ModuleKind.Preserve,
+      target: ts.ScriptTarget.ESNext,
+      types: [],
+    },
   );
   const checker = program.getTypeChecker();
   const values = new Map<string, string[]>();
@@ -35,7 +42,8 @@ export function readPublicApi(detailed: readonly string[]): PublicApi {
       const [node] = member.declarations ?? [];
       const isOurs = node && !node.getSourceFile().fileName.includes("node_modules");
       const isMethod = checker.getTypeOfSymbol(member).getNonNullableType().getCallSignatures().length > 0;
-      if (!isOurs || isDeprecated(member) || !/^[a-z]/i.test(member.name) || !(areOptions || isMethod)) continue;
+      if (!isOurs || isDeprecated(member) || !/^[a-z]/i.test(member.name) || !(areOptions || isMethod))
+        continue;
       const owner = ts.findAncestor(node, isNamedType)?.name?.text ?? symbol.name;
       members.set(owner, (members.get(owner) ?? new Set<string>()).add(member.name));
     }
@@ -47,7 +55,10 @@ export function readPublicApi(detailed: readonly string[]): PublicApi {
       const symbol = declared(alias);
       return symbol && alias.name !== "default" ? [{ name: alias.name, symbol }] : [];
     });
-    values.set(entry, exported.filter(({ symbol }) => symbol.flags & ts.SymbolFlags.Value).map(({ name }) => name));
+    values.set(
+      entry,
+      exported.filter(({ symbol }) => symbol.flags & ts.SymbolFlags.Value).map(({ name }) => name),
+    );
     if (!detailed.includes(entry)) continue;
     for (const { symbol } of exported) if (symbol.flags & ts.SymbolFlags.Type) addMembers(symbol);
   }
@@ -58,6 +69,8 @@ function isDeprecated({ declarations = [] }: ts.Symbol): boolean {
   return declarations.length > 0 && declarations.every((node) => ts.getJSDocDeprecatedTag(node));
 }
 
-function isNamedType(node: ts.Node): node is ts.InterfaceDeclaration | ts.TypeAliasDeclaration | ts.ClassDeclaration {
+function isNamedType(
+  node: ts.Node,
+): node is ts.InterfaceDeclaration | ts.TypeAliasDeclaration | ts.ClassDeclaration {
   return ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node) || ts.isClassDeclaration(node);
 }

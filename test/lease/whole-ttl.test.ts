@@ -57,7 +57,8 @@ onEveryEngine("P14 a grant that lacks much of its TTL is extended before its cal
           ...commands,
           acquire: (target, claim, terms, ...rest) =>
             commands.acquire(target, claim, { ...terms, ttlMs: 1500 }, ...rest),
-          acquireAll: (names, claim, terms, run) => commands.acquireAll(names, claim, { ...terms, ttlMs: 1500 }, run),
+          acquireAll: (names, claim, terms, run) =>
+            commands.acquireAll(names, claim, { ...terms, ttlMs: 1500 }, run),
         },
       });
       const lease = await take(locks);

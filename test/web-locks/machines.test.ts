@@ -162,7 +162,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     }
   });
 
-  it("costs two requests, with or without a wait", async () => {
+  it("costs two requests, and after a wait one more to confirm", async () => {
     const name = fresh();
     const { manager, network } = machine();
     await manager.request(f.name(), () => {});
@@ -182,6 +182,7 @@ onEveryEngine("lock managers on several machines", (f) => {
       (await granted).release();
       await done;
     }
-    expect(network.requests).toHaveLength(2);
+    // Each has joined the queue before. It confirms, and releases.
+    expect(network.requests).toHaveLength(2 * 2);
   });
 });

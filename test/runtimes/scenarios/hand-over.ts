@@ -78,7 +78,7 @@ export const wakeUp: Scenario = {
     equal(await held.release(), "released", "release");
     const lease = await waiting;
     check(lease.fence > fence, "each grant has a greater fence");
-    equal(traffic.requests - before, asked, "requests until it was granted");
+    equal(traffic.requests - before, asked + 1, "requests until it was granted and confirmed");
     equal(traffic.streams, 1, "streams");
     equal(await lease.release(), "released", "release of the lease");
   },
