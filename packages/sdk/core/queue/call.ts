@@ -2,6 +2,7 @@ import { elapsedMs, type Instant, instant } from "../clock.ts";
 import type { Busy } from "../commands/replies.ts";
 import { adviseOnTimeout, LockTimeoutError, withCaller } from "../errors.ts";
 import type { ParsedOptions } from "../lease/options.ts";
+import { MIN_CLAIM_MS } from "../limits.ts";
 import type { WaitContext } from "./context.ts";
 
 /** What the store last said about a busy name. */
@@ -46,6 +47,12 @@ export class Call {
   /** Call this if the clock has stood still before the call, as in a Worker. That time was not spent waiting. */
   restart(): void {
     this.started = instant(this.#context.clock);
+  }
+
+  /** The time in which a poll must find a reservation. That of a short lease ends before the claim window does. */
+  get pollWindowMs(): number {
+    const { claimMs, ttlMs } = this.options;
+    return Math.max(Math.min(claimMs, ttlMs), MIN_CLAIM_MS);
   }
 
   waitedMs(): number {

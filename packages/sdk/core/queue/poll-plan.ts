@@ -17,7 +17,7 @@ export class PollPlan {
 
   constructor(clock: Clock, attempt: Attempt) {
     this.#attempt = attempt;
-    this.#polling = pollingPace(clock, attempt.call.options.claimMs, true);
+    this.#polling = pollingPace(clock, attempt.call.pollWindowMs, true);
     this.#notified = wokenPace(clock, attempt.call.options);
   }
 

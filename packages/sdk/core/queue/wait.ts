@@ -139,7 +139,7 @@ export class Wait {
     // The lock may have been reserved before the stream was open.
     if (wakeUps.open && !wasListening && this.#call.pollsLeft() > 0) {
       const position = weight === capacity ? busy.position : 1;
-      return unheardMs(this.#call.options.claimMs, position, clock.now() - endedAt);
+      return unheardMs(this.#call.pollWindowMs, position, clock.now() - endedAt);
     }
     return this.#polls.nextMs(wasAnswered ? busy : unanswered(busy), wakeUps.open);
   }

@@ -1,0 +1,21 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, inject, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { enqueue, heldName, polling } from "./queue.ts";
+
+onEveryEngine("a waiter that polls for a lease shorter than its claim window", (fixture) => {
+  // In real time, a busy machine may delay a poll.
+  const ttlMs = inject("time") === "virtual" ? 400 : 2000;
+
+  it("finds its reservation before that ends", async () => {
+    const { name, holder } = await heldName(fixture);
+    const { locks } = polling(fixture);
+    const options = { ttlMs, claimMs: 60_000, waitMs: 60_000 };
+    const [waiting] = await enqueue(fixture, name, [() => locks.acquire(name, options)]);
+    // Pauses grow while nothing changes.
+    await sleep(inject("time") === "virtual" ? 20_000 : 500);
+    await holder.release();
+    const { lastFence } = await fixture.client().locks.inspect(name);
+    expect((await waiting).fence).toBe(lastFence);
+  });
+});
