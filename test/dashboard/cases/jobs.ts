@@ -91,9 +91,10 @@ async function history(scene: Scene): Promise<() => Promise<void>> {
   const skipped = await there.run(again, () => "never");
   expect(skipped).toMatchObject({ outcome: "skipped", why: "succeeded" });
 
-  // Without missedAfterMs, the lateness of this run would count as its scheduler's usual delay.
-  const late = { job: "jobs:late", schedule: "* * * * *", missedAfterMs: 60_000, throwOnFailure: false };
-  await here.run({ ...late, occurrence: new Date(second - HOUR) }, () => {
+  // A job is due only from the time of its schedule in which it was first seen, so that time must be long past.
+  const late = { job: "jobs:late", schedule: "0 0 1 1 *", throwOnFailure: false };
+  const newYear = new Date(Date.UTC(new Date().getUTCFullYear(), 0, 1));
+  await here.run({ ...late, occurrence: newYear }, () => {
     throw new Error("its database is gone");
   });
   await here.run({ job: "jobs:<b>b\u202eold</b>", occurrence: "by hand" }, () => {});

@@ -105,8 +105,8 @@ test("/v1/stuck returns failed and overdue jobs, longest first", async () => {
     throw new Error("no rows");
   };
   await cron.run({ job: "failed", occurrence: lastHour, throwOnFailure: false }, fail);
-  const earlier = new Date(lastHour.getTime() - 24 * hour);
-  await cron.run({ job: "overdue", occurrence: earlier, schedule: "0 * * * *", throwOnFailure: false }, fail);
+  const earlier = new Date(Date.UTC(new Date().getUTCFullYear() - 1, 0, 1));
+  await cron.run({ job: "overdue", occurrence: earlier, schedule: "0 0 1 1 *", throwOnFailure: false }, fail);
 
   await vi.waitFor(async () => expect((await stuck(app)).jobs.complete).toBe(true), SOON);
   const { jobs } = await stuck(app);
