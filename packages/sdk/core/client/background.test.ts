@@ -35,7 +35,7 @@ describe("in a Worker", () => {
         this.#works.push(work);
       }
     }
-    createBackground("createLocks", new ExecutionContext().waitUntil)(Promise.resolve());
+    createBackground("createDetached", new ExecutionContext().waitUntil)(Promise.resolve());
     expect(warn.mock.calls).toEqual([[expect.stringContaining("(work) => ctx.waitUntil(work)")]]);
   });
 
