@@ -83,7 +83,7 @@ describe("a clustered database behind a single address", () => {
 
     test("lists names and jobs", async () => {
       const { store } = await client();
-      const namespace = `one-${kind}`;
+      const namespace = `one-${crypto.randomUUID()}`;
       const all = names("listed");
       const locks = createLocks({ store, namespace });
       const cron = createCron({ store, namespace });
