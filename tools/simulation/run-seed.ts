@@ -111,7 +111,7 @@ export async function runSubject(subject: Subject, options: RunOptions): Promise
     remembered: REMEMBERED,
     // Clients that may send few requests poll rarely.
     ...(!habits.sparing && subject.measures),
-    // A shard does not know who is subscribed to the others.
+    // A shard cannot count the subscribers of the others.
     ...(shards && { skipsDead: false }),
   });
   return {

@@ -183,7 +183,7 @@ export const PROMISES: Mistakes = {
   },
   "commands/scripts/lib/acquire.lua": {
     "repetition-gets-the-rest": {
-      what: "After a lost reply, the caller gets what is left of its lease.",
+      what: "After a lost reply, the caller gets only the rest of its lease.",
       find: "  Holders.extend(lock, holder, waiter.ttl_ms)\n",
       replace: "",
       primitive: "semaphore",
