@@ -107,16 +107,23 @@ const PATIENCE_MS = 10_000;
 
 const pair: Scenario["once"] = async ({ lock, unlock }, name) => unlock(await lock(name));
 
+/** The scripts of a wait that has settled: it has joined the queue, and polled once after its stream was open. */
+const SCRIPTS_OF_A_WAIT = 2;
+
+/** How many scripts the database has run. Asking is not metered. */
+async function countScripts(gateway: Gateway): Promise<number> {
+  const statistics = String(await gateway.command("INFO", "commandstats"));
+  return Number(/^cmdstat_evalsha:calls=(\d+)/m.exec(statistics)?.[1] ?? 0);
+}
+
 /** One client holds the lock. Another waits in an open request and gets it after the release. */
 const handOver: Scenario["once"] = async ({ lock, unlock, post }, name, _lease, gateway) => {
   const first = await lock(name);
-  const [key = ""] = (await gateway.command("KEYS", `*{${name}}`)) as string[];
-  // It includes the queue, and is read without counting.
-  const record = () => gateway.command("GET", key);
-  const before = await record();
+  const before = await countScripts(gateway);
   const waiting = post<LeaseAnswer>(`/v1/locks/${name}/acquire`, { waitMs: 20_000 });
   const deadline = performance.now() + PATIENCE_MS;
-  while ((await record()) === before) {
+  // An earlier release would race with the poll, and sometimes save it.
+  while ((await countScripts(gateway)) < before + SCRIPTS_OF_A_WAIT) {
     if (performance.now() > deadline) throw new Error(`there is no waiter for ${name}`);
     await sleep(5);
   }
