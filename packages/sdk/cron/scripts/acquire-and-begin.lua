@@ -3,7 +3,7 @@
 --
 -- KEYS  the five keys of the lock, then the task
 -- ARGV  the five of the locks' acquire.lua, then see `args`
--- reply {{"skipped"}, answer}, where the answer is
+-- reply {{"skipped"}, answer}: the lock was not needed. The answer is
 --         {"succeeded", 1 if the result is stored, result, its types}
 --         | {"failed", error}: the awaited attempt, or a later one
 --         | {"mismatch"}: the key has another fingerprint
@@ -28,7 +28,7 @@ local args = {
   lock_at_most_ms = tonumber(ARGV[7]),
   keep_ms = tonumber(ARGV[8]),
   fingerprint = ARGV[9],
-  -- The attempt whose failure ends the call; 0 for none.
+  -- The number of the attempt that this call has been waiting for, and whose error it shares; 0 for none.
   awaited_attempt = tonumber(ARGV[10]),
 }
 
@@ -36,18 +36,18 @@ local ttl_ms = Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
 local task = Task.create_or_read(KEYS[6], ttl_ms)
 if not task then return { { 'skipped' }, { 'newer' } } end
 
--- For a task that has not succeeded. An attempt that threw after its lease was lost has failed, too.
+-- It checks the error and not the state, since an attempt that threw after losing its lease is "abandoned".
 local function has_awaited_attempt_failed()
   if args.awaited_attempt == 0 then return false end
   if (task.error or '') == '' then return false end
-  -- Another call was quicker, and has begun the next attempt.
+  -- While an attempt is running, the error is that of the attempt before it.
   if task.state == 'running' then return task.attempts > args.awaited_attempt end
   return task.attempts >= args.awaited_attempt
 end
 
 -- Returns nil if the call needs the lock.
 local function find_answer()
-  -- A repeated request. The call may hold the lock, which only an acquire tells it.
+  -- A repeated request goes on to the acquire, which returns its lease if that is still held.
   if Once.is_running_for(task, args.call_id) then return nil end
   if Task.has_other_fingerprint(task, args.fingerprint) and not Task.is_free(task) then
     return { 'mismatch' }
@@ -61,6 +61,7 @@ end
 
 local function describe_holder()
   if task.state == 'running' then return { 'busy', task.attempts, 1 } end
+  -- The holder has not begun its attempt, which will be the next one.
   return { 'busy', task.attempts + 1, 0 }
 end
 
@@ -83,7 +84,7 @@ local function begin(fence)
     -- The previous attempt has crashed, and has no error to share.
     attempt.error = ''
   end
-  attempt.begun_by = Once.name_start(args.call_id, fence)
+  attempt.begun_by = Once.encode_begun_by(args.call_id, fence)
   if not task.is_new then Task.set_ttl(task, ttl_ms) end
   Task.write(task, attempt)
   return { 'began', Clock.now(), attempt.attempts, attempt.interrupted }

@@ -1,5 +1,5 @@
--- Starts an attempt at a task under a lease of the task's lock, or returns why it cannot. Without a lease, it
--- only returns why.
+-- Starts an attempt at a task under a lease of the task's lock, or returns why it cannot. A call that did not
+-- get the lock also runs this script, to learn whether it should wait.
 --
 -- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
 -- ARGV  see `args`
@@ -9,7 +9,7 @@
 --       | {"running", now, latest end time}
 --       | {"soon", now, earliest start time}
 --       | {"exhausted", now, attempts, error}
---       | {"busy", now, when this call's turn comes, or "" if the call goes on}
+--       | {"busy", now, when to deliver it again, or "" if the call waits for the lock}
 --       | {"stale", now}: a later attempt has started
 --       | {"mismatch", now}: the task has another fingerprint
 --       | {"newer", now}: a record has a later version's format
@@ -41,10 +41,11 @@ local args = {
   details = ARGV[11],
   fingerprint = ARGV[12],
   call_id = ARGV[13],
-  -- The holder of the lock is known to run this task.
+  -- Without a lease: the client knows that the lock's holder is running this very task.
   held_for_task = ARGV[14] == '1',
-  -- Whether the call ends with such a reply, instead of waiting.
+  -- Whether the call gives up, instead of waiting, if this task is running.
   final_if_running = ARGV[15] == '1',
+  -- The same if another occurrence is running, or has started too recently.
   final_if_busy = ARGV[16] == '1',
   occurrence = ARGV[17],
   -- How long the job is listed after this run, at least.
@@ -56,9 +57,9 @@ local args = {
 local now = Clock.now()
 local task = Task.read(KEYS[1])
 if not task then return { 'newer', now } end
-local is_once = not KEYS[2]
-local has_forgotten_fingerprint = is_once and Task.is_free(task)
-if Task.has_other_fingerprint(task, args.fingerprint) and not has_forgotten_fingerprint then
+local is_once = #KEYS == 1
+local accepts_any_fingerprint = is_once and Task.is_free(task)
+if Task.has_other_fingerprint(task, args.fingerprint) and not accepts_any_fingerprint then
   return { 'mismatch', now }
 end
 local job = Job.read(KEYS[2], KEYS[3], KEYS[4])
@@ -84,7 +85,7 @@ end
 
 local function answer_without_lease()
   if args.held_for_task then return Refuse.as_running(call, now + args.lock_at_most_ms) end
-  -- An attempt that is still recorded as running is closed under the lease.
+  -- Only a call with a lease may declare a running attempt abandoned.
   if task.state ~= 'running' and has_no_attempt_left() then
     Start.close_previous_attempt(call)
     return Refuse.as_exhausted(call)
@@ -103,9 +104,11 @@ local function answer_under_lease()
 end
 
 if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
-if not is_once and not job then return { 'newer', now } end
+local is_job_newer = not is_once and not job
+if is_job_newer then return { 'newer', now } end
 if task.state == 'running' and Task.is_same_attempt(args, task) then
-  -- A repeated request. Its first execution may have been stopped before the later writes, or the listing.
+  -- A repeated request. Its first execution may have been stopped before it updated the job, and the client
+  -- has not seen whether it must add the job to the list.
   return Start.report(call, task, { must_be_listed = true })
 end
 if may_still_run() then return Refuse.as_running(call, task.deadline) end

@@ -9,6 +9,7 @@
 --
 -- One step, to save a round trip. The record is written first: the next holder must find it.
 --@acknowledged recordedWithRelease
+local Form = require('locks.form')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
@@ -49,6 +50,7 @@ local function record_unless_stale()
   return 'recorded'
 end
 
+-- nil if the key does not hold a lock that this version can read.
 local lock = Lock.read(Lock.keys(1))
 local answer = 'recorded'
 if lock and is_held(lock) then
@@ -58,6 +60,6 @@ if lock and is_held(lock) then
 else
   answer = record_unless_stale()
 end
-local is_released = lock and Release.run(lock, lease)
+local is_released = lock ~= nil and Release.run(lock, lease)
 Once.notify_waiters(channel)
-return Notifications.mark_if_muted({ is_released and 1 or 0, answer })
+return Notifications.mark_if_muted({ Form.flag(is_released), answer })

@@ -55,6 +55,7 @@ local function withdraw_begun_attempt()
   record_withdrawal(state, earlier_attempts)
 end
 
+-- The start of this attempt has not been recorded, so the task's record describes an earlier one.
 local function withdraw_missing_attempt()
   if task.state == 'running' then
     -- The earlier attempt has lost its lease. `begin` would have marked it as abandoned.
@@ -63,6 +64,22 @@ local function withdraw_missing_attempt()
   else
     record_withdrawal(task.state or 'idle', task.attempts)
   end
+end
+
+local function record_in_task()
+  Task.record_ending(task, {
+    state = args.state,
+    -- The attempt counts even if its start has not arrived.
+    attempts = math.max(task.attempts, 1),
+    fence = args.fence,
+    round = args.round,
+    ended_at = now,
+    result = args.result,
+    result_types = args.result_types,
+    result_stored = args.result_stored,
+    error = args.error,
+    keep_ms = args.keep_ms,
+  })
 end
 
 local function record_in_job(ended_at)
@@ -83,15 +100,14 @@ if args.state == 'withdrawn' then
   end
   return { 'recorded', now }
 end
+
+local ended_at = now
 if verdict == 'new' then
-  -- The attempt counts even if its start has not arrived.
-  args.attempts = math.max(task.attempts, 1)
-  args.ended_at = now
-  Task.record_ending(task, args)
+  record_in_task()
 else
   -- A repeated request. Its first execution may have been stopped before the writes below.
-  args.ended_at = task.ended_at
+  ended_at = task.ended_at
 end
-record_in_job(args.ended_at)
+record_in_job(ended_at)
 if args.channel ~= '' then Once.notify_waiters(args.channel) end
-return { 'recorded', args.ended_at }
+return { 'recorded', ended_at }

@@ -3,9 +3,8 @@
 -- KEYS  for each job: its record, the order of its runs, its runs; at most 15 jobs
 -- ARGV  1 the number of runs for each job
 -- reply {now, job, ...}, where a job is
---       {schedule, time zone, time of the latest success, since when it has this schedule, until when it has
---       it without another run, time of the latest failure, its error, missedAfterMs or 0,
---       id of a run, its line, ...}
+--       {schedule, time zone, succeeded_at, scheduled_since, scheduled_until, failed_at, error,
+--       missed_after_ms (all as in lib/job.lua), then for each run its id and its line (lib/runs.lua)}
 --       | {"newer"}: the job's record has a later version's format
 --
 -- One step, since a run could be dropped between two.

@@ -18,6 +18,8 @@ local with_results = ARGV[1] == '1'
 local function describe_task(task)
   if not task then return { 'newer' } end
   if not task.state then return {} end
+  local result = ''
+  if with_results then result = task.result or '' end
   return {
     task.state,
     task.attempts,
@@ -26,7 +28,7 @@ local function describe_task(task)
     task.deadline or '',
     Form.digits(task.result_stored or 0),
     task.error or '',
-    with_results and task.result or '',
+    result,
     Form.digits(task.fence),
     task.round,
     task.lock or '',

@@ -26,7 +26,8 @@ if task.state == 'running' then
   Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = now })
 end
 local reopened = { state = 'idle', attempts = 0, result = '', result_types = '' }
--- With a later round, a repeated report of that success is stale. Any other attempt may still report one.
+-- A later round makes a repeated report of that success stale, so that it cannot close the task again.
+-- An attempt that has not succeeded keeps its round: it may still report a success.
 if task.state == 'succeeded' then reopened.round = task.round + 1 end
 Task.write(task, reopened)
 return { 'reopened', now }

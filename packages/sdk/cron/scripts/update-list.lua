@@ -12,8 +12,8 @@ local Ttl = require('jobs.ttl')
 
 local names_key, scan_key = KEYS[1], KEYS[2]
 local action, ttl_ms = ARGV[1], tonumber(ARGV[2])
-local words = { unpack(ARGV, 3) }
 
+-- A list of up to so many names is not checked.
 local SHORT_LIST = 200
 local NAMES_TO_CHECK = 4
 
@@ -50,11 +50,16 @@ local function drop_names(names)
   redis.call('ZREM', names_key, unpack(members))
 end
 
-if action == 'add' then
-  if add_names(words) > 0 then return pick_names_to_check(words[1]) end
-elseif action == 'drop' then
-  drop_names(words)
-else
-  redis.call('SET', scan_key, words[1], 'PX', Form.digits(ttl_ms))
+if action == 'scanned' then
+  local cursor = ARGV[3]
+  redis.call('SET', scan_key, cursor, 'PX', Form.digits(ttl_ms))
+  return {}
 end
-return {}
+local names = { unpack(ARGV, 3) }
+if action == 'drop' then
+  drop_names(names)
+  return {}
+end
+local new_count = add_names(names)
+if new_count == 0 then return {} end
+return pick_names_to_check(names[1])

@@ -72,8 +72,9 @@ export const JOBS: Mistakes = {
   "../cron/scripts/finish.lua": {
     "history-first": {
       what: "A success is written to the history before the task's record.",
-      find: "  Task.record_ending(task, args)\n",
-      replace: "  Runs.record_end(job, Runs.id(args), args)\n  Task.record_ending(task, args)\n",
+      find: "  record_in_task()\n",
+      replace:
+        "  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = now, details = args.details })\n  record_in_task()\n",
       primitive: "cron",
       seed: 1,
     },

@@ -50,7 +50,7 @@ function Hash.read(key, fields)
   local values = redis.pcall('HMGET', key, 'format', unpack(names))
   if values.err then
     if string.find(values.err, 'WRONGTYPE', 1, true) then return nil end
-    -- Raise the error as the server does.
+    -- Any other error must reach the client. Repeating the command with `call` raises it unchanged.
     values = redis.call('HMGET', key, 'format', unpack(names))
   end
   local format = values[1]
@@ -60,17 +60,18 @@ end
 
 -- Writes the fields that `changes` has, with one command. The others stay.
 function Hash.write(key, fields, changes)
-  local words = {}
+  local names_and_values = {}
   for _, field in ipairs(fields) do
     local value = changes[field.name]
     if value ~= nil then
-      table.insert(words, field.stored_as)
-      table.insert(words, encode_field(field, value))
+      table.insert(names_and_values, field.stored_as)
+      table.insert(names_and_values, encode_field(field, value))
     end
   end
-  if #words > 0 then redis.call('HSET', key, unpack(words)) end
+  if #names_and_values > 0 then redis.call('HSET', key, unpack(names_and_values)) end
 end
 
+-- `is_deleted`: a set of the fields' names in the scripts.
 function Hash.delete(key, fields, is_deleted)
   local names = {}
   for _, field in ipairs(fields) do

@@ -6,20 +6,21 @@ local Ttl = require('jobs.ttl')
 local Job = {}
 
 local JOB_FIELDS = {
-  -- A run without a schedule leaves these five as they are.
+  -- The schedule, down to `scheduled_until`. A run without a schedule does not change these fields.
   Hash.text('schedule', 'cron'),
   Hash.text('time_zone', 'zone'),
   Hash.number('scheduled_since', 'since'),
   -- 0 if the job has no such setting.
   Hash.number('missed_after_ms', 'missed_after', 0),
-  -- Until when the schedule counts, unless a run uses it again.
+  -- After this time the job counts as having no schedule. Every scheduled run postpones it.
   Hash.number('scheduled_until', 'kept_until'),
   -- The latest scheduled time that was started.
   Hash.number('latest_time', 'latest'),
   -- lockAtLeastForMs: until `reserved_until`, only the occurrence `reserved_for` may start.
   Hash.number('reserved_until', 'held', 0),
   Hash.text('reserved_for', 'holder'),
-  -- The same between the arrivals of deliveries that queue.
+  -- lockAtLeastForMs for calls that would queue: until `arrival_until`, `arrival_of` is the only new
+  -- occurrence that may wait for the lock (start.lua).
   Hash.number('arrival_until', 'arrival_until', 0),
   Hash.text('arrival_of', 'arrival_of'),
   -- The fencing token of the latest run under the job's lock.
@@ -54,7 +55,8 @@ function Job.end_reservation(job)
   Hash.delete(job.key, JOB_FIELDS, { reserved_until = true, reserved_for = true })
 end
 
--- Call it before the run is updated in the history, because the history shows that both are done.
+-- Call it before `Runs.record_end`. A later script takes the ended run in the history as proof that the
+-- job has been updated, too (refuse.lua).
 function Job.record_success(job, at, ttl_ms)
   if job and at > (job.succeeded_at or 0) then Job.write(job, { succeeded_at = at }, ttl_ms) end
 end

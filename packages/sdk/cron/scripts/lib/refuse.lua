@@ -1,5 +1,5 @@
 -- The replies of begin.lua to a call that cannot start. A call that ends with one is added to the history.
--- `call`: { args, task, job }.
+-- `call`: { args, task, job }, from begin.lua.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
@@ -62,7 +62,8 @@ function Refuse.as_too_soon(call)
   return skip_as_too_soon(call, free_at)
 end
 
--- Another occurrence arrived less than lockAtLeastForMs ago. Waiting would only delay the duplicate.
+-- Another occurrence arrived less than lockAtLeastForMs ago. This one is a duplicate of that tick of the
+-- schedule, so it is skipped even if the call could wait.
 function Refuse.as_same_tick(call)
   return skip_as_too_soon(call, call.job.arrival_until)
 end

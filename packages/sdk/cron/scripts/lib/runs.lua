@@ -13,16 +13,18 @@ local MAX_RUNS = 200
 local MAX_RUNS_DROPPED = 100
 
 local function encode_run(run)
-  local words = {
+  local scheduled_at = '-'
+  if run.scheduled_at then scheduled_at = Form.digits(run.scheduled_at) end
+  local fields = {
     run.state,
     Form.digits(run.attempt),
     Form.digits(run.fence),
     Form.digits(run.started_at),
     Form.digits(run.ended_at or 0),
-    run.scheduled_at and Form.digits(run.scheduled_at) or '-',
+    scheduled_at,
     run.details,
   }
-  return table.concat(words, ' ')
+  return table.concat(fields, ' ')
 end
 
 -- Returns nil for a missing line, and for one of a later format.
@@ -52,7 +54,8 @@ local function occurrence_in(details)
   return string.match(details, '^{"occurrence":"(.-[^\\])"')
 end
 
--- A skipped delivery has the id of its call instead.
+-- The id of an attempt's run. A task has the token and round of its latest attempt, so it can be passed too.
+-- A skipped delivery has no attempt, and is listed under the id of its call.
 function Runs.id(attempt)
   return Form.digits(attempt.fence) .. '.' .. Form.digits(attempt.round)
 end
@@ -62,10 +65,10 @@ function Runs.drop(job, ids)
   redis.call('ZREM', job.order_key, unpack(ids))
 end
 
--- Keeps the latest run that started, since it shows the state of the job.
+-- Never drops `job.latest_run`, since it shows the state of the job.
 local function drop_oldest_runs(job, count)
   local dropped = {}
-  -- One more than needed, in case that run is among them.
+  -- The range includes its end, so this reads count + 1 ids, in case `latest_run` is among them.
   for _, id in ipairs(redis.call('ZRANGE', job.order_key, 0, count)) do
     if id ~= job.latest_run and #dropped < count then table.insert(dropped, id) end
   end
@@ -114,7 +117,7 @@ function Runs.read_latest(job, count)
   return ids, redis.call('HMGET', job.runs_key, unpack(ids))
 end
 
--- Counts the occurrences that had to give way to another one since the latest start.
+-- Counts the occurrences that were skipped in favour of another one since the latest run started.
 function Runs.count_refused_occurrences(job)
   local ids, lines = Runs.read_latest(job, MAX_RUNS)
   local counted = {}

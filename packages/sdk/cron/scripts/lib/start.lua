@@ -1,4 +1,4 @@
--- The writes of begin.lua that lead to a new attempt. `call`: { args, task, job }.
+-- The writes of begin.lua that lead to a new attempt. `call`: { args, task, job }, from begin.lua.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Job = require('jobs.job')
@@ -23,19 +23,21 @@ local function history_ttl_ms(args)
   return math.max(task_ttl_ms(args), args.job_keep_ms)
 end
 
--- Returns true only for the first of the new occurrences that arrive within lockAtLeastForMs. The others are
--- the same tick under another name, and would run after it if they queued.
+-- Returns whether the call may queue. A scheduler can deliver one tick under several occurrence names, and
+-- these would run one after the other. So of the new occurrences that arrive within lockAtLeastForMs, only
+-- the first may queue.
 function Start.claim_arrival(call)
   local args, job = call.args, call.job
-  local is_new_occurrence = call.task.state == nil
-  if not job or not is_new_occurrence or args.lock_at_least_ms == 0 then return true end
+  if not job or args.lock_at_least_ms == 0 then return true end
+  local is_known_occurrence = call.task.state ~= nil
+  if is_known_occurrence then return true end
   if Clock.now() < job.arrival_until then return job.arrival_of == args.occurrence end
   local claim = { arrival_until = Clock.now() + args.lock_at_least_ms, arrival_of = args.occurrence }
   Job.write(job, claim, task_ttl_ms(args))
   return true
 end
 
--- Records the end of the task's latest attempt where a crash or a stopped script has left that undone.
+-- Records the end of the task's latest attempt, in case a crash or a stopped script has prevented that.
 function Start.close_previous_attempt(call)
   local task, job = call.task, call.job
   if task.state == 'running' then
@@ -54,11 +56,13 @@ end
 -- Returns the latest scheduled time that was started before this one, or "".
 local function find_previous_time(args, job)
   if not job or not job.latest_time or not args.scheduled_at then return '' end
-  -- If the job had another schedule, none of the times since then was due.
-  if has_new_schedule(args, job) or job.latest_time >= args.scheduled_at then return '' end
+  if job.latest_time >= args.scheduled_at then return '' end
+  -- The client reports the times in between as missed. They were not due if the job had another schedule.
+  if has_new_schedule(args, job) then return '' end
   return Form.digits(job.latest_time)
 end
 
+-- Keeps other occurrences from starting for lockAtLeastForMs.
 local function reserve_job(args, job)
   local reserved_until = Clock.now() + args.lock_at_least_ms
   if args.lock_at_least_ms > 0 and reserved_until > job.reserved_until then
@@ -70,7 +74,7 @@ end
 function Start.write_attempt(call)
   local args, task, job = call.args, call.task, call.job
   local attempt = Task.next_attempt(task, args)
-  -- The first attempt finds it. After that, the job's latest time is this task's own.
+  -- Only the first attempt can find the previous time, since it then overwrites `job.latest_time`.
   attempt.previous_time = task.previous_time or find_previous_time(args, job)
   if job then
     attempt.error = ''
@@ -91,7 +95,7 @@ local function update_job(args, job, attempt, must_be_listed)
     changes.schedule = args.schedule
     changes.time_zone = args.time_zone
     changes.missed_after_ms = args.missed_after_ms
-    -- Not before the history expires: without its schedule, a job that has stopped would look healthy.
+    -- The schedule counts for as long as the history lasts. Without it, a stopped job would look healthy.
     changes.scheduled_until = now + ttl_ms + Ttl.SPARE_MS
     ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
   end
@@ -104,11 +108,11 @@ local function update_job(args, job, attempt, must_be_listed)
   Job.write(job, changes, ttl_ms)
 end
 
--- Does the writes that follow the start of an attempt, and returns the reply.
+-- Updates the job and its history after an attempt has started, and returns the reply. `must_be_listed`:
+-- whether the client is asked to add the job to the job list.
 function Start.report(call, attempt, options)
   local args, job = call.args, call.job
-  local must_be_listed = options.must_be_listed
-  local listing = 0
+  local must_be_listed = job ~= nil and options.must_be_listed
   if job then
     update_job(args, job, attempt, must_be_listed)
     local run = {
@@ -120,9 +124,15 @@ function Start.report(call, attempt, options)
       details = args.details,
     }
     Runs.add(job, Runs.id(attempt), run, history_ttl_ms(args))
-    if must_be_listed then listing = 1 end
   end
-  return { 'began', Clock.now(), attempt.attempts, attempt.previous_time or '', listing, attempt.interrupted }
+  return {
+    'began',
+    Clock.now(),
+    attempt.attempts,
+    attempt.previous_time or '',
+    Form.flag(must_be_listed),
+    attempt.interrupted,
+  }
 end
 
 return Start

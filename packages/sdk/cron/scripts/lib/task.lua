@@ -1,4 +1,5 @@
--- The record of a task: an occurrence of a job, or a key of `once`.
+-- The record of a task: an occurrence of a job, or a key of `once`. An attempt is one execution of the task's
+-- function, under a lease of its lock. (In the scripts of locks, an attempt is one call of acquire.)
 --
 -- A script can be stopped after any command, and its writes stay. So a single `Task.write` commits a change.
 -- Writes before it have no effect on their own. Writes after it are repeated by the same request or a later
@@ -20,7 +21,7 @@ local TASK_FIELDS = {
   -- nil if there is no record.
   Hash.text('state', 'state'),
   Hash.number('attempts', 'attempt', 0),
-  -- The fencing token of the latest attempt, and the attempt's number under that lease.
+  -- The fencing token of the latest attempt's lease. Retries share a lease, and `round` counts them from 1.
   Hash.number('fence', 'fence', 0),
   Hash.number('round', 'round', 0),
   -- For `once`: the call that began the latest attempt (once.lua).
@@ -60,7 +61,7 @@ function Task.read(key)
   return task
 end
 
--- Like Task.read. A missing record is created instead, with this TTL, which saves reading it.
+-- Creates an empty record with this TTL, or else reads the existing one. A new task is thus never read.
 function Task.create_or_read(key, ttl_ms)
   if not Ttl.try_create(key, Ttl.HASH, ttl_ms) then return Task.read(key) end
   local task = Hash.blank(TASK_FIELDS)
@@ -75,7 +76,8 @@ end
 
 -- Call it before `Task.write`. A task without a state has no record yet, and gets one with the TTL.
 function Task.set_ttl(task, ttl_ms)
-  local exists = task.state and redis.call('PEXPIRE', task.key, Form.digits(ttl_ms)) == 1
+  local exists = false
+  if task.state then exists = redis.call('PEXPIRE', task.key, Form.digits(ttl_ms)) == 1 end
   if not exists then Ttl.create(task.key, Ttl.HASH, ttl_ms) end
 end
 
@@ -100,7 +102,8 @@ function Task.was_interrupted(task)
   return task.state == 'running' or task.state == 'abandoned' or task.interrupted == 1
 end
 
--- Whether every attempt has ended with an error of its own. A key of `once` is then free for another request.
+-- Whether no attempt has succeeded, is running or was cut off. A key of `once` can then be used for a request
+-- with another fingerprint.
 function Task.is_free(task)
   return task.state ~= 'succeeded' and not Task.was_interrupted(task)
 end
@@ -111,8 +114,8 @@ function Task.has_other_fingerprint(task, fingerprint)
   return stored ~= '' and fingerprint ~= '' and stored ~= fingerprint
 end
 
--- Returns the fields of an attempt that starts now. It leaves the previous error to the calls of `once` that
--- waited for that attempt. `start`: { fence, round, lock, lock_at_most_ms, fingerprint }.
+-- Returns the fields of an attempt that starts now. `error` is not among them: calls of `once` that waited
+-- for the previous attempt still need it. `start`: { fence, round, lock, lock_at_most_ms, fingerprint }.
 function Task.next_attempt(task, start)
   return {
     state = 'running',
@@ -122,7 +125,7 @@ function Task.next_attempt(task, start)
     started_at = Clock.now(),
     deadline = Clock.now() + start.lock_at_most_ms,
     lock = start.lock,
-    interrupted = Task.was_interrupted(task) and 1 or 0,
+    interrupted = Form.flag(Task.was_interrupted(task)),
     fingerprint = start.fingerprint,
   }
 end
@@ -130,11 +133,12 @@ end
 -- Says what to do with a report of how an attempt ended. `ending`: { fence, round, state }.
 --   "stale"     a later attempt has started, or another one has succeeded
 --   "repeated"  it has been recorded
---   "ignored"   the attempt has ended in another way. Only a success counts even then
+--   "ignored"   another ending of this attempt has been recorded, and only a success may replace that
 --   "new"       record it, also if the attempt's start has not arrived or was lost
 function Task.judge_ending(task, ending)
   if Task.is_later_attempt(task, ending) then return 'stale' end
-  if not Task.is_same_attempt(task, ending) then
+  if Task.is_later_attempt(ending, task) then
+    -- The start of this attempt has not been recorded.
     if task.state == 'succeeded' then return 'stale' end
     return 'new'
   end

@@ -7,7 +7,7 @@ local Ttl = {}
 -- Added to a minimum TTL, so that not every script has to extend it.
 Ttl.SPARE_MS = 900000
 
--- What PTTL returns for it.
+-- What PTTL returns for a missing key.
 local NO_SUCH_KEY = -2
 
 -- Only RESTORE creates a hash or a sorted set together with its TTL. These are DUMPs of both, each with one
@@ -16,34 +16,38 @@ Ttl.HASH = '\004\001\001\045\000\006\000\187\107\222\254\155\209\022\073'
 Ttl.SET = '\003\001\001\045\001\048\006\000\205\160\022\252\159\041\089\062'
 
 -- For a server that cannot read Redis dumps, or a user who may not RESTORE.
-local function create_without_restore(key, blank, ttl_ms)
-  if blank == Ttl.SET then
+local function create_without_restore(key, dump, ttl_ms)
+  if dump == Ttl.SET then
     redis.call('ZADD', key, '0', '-')
     return
   end
-  -- Only newer servers have HSETEX. An error is a table.
+  -- Only newer servers have HSETEX.
   local reply = redis.pcall('HSETEX', key, 'PX', Form.digits(ttl_ms), 'FIELDS', '1', '-', '')
-  if type(reply) == 'table' then redis.call('HSET', key, '-', '') end
+  local is_error = type(reply) == 'table'
+  if is_error then redis.call('HSET', key, '-', '') end
 end
 
--- Creates the key with a TTL. Returns false if it exists, or if that cannot be done with one command.
-function Ttl.try_create(key, blank, ttl_ms)
-  return not redis.pcall('RESTORE', key, Form.digits(ttl_ms), blank).err
+-- Creates the key with a TTL. `dump`: Ttl.HASH or Ttl.SET. Returns false if the key exists, or if the server
+-- refuses RESTORE.
+function Ttl.try_create(key, dump, ttl_ms)
+  local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump)
+  return not reply.err
 end
 
--- Creates a key with a TTL. If the key exists, it contains at most the placeholder.
-function Ttl.create(key, blank, ttl_ms)
-  local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), blank)
+-- Creates a key with a TTL, on any server. If the key exists, it only gets the TTL.
+function Ttl.create(key, dump, ttl_ms)
+  local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump)
   if not reply.err then return end
-  if not string.find(reply.err, 'BUSYKEY', 1, true) then create_without_restore(key, blank, ttl_ms) end
+  local exists = string.find(reply.err, 'BUSYKEY', 1, true) ~= nil
+  if not exists then create_without_restore(key, dump, ttl_ms) end
   redis.call('PEXPIRE', key, Form.digits(ttl_ms))
 end
 
 -- Ensures that the key exists for at least `ttl_ms`.
-function Ttl.ensure(key, blank, ttl_ms)
+function Ttl.ensure(key, dump, ttl_ms)
   local remaining_ms = redis.call('PTTL', key)
   if remaining_ms == NO_SUCH_KEY then
-    Ttl.create(key, blank, ttl_ms + Ttl.SPARE_MS)
+    Ttl.create(key, dump, ttl_ms + Ttl.SPARE_MS)
   elseif remaining_ms < ttl_ms then
     redis.call('PEXPIRE', key, Form.digits(ttl_ms + Ttl.SPARE_MS))
   end

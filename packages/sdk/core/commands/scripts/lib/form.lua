@@ -10,6 +10,12 @@ function Form.digits(number)
   return string.format('%.17g', number)
 end
 
+-- A boolean as records and replies have it: 1 or 0.
+function Form.flag(is_true)
+  if is_true then return 1 end
+  return 0
+end
+
 -- Returns the fields by name, or nil if the text has another form.
 function Form.decode(form, text)
   local values, from = {}, 1
