@@ -3,6 +3,7 @@ import { sign } from "hono/jwt";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { lockService, optionsFromVariables } from "../../packages/service/hono/index.ts";
+import { SOON } from "../../packages/service/hono/test-service.ts";
 import { serve } from "../support/serve.ts";
 import { type RunningWorker, startWorker } from "../support/worker.ts";
 
@@ -139,7 +140,7 @@ test("HOLDFAST_HISTORY: off, or the number of stored events", async () => {
     return (await ask({}, "/v1/history?name=kept")).json.events;
   };
   expect(await kept({ HOLDFAST_HISTORY: "off" })).toEqual([]);
-  await vi.waitFor(async () => expect(await kept({})).toMatchObject([{ type: "acquired" }]));
+  await vi.waitFor(async () => expect(await kept({})).toMatchObject([{ type: "acquired" }]), SOON);
   const few = { HOLDFAST_HISTORY: '{ "events": 100, "keepMs": 600000 }' };
   expect((await ask(few, "/v1/overview?minutes=11")).json.complete).toBe(false);
 });

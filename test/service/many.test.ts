@@ -3,7 +3,7 @@ import { beforeAll, expect, test, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { lockService } from "../../packages/service/hono/index.ts";
-import { send, testService } from "../../packages/service/hono/test-service.ts";
+import { SOON, send, testService } from "../../packages/service/hono/test-service.ts";
 
 // A large installation. The requests of the dashboard must be fast, and their responses small.
 
@@ -58,7 +58,7 @@ beforeAll(async () => {
     const entries = (await gateway.command("XRANGE", stream, "-", "+")) as [string, string[]][];
     expect(entries).toHaveLength(1);
     return entries;
-  });
+  }, SOON);
   for (let i = 0; i < EVENTS; i++)
     await gateway.command("XADD", stream, "*", field, event.replace('"seen"', `"order:${i % LOCKS}"`));
 }, 300_000);

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/hono/index.ts";
-import { newLock, OPERATOR, send, waitingFor } from "../../packages/service/hono/test-service.ts";
+import { newLock, OPERATOR, SOON, send, waitingFor } from "../../packages/service/hono/test-service.ts";
 import { onNodes } from "../quorum/support/nodes.ts";
 import { TOKEN } from "../support/fixture.ts";
 
@@ -126,7 +126,10 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
       },
     });
     const waiting = client.acquire(lock, { waitMs: 10_000 });
-    await vi.waitFor(() => expect(answers.filter((status) => status === 409).length).toBeGreaterThan(1));
+    await vi.waitFor(
+      () => expect(answers.filter((status) => status === 409).length).toBeGreaterThan(1),
+      SOON,
+    );
     expect((await client.inspect(lock)).nodes).toMatchObject([
       { node: "paris", state: "voting", holder: expect.stringMatching(/^[0-9a-f]{40}$/) },
       {},
@@ -192,12 +195,14 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect((await call("GET", "/v1/history")).status).toBe(200);
     for (const { gateway } of nodes) gateway.faults.clear();
     expect((await post(`${path}/release`, { owner: lease.owner })).json).toEqual({ outcome: "released" });
-    await vi.waitFor(async () =>
-      expect((await call("GET", other.path)).json.nodes.map((node: object) => "holder" in node)).toEqual([
-        false,
-        false,
-        false,
-      ]),
+    await vi.waitFor(
+      async () =>
+        expect((await call("GET", other.path)).json.nodes.map((node: object) => "holder" in node)).toEqual([
+          false,
+          false,
+          false,
+        ]),
+      SOON,
     );
 
     const metrics = (await call("GET", "/metrics")).text;

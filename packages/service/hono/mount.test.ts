@@ -1,7 +1,7 @@
 import { Hono } from "hono";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { lockService, type ServiceEvent } from "./index.ts";
-import { type Answer, expectProblem, newLock, send, testApp } from "./test-service.ts";
+import { type Answer, expectProblem, newLock, SOON, send, testApp } from "./test-service.ts";
 
 const service = testApp();
 
@@ -99,7 +99,8 @@ test("times are accepted in ISO 8601, too", async () => {
   await service.call("POST", `${path}/acquire`, { waitMs: 0 });
   const since = async (moment: string) =>
     (await service.call("GET", `/v1/history?name=${name}&since=${encodeURIComponent(moment)}`)).json.events;
-  expect(await since("2026-01-01T00:00:00+02:00")).toHaveLength(1);
+  // The history is written after the response.
+  await vi.waitFor(async () => expect(await since("2026-01-01T00:00:00+02:00")).toHaveLength(1), SOON);
   expect(await since("2026-01-01")).toHaveLength(1);
   expect(await since("9999-01-01T00:00:00Z")).toHaveLength(0);
   expect(await since(`${Date.now() + 60_000}`)).toHaveLength(0);

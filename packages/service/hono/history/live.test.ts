@@ -66,11 +66,11 @@ test("sends events from the start of the stream on, with increasing ids", async 
   const client = await listen(app);
   await app.record([queued("a"), queued("b")]);
   await app.record([queued("c")]);
-  await vi.waitFor(() => expect(client.names()).toEqual(["a", "b", "c"]));
+  await vi.waitFor(() => expect(client.names()).toEqual(["a", "b", "c"]), SOON);
   const [first] = client.messages;
   expect(first).toMatchObject({ event: "lock", id: (JSON.parse(first?.data ?? "{}") as LockEventBody).id });
   await client.leave();
-  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0));
+  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
 });
 
 test("continues after Last-Event-ID without gaps or repetitions, while new events arrive", async () => {
@@ -81,8 +81,9 @@ test("continues after Last-Event-ID without gaps or repetitions, while new event
   })();
   const seen: string[] = [];
   let headers: Record<string, string> = {};
-  await vi.waitFor(async () =>
-    expect(await service.gateway.command("XLEN", `${options.namespace}:svc:events`)).not.toBe(0),
+  await vi.waitFor(
+    async () => expect(await service.gateway.command("XLEN", `${options.namespace}:svc:events`)).not.toBe(0),
+    SOON,
   );
   headers = { "last-event-id": "0-1" };
   // Each connection breaks after a few events.
@@ -102,7 +103,7 @@ test("sends an event `gap` if the history does not go back to Last-Event-ID", as
   const app = lockApp(service.options());
   await app.record([queued("a")]);
   const client = await listen(app, "", { "last-event-id": "1-0" });
-  await vi.waitFor(() => expect(client.messages.map(({ event }) => event)).toEqual(["gap", "lock"]));
+  await vi.waitFor(() => expect(client.messages.map(({ event }) => event)).toEqual(["gap", "lock"]), SOON);
   await client.leave();
   const headers = { ...AS_OPERATOR.headers, "last-event-id": "x" };
   expect((await app.app.request("/v1/events", { headers })).status).toBe(422);
@@ -121,7 +122,7 @@ test("sends only matching events that the key may see", async () => {
     expect(limited.names()).toEqual(["invoices/1"]);
     expect(one.names()).toEqual(["orders/1"]);
     expect(other.names()).toEqual(["theirs"]);
-  });
+  }, SOON);
   await Promise.all([one, many, limited, other].map((client) => client.leave()));
 });
 
@@ -173,7 +174,7 @@ test("sends comments at intervals, reads the history with each, and ends with th
   const options = service.options();
   const request = new AbortController();
   const client = listener(await followed(options, { keepAliveMs: 20, paceMs: 1 }, request.signal));
-  await vi.waitFor(() => expect(client.comments.length).toBeGreaterThan(2));
+  await vi.waitFor(() => expect(client.comments.length).toBeGreaterThan(2), SOON);
   // Written directly to the database, without a notification.
   await service.gateway.command(
     "XADD",
@@ -182,10 +183,10 @@ test("sends comments at intervals, reads the history with each, and ends with th
     "e",
     JSON.stringify(queued("unrung")),
   );
-  await vi.waitFor(() => expect(client.names()).toEqual(["unrung"]));
+  await vi.waitFor(() => expect(client.names()).toEqual(["unrung"]), SOON);
   request.abort();
   await client.ended;
-  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0));
+  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
 });
 
 test("buffers at most one batch for a client that does not read, and disconnects it after a while", async () => {
@@ -194,7 +195,7 @@ test("buffers at most one batch for a client that does not read, and disconnects
   const body = await followed(options, { paceMs: 1, unreadMs: 300 });
   await service.gateway.meter.reset();
   for (let i = 0; i < 20; i++) await app.record(Array.from({ length: 100 }, (_, n) => queued(`${i}-${n}`)));
-  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0));
+  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
   // The records, and at most two reads: one in the stream's queue and one in progress.
   expect((await service.gateway.meter.read()).requests).toBeLessThanOrEqual(22);
 

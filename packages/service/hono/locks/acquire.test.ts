@@ -8,6 +8,7 @@ import {
   expectProblem,
   newLock,
   newToken,
+  SOON,
   testApp,
 } from "../test-service.ts";
 
@@ -97,7 +98,7 @@ test("a stream without messages sends a comment every 15 s, and has no subscript
   await reader.cancel();
   const early = await listen(`wake:${"l".repeat(22)}`, AbortSignal.abort());
   for (const count of [subscribers, early.subscribers])
-    await vi.waitFor(async () => expect(await count()).toContain(0));
+    await vi.waitFor(async () => expect(await count()).toContain(0), SOON);
 });
 
 test("inQueue and withdraw need both attemptId and owner, and the header must agree", async () => {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../protocol/index.ts";
-import { type Answer, expectProblem, newLock, newToken, testApp } from "../test-service.ts";
+import { type Answer, expectProblem, newLock, newToken, SOON, testApp } from "../test-service.ts";
 
 const service = testApp();
 const { post } = service;
@@ -51,7 +51,7 @@ test("a lease can be extended and released by its owner token, and each outcome 
 
   const short = await acquired({ ttlMs: 50 });
   expect(short.attemptId).toBe(short.owner);
-  await vi.waitFor(async () => expect(await acquired()).toBeDefined());
+  await vi.waitFor(async () => expect(await acquired()).toBeDefined(), SOON);
   // With the fencing token, a repeated release has the same outcome, also if others have the lock.
   expect(await release({ owner, attemptId, fence })).toBe("released");
   expect(await release({ owner: short.owner, expiresAt: short.expiresAt })).toBe("expired");
@@ -65,7 +65,7 @@ test("a request that waits gets the full lease time, and is told how long it has
   expect(first.ttlMs).toBe(30_000);
   const sentAt = performance.now();
   const waiting = post(`${path}/acquire`, { waitMs: 10_000 });
-  await vi.waitFor(async () => expect((await look(path)).json.waiting).toBe(1));
+  await vi.waitFor(async () => expect((await look(path)).json.waiting).toBe(1), SOON);
   const waitedMs = performance.now() - sentAt;
   await post(`${path}/release`, { owner: first.owner });
   const { lease } = (await waiting).json;
@@ -149,7 +149,7 @@ test("a lease has the same fields, and the history has each name with its own fe
         await vi.waitFor(async () => {
           const { events } = (await service.call("GET", `/v1/history?name=${each}`)).json as HistoryBody;
           expect(events).toMatchObject([{ type: "acquired", fence: fences[i] }]);
-        });
+        }, SOON);
       const leases = taken.map((each, i) => ({ name: each, fence: fences[i] }));
       expect((await post("/v1/leases/release", { owner, leases })).json).toEqual({ outcome: "released" });
       const unknown = leases.map((one) => ({ ...one, fence: 1 }));
