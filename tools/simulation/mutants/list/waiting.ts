@@ -43,7 +43,7 @@ export const WAITING: Mistakes = {
       what: "A first waiter that does not fit moves to the end, so a writer starves.",
       find: "    record.roll_call_since = 0\n    return false",
       replace:
-        "    record.roll_call_since = 0\n    if record.waiting == 0 or lock.has_queue_advanced then return false end\n    Queue.advance(lock)\n    require('locks.join').queue(lock, waiter)",
+        "    record.roll_call_since = 0\n    if record.waiters_behind == 0 or lock.has_queue_advanced then return false end\n    Queue.advance(lock)\n    require('locks.join').queue(lock, waiter)",
       primitive: "rw",
     },
     "grants-to-cancelled-waits": {
@@ -55,7 +55,7 @@ export const WAITING: Mistakes = {
       what: "A waiter whose stream is not open yet is passed by the next subscribed one.",
       find: "function Handover.promote(lock)\n",
       replace:
-        "function Handover.promote(lock)\n  local first = lock.record.first\n  if first and lock.record.waiting > 0 and not Notifications.tell_to_ask(first, 1000) then Queue.advance(lock) end\n",
+        "function Handover.promote(lock)\n  local first = lock.record.first\n  if first and lock.record.waiters_behind > 0 and not Notifications.tell_to_poll(first, 1000) then Queue.advance(lock) end\n",
       primitive: "mutex",
     },
   },

@@ -31,6 +31,7 @@ local function find_obstacle(lock)
 end
 
 Limits.divide(Lock.count())
+-- First check all names, and choose the token. Nothing is granted yet.
 local locks, fence = {}, 0
 for i = 1, Lock.count() do
   local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
@@ -54,9 +55,13 @@ end
 
 local reply = { 'granted', waiter.ttl_ms, waiter.owner, Clock.now() }
 for _, lock in ipairs(locks) do
-  local holder = Holders.find(lock, waiter.attempt) or Holders.grant(lock, waiter, waiter.ttl_ms, fence)
-  Holders.extend(lock, holder, waiter.ttl_ms)
-  Holders.raise_fence(lock, holder, fence)
+  local holder = Holders.find(lock, waiter.attempt)
+  if holder then
+    Holders.extend(lock, holder, waiter.ttl_ms)
+    Holders.raise_fence(lock, holder, fence)
+  else
+    Holders.grant(lock, waiter, waiter.ttl_ms, fence)
+  end
   Commit.run(lock)
   table.insert(reply, fence)
 end

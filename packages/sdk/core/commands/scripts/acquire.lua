@@ -3,15 +3,20 @@
 --
 -- KEYS   the five keys of the name (lib/lock.lua)
 -- ARGV   1 kind
---        2 capacity, as this caller counts
+--        2 the capacity that this caller passed
 --        3 queue entry (lib/waiter.lua)
---        4 "try": do not wait | "wait": in turn | "barge-try", "barge": the same, but ahead of the queue
---          if there is room | "barge-steal": end all leases and take the lock
---        5 the most waiters; 0 for no limit
+--        4 the mode:  "try"          take the lock, but do not join the queue
+--                     "wait"         take the lock, or join the queue
+--                     "barge-try"    like "try", but take the lock ahead of the waiters if there is room
+--                     "barge"        like "wait", but take the lock ahead of the waiters if there is room
+--                     "barge-steal"  end all leases, and take the lock
+--        5 the greatest number of waiters; 0 for no limit
 -- reply  {"granted", fence, remaining ms, owner, now}
 --        {"queued", free in ms, ms since the latest grant, position, now}
---        {"held" or "full", free in ms, ms since the latest grant, waiters, now}
---        {"ended"} | {"kind", kind, capacity, 1} | {"newer", 1}
+--        {"held", free in ms, ms since the latest grant, waiters, now}: the mode does not wait
+--        {"full", the same}: the queue has its greatest number of waiters
+--        {"ended"}: the attempt's lease has ended, or the attempt was cancelled
+--        {"kind", kind, capacity, 1} | {"newer", 1}: the name is refused (lib/lock.lua)
 --
 -- One step, because holders, queue, the next fencing token and the grant must belong to the same state.
 --@acknowledged granted

@@ -3,7 +3,7 @@
 --
 -- KEYS   five keys for each attempt (lib/lock.lua)
 -- ARGV   three for each attempt: kind, capacity, queue entry (lib/waiter.lua). Kind and capacity are empty
---        if the attempt can only have a lease
+--        if the attempt can only have a lease: it is not queued, and no acquire is on the way
 -- reply  1 | {"newer", index}
 --
 -- One step, because the acquire must not run between the check and the cancellation.
@@ -36,7 +36,8 @@ for i = 1, Lock.count() do
   local request = request_at(i)
   local lock, refusal = Lock.read(Lock.keys(i), request.kind, request.capacity)
   if Lock.is_newer(refusal) then return refusal end
-  -- A name without a record has no lease. It gets a record only to block an acquire.
-  if lock and (request.kind or not lock.is_new) then cancel(lock, request.waiter) end
+  -- A name without a record has no lease. It gets a record only if an acquire has to be blocked.
+  local may_still_acquire = request.kind ~= nil
+  if lock and (may_still_acquire or not lock.is_new) then cancel(lock, request.waiter) end
 end
 return 1

@@ -2,8 +2,8 @@
 --
 -- KEYS   five keys for each lease (lib/lock.lua)
 -- ARGV   three for each lease: attempt, owner, TTL in ms
---        then, optionally, the least fencing token of each lease. Names that were taken one by one get the
---        token of their common lease this way
+--        then, optionally, a minimum fencing token for each lease. acquireAll uses it to give one token to
+--        names that it has taken one by one
 -- reply  for each lease its remaining ms | 0: not held by that owner | -1: a later version wrote the record
 --
 -- One step, because between the owner check and the write the lock could pass to somebody else.
@@ -28,7 +28,7 @@ end
 
 local function extend(lock, lease)
   local holder = Holders.find_own(lock, lease.attempt, lease.owner)
-  -- Not all expired leases have been ended if there are many.
+  -- An expired lease can still be there if more have expired than one script ends (lib/limits.lua).
   if not holder or holder.expires_at <= Clock.now() then return NOT_HELD end
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
   Holders.extend(lock, holder, lease.ttl_ms)

@@ -16,8 +16,8 @@ local Overflow = require('locks.overflow')
 local Recent = require('locks.recent')
 
 local call_id, wanted = ARGV[1], ARGV[2]
--- The call is remembered among the broken attempts: as ".id" if its reply was 0, as "!id" if it was 1.
-local call_marks = { [0] = '.' .. call_id, [1] = '!' .. call_id }
+-- The call is remembered among the broken attempts, with a prefix that says what it did.
+local mark_if_broken, mark_if_none = '!' .. call_id, '.' .. call_id
 
 local function find_wanted(holders)
   for _, holder in ipairs(holders) do
@@ -39,27 +39,30 @@ local function search(lock)
   return found
 end
 
+-- Returns whether there was a lease to break.
 local function break_leases(lock)
   if wanted then
     local holder = search(lock)
-    if not holder then return 0 end
+    if not holder then return false end
     Holders.break_lease(lock, holder)
   else
-    if Holders.used_weight(lock.record) == 0 then return 0 end
+    if Holders.used_weight(lock.record) == 0 then return false end
     Holders.break_all(lock)
   end
-  return 1
+  return true
 end
 
 local lock, refusal = Lock.read(Lock.keys(1))
 if not lock then return refusal end
 local record = lock.record
-if Recent.has(record.broken, call_marks[1]) then return 1 end
-if Recent.has(record.broken, call_marks[0]) then return 0 end
+if Recent.has(record.broken, mark_if_broken) then return 1 end
+if Recent.has(record.broken, mark_if_none) then return 0 end
 
 Handover.expire(lock)
-local reply = break_leases(lock)
-record.broken = Recent.add(record.broken, call_marks[reply])
+local has_broken = break_leases(lock)
+local mark = mark_if_none
+if has_broken then mark = mark_if_broken end
+record.broken = Recent.add(record.broken, mark)
 Handover.promote(lock)
 Commit.run(lock)
-return reply
+return Form.flag(has_broken)

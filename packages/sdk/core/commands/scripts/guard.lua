@@ -72,7 +72,8 @@ local record = decode(redis.call('GET', fence_key) or '0')
 if not record then return { 'kind' } end
 if record.fence > fence then return record.fence end
 
--- The token is saved before the value, and the write's number after it. So a stopped script is repeated.
+-- The token is saved before the value, so that no smaller token can overwrite that. The write's number is
+-- saved after the value, so that the repetition of a stopped script still writes.
 if record.fence < fence then
   record = { fence = fence, writes = {} }
   save(record)

@@ -12,6 +12,7 @@
 -- Owners and attempts are secrets, so attempts leave the server only as a hash.
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')
+local Form = require('locks.form')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
@@ -43,6 +44,7 @@ local function list_holders(lock)
   return rows
 end
 
+-- `search.has_subscriber`: by channel, true or false; nil if the channel has not been pinged.
 local function seems_gone(search, waiter)
   local age_ms = Clock.now() - Clock.to_ms(waiter.ticket)
   if waiter.max_queue_ms > 0 and age_ms > waiter.max_queue_ms then return true end
@@ -60,16 +62,16 @@ local function list_waiters(lock)
   if max_listed > 1 then Listing.append(waiters, Queue.read_behind(lock, 0, max_listed - 1)) end
   local rows, search = {}, { has_subscriber = {}, probes = 0 }
   for _, waiter in ipairs(waiters) do
-    local gone = 0
-    if seems_gone(search, waiter) then gone = 1 end
+    local gone = Form.flag(seems_gone(search, waiter))
     local hash, joined_at = redis.sha1hex(waiter.attempt), Clock.to_ms(waiter.ticket)
     Listing.append(rows, { hash, joined_at, waiter.weight, waiter.mode, waiter.metadata, gone })
   end
   return rows
 end
 
+-- The record has only an estimate of the waiters in the set, so those are counted.
 local function count_waiters(lock)
-  if lock.record.waiting == 0 or not lock.record.first then return Queue.length(lock.record) end
+  if lock.record.waiters_behind == 0 or not lock.record.first then return Queue.length(lock.record) end
   return Queue.count_behind(lock) + 1
 end
 

@@ -6,7 +6,7 @@
 --        {"kind", kind, capacity}
 --
 -- The record is a hash, which the scripts of locks refuse, as this one refuses their strings. Its fields are
--- "count", "left", "keep" (its TTL), and for each attempt that has counted "+attempt": what that one left.
+-- "count", "left", "keep" (its TTL), and "+<attempt>" for each attempt that has counted: its reply.
 -- The TTL starts again with every count and every read of a waiter, until the latch opens.
 --
 -- One step, because a repetition must find its attempt, and only one attempt may be the last.
@@ -25,10 +25,11 @@ local NEW_LATCH = { is_new = true, count = count, left = count, ttl_ms = 0 }
 -- For a key that is not a hash.
 local function read_other_type()
   local text = redis.pcall('GET', key)
-  local record = type(text) == 'string' and Record.decode(text)
+  if type(text) ~= 'string' then return nil, NOT_A_LATCH end
+  local record = Record.decode(text)
   if not record then return nil, NOT_A_LATCH end
   if record.kind ~= 'unused' then return nil, { 'kind', record.kind, record.capacity } end
-  -- Nobody has used the name. This record only says that somebody tried to break a lock.
+  -- Nobody has used the name. The record only remembers a force-release that found nothing.
   redis.call('DEL', key)
   return NEW_LATCH
 end
@@ -43,6 +44,7 @@ local function read_latch()
     if first_reply then latch.first_reply = tonumber(first_reply) end
     return latch
   end
+  -- Any other hash is foreign, unless a stopped script has just created it.
   if redis.call('EXISTS', key) == 1 and not NewKey.has_placeholder(key) then return nil, NOT_A_LATCH end
   return NEW_LATCH
 end

@@ -26,7 +26,9 @@ local function read_lock(key)
   -- Other errors must reach the client: the server may forbid keys that are not in KEYS.
   if type(text) == 'table' and not string.find(text.err, 'WRONGTYPE', 1, true) then error(text.err) end
   if type(text) ~= 'string' then return nil end
-  return (Lock.from_text({ record = key, holders = key .. ':holders', expiries = key .. ':expiries' }, text))
+  local keys = { record = key, holders = key .. ':holders', expiries = key .. ':expiries' }
+  local lock = Lock.from_text(keys, text)
+  return lock
 end
 
 local function count_holders(lock)
@@ -47,6 +49,7 @@ local function add_row(key)
   local lock = read_lock(key)
   if not lock or lock.record.kind == 'unused' then return end
   local record = lock.record
+  -- Only in memory: this script never commits.
   Holders.expire(lock)
   Listing.append(rows, { key, record.kind, record.capacity, Holders.used_weight(record) })
   Listing.append(rows, { count_holders(lock), Queue.length(record), record.fence })
@@ -54,6 +57,7 @@ local function add_row(key)
   row_count = row_count + 1
 end
 
+-- Adds rows, and moves `cursor` on.
 local function search()
   for _ = 1, MAX_SCANS do
     local keys

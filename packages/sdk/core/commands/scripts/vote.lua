@@ -39,6 +39,7 @@ local function find_other_try(lock)
   return holder
 end
 
+-- Whether the attempt has ended, this try was withdrawn, or a later try has replaced it.
 local function has_ended(lock)
   if Attempts.has_ended(lock, candidate.attempt) then return true end
   if Attempts.has_ended(lock, candidate.owner) then return true end
@@ -60,7 +61,8 @@ local function find_busy(locks)
   return nil
 end
 
--- If all servers accept the proposal, no write-back is needed. One that knows a greater token gives the next.
+-- The proposed token, unless this server knows one that is as great: then the next after that. If all servers
+-- accept the proposal, the client needs no write-back (write-back.lua).
 local function choose_fence(member, lock)
   local latest = math.max(lock.record.fence, member.min_fence)
   -- If the clock was set back, a forgotten name may have had any token that the server has given.

@@ -4,8 +4,10 @@
 -- ARGV   1 attempt
 --        2 "try": only this try ends | "final": the attempt ends, with all its tries
 --        3 owner of a try (lib/tries.lua); for "final" it may also be the owner of the attempt
--- reply  for each name 1: it had the vote until now, or until an earlier execution of "final" | 0: it had not
---        | -1: a later version wrote the record
+-- reply  for each name
+--          1: the try had the vote until now, or until an earlier execution with "final"
+--          0: it did not have the vote
+--         -1: a later version wrote the record
 --
 -- One step, because the vote must not be given between the check and the cancellation.
 local Attempts = require('locks.attempts')

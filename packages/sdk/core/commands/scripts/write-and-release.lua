@@ -41,8 +41,8 @@ local function write()
   end
 end
 
--- "written" if the write may happen now.
-local function judge(lock)
+-- Returns the status for the reply. "written" means that the write may happen now.
+local function find_status(lock)
   local holder = Holders.find_own(lock, lease.attempt, lease.owner)
   if holder then
     -- With another token, the lock was lost with its data and granted again to a late request.
@@ -50,7 +50,8 @@ local function judge(lock)
     return 'lost'
   end
   if Recent.has(lock.record.released, lease.attempt) then return 'repeated' end
-  -- That would be enough for a plain release, but a failover can also have dropped the grant.
+  -- The lease was probably released, and a plain release would say so. But a failover may have dropped the
+  -- grant instead, so this is no proof of the write.
   if Release.was_released(lock.record, lease) then return 'forgotten' end
   return 'lost'
 end
@@ -59,7 +60,7 @@ local lock, refusal = Lock.read(Lock.keys(1))
 if Lock.is_newer(refusal) then return refusal end
 if not lock then return { 0, 'lost' } end
 
-local status = judge(lock)
+local status = find_status(lock)
 -- A lost lease is not released: a repetition would take that for the proof of a write.
 if status == 'lost' or status == 'forgotten' then return { 0, status } end
 if status == 'written' then write() end

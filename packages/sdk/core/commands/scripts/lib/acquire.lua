@@ -46,9 +46,9 @@ end
 -- "granted" always means the whole TTL from now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
-  -- The lease is less than this request asks for: it was downgraded, or the attempt id was used before.
+  -- The request wants more weight than the lease has: that was downgraded, or the attempt id was reused.
   if waiter.weight > holder.weight then return { 'ended' } end
-  -- A holder is normally no longer in the queue. It can be if it passed the queue, or if a second process
+  -- A holder is normally no longer in the queue. It can be if it barged, or if a second process
   -- uses the same attempt id.
   local may_be_queued = request.barges or holder.owner ~= waiter.owner
   if may_be_queued and lock.record.first then Queue.leave(lock, waiter) end
@@ -57,14 +57,16 @@ local function confirm(lock, request, holder)
 end
 
 local function take(lock, waiter)
+  -- A caller that barges may have joined the queue with an earlier request.
   if lock.record.first then Queue.leave(lock, waiter) end
   return granted(Holders.grant(lock, waiter, waiter.ttl_ms, Holders.next_fence(lock.record)))
 end
 
 local function wait(lock, request)
-  local waiter, waiters = request.waiter, Queue.length(lock.record)
-  if not request.waits then return busy(lock, 'held', waiters) end
-  if Join.is_full(lock, waiter, request.max_waiters) then return busy(lock, 'full', waiters) end
+  local waiter = request.waiter
+  local waiter_count = Queue.length(lock.record)
+  if not request.waits then return busy(lock, 'held', waiter_count) end
+  if Join.is_full(lock, waiter, request.max_waiters) then return busy(lock, 'full', waiter_count) end
   lock.caller_position = Join.queue(lock, waiter)
   return busy(lock, 'queued', lock.caller_position)
 end

@@ -19,8 +19,9 @@ end
 
 function Attempts.cancel(lock, attempt)
   local record = lock.record
+  -- If all earlier cancellations have expired, so has the first release's set of them.
   if not has_cancellations(record) then record.has_cancelled_set = false end
-  -- A whole second: see first-release.lua.
+  -- Rounded up to a whole second: see first-release.lua.
   record.cancelled_until = math.ceil((Clock.now() + CANCELLED_MS) / 1000) * 1000
   local ttl_ms = record.cancelled_until - Clock.now()
   redis.call('SET', cancelled_key(lock, attempt), '1', 'PX', Form.digits(ttl_ms))

@@ -7,7 +7,8 @@ local micros
 function Clock.micros()
   if not micros then
     local time = redis.call('TIME')
-    micros = time[1] * 1000000 + time[2]
+    local seconds, microseconds = tonumber(time[1]), tonumber(time[2])
+    micros = seconds * 1000000 + microseconds
   end
   return micros
 end

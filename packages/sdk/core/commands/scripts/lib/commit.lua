@@ -1,10 +1,10 @@
 -- The last step of every script that may change a lock. A script can be stopped after any command, and
 -- nothing is rolled back. So the order matters:
 --
---   before the SET of the record   only writes that do no harm without it
+--   before the SET of the record   only writes that do no harm if the SET never comes
 --   the SET                        the whole change takes effect
---   after it                       only what others can do without: ignored entries stay until a later
---                                  script or their TTL deletes them, and waiters poll for what they missed
+--   after the SET                  only work that may be left out: deleting entries that no longer count
+--                                  (a later script or their TTL does it), and notifying waiters (they poll)
 --
 -- So a stopped script has changed the lock either wholly or not at all, and the client repeats its request.
 local Notifications = require('locks.notifications')

@@ -1,5 +1,5 @@
--- What follows the fields of a record: additions, each after a tab. A version keeps those that it does not
--- know. This one knows when the holders in the record were last renewed:
+-- The text of a record may end with extra fields, each after a tab. A version keeps those that it does not
+-- know. This version knows one, which says when each holder in the record was last renewed:
 --
 --   <tab>renewed fence:time fence:time ...
 local Form = require('locks.form')
@@ -10,7 +10,8 @@ local RENEWED = '\trenewed([^\t]*)'
 
 function ExtraFields.decode(record, text)
   record.unknown_fields = string.gsub(text, RENEWED, '')
-  for fence, time in string.gmatch(string.match(text, RENEWED) or '', ' (%d+):(%d+)') do
+  local renewals = string.match(text, RENEWED) or ''
+  for fence, time in string.gmatch(renewals, ' (%d+):(%d+)') do
     for _, holder in ipairs(record.holders) do
       if holder.fence == tonumber(fence) then holder.renewed_at = tonumber(time) end
     end

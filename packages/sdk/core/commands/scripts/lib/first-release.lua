@@ -1,39 +1,73 @@
--- Everything about the first release of Holdfast: its data is read whole, and there are never two holders
--- while it runs beside this version. It differs in three ways.
+-- Everything that exists only for the first release of Holdfast. Its data must be read whole, and there must
+-- never be two holders while its clients run beside this version.
+--
+-- record.lua calls the functions that encode and decode, with
+--
+--   record   the record as all other code sees it
+--   stored   the fields of its text. The first release reads and writes these, too
+--   shared   the contents of one of those fields (shared-field.lua), which the first release keeps unread
 local Recent = require('locks.recent')
 
 local FirstRelease = {}
 
--- 1. It keeps cancelled attempts in one sorted set. Later releases round `cancelled_until` to a whole
--- second, so any other value in the record means that this set must be checked, too.
+-- 1. Cancelled attempts
+--
+-- The first release keeps them all in one sorted set. Later releases use a key for each, and need to search
+-- that set only if the first release has cancelled something. `cancelled_until` shows this: later releases
+-- round it to a whole second, and the first release does not.
 
-function FirstRelease.decode_cancelled(record, stored)
-  record.has_cancelled_set = stored.cancelled_until % 1000 ~= 0
+local function is_whole_second(time)
+  return time % 1000 == 0
 end
 
+function FirstRelease.decode_cancelled(record, stored)
+  record.has_cancelled_set = not is_whole_second(stored.cancelled_until)
+end
+
+-- While the set is in use, the stored time must not be a whole second.
 function FirstRelease.encode_cancelled(record, stored)
-  if record.has_cancelled_set and record.cancelled_until % 1000 == 0 then
+  if record.has_cancelled_set and is_whole_second(record.cancelled_until) then
     stored.cancelled_until = record.cancelled_until + 1
   end
 end
 
 function FirstRelease.is_cancelled(lock, attempt)
-  return lock.record.has_cancelled_set and redis.call('ZSCORE', lock.keys.cancelled, attempt) ~= false
+  if not lock.record.has_cancelled_set then return false end
+  return redis.call('ZSCORE', lock.keys.cancelled, attempt) ~= false
 end
 
--- 2. It keeps all holders of a shared lock in the overflow, and cannot see those in the record. So the
--- stored `closed_until` shows it a name that is closed until their leases end. It still lets its only
--- reader upgrade, so the stored `used` of a read/write lock is padded with their weight.
+-- 2. Holders of a semaphore or a read/write lock
+--
+-- The first release knows only the holders in the overflow. It cannot see those in the record, and would
+-- grant their permits again. So two stored fields show it other values than the real ones:
+--
+--   closed_until   The name looks closed until the leases in the record have ended, so it grants nothing.
+--   used           A closed name does not stop it from upgrading what it takes for the only reader. So the
+--                  weight of the holders in the record is added: the padding.
+--
+-- `shared` keeps the real `closed_until`, the one that was shown, and the padding.
+
+local function choose_shown_closed_until(record)
+  local shown = record.closed_until
+  for _, holder in ipairs(record.holders) do
+    shown = math.max(shown, holder.expires_at + holder.lock_delay_ms)
+  end
+  return shown
+end
+
+local function choose_padding(record)
+  -- Without an overflow, the first release has no reader that it could upgrade.
+  if record.kind ~= 'readwrite' or record.overflow_weight == 0 then return 0 end
+  local padding = 0
+  for _, holder in ipairs(record.holders) do
+    padding = padding + holder.weight
+  end
+  return padding
+end
 
 function FirstRelease.encode_shared(record, stored, shared)
-  shared.shown_closed_until = record.closed_until
-  shared.padding = 0
-  for _, holder in ipairs(record.holders) do
-    shared.shown_closed_until = math.max(shared.shown_closed_until, holder.expires_at + holder.lock_delay_ms)
-    if record.kind == 'readwrite' and record.overflow_weight > 0 then
-      shared.padding = shared.padding + holder.weight
-    end
-  end
+  shared.shown_closed_until = choose_shown_closed_until(record)
+  shared.padding = choose_padding(record)
   stored.closed_until = shared.shown_closed_until
   stored.used = stored.used + shared.padding
 end
@@ -45,19 +79,24 @@ local function break_holders_in_record(record)
   record.holders = {}
 end
 
--- Undoes encode_shared. If the stored `closed_until` is no longer the time that was shown, the first release
--- has written the record since.
+-- Undoes encode_shared, and takes over what the first release has done to `closed_until` since.
 function FirstRelease.decode_shared(record, stored, shared)
   record.overflow_weight = math.max(stored.used - shared.padding, 0)
-  local has_started_lock_delay = stored.closed_until > shared.shown_closed_until
-  local has_stolen = stored.closed_until < shared.shown_closed_until
-  if has_started_lock_delay or has_stolen then record.closed_until = stored.closed_until end
-  -- Its steal has ended only the leases that it can see.
-  if has_stolen then break_holders_in_record(record) end
+  if stored.closed_until > shared.shown_closed_until then
+    -- It has started a lock-delay.
+    record.closed_until = stored.closed_until
+  elseif stored.closed_until < shared.shown_closed_until then
+    -- It has stolen the lock, which opens the name. Its steal ended only the leases that it can see.
+    record.closed_until = stored.closed_until
+    break_holders_in_record(record)
+  end
 end
 
--- 3. Its waiters for a shared lock send no capacity. They could not extend a lease that is in the record,
--- so they are not granted one here.
+-- 3. Waiters for a semaphore or a read/write lock
+--
+-- This version puts every new holder into the record, where the first release could not find it to extend
+-- or release it. So handover.lua grants nothing to waiters of the first release. They are recognized by
+-- their queue entry, which has no capacity.
 
 function FirstRelease.is_its_waiter(record, waiter)
   return record.kind ~= 'mutex' and not waiter.capacity

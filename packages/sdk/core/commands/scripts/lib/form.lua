@@ -21,12 +21,13 @@ function Form.decode(form, text)
   local values, from = {}, 1
   for i, field in ipairs(form.fields) do
     local name, convert = field[1], field[2]
-    local stop = #text + 1
-    if i < #form.fields then stop = string.find(text, form.separator, from, true) end
-    if not stop then return nil end
-    values[name] = convert(string.sub(text, from, stop - 1))
+    -- The last field takes the rest of the text.
+    local separator_at = #text + 1
+    if i < #form.fields then separator_at = string.find(text, form.separator, from, true) end
+    if not separator_at then return nil end
+    values[name] = convert(string.sub(text, from, separator_at - 1))
     if not values[name] then return nil end
-    from = stop + 1
+    from = separator_at + 1
   end
   return values
 end
@@ -34,7 +35,8 @@ end
 function Form.encode(form, values)
   local texts = {}
   for i, field in ipairs(form.fields) do
-    local value = values[field[1]]
+    local name = field[1]
+    local value = values[name]
     if type(value) == 'number' then value = Form.digits(value) end
     texts[i] = value
   end

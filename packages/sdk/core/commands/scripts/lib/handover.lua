@@ -1,5 +1,8 @@
 -- Passes a lock on to its waiters. There is no timer on the server: a lease expires, and the next waiter is
--- served, when a script for the name runs. Waiters see to it that one does (watchers.lua).
+-- served, when a script for the name runs. A waiter polls when the lease ends, so one does (watchers.lua).
+--
+-- A handover has three steps. The script that makes room reserves the lock for the first waiter, for a claim
+-- window. It notifies the waiter after the commit. The waiter then confirms the reservation (acquire.lua).
 local Attempts = require('locks.attempts')
 local Clock = require('locks.clock')
 local FirstRelease = require('locks.first-release')
@@ -15,7 +18,8 @@ local Handover = {}
 -- The waiter that sent this request is still waiting, so it never counts as timed out.
 local function has_timed_out(lock, waiter)
   if waiter.max_queue_ms == 0 or Lock.is_caller(lock, waiter) then return false end
-  return waiter.ticket / 1000 + waiter.max_queue_ms < Clock.now()
+  local joined_at = waiter.ticket / 1000
+  return joined_at + waiter.max_queue_ms < Clock.now()
 end
 
 local function can_ever_be_granted(lock, waiter)
@@ -35,6 +39,12 @@ local function reserve(lock, waiter)
   if not Lock.is_caller(lock, waiter) then Notifications.postpone_granted(lock, waiter, fence, lease_ms) end
 end
 
+-- During a roll call (roll-call.lua) the first waiter is served only when its own client sends a request.
+-- That holds during a lock-delay too, or the reservation of each dead waiter would start another one.
+local function must_answer_roll_call(lock, waiter)
+  return lock.record.roll_call_since > 0 and not RollCall.is_present(lock, waiter)
+end
+
 -- Returns whether the queue has advanced.
 local function serve_first(lock)
   local record, waiter = lock.record, lock.record.first
@@ -42,11 +52,10 @@ local function serve_first(lock)
     Queue.advance(lock)
   elseif not can_ever_be_granted(lock, waiter) then
     Queue.advance(lock)
-    -- Its client learns the reason when it asks.
-    Notifications.postpone_ask(lock, waiter)
-  elseif record.roll_call_since > 0 and not RollCall.is_present(lock, waiter) then
-    -- A roll call lasts until the first waiter is known to be alive (roll-call.lua). It also runs during a
-    -- lock-delay, or each dead waiter would cause another. A script searches for absent waiters only once.
+    -- Its client learns the reason when it polls.
+    Notifications.postpone_poll(lock, waiter)
+  elseif must_answer_roll_call(lock, waiter) then
+    -- A script searches for absent waiters only once.
     if lock.has_skipped then return false end
     return RollCall.skip_absent(lock)
   elseif not Holders.has_room(record, waiter) then
@@ -74,7 +83,7 @@ function Handover.promote(lock)
   if lock.record.first then lock.is_unfinished = true end
 end
 
--- Does what has become due since the last script.
+-- Does what a timer would have done since the last script.
 function Handover.catch_up(lock)
   Handover.expire(lock)
   Handover.promote(lock)

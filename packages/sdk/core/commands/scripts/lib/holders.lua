@@ -40,10 +40,12 @@ end
 function Holders.capacity_for(record, waiter)
   local passed = waiter.capacity or record.capacity
   if record.resized_at == 0 then return passed end
-  if waiter.ticket and Clock.to_ms(waiter.ticket) <= record.resized_at then return record.capacity end
+  local joined_before_resize = waiter.ticket ~= nil and Clock.to_ms(waiter.ticket) <= record.resized_at
+  if joined_before_resize then return record.capacity end
   return math.min(passed, record.capacity)
 end
 
+-- Whether a lock-delay is running.
 function Holders.is_closed(record)
   return record.closed_until > Clock.now()
 end
@@ -72,7 +74,7 @@ function Holders.grant(lock, waiter, lease_ms, fence)
   }
   table.insert(record.holders, holder)
   record.fence = fence
-  if record.first_fence == 0 then record.first_fence = fence end
+  if record.oldest_fence == 0 then record.oldest_fence = fence end
   return holder
 end
 
@@ -99,13 +101,16 @@ function Holders.raise_fence(lock, holder, fence)
   lock.record.fence = math.max(lock.record.fence, fence)
 end
 
--- Ends a lease without remembering its attempt.
+-- Ends a lease without listing its attempt as released or broken, so the attempt can be granted again.
 function Holders.remove(lock, holder)
   local i = index_in_record(lock.record, holder.attempt)
-  if not i then return Overflow.remove(lock, holder) end
-  table.remove(lock.record.holders, i)
-  -- A stopped script may have copied it.
-  Overflow.hide(lock, holder.attempt)
+  if i then
+    table.remove(lock.record.holders, i)
+    -- A stopped script may have left a copy in the overflow, which must not count now.
+    Overflow.hide(lock, holder.attempt)
+  else
+    Overflow.remove(lock, holder)
+  end
 end
 
 function Holders.release(lock, holder)
@@ -113,7 +118,7 @@ function Holders.release(lock, holder)
   lock.record.released = Recent.add(lock.record.released, holder.attempt)
 end
 
--- Ends a lease without its owner.
+-- Ends a lease that its owner has not released: it has expired, or is stolen or force-released.
 function Holders.break_lease(lock, holder)
   Holders.remove(lock, holder)
   lock.record.broken = Recent.add(lock.record.broken, holder.attempt)
@@ -121,17 +126,18 @@ end
 
 function Holders.break_all(lock)
   local record = lock.record
-  -- `broken` may be too short for all these holders. One that is not listed would be told "released" if its
-  -- token is at least `first_fence` (lib/release.lua), so `first_fence` moves past all their tokens.
+  -- `broken` may be too short to list all these holders, and Release.was_released would take the others for
+  -- released. It does not if their tokens are less than `oldest_fence`, so that moves past them.
   if record.overflow_weight > 0 or #record.holders > Recent.MAX_LENGTH then
-    record.first_fence = record.fence + 1
+    record.oldest_fence = record.fence + 1
   end
+  -- List as many holders of the overflow as `broken` can take. The others are dropped with the overflow.
   local some_of_overflow = Overflow.read(lock, '+inf', 0, Recent.MAX_LENGTH)
   for _, holder in ipairs(some_of_overflow) do
     Holders.break_lease(lock, holder)
   end
   Overflow.clear(lock)
-  while record.holders[1] do
+  while #record.holders > 0 do
     Holders.break_lease(lock, record.holders[1])
   end
 end
@@ -155,16 +161,18 @@ end
 -- Milliseconds until a waiter may get the lock without a release: the name opens, or a lease expires.
 function Holders.free_in(lock)
   local record, now = lock.record, Clock.now()
+  -- In both cases the next request of a waiter makes progress.
   if lock.is_unfinished or record.roll_call_since > 0 then return 0 end
   if Holders.is_closed(record) then return record.closed_until - now end
   local earliest = Overflow.next_expiry(lock, now + 1)
   for _, holder in ipairs(record.holders) do
-    earliest = math.min(earliest or holder.expires_at, holder.expires_at)
+    if not earliest or holder.expires_at < earliest then earliest = holder.expires_at end
   end
-  return math.max((earliest or now) - now, 0)
+  if not earliest then return 0 end
+  return math.max(earliest - now, 0)
 end
 
--- Milliseconds since the latest grant, whose token is its time.
+-- Milliseconds since the latest grant. A fencing token is the time of its grant (Holders.next_fence).
 function Holders.last_granted_ago(record)
   return math.max(Clock.now() - Clock.to_ms(record.fence), 0)
 end

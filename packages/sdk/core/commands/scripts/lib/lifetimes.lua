@@ -1,5 +1,5 @@
--- How long the keys of a name live. `needed_until` decides that for all of them: the record counts what is
--- in the other keys, so those that are in use expire together with it, never before.
+-- How long the keys of a name live: the record, and the "other keys" of its queue and its overflow. The
+-- record counts what is in the other keys. So while they are in use, all keys expire at the same time.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 
@@ -13,8 +13,9 @@ local QUEUE_MS = 120000
 local SLACK_MS = 60000
 
 local function needed_until(record)
-  -- Once the record is gone, the clock alone must give a greater token than its last.
-  local last_event = math.max(Clock.now(), record.closed_until, math.ceil(record.fence / 1000))
+  -- Without a record, the next token is the time. So the record stays until the clock has passed its token.
+  local token_time = math.ceil(record.fence / 1000)
+  local last_event = math.max(Clock.now(), record.closed_until, token_time)
   for _, holder in ipairs(record.holders) do
     last_event = math.max(last_event, holder.expires_at + holder.lock_delay_ms)
   end
@@ -25,7 +26,7 @@ end
 
 local function other_keys_in_use(lock)
   local keys = {}
-  if lock.record.waiting > 0 then table.insert(keys, lock.keys.queue) end
+  if lock.record.waiters_behind > 0 then table.insert(keys, lock.keys.queue) end
   if lock.record.overflow_weight > 0 then
     table.insert(keys, lock.keys.holders)
     table.insert(keys, lock.keys.expiries)
@@ -33,8 +34,8 @@ local function other_keys_in_use(lock)
   return keys
 end
 
--- Makes the other keys live long enough, and returns their TTL. It never gets shorter while they are in
--- use, so it still covers the holders that have moved to the overflow.
+-- Makes the other keys live long enough, and returns their TTL. `needed_until` does not see the holders in
+-- the overflow. They are still covered: each was in the record once, and `keys_until` only grows.
 function Lifetimes.renew_other_keys(lock)
   local record = lock.record
   local needed = needed_until(record)

@@ -1,6 +1,6 @@
 -- How much one script does for a name. Upstash stops a script after about 250 ms, so no work may grow
 -- with the number of holders or waiters. A script that reaches a limit sets `lock.is_unfinished`. A waiter
--- is then told to ask at once, and its script continues.
+-- is then told to poll at once, and its script continues.
 local Limits = {
   -- Expired leases that it ends.
   expiries = 250,

@@ -3,7 +3,7 @@ local Overflow = require('locks.overflow')
 
 local Listing = {}
 
--- Entries of the overflow that a stopped script may have left there.
+-- So many more entries are read, since a stopped script may have left some that no longer count.
 local MAX_STALE = 24
 
 local function expires_earlier(one, other)

@@ -1,5 +1,10 @@
 -- A lock is one name while one script works on it: its keys, its record, and what this run has learned.
 -- A script reads it, changes `lock.record` in memory, and commits it (commit.lua).
+--
+-- Two replies refuse a name. `index` is its number among the names of the request, from 1.
+--
+--   {"kind", kind, capacity, index}   it is in use as another kind of lock; "" and 0 if it is no lock at all
+--   {"newer", index}                  a later version wrote its record
 local Record = require('locks.record')
 
 local Lock = {}
@@ -24,16 +29,20 @@ function Lock.keys(i)
   }
 end
 
--- When the name opens, or the first lease in the record ends. 0 if there is neither.
+local function not_a_lock(keys)
+  return { 'kind', '', 0, keys.index }
+end
+
+-- When the first lease in the record ends, or when the name opens if that is later. 0 if there is neither.
 local function next_change(record)
   local earliest
   for _, holder in ipairs(record.holders) do
-    earliest = math.min(earliest or holder.expires_at, holder.expires_at)
+    if not earliest or holder.expires_at < earliest then earliest = holder.expires_at end
   end
   return math.max(earliest or 0, record.closed_until)
 end
 
--- These values decide when the first waiter should ask. If one changes, it is told again (watchers.lua).
+-- These values decide when the first waiter should poll. If one changes, it is told again (watchers.lua).
 function Lock.outlook(record)
   return {
     first = record.first,
@@ -47,12 +56,13 @@ end
 function Lock.from_text(keys, text)
   local record, reason = Record.decode(text)
   if reason == 'newer' then return nil, { 'newer', keys.index } end
-  if not record then return nil, { 'kind', '', 0, keys.index } end
+  if not record then return nil, not_a_lock(keys) end
   return {
     keys = keys,
     record = record,
     -- The record as it is in the database.
     saved_text = text,
+    -- Lock.outlook before this script changed anything.
     outlook_before = Lock.outlook(record),
     -- Whether the name had no record.
     is_new = false,
@@ -63,12 +73,15 @@ function Lock.from_text(keys, text)
     caller_position = nil,
     -- Whether a limit was reached (limits.lua).
     is_unfinished = false,
-    -- What commit.lua deletes and publishes once the record is saved.
+    -- The rest says what to delete and to publish once the record is saved.
+    -- queue.lua: whether there are new leftovers, and newly skipped waiters; an entry that has left the set.
     has_queue_advanced = false,
     has_skipped = false,
     left_entry = nil,
+    -- overflow.lua: whether to delete its keys; otherwise the set of attempts whose entries to delete.
     is_overflow_cleared = false,
     obsolete_holders = {},
+    -- notifications.lua: a list of { channel, text }.
     messages = {},
   }
 end
@@ -78,7 +91,7 @@ end
 function Lock.read(keys, kind, capacity)
   local text = redis.pcall('GET', keys.record)
   -- An error: the key is not a string.
-  if type(text) == 'table' then return nil, { 'kind', '', 0, keys.index } end
+  if type(text) == 'table' then return nil, not_a_lock(keys) end
   local lock, refusal = Lock.from_text(keys, text or Record.blank_text(kind or 'unused', capacity or 1))
   if not lock then return nil, refusal end
   lock.is_new = not text

@@ -6,6 +6,7 @@
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 
+-- "barred" is the stored word for a server that is recovering.
 local Membership = { VOTING = 'voting', RECOVERING = 'barred' }
 
 local UNKNOWN_RUN = '-'
@@ -64,7 +65,7 @@ local function has_restarted(member, run_id)
   return run_id ~= UNKNOWN_RUN and member.run_id ~= UNKNOWN_RUN and run_id ~= member.run_id
 end
 
--- `before`: the membership until now, or nil. Its tokens may be outdated, but are valid as a minimum.
+-- `before`: the membership until now, or nil. Its tokens are kept: the real ones are at least as great.
 local function begin_recovery(before, client, run_id)
   before = before or { min_fence = 0, max_fence = 0, recovery_ms = 0, extra = '' }
   local recovery_ms = math.max(before.recovery_ms, client.recovery_ms)
@@ -82,8 +83,8 @@ local function begin_recovery(before, client, run_id)
   return member
 end
 
--- Notes a run_id that was unknown, and the longer leases of this client.
-local function learn(member, client, run_id)
+-- Stores the run_id if it was unknown. Makes the recovery longer if this client allows longer leases.
+local function update(member, client, run_id)
   local longer_by_ms = math.max(client.recovery_ms - member.recovery_ms, 0)
   local is_run_new = run_id ~= UNKNOWN_RUN and run_id ~= member.run_id
   if longer_by_ms == 0 and not is_run_new then return end
@@ -100,7 +101,7 @@ function Membership.check(client)
   if is_newer then return nil end
   local run_id = read_run_id(client.restarts)
   if not member or has_restarted(member, run_id) then return begin_recovery(member, client, run_id) end
-  learn(member, client, run_id)
+  update(member, client, run_id)
   return member
 end
 

@@ -5,16 +5,18 @@ local Form = require('locks.form')
 
 local NewKey = {}
 
--- The member reads as a waiter whose time is over, and has the score 0.
+-- A stopped script may leave this member in a queue. So it is a valid queue entry (waiter.lua), of a waiter
+-- that has timed out. Its score is 0.
 local SET_PLACEHOLDER = '- - 0 0 - 0 0 1 - - -'
 local HASH_PLACEHOLDER = '-'
 -- What DUMP returns for keys that contain only these.
 local SET_DUMP = '\003\001\021' .. SET_PLACEHOLDER .. '\001\048\006\000\160\154\185\101\068\161\184\213'
 local HASH_DUMP = '\004\001\001' .. HASH_PLACEHOLDER .. '\000\006\000\187\107\222\254\155\209\022\073'
 
--- Fails if the key exists, and on servers that refuse RESTORE. The TTL is then set after the write.
+-- Returns false if the key exists, or the server refuses RESTORE. The TTL is then set after the write.
 local function restore(key, ttl_ms, dump)
-  return not redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump).err
+  local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump)
+  return not reply.err
 end
 
 -- `...`: the arguments of ZADD after the key. Returns the reply of ZADD.

@@ -1,7 +1,7 @@
--- Messages to waiters, on the channel of their client:
+-- Notifications to waiters, on the channel of their client. The nonce says which waiter is meant.
 --
 --   granted nonce fence time ms   the lock is reserved for the waiter, from this time for so long
---   first nonce ms                ask again in so many milliseconds
+--   first nonce ms                poll in so many milliseconds
 --   first nonce ms deputy         the same for a waiter that is not the first (watchers.lua)
 --
 -- Waiters also poll, so a lost message only costs time.
@@ -15,7 +15,7 @@ local OPENING_MS = 500
 
 local is_muted = false
 
--- Returns false if the channel has no subscriber.
+-- Returns false if the channel has no subscriber. If PUBLISH is refused, it assumes that there is one.
 function Notifications.publish(channel, message)
   local subscribers = redis.pcall('PUBLISH', channel, message)
   if type(subscribers) == 'number' then return subscribers > 0 end
@@ -29,25 +29,27 @@ function Notifications.mark_if_muted(reply)
   return reply
 end
 
-local function ask_message(waiter, in_ms)
+local function poll_message(waiter, in_ms)
   return 'first ' .. waiter.nonce .. ' ' .. Form.digits(in_ms)
 end
 
--- Tells the waiter when to ask. Returns false if nobody has received that. A polling waiter asks anyway.
-function Notifications.tell_to_ask(waiter, in_ms)
+-- Tells the waiter when to poll. Returns false if nobody has received that. A waiter without a channel
+-- polls often anyway, so it counts as told.
+function Notifications.tell_to_poll(waiter, in_ms)
   if not waiter.channel then return true end
-  return Notifications.publish(waiter.channel, ask_message(waiter, in_ms))
+  return Notifications.publish(waiter.channel, poll_message(waiter, in_ms))
 end
 
-function Notifications.tell_deputy_to_ask(waiter, in_ms)
+function Notifications.tell_deputy_to_poll(waiter, in_ms)
   if not waiter.channel then return true end
-  return Notifications.publish(waiter.channel, ask_message(waiter, in_ms) .. ' deputy')
+  return Notifications.publish(waiter.channel, poll_message(waiter, in_ms) .. ' deputy')
 end
 
 -- Whether the waiter's channel must show a subscriber by now, if the waiter is alive.
 function Notifications.expects_subscriber(waiter)
   if not waiter.channel or not waiter.counts_subscribers then return false end
-  return Clock.now() - Clock.to_ms(waiter.ticket) >= math.min(OPENING_MS, waiter.claim_ms / 2)
+  local waited_ms = Clock.now() - Clock.to_ms(waiter.ticket)
+  return waited_ms >= math.min(OPENING_MS, waiter.claim_ms / 2)
 end
 
 -- Nobody may learn of a change that is not saved, so these messages wait for commit.lua.
@@ -55,8 +57,8 @@ local function postpone(lock, waiter, message)
   if waiter.channel then table.insert(lock.messages, { channel = waiter.channel, text = message }) end
 end
 
-function Notifications.postpone_ask(lock, waiter)
-  postpone(lock, waiter, ask_message(waiter, 0))
+function Notifications.postpone_poll(lock, waiter)
+  postpone(lock, waiter, poll_message(waiter, 0))
 end
 
 function Notifications.postpone_granted(lock, waiter, fence, lease_ms)

@@ -52,8 +52,8 @@ function Overflow.find(lock, attempt)
   return decode(attempt, entry)
 end
 
--- Reads `count` entries in the order of their expiry, without the first `offset`, up to `max_expiry`.
--- Returns the holders among them, and whether there may be more entries.
+-- Reads a page of the entries that expire by `max_expiry` (a score, as text), in the order of their expiry.
+-- Returns the holders among them, and whether there may be more. Ignored entries are noted for deletion.
 function Overflow.read(lock, max_expiry, offset, count)
   if lock.record.overflow_weight == 0 then return {}, false end
   local attempts = redis.call('ZRANGEBYSCORE', lock.keys.expiries, '-inf', max_expiry, 'LIMIT', offset, count)
@@ -88,9 +88,12 @@ end
 
 function Overflow.find_expired(lock)
   local earliest = Overflow.next_expiry(lock, 0)
-  -- If the keys were lost, their weight would otherwise be held for ever.
-  if not earliest then Overflow.clear(lock) end
-  if not earliest or earliest > Clock.now() then return {} end
+  if not earliest then
+    -- There is no overflow, or its keys were lost. Their weight must not stay taken for ever.
+    Overflow.clear(lock)
+    return {}
+  end
+  if earliest > Clock.now() then return {} end
   local expired, has_more = Overflow.read(lock, Form.digits(Clock.now()), 0, Limits.expiries)
   if has_more then lock.is_unfinished = true end
   return expired
@@ -103,7 +106,8 @@ end
 
 function Overflow.remove(lock, holder)
   local record = lock.record
-  if holder.weight >= record.overflow_weight then return Overflow.clear(lock) end
+  local is_last = holder.weight >= record.overflow_weight
+  if is_last then return Overflow.clear(lock) end
   record.overflow_weight = record.overflow_weight - holder.weight
   record.hidden[holder.attempt] = true
   lock.obsolete_holders[holder.attempt] = true
@@ -114,9 +118,11 @@ local function delete_entries(lock, attempts)
   redis.call('ZREM', lock.keys.expiries, unpack(attempts))
 end
 
--- Keeps `record.hidden` short, before the record is saved. An attempt may leave that set only when its entry
--- is gone, and a stopped script may not have deleted it: so it is deleted here. The entries in
--- `obsolete_holders` must wait until after the SET, since the record in the database may still count them.
+-- Keeps `record.hidden` short. Call it before the record is saved.
+--
+-- An attempt may leave that set only when its entry is gone. The script that hid it may have been stopped
+-- before it deleted the entry, so that is repeated here. Attempts in `obsolete_holders` stay hidden: the
+-- record in the database may still count them, so they can be deleted only after the SET.
 function Overflow.forget_hidden(lock)
   local attempts = {}
   for attempt in pairs(lock.record.hidden) do
@@ -144,6 +150,7 @@ local function copy_oldest(lock, count)
     redis.call('HSET', keys.holders, unpack(entries))
     redis.call('ZADD', keys.expiries, unpack(expiries))
   else
+    -- The keys have been ignored so far, and a stopped script may have left entries in them.
     redis.call('DEL', keys.holders, keys.expiries)
     NewKey.hset(keys.holders, ttl_ms, unpack(entries))
     NewKey.zadd(keys.expiries, ttl_ms, unpack(expiries))
@@ -153,8 +160,9 @@ end
 -- Moves the oldest holders out of a full record, before it is saved.
 function Overflow.make_room(lock)
   local record = lock.record
-  -- Cleared keys are deleted after the SET, so the next script has to move the holders.
-  if #record.holders <= MAX_IN_RECORD or lock.is_overflow_cleared then return end
+  if #record.holders <= MAX_IN_RECORD then return end
+  -- This script will delete the keys after the SET, so the next script has to move the holders.
+  if lock.is_overflow_cleared then return end
   local count = #record.holders - LEFT_IN_RECORD
   copy_oldest(lock, count)
   for _ = 1, count do

@@ -2,10 +2,12 @@
 -- handover needs it. The others are in a sorted set of queue entries (`keys.queue`), where the score is
 --
 --   greater than the first waiter's ticket   for a waiter behind it: its ticket
---   from 0 up to that ticket                 for a leftover of a waiter that has reached the front
+--   from 0 up to that ticket                 for a leftover: the entry of a waiter that has reached the front
 --   negative                                 for a waiter that was skipped: minus its ticket (join.lua)
 --
 -- So the queue advances with the SET of the record alone, and leftovers are deleted afterwards.
+--
+-- Earlier releases wrote tickets with a fraction. Where a whole number is needed, it is cut off.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Lifetimes = require('locks.lifetimes')
@@ -17,14 +19,14 @@ local Queue = {}
 -- How long after joining a skipped waiter can get its place back.
 local SKIPPED_MS = 3600000
 
--- The lower bound of the scores behind the first waiter.
+-- The lower bound of the scores behind the first waiter. "(" excludes the bound itself.
 local function behind_first(record)
   return '(' .. Form.digits(record.first.ticket)
 end
 
 -- ZADD with these arguments, which creates the set with its TTL if it may not exist.
 function Queue.add(lock, ...)
-  local key_exists = lock.record.waiting > 0 and lock.record.keys_until > Clock.now()
+  local key_exists = lock.record.waiters_behind > 0 and lock.record.keys_until > Clock.now()
   if key_exists then return redis.call('ZADD', lock.keys.queue, ...) end
   return NewKey.zadd(lock.keys.queue, Lifetimes.renew_other_keys(lock), ...)
 end
@@ -43,7 +45,7 @@ end
 -- The number of waiters according to the record, which costs no command.
 function Queue.length(record)
   if not record.first then return 0 end
-  return record.waiting + 1
+  return record.waiters_behind + 1
 end
 
 -- Counts the waiters behind the first, up to this ticket. Without one, it counts all of them.
@@ -53,9 +55,9 @@ function Queue.count_behind(lock, ticket)
   return redis.call('ZCOUNT', lock.keys.queue, behind_first(lock.record), max_score)
 end
 
--- Up to `count` waiters behind the first, without the next `offset`.
+-- Up to `count` waiters behind the first, leaving out the nearest `offset` of them.
 function Queue.read_behind(lock, offset, count)
-  if lock.record.waiting == 0 then return {} end
+  if lock.record.waiters_behind == 0 then return {} end
   local key, from = lock.keys.queue, behind_first(lock.record)
   local reply = redis.call('ZRANGEBYSCORE', key, from, '+inf', 'WITHSCORES', 'LIMIT', offset, count)
   local waiters = {}
@@ -83,7 +85,7 @@ function Queue.set_first(record, waiter)
     return
   end
   record.last_ticket = math.max(record.last_ticket, math.floor(waiter.ticket))
-  -- A waiter that is notified gets its own time to answer a roll call.
+  -- A new first waiter with a channel has yet to be told of a roll call, so its time to answer starts now.
   if record.roll_call_since > 0 and waiter.channel then record.roll_call_since = Clock.now() end
 end
 
@@ -93,12 +95,13 @@ function Queue.advance(lock)
   -- Two are needed: the new first waiter, and one that shows whether anybody stays behind it. The third is
   -- a spare, since read_behind omits an entry that has just left.
   local behind = Queue.read_behind(lock, 0, 3)
-  if record.waiting > 0 then lock.has_queue_advanced = true end
+  -- The entry of the new first waiter stays in the set, as a leftover.
+  if record.waiters_behind > 0 then lock.has_queue_advanced = true end
   if #behind > 1 then
     -- The count is an estimate, and must not reach 0 while the set has a waiter.
-    record.waiting = math.max(record.waiting - 1, 1)
+    record.waiters_behind = math.max(record.waiters_behind - 1, 1)
   else
-    record.waiting = 0
+    record.waiters_behind = 0
   end
   Queue.set_first(record, behind[1])
 end
@@ -111,12 +114,12 @@ function Queue.leave(lock, waiter)
   local score = Queue.score(lock, waiter)
   if not score then return end
   lock.left_entry = waiter.entry
-  if record.waiting > 0 and Queue.is_behind_first(record, score) then
-    record.waiting = Queue.count_behind(lock) - 1
+  if record.waiters_behind > 0 and Queue.is_behind_first(record, score) then
+    record.waiters_behind = Queue.count_behind(lock) - 1
   end
 end
 
--- Skips the first waiter and those right behind it. `waiters`: all of these, in their order.
+-- Marks absent waiters as skipped. `waiters`: the first waiter and some right behind it, in their order.
 function Queue.skip(lock, waiters)
   local record = lock.record
   local entries = {}
@@ -127,7 +130,9 @@ function Queue.skip(lock, waiters)
   Queue.add(lock, unpack(entries))
   -- The count is an estimate, so only Queue.advance, which reads the set, may make it 0.
   local skipped_behind = #waiters - 1
-  if record.waiting > 0 then record.waiting = math.max(record.waiting - skipped_behind, 1) end
+  if record.waiters_behind > 0 then
+    record.waiters_behind = math.max(record.waiters_behind - skipped_behind, 1)
+  end
   Queue.advance(lock)
   lock.has_skipped = true
 end
@@ -142,10 +147,10 @@ local function second_of(ticket)
 end
 
 -- Leftovers are harmless, and every command is billed. So they are deleted only when the set has no more
--- waiters, or when the front of the queue reaches those that joined in a later second.
+-- waiters, or when the new first waiter joined in another second than the previous one.
 local function delete_leftovers_if_due(lock)
   local record = lock.record
-  if record.waiting == 0 then
+  if record.waiters_behind == 0 then
     Queue.delete_leftovers(lock, record.last_ticket)
   elseif second_of(record.first.ticket) ~= second_of(lock.outlook_before.first.ticket) then
     Queue.delete_leftovers(lock, record.first.ticket)

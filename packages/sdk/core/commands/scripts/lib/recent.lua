@@ -4,12 +4,14 @@ local Recent = { EMPTY = '-', MAX_LENGTH = 16 }
 -- Returns the list with the attempt in front. The oldest one makes room.
 function Recent.add(list, attempt)
   if list == Recent.EMPTY then return attempt end
-  local stop = 0
-  for _ = 2, Recent.MAX_LENGTH do
-    stop = string.find(list, ',', stop + 1, true)
-    if not stop then return attempt .. ',' .. list end
+  local longer = attempt .. ',' .. list
+  -- Cut it at the comma that follows its MAX_LENGTH-th attempt, if there is one.
+  local comma_at = 0
+  for _ = 1, Recent.MAX_LENGTH do
+    comma_at = string.find(longer, ',', comma_at + 1, true)
+    if not comma_at then return longer end
   end
-  return attempt .. ',' .. string.sub(list, 1, stop - 1)
+  return string.sub(longer, 1, comma_at - 1)
 end
 
 function Recent.has(list, attempt)

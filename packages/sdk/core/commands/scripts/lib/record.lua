@@ -4,7 +4,7 @@
 --   kind, capacity    "mutex", "semaphore", "readwrite" or "unused" (no kind yet); the weight that fits
 --   resized_at        when the capacity was last changed, or 0
 --   fence             the fencing token of the latest grant
---   first_fence       the token of the first grant that this record remembers, or 0
+--   oldest_fence      the token of the first grant that this record remembers, or 0
 --   holders           a list of { attempt, owner, fence, expires_at, weight, mode, lock_delay_ms,
 --                     metadata, renewed_at }
 --   overflow_weight   the weight of further holders, which are in other keys (overflow.lua)
@@ -12,11 +12,13 @@
 --   closed_until      nobody is granted the name before this time (lock-delay)
 --   released, broken  the latest attempts that released their lease, and that lost it (attempts.lua)
 --   cancelled_until   until when there may be cancelled attempts (attempts.lua)
+--   has_cancelled_set whether some of them are in the first release's set (first-release.lua)
 --   first             the first waiter (waiter.lua), or nil
---   waiting           about how many waiters are behind it (queue.lua); 0 if there are none
+--   waiters_behind    an estimate of the waiters behind it (queue.lua); 0 only if there are none
 --   last_ticket       the latest ticket given to a waiter
---   roll_call_since   since when the first waiter has had to ask for the lock (roll-call.lua), or 0
+--   roll_call_since   when the first waiter's time to answer a roll call began (roll-call.lua), or 0
 --   keys_until        until when the other keys of the name live (lifetimes.lua)
+--   unknown_fields    text that a later version has added (extra-fields.lua)
 local ExtraFields = require('locks.extra-fields')
 local FirstRelease = require('locks.first-release')
 local Form = require('locks.form')
@@ -33,8 +35,8 @@ local STORED = {
     -- A mutex: 1 if it is held. A shared lock: the overflow's weight.
     { 'used', tonumber },
     { 'fence', tonumber },
-    { 'first_fence', tonumber },
-    -- The expiry of a mutex's holder. Without one: `roll_call_since`.
+    { 'oldest_fence', tonumber },
+    -- A held mutex: when its lease expires. Any other lock: `roll_call_since`.
     { 'time', tonumber },
     -- The holder of a mutex; otherwise "-", "-" and 0.
     { 'owner', tostring },
@@ -47,7 +49,7 @@ local STORED = {
     { 'cancelled_until', tonumber },
     { 'closed_until', tonumber },
     { 'keys_until', tonumber },
-    { 'waiting', tonumber },
+    { 'waiters_behind', tonumber },
     { 'last_ticket', tonumber },
     -- "ticket entry", or "-".
     { 'first', tostring },
@@ -61,13 +63,13 @@ local PLAIN_FIELDS = {
   'kind',
   'capacity',
   'fence',
-  'first_fence',
+  'oldest_fence',
   'released',
   'broken',
   'cancelled_until',
   'closed_until',
   'keys_until',
-  'waiting',
+  'waiters_behind',
   'last_ticket',
 }
 
@@ -120,7 +122,7 @@ local function encode_shared(record, stored)
     holders = record.holders,
     closed_until = record.closed_until,
     resized_at = record.resized_at,
-    has_overflow = math.min(record.overflow_weight, 1),
+    has_overflow = Form.flag(record.overflow_weight > 0),
     hidden = record.hidden,
   }
   stored.used = record.overflow_weight
@@ -128,11 +130,12 @@ local function encode_shared(record, stored)
   stored.details = SharedField.encode(shared)
 end
 
--- Returns the record. Otherwise nil and "newer" for a later version's format, or nil and "foreign".
+-- Returns the record. Otherwise it returns nil and the reason: "newer" for a later version's format, which
+-- begins with "v" and a number; "foreign" for a text that is no record.
 function Record.decode(text)
   if string.find(text, '^v%d') then return nil, 'newer' end
-  local tab = string.find(text, '\t', 1, true) or #text + 1
-  local stored = Form.decode(STORED, string.sub(text, 1, tab - 1))
+  local extra_fields_at = string.find(text, '\t', 1, true) or #text + 1
+  local stored = Form.decode(STORED, string.sub(text, 1, extra_fields_at - 1))
   if not stored or not string.find(stored.kind, '^%l+$') then return nil, 'foreign' end
 
   local record = { holders = {}, overflow_weight = 0, hidden = {}, resized_at = 0, roll_call_since = 0 }
@@ -149,7 +152,7 @@ function Record.decode(text)
   local has_mutex_holder = stored.attempt ~= '-'
   if record.first and not has_mutex_holder then record.roll_call_since = stored.time end
   FirstRelease.decode_cancelled(record, stored)
-  ExtraFields.decode(record, string.sub(text, tab))
+  ExtraFields.decode(record, string.sub(text, extra_fields_at))
   return record
 end
 

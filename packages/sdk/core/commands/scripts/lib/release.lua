@@ -11,10 +11,9 @@ local Release = {}
 -- older lease counts as released if this record granted its token, and does not list it as broken.
 function Release.was_released(record, lease)
   if Recent.has(record.released, lease.attempt) then return true end
-  local is_known = record.first_fence > 0
-    and record.first_fence <= lease.fence
-    and lease.fence <= record.fence
-  return is_known and not Recent.has(record.broken, lease.attempt)
+  if record.oldest_fence == 0 then return false end
+  local was_granted_here = record.oldest_fence <= lease.fence and lease.fence <= record.fence
+  return was_granted_here and not Recent.has(record.broken, lease.attempt)
 end
 
 -- `lease`: { attempt, owner, fence }. Commits the lock. Returns whether the lease was released, now or by
@@ -30,6 +29,7 @@ function Release.run(lock, lease)
     Handover.catch_up(lock)
     Commit.run(lock)
   elseif is_held then
+    -- Nobody waits, so there is nothing to hand over.
     Save.keeping_ttl(lock)
   end
   return is_held or is_repetition

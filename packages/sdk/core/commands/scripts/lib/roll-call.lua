@@ -2,8 +2,8 @@
 --
 -- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so after
 -- one such reservation no further one is made blindly. Instead there is a roll call: the first waiter is
--- told to ask, and gets the lock when it does. Absent waiters are skipped meanwhile. They get their place
--- back if they ask again (join.lua), so a wrong guess costs them one turn.
+-- told to poll, and gets the lock when it does. Absent waiters are skipped meanwhile. They get their place
+-- back if they poll again (join.lua), so a wrong guess costs them one turn.
 local Clock = require('locks.clock')
 local Limits = require('locks.limits')
 local Notifications = require('locks.notifications')
@@ -12,7 +12,8 @@ local Waiter = require('locks.waiter')
 
 local RollCall = {}
 
--- The share of its claim window in which a live waiter asks. One that polls pauses for 5/8 at most.
+-- The share of its claim window that a waiter has to answer. A waiter without a channel is not told, but it
+-- polls at least every 5/8 of its claim window (pace.ts).
 local ANSWER_SHARE = 3 / 4
 
 -- A fencing token is the time of its grant, so this compares the length of the lease with a claim window. A
@@ -21,23 +22,23 @@ local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end
 
--- Starts a roll call if the lease of this holder, which has expired, gives a reason for one.
+-- Call this for each lease that has expired. It starts a roll call if the lease was an unconfirmed
+-- reservation. It also starts one if the first waiter has no channel: that waiter only learns of a grant by
+-- polling, so a roll call does not delay it.
 function RollCall.consider(record, holder)
   local first = record.first
   if not first then return end
-  -- The reasons: the lease was an unconfirmed reservation; or the first waiter polls, and has to ask anyway.
   local is_unconfirmed = was_unconfirmed(holder, first.claim_ms)
-  local first_polls = first.channel == nil
-  if not is_unconfirmed and not first_polls then return end
-  if is_unconfirmed and first_polls then
-    -- It needs no message, so its time has been running since the reservation ended.
+  local has_no_channel = first.channel == nil
+  if is_unconfirmed and has_no_channel then
+    -- It need not be told, so its time to answer began when the reservation ended.
     record.roll_call_since = math.max(record.roll_call_since, holder.expires_at)
-  elseif record.roll_call_since == 0 then
-    record.roll_call_since = Clock.now()
+  elseif is_unconfirmed or has_no_channel then
+    if record.roll_call_since == 0 then record.roll_call_since = Clock.now() end
   end
 end
 
--- Milliseconds that the first waiter has left to ask.
+-- Milliseconds that the first waiter has left to answer.
 function RollCall.remaining_ms(record)
   local ends_at = record.roll_call_since + math.ceil(record.first.claim_ms * ANSWER_SHARE)
   return math.max(ends_at - Clock.now(), 0)
@@ -48,6 +49,7 @@ function RollCall.is_present(lock, waiter)
   return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
 end
 
+-- Tells the waiter to poll, and learns from that whether its channel has a subscriber. In doubt, it has one.
 -- `search`: what one search for absent waiters has learned (find_absent).
 local function has_no_subscriber(lock, search, waiter)
   if not Notifications.expects_subscriber(waiter) then return false end
@@ -57,7 +59,8 @@ local function has_no_subscriber(lock, search, waiter)
     return false
   end
   search.probes = search.probes + 1
-  if Notifications.tell_to_ask(waiter, 0) then return false end
+  local is_received = Notifications.tell_to_poll(waiter, 0)
+  if is_received then return false end
   search.silent_channels[waiter.channel] = true
   return true
 end
@@ -65,9 +68,10 @@ end
 local function is_absent(lock, search, waiter)
   if RollCall.is_present(lock, waiter) then return false end
   if search.is_overdue then
-    -- Its client was asked, and has not answered.
+    -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- It polls. If it were alive, its request would probably have come before that of the caller behind it.
+    -- A waiter without a channel polls often. If a caller that waits behind it has polled first, it is
+    -- probably dead.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
@@ -76,7 +80,15 @@ end
 -- The first waiter and those right behind it, for as long as they are absent.
 local function find_absent(lock)
   local record = lock.record
-  local search = { is_overdue = RollCall.remaining_ms(record) == 0, silent_channels = {}, probes = 0 }
+  local search = {
+    -- Whether the first waiter's time to answer is over.
+    is_overdue = RollCall.remaining_ms(record) == 0,
+    -- Whether the caller waits behind the first waiter.
+    is_caller_queued = false,
+    -- The channels that have no subscriber, and the number of messages that were sent to find them.
+    silent_channels = {},
+    probes = 0,
+  }
   if not is_absent(lock, search, record.first) then return {} end
   if search.is_overdue and lock.caller then
     search.is_caller_queued = Queue.is_behind_first(record, Queue.score(lock, lock.caller))
@@ -99,7 +111,7 @@ function RollCall.skip_absent(lock)
   Queue.skip(lock, absent)
   if not record.first then return true end
   if not lock.is_unfinished then
-    -- The new first waiter gets its own time to ask.
+    -- The new first waiter gets its own time to answer.
     record.roll_call_since = Clock.now()
   elseif Waiter.is_same_client(absent[1], record.first) then
     -- The next script continues with the same client, which gets no more time.

@@ -19,8 +19,10 @@ local ENTRY = {
     { 'max_queue_ms', tonumber },
     -- The channel of its client, or "-" if it only polls.
     { 'channel', tostring },
-    -- "nonce" or "nonce~[capacity][!]". The nonce identifies the waiter in messages. The capacity of a
-    -- shared lock is the one that this client passed. "!": PUBLISH may miss subscribers, as in a cluster.
+    -- "nonce" or "nonce~[capacity][!]"
+    --   nonce      identifies the waiter in notifications
+    --   capacity   of a semaphore or read/write lock, as this client passed it
+    --   !          PUBLISH may not count the client's subscription, as in a cluster
     { 'tag', tostring },
     { 'metadata', tostring },
   },
