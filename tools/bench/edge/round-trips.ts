@@ -6,29 +6,27 @@ import { bundleLibraries, type EdgeWorker, startEdgeWorker } from "./edge-worker
 import type { Timing, Use } from "./workers/worker.ts";
 
 const SAMPLES = 7;
+const SAMPLES_OF_CROWDS = 3;
 const CHANGERS = 20;
 const WAITERS = 30;
 /** Long enough for all waiters to arrive while the function of `once` runs. */
-const COMPUTE_MS = 600;
+const COMPUTE_MS = 800;
 
 interface Scenario {
   readonly title: string;
-  /** Requests and commands are divided by this. */
-  readonly calls: number;
+  /** The calls of one sample. Default 1. */
+  readonly calls?: number;
   /** Runs before the meter starts. */
   prepare?(worker: EdgeWorker, name: string): Promise<unknown>;
-  /** Returns the milliseconds that a caller feels. */
+  /** Takes one sample, and returns the milliseconds that a caller feels. */
   run(worker: EdgeWorker, name: string, network: Network): Promise<number>;
 }
 
-/** The shortest time until the answer, of calls one after the other. A busy machine only ever adds to it. */
-async function fastestMs(worker: EdgeWorker, use: Use, nextName: () => string = newName): Promise<number> {
-  const times: number[] = [];
-  for (let i = 0; i < SAMPLES; i++) {
-    const { startedAt, answeredAt } = await worker.call(use, nextName());
-    times.push(answeredAt - startedAt);
-  }
-  return Math.min(...times);
+function oneCall(use: Use): Scenario["run"] {
+  return async (worker, name) => {
+    const { startedAt, answeredAt } = await worker.call(use, name);
+    return answeredAt - startedAt;
+  };
 }
 
 const atOnce = (count: number, call: () => Promise<Timing>) =>
@@ -36,8 +34,8 @@ const atOnce = (count: number, call: () => Promise<Timing>) =>
 const lastAnswerAt = (timings: readonly Timing[]) => Math.max(...timings.map(({ answeredAt }) => answeredAt));
 
 const SCENARIOS: readonly Scenario[] = [
-  { title: "a free lock around work", calls: SAMPLES, run: (worker) => fastestMs(worker, "locked") },
-  { title: "read, change and write", calls: SAMPLES, run: (worker) => fastestMs(worker, "update") },
+  { title: "a free lock around work", run: oneCall("locked") },
+  { title: "read, change and write", run: oneCall("update") },
   {
     title: `the same by ${CHANGERS} at once, each change`,
     calls: CHANGERS,
@@ -48,12 +46,11 @@ const SCENARIOS: readonly Scenario[] = [
       return (lastAnswerAt(timings) - Math.min(...timings.map(({ startedAt }) => startedAt))) / CHANGERS;
     },
   },
-  { title: "once, the first call", calls: SAMPLES, run: (worker) => fastestMs(worker, "once") },
+  { title: "once, the first call", run: oneCall("once") },
   {
     title: "once, a repetition",
-    calls: SAMPLES,
     prepare: (worker, key) => worker.call("once", key),
-    run: (worker, key) => fastestMs(worker, "once", () => key),
+    run: oneCall("once"),
   },
   {
     title: `once, until the last of ${WAITERS} has the result`,
@@ -67,6 +64,30 @@ const SCENARIOS: readonly Scenario[] = [
   },
 ];
 
+/** Returns the shortest time of the samples, since a busy machine only ever adds to it, and the mean cost of a call. */
+async function measure(
+  worker: EdgeWorker,
+  network: Network,
+  { calls = 1, prepare, run }: Omit<Scenario, "title">,
+) {
+  const names = Array.from({ length: calls === 1 ? SAMPLES : SAMPLES_OF_CROWDS }, newName);
+  for (const name of names) await prepare?.(worker, name);
+  await awaitBackground(worker);
+  await network.call("resetMeter");
+  const times: number[] = [];
+  for (const name of names) {
+    times.push(await run(worker, name, network));
+    await awaitBackground(worker);
+  }
+  const { requests, billedCommands } = await network.call("meter");
+  const allCalls = calls * names.length;
+  return { ms: Math.min(...times), requests: requests / allCalls, billed: billedCommands / allCalls };
+}
+
+async function awaitBackground(worker: EdgeWorker): Promise<void> {
+  while ((await worker.call("idle")).inBackground > 0) await sleep(5);
+}
+
 /** What callers in workerd wait for and pay, with a new client for each request. */
 export async function roundTrips(bench: Bench, rttsMs: readonly number[]): Promise<void> {
   const { network } = bench;
@@ -74,25 +95,19 @@ export async function roundTrips(bench: Bench, rttsMs: readonly number[]): Promi
     await using worker = await startEdgeWorker(network, library);
     // Warm-up, to load scripts, open connections and compile code.
     await network.call("setRtt", 0);
-    for (const use of ["locked", "update", "once"] as const) await fastestMs(worker, use);
+    for (const use of ["locked", "update", "once"] as const)
+      await measure(worker, network, { run: oneCall(use) });
     await atOnce(WAITERS, () => worker.call("update", "bench:warm"));
 
     for (const rttMs of rttsMs) {
       await network.call("setRtt", rttMs);
-      const bareMs = await fastestMs(worker, "ping");
-      const awaitBackground = () => sleep(3 * bareMs);
-      for (const { title, calls, prepare, run } of SCENARIOS) {
-        const add = begin(bench, title, library.name, rttMs);
-        const name = newName();
-        await prepare?.(worker, name);
-        await awaitBackground();
-        await network.call("resetMeter");
-        const ms = await run(worker, name, network);
-        await awaitBackground();
-        const { requests, billedCommands } = await network.call("meter");
-        add("round trips", "×", ms / bareMs);
-        add("requests", "requests", requests / calls);
-        add("billed", "commands", billedCommands / calls);
+      const ping = await measure(worker, network, { run: oneCall("ping") });
+      for (const scenario of SCENARIOS) {
+        const add = begin(bench, scenario.title, library.name, rttMs);
+        const { ms, requests, billed } = await measure(worker, network, scenario);
+        add("round trips", "×", ms / ping.ms);
+        add("requests", "requests", requests);
+        add("billed", "commands", billed);
       }
     }
   }

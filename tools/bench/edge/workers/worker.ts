@@ -28,6 +28,8 @@ export interface Timing {
   readonly answeredAt: number;
   /** When the function of `once` returned, if this call ran it. */
   readonly computedAt?: number;
+  /** How much work in `waitUntil`, of any request, has not ended. */
+  readonly inBackground: number;
 }
 
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -42,12 +44,17 @@ export async function post<T>({ url, token }: Database, path: string, body: unkn
 
 /** Answers `/<use>?name=…&workMs=…` with its {@link Timing}. Each request creates its own client. */
 export function worker(connect: (database: Database, waitUntil: WaitUntil) => Library) {
+  let inBackground = 0;
   return {
     async fetch(request: Request, database: Database, ctx: { waitUntil: WaitUntil }): Promise<Response> {
       const { pathname, searchParams } = new URL(request.url);
       const name = searchParams.get("name") ?? "";
       const workMs = Number(searchParams.get("workMs"));
-      const library = () => connect(database, (work) => ctx.waitUntil(work));
+      const library = () =>
+        connect(database, (work) => {
+          inBackground++;
+          ctx.waitUntil(work.finally(() => inBackground--));
+        });
       let computedAt: number | undefined;
       const compute = async () => {
         if (workMs > 0) await sleep(workMs);
@@ -65,7 +72,7 @@ export function worker(connect: (database: Database, waitUntil: WaitUntil) => Li
       };
       const startedAt = Date.now();
       await uses[pathname.slice(1) as Use]();
-      return Response.json({ startedAt, answeredAt: Date.now(), computedAt });
+      return Response.json({ startedAt, answeredAt: Date.now(), computedAt, inBackground });
     },
   };
 }
