@@ -75,3 +75,36 @@ onEveryEngine("P13 the work of a script is bounded", (f) => {
     expect(Math.max(...counts)).toBeLessThanOrEqual(MAX_COMMANDS_FOR_MANY_NAMES);
   });
 });
+
+onEveryEngine("when more leases have expired than one script ends", (f) => {
+  const EXPIRED = 300;
+
+  /** A semaphore whose leases have expired unnoticed. Only the last of them has `lastLockDelayMs`. */
+  async function abandonedPool(lockDelayMs: number, lastLockDelayMs: number) {
+    const pool = f.client().locks.semaphore(f.name(), { permits: 1000 });
+    for (let i = 1; i < EXPIRED; i++) await pool.acquire({ ttlMs: 60_000, lockDelayMs });
+    await pool.acquire({ ttlMs: 61_000, lockDelayMs: lastLockDelayMs });
+    // These push it out of the record, whose holders every script sees.
+    for (let i = 0; i < 10; i++) await pool.acquire({ ttlMs: 600_000 });
+    await sleep(70_000);
+    return pool;
+  }
+
+  it("no permit is granted during the lock-delay of one that it has not reached", async () => {
+    const pool = await abandonedPool(1000, 60_000);
+    expect(await pool.tryAcquire()).toBeNull();
+    await expect(pool.acquire({ waitMs: 30_000 })).rejects.toMatchObject({ code: "timeout" });
+    await sleep(30_000);
+    expect(await pool.tryAcquire()).not.toBeNull();
+  });
+
+  it("a waiter gets a permit at once if all lock-delays are over", async () => {
+    const pool = await abandonedPool(1000, 1000);
+    await expect(pool.acquire({ waitMs: 500 })).resolves.toBeDefined();
+  });
+
+  it("the first try gets a permit if they had no lock-delay", async () => {
+    const pool = await abandonedPool(0, 0);
+    expect(await pool.tryAcquire()).not.toBeNull();
+  });
+});

@@ -145,7 +145,8 @@ end
 -- Breaks the leases that have expired, and returns their holders. A lock-delay closes the name.
 function Holders.expire(lock)
   local record = lock.record
-  local expired = Overflow.find_expired(lock)
+  local expired, has_more = Overflow.find_expired(lock)
+  if has_more then lock.is_unfinished = true end
   for _, holder in ipairs(record.holders) do
     if holder.expires_at <= Clock.now() then table.insert(expired, holder) end
   end
@@ -153,6 +154,9 @@ function Holders.expire(lock)
     Holders.break_lease(lock, holder)
     if holder.lock_delay_ms > 0 then
       record.closed_until = math.max(record.closed_until, holder.expires_at + holder.lock_delay_ms)
+      -- The leases that are left for the next script have expired later, so their lock-delays may still be
+      -- running. This script must grant nothing.
+      if has_more then record.closed_until = math.max(record.closed_until, Clock.now() + 1) end
     end
   end
   return expired

@@ -86,17 +86,16 @@ function Overflow.clear(lock)
   lock.is_overflow_cleared = true
 end
 
+-- Returns holders whose leases have expired, and whether there may be more than this script can end.
 function Overflow.find_expired(lock)
   local earliest = Overflow.next_expiry(lock, 0)
   if not earliest then
     -- There is no overflow, or its keys were lost. Their weight must not stay taken for ever.
     Overflow.clear(lock)
-    return {}
+    return {}, false
   end
-  if earliest > Clock.now() then return {} end
-  local expired, has_more = Overflow.read(lock, Form.digits(Clock.now()), 0, Limits.expiries)
-  if has_more then lock.is_unfinished = true end
-  return expired
+  if earliest > Clock.now() then return {}, false end
+  return Overflow.read(lock, Form.digits(Clock.now()), 0, Limits.expiries)
 end
 
 -- From now on, an entry of this attempt does not count.
