@@ -35,7 +35,8 @@ export function isTooLate(trial: LockTrial, name: string, id: string): boolean {
 }
 
 // 2. Batches. The memory store serves all waiters that fit at once. A script serves a limited number and leaves the rest
-// to the next one, so it may answer before it has finished.
+// to the next one, so it may answer before it has finished. A script also ends at most 250 expired leases. No sequence
+// has that many: test/stopped-scripts/bounds.test.ts covers them.
 
 /** The fewest waiters that one script serves, when it is about two names. */
 export const BATCH = 6;
@@ -50,6 +51,9 @@ export async function finishBatches({ server }: Sides, name: string, waiters: nu
 // scripts infer that, and after a missed reservation they grant the lock only to a waiter that asks (a roll call). So
 // after an expiry the next request is that of the first live waiter, as in real use. Both must then skip the same dead
 // waiters of a mutex. Where the evidence is unclear, those waiters leave the queue before time passes.
+//
+// So the roll call is not compared for a frozen waiter, which has an open stream but never answers. The memory store
+// spends a claim window on each of those, the scripts 3/4 of one on each of their clients. The simulation freezes clients.
 
 /** The waiter that polls after a lease has expired. */
 export function firstLiveWaiter(trial: LockTrial, lock: Lock): Waiter | undefined {
