@@ -82,9 +82,12 @@ async function operation(
     else record.note({ type: "failed", op, turnedAway: true });
   } catch (error) {
     record.note(describeFailure(op, asked, error));
-    const { code, lock = "" } = error as HoldfastError;
+    const { code, reason, lock = "" } = error as HoldfastError;
     if (code !== undefined && code !== "invalid-argument" && !asked.names.includes(lock))
       record.report("errors", `the error of op ${op} does not name its lock: ${error}`, [op]);
+    // No request here is wrong, so each refusal is at a limit of the database.
+    if (code === "refused" && reason === undefined)
+      record.report("errors", `the refusal of op ${op} has no reason: ${error}`, [op]);
   }
 }
 

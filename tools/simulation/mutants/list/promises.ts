@@ -203,6 +203,17 @@ export const PROMISES: Mistakes = {
       seed: 3,
     },
   },
+  "store/server-error.ts": {
+    "refusals-without-their-reason": {
+      what: "A database at its limit cannot be told from a wrong request.",
+      find: "return new HoldfastError(code, message, { reason });",
+      replace: "return new HoldfastError(code, message);",
+      primitive: "mutex",
+      scene: "busy",
+      faults: ["out-of-memory"],
+      seed: 4,
+    },
+  },
   "errors.ts": {
     "errors-without-their-lock": {
       what: "An error of the store does not say which lock it is about.",
