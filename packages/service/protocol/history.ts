@@ -1,7 +1,7 @@
 import { z } from "@hono/zod-openapi";
+import { jobState } from "./jobs.ts";
 import { freshness, lockRow } from "./looking.ts";
 import { EVENT_TYPES, type LockEventBody } from "./plain.ts";
-import { jobState } from "./tasks.ts";
 import { duration, fence, hash, holderQuery, kind, lockName, mode, moment, prefix, since } from "./values.ts";
 
 /** An event in the history of a lock. It contains only what happened through this service. */

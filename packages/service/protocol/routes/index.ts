@@ -1,5 +1,5 @@
 import type { Scope } from "../plain.ts";
-import { jobRoutes } from "../tasks.ts";
+import { jobRoutes } from "./jobs.ts";
 import { lockRoutes } from "./locks.ts";
 import { operationRoutes } from "./operations.ts";
 

@@ -1,0 +1,136 @@
+import { z } from "@hono/zod-openapi";
+import { TASK_LIMITS as LIMITS } from "../../sdk/cron/index.ts";
+import { job, now } from "./tasks.ts";
+import { duration, fence, jobCursor, metadata, moment, within } from "./values.ts";
+
+/** What operators see of jobs, and how they run them again or remove them. */
+
+const run = z
+  .object({
+    id: z.string(),
+    job,
+    occurrence: z.string(),
+    scheduledAt: moment.nullable(),
+    state: z.enum(["running", "succeeded", "failed", "abandoned", "skipped"]),
+    why: z.enum(["succeeded", "running", "too-soon", "overlap", "exhausted"]).optional(),
+    attempt: z.int(),
+    fence: z.union([z.literal(0), fence]),
+    startedAt: moment,
+    endedAt: moment.nullable(),
+    host: z.string().nullable(),
+    metadata: metadata.nullable(),
+    error: z.string().nullable(),
+  })
+  .openapi("JobRun");
+
+const known = {
+  schedule: z.string().nullable(),
+  timeZone: z.string().nullable(),
+  scheduledSince: moment
+    .nullable()
+    .optional()
+    .describe("When a run first had this schedule; null if unknown."),
+  missedAfterMs: duration
+    .nullable()
+    .optional()
+    .describe("How long after a scheduled time the job counts as missed; null if it has no such setting."),
+  lastSucceededAt: moment.nullable(),
+  lastFailedAt: moment.nullable().optional(),
+  lastError: z.string().nullable().optional().describe("The error of that failure."),
+};
+
+export const jobPath = z.object({ job: job.openapi({ param: { name: "job", in: "path" } }) });
+export const jobQuery = z.strictObject({
+  limit: z.coerce.number().pipe(within(LIMITS.runs)).default(50),
+});
+export const jobState = z
+  .enum(["running", "succeeded", "failed", "abandoned", "missed"])
+  .nullable()
+  .describe(
+    "The state of its latest run, or `missed` if none started at its latest scheduled time; null if nothing is known.",
+  );
+
+/** Values that are computed from the schedule and the history. */
+const due = {
+  state: jobState,
+  error: z.string().nullable().describe("The latest error since the last success."),
+  nextAt: moment.nullable(),
+  overdue: z
+    .boolean()
+    .describe(
+      "True if a run is later than the job's usual delay, none has succeeded since, and none is running.",
+    ),
+};
+
+export const jobHistory = z
+  .object({
+    ...now,
+    ...known,
+    ...due,
+    missed: z
+      .array(moment)
+      .describe(
+        "The scheduled times at which no run was delivered, newest first: at most 100, between and after the listed runs.",
+      ),
+    runs: z.array(run).describe("Newest first."),
+  })
+  .openapi("JobHistory");
+
+export const jobsQuery = z.strictObject({
+  prefix: z.string().max(LIMITS.jobLength).optional(),
+  cursor: jobCursor.optional(),
+  limit: z.coerce.number().pipe(within(LIMITS.runs)).default(12).describe("The number of runs per job."),
+});
+export const jobPage = z
+  .object({
+    jobs: z.array(
+      z.object({
+        job,
+        ...now,
+        ...known,
+        ...due,
+        runs: z.array(run),
+      }),
+    ),
+    cursor: z.string().optional().describe("Returns the next page. Missing after the last page."),
+  })
+  .openapi("JobPage");
+
+export const againBody = z
+  .strictObject({
+    occurrence: z.string().min(1).max(256).openapi({
+      description: "The occurrence as the job's history shows it.",
+      example: "2026-11-21T02:00:00.000Z",
+    }),
+    force: z.boolean().optional().describe("Also if the occurrence has succeeded. Default false."),
+    reason: z.string().trim().min(1).max(200).optional(),
+  })
+  .openapi("RunAgain");
+
+const state = z
+  .enum(["reopened", "succeeded", "running", "unknown"])
+  .describe("`reopened`: its next delivery runs it. Otherwise nothing changed, and the value says why.");
+
+export const againAnswer = z.object({ state }).openapi("RanAgain");
+
+const namedRun = { job: z.string().min(1).max(256), occurrence: againBody.shape.occurrence };
+
+export const manyAgainBody = z
+  .strictObject({
+    runs: z.array(z.strictObject(namedRun)).min(1).max(100),
+    force: againBody.shape.force,
+    reason: againBody.shape.reason,
+  })
+  .openapi("RunManyAgain", {
+    example: { runs: [{ job: "nightly", occurrence: "2026-11-21T02:00:00.000Z" }] },
+  });
+
+export const manyAgainAnswer = z
+  .object({
+    runs: z.array(z.object({ ...namedRun, state })).describe("In the order of the request."),
+  })
+  .openapi("RanManyAgain");
+
+export const removeJobAnswer = z
+  .object({ removed: z.boolean().describe("False for an unknown job.") })
+  .openapi("JobRemoved");
