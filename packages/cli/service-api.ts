@@ -50,7 +50,7 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
     const answer = parseJson(text);
     if (status === 204 || (status < 300 && answer !== undefined)) return answer;
     throw new Failure(
-      exitCodeOf(status),
+      chooseExitCode(status),
       `${status}: ${answer?.detail ?? "this is not an answer of the lock service"}`,
     );
   };
@@ -73,7 +73,7 @@ function unreachable({ message, cause }: Error, method: string): Failure {
   return new Failure(EXIT.unavailable, `The service cannot be reached: ${reason}.${advice}${proxyHint()}`);
 }
 
-function exitCodeOf(status: number): number {
+function chooseExitCode(status: number): number {
   if (status === 401 || status === 403) return EXIT.unauthorized;
   return status >= 400 && status < 500 && status !== 429 ? EXIT.usage : EXIT.unavailable;
 }

@@ -9,7 +9,7 @@ import { clock, connection, eviction } from "../doctor/checks/server.ts";
 import { channels, wakeUps } from "../doctor/checks/wake-ups.ts";
 import { examine } from "../doctor/examine.ts";
 import type { Check } from "../doctor/finding.ts";
-import { reportOf, reportText } from "../doctor/report.ts";
+import { createReport, reportText } from "../doctor/report.ts";
 import { environment } from "../environment.ts";
 import { EXIT } from "../failure.ts";
 import { print } from "../output/text.ts";
@@ -73,7 +73,7 @@ export function doctorCommand(parent: Command, given: Given): void {
         scriptLimit,
         signal: signals.waiting,
       });
-      const report = reportOf(database, examination, given.version);
+      const report = createReport(database, examination, given.version);
       print(json ? JSON.stringify(report, undefined, 2) : reportText(report));
       given.end(report.ok ? 0 : EXIT.conflict);
     } finally {

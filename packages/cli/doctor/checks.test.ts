@@ -7,7 +7,7 @@ import { replicas } from "./checks/nodes.ts";
 import { connection, eviction } from "./checks/server.ts";
 import { type Answer, type Database, NoAnswer } from "./database.ts";
 import { examine } from "./examine.ts";
-import { type Check, type Context, refusalOf } from "./finding.ts";
+import { type Check, type Context, classifyRefusal } from "./finding.ts";
 
 /** A database with the given replies, for servers that the tests cannot start. */
 function server(host: string, answer: (command: readonly string[]) => Answer | undefined): Database {
@@ -52,7 +52,7 @@ describe("errors are classified", () => {
     ["ERR max requests limit exceeded. Limit: 500000, Usage: 500000.", "unknown"],
     ["ERR Error running script: execution timed out", "unknown"],
   ])("%s", (error, status) => {
-    expect(refusalOf(error)).toBe(status);
+    expect(classifyRefusal(error)).toBe(status);
   });
 });
 

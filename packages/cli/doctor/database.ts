@@ -1,5 +1,6 @@
-import { restStore, type Store, systemClock, within } from "../../sdk/core/index.ts";
+import { restStore, type Store, systemClock } from "../../sdk/core/index.ts";
 import { exchange, type Answer as HttpAnswer } from "../../sdk/core/store/index.ts";
+import { withTimeLimit } from "../../sdk/core/store/time-limit.ts";
 import { checkRedisUrl, loadIoredis } from "../tcp-store.ts";
 import { kindOfHost, redactor } from "./redact.ts";
 
@@ -28,7 +29,7 @@ export class NoAnswer extends Error {}
 const ASK_LIMIT_MS = 5000;
 
 /** Returns the result, or throws an unexpected error. For commands that an earlier check has proven to work. */
-export function resultOf(answer: Answer): unknown {
+export function readResult(answer: Answer): unknown {
   if ("error" in answer) throw new ServerRefused(answer.error);
   return answer.result;
 }
@@ -50,7 +51,7 @@ export function evaluate(
  * Returns the fields of a section of INFO, or `undefined` without the right to read it. Some servers return only a
  * heading.
  */
-export async function infoOf(
+export async function readInfo(
   database: Database,
   section: string,
 ): Promise<ReadonlyMap<string, string> | undefined> {
@@ -105,7 +106,7 @@ export async function tcpDatabase(url: string): Promise<Database> {
   const first = newClient();
 
   async function answer(limitMs: number, call: () => Promise<unknown>): Promise<Answer> {
-    const outcome = await within<Answer>(systemClock, limitMs, {}, async () => {
+    const outcome = await withTimeLimit<Answer>(systemClock, limitMs, {}, async () => {
       try {
         await first.connected;
         return { result: await call() };
@@ -116,7 +117,7 @@ export async function tcpDatabase(url: string): Promise<Database> {
         throw new NoAnswer(`the connection failed (${clean(message)})`);
       }
     });
-    if ("retry" in outcome) throw new NoAnswer(outcome.text);
+    if ("retry" in outcome) throw new NoAnswer(outcome.text ?? "no answer");
     return outcome;
   }
 

@@ -1,6 +1,6 @@
 import { HoldfastError } from "../../sdk/core/index.ts";
 import { type Database, NoAnswer, ServerRefused } from "./database.ts";
-import { type Check, type Context, type Finding, refusalOf } from "./finding.ts";
+import { type Check, type Context, classifyRefusal, type Finding } from "./finding.ts";
 import { createWorkspace } from "./workspace.ts";
 
 export interface Examined extends Finding {
@@ -112,13 +112,13 @@ export function aborted(signal: AbortSignal): Promise<never> {
 
 /** The result of a check that threw an error. It has no advice, since the check that expects this error gives it. */
 function unknown(error: unknown, { optional }: Check): Finding {
-  const found = reasonOf(error);
+  const found = describeError(error);
   const denied = error instanceof HoldfastError && error.code === "unauthorized";
-  const status = denied ? "not-allowed" : error instanceof ServerRefused ? refusalOf(found) : "unknown";
+  const status = denied ? "not-allowed" : error instanceof ServerRefused ? classifyRefusal(found) : "unknown";
   return { status, severity: optional ? "warning" : "error", found };
 }
 
-function reasonOf(error: unknown): string {
+function describeError(error: unknown): string {
   if (error instanceof NoAnswer || error instanceof ServerRefused || error instanceof HoldfastError)
     return error.message;
   if (error instanceof DOMException && error.name === "TimeoutError") return "it took too long";

@@ -37,7 +37,7 @@ export function problem(severity: Severity, found: string, cure: string, data?: 
 }
 
 /** Classifies an error. Servers use different texts, also inside scripts. */
-export function refusalOf(error: string): "not-allowed" | "not-supported" | "unknown" {
+export function classifyRefusal(error: string): "not-allowed" | "not-supported" | "unknown" {
   if (/NOPERM|NOAUTH|WRONGPASS|Unauthorized|^HTTP 40[13]|ACL failure|user executing the script/i.test(error))
     return "not-allowed";
   if (/unknown .*command|not (?:available|supported|implemented)|unsupported|no such command/i.test(error))
@@ -50,10 +50,10 @@ export function refused(
   namespace: string,
   severity: Severity,
   error: string,
-  cures: Partial<Record<ReturnType<typeof refusalOf>, string>> = {},
+  cures: Partial<Record<ReturnType<typeof classifyRefusal>, string>> = {},
   effect = "",
 ): Finding {
-  const status = refusalOf(error);
+  const status = classifyRefusal(error);
   const advice = (status === "not-allowed" && missingRight(error, namespace)) || cures[status];
   const cure = [advice, effect].filter(Boolean).join(" ");
   return { status, severity, found: error, ...(cure && { cure }) };

@@ -3,9 +3,9 @@ import type { Database } from "./database.ts";
 import type { Examination } from "./examine.ts";
 
 /** The output of `--json`. Like the text, it is safe to publish in an issue. */
-export type Report = ReturnType<typeof reportOf>;
+export type Report = ReturnType<typeof createReport>;
 
-export function reportOf({ over, host }: Database, examination: Examination, holdfast: string) {
+export function createReport({ over, host }: Database, examination: Examination, holdfast: string) {
   const { findings, keysLeft, tookMs } = examination;
   return {
     /** Whether locks work with this database. */

@@ -104,7 +104,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   };
   let stopped: Promise<void> | undefined;
   return {
-    url: urlOf(server.address() as AddressInfo),
+    url: formatUrl(server.address() as AddressInfo),
     async trouble() {
       const answer = await app.request("/healthz", undefined, {}, context);
       return answer.ok ? undefined : ((await answer.json()) as { detail: string }).detail;
@@ -116,7 +116,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   };
 }
 
-function urlOf({ address, port }: AddressInfo): string {
+function formatUrl({ address, port }: AddressInfo): string {
   return `http://${address.includes(":") ? `[${address}]` : address}:${port}`;
 }
 
@@ -130,22 +130,22 @@ function urlOf({ address, port }: AddressInfo): string {
 function createApp(variables: ServiceVariables, site: URL, stopping: AbortSignal): Hono {
   const app = new Hono();
   const { alerts, ...options } = optionsFromVariables(variables);
-  const checked = alerts && { alerts: { ...alerts, resolve: addressesOf } };
+  const checked = alerts && { alerts: { ...alerts, resolve: resolveAddresses } };
   app.route("/", lockService({ ...options, ...checked, stopping }));
   app.route(
     "/",
-    pages(({ url }) => fileOf(new URL(`.${new URL(url).pathname}`, site))),
+    pages(({ url }) => serveFile(new URL(`.${new URL(url).pathname}`, site))),
   );
   app.notFound(() => new Problem("not-found", "GET /openapi.json lists all routes.").toResponse());
   return app;
 }
 
 /** Returns the addresses of a webhook's host. */
-async function addressesOf(host: string): Promise<string[]> {
+async function resolveAddresses(host: string): Promise<string[]> {
   return (await lookup(host, { all: true })).map(({ address }) => address);
 }
 
-async function fileOf(file: URL): Promise<Response> {
+async function serveFile(file: URL): Promise<Response> {
   const bytes = await readFile(file).catch(() => null);
   return new Response(bytes, { status: bytes === null ? 404 : 200 });
 }

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { faultyFetch } from "./faulty-fetch.ts";
 import type { FetchFault, Garbage } from "./fetch-faults.ts";
-import { commandsOf } from "./fetch-request.ts";
+import { parseCommands } from "./fetch-request.ts";
 import { manualClock } from "./manual-clock.ts";
 
 const DATABASE = "http://db.test/";
@@ -200,6 +200,6 @@ it.each([
   ["an empty request", "/", "GET", "", ""],
   ["an invalid body", "/pipeline", "POST", '{"no":1}', ""],
 ])("reads %s", (_what, path, method, body, commands) => {
-  const found = commandsOf(`http://db${path}`, method, body);
+  const found = parseCommands(`http://db${path}`, method, body);
   expect(found.map((args) => args.join(" ")).join("|")).toBe(commands);
 });

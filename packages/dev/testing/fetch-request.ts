@@ -16,7 +16,7 @@ export function readRequest(
 ): ReadRequest | Promise<ReadRequest> {
   const body = init.body ?? "";
   if (input instanceof Request || typeof body !== "string") return readOther(input, init);
-  return partsOf(String(input), init, init.method ?? "GET", body, init.signal ?? null);
+  return readParts(String(input), init, init.method ?? "GET", body, init.signal ?? null);
 }
 
 async function readOther(input: RequestInfo | URL, init: RequestInit): Promise<ReadRequest> {
@@ -25,10 +25,10 @@ async function readOther(input: RequestInfo | URL, init: RequestInit): Promise<R
   // `Request` merges both arguments. The signal is left out because the body of an aborted request cannot be read.
   const request = new Request(original?.clone() ?? input, { ...rest, signal: null });
   const { method, headers, redirect } = request;
-  return partsOf(request.url, { ...rest, headers, redirect }, method, await request.text(), signal);
+  return readParts(request.url, { ...rest, headers, redirect }, method, await request.text(), signal);
 }
 
-function partsOf(
+function readParts(
   url: string,
   init: RequestInit,
   method: string,
@@ -38,7 +38,7 @@ function partsOf(
   const verb = method.toUpperCase();
   const { signal: _, ...rest } = init;
   const resend: RequestInit = { ...rest, method: verb, ...(body !== "" && { body }) };
-  return { url, method: verb, body, commands: commandsOf(url, verb, body), resend, signal };
+  return { url, method: verb, body, commands: parseCommands(url, verb, body), resend, signal };
 }
 
 const BATCHES: ReadonlySet<string | undefined> = new Set(["pipeline", "multi-exec"]);
@@ -49,19 +49,19 @@ const STREAMS: ReadonlySet<string | undefined> = new Set(["subscribe", "psubscri
  * Returns the commands in a request of the Upstash REST protocol: a JSON array as the body, an array of such arrays for
  * `/pipeline` and `/multi-exec`, or one command in the path with the body as its last argument.
  */
-export function commandsOf(url: string, method: string, body: string): string[][] {
-  const path = segmentsOf(url);
-  if (path.length === 0) return rowsOf([json(body)]);
-  if (path.length === 1 && BATCHES.has(path[0])) return rowsOf(json(body));
+export function parseCommands(url: string, method: string, body: string): string[][] {
+  const path = splitPath(url);
+  if (path.length === 0) return readRows([json(body)]);
+  if (path.length === 1 && BATCHES.has(path[0])) return readRows(json(body));
   const hasArgument = method !== "GET" && body !== "" && !STREAMS.has(path[0]);
   return [hasArgument ? [...path, body] : path];
 }
 
-function rowsOf(rows: unknown): string[][] {
+function readRows(rows: unknown): string[][] {
   return Array.isArray(rows) ? rows.filter(Array.isArray).map((row) => row.map(String)) : [];
 }
 
-function segmentsOf(url: string): string[] {
+function splitPath(url: string): string[] {
   try {
     return new URL(url).pathname.split("/").filter(Boolean).map(decodeURIComponent);
   } catch {

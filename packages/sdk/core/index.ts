@@ -59,6 +59,7 @@ export {
   type TryFailure,
   type TryOutcome,
   unproven,
+  within,
   withRetries,
 } from "./store/deprecated.ts";
 export { type Answer, exchange } from "./store/exchange.ts";
@@ -66,5 +67,4 @@ export type { RestStoreOptions } from "./store/rest-store.ts";
 export { restStore } from "./store/rest-store.ts";
 export type { RetryPolicy } from "./store/retry.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "./store/store.ts";
-export { within } from "./store/time-limit.ts";
 export type { Json, LeaseMode, ReleaseOutcome } from "./values.ts";

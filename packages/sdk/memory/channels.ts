@@ -14,7 +14,7 @@ interface Subscriber {
 
 export function createChannels(): Channels {
   const subscribers = new Set<Subscriber>();
-  const subscribersOf = (channel: string) => [...subscribers].filter((one) => one.channel === channel);
+  const findSubscribers = (channel: string) => [...subscribers].filter((one) => one.channel === channel);
   return {
     async subscribe(channel, onMessage, signal) {
       if (signal.aborted) throw signal.reason;
@@ -31,8 +31,8 @@ export function createChannels(): Channels {
     },
     publish(channel, message) {
       // Deliver after the command has ended. Fake timers stop timers and may stop `queueMicrotask`, but no promise.
-      for (const { onMessage } of subscribersOf(channel)) void Promise.resolve(message).then(onMessage);
+      for (const { onMessage } of findSubscribers(channel)) void Promise.resolve(message).then(onMessage);
     },
-    hasSubscriber: (channel) => subscribersOf(channel).length > 0,
+    hasSubscriber: (channel) => findSubscribers(channel).length > 0,
   };
 }

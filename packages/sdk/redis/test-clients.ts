@@ -35,18 +35,18 @@ export function testClients() {
     ioredis: ({ port }: Port, options: RedisOptions = {}) =>
       keep(new Redis(port, "127.0.0.1", options as object)),
     ioredisCluster: (cluster: RedisCluster, options: ClusterOptions = {}) =>
-      keep(new Cluster(nodesOf(cluster), options as object)),
+      keep(new Cluster(listNodes(cluster), options as object)),
     async nodeRedis({ port }: Port, { socket, ...options }: RedisClientOptions = {}) {
       const to = { host: "127.0.0.1", port, ...socket } as object;
       const client = keep(createClient({ socket: to, ...options }));
       return (await client.connect()) as unknown as RedisClientType;
     },
     nodeRedisCluster: (cluster: RedisCluster) =>
-      keep(createCluster({ rootNodes: nodesOf(cluster).map((socket) => ({ socket })) })),
+      keep(createCluster({ rootNodes: listNodes(cluster).map((socket) => ({ socket })) })),
   };
 }
 
-function nodesOf({ masters }: RedisCluster): { host: string; port: number }[] {
+function listNodes({ masters }: RedisCluster): { host: string; port: number }[] {
   return masters.map(({ port }) => ({ host: "127.0.0.1", port }));
 }
 

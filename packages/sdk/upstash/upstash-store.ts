@@ -35,14 +35,14 @@ export type UpstashStoreOptions = StoreTiming;
  * ```
  */
 export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions = {}): Store {
-  const requester = requesterOf(redis);
+  const requester = findRequester(redis);
   return createStore(
     {
       maker: "upstashStore",
       check: () => checkCredentials(requester),
       send: sendOver(requester),
       opensConnections: true,
-      ...serverOf(requester),
+      ...describeServer(requester),
       scan: scanBy,
     },
     options,
@@ -69,7 +69,7 @@ interface Requester {
  *
  * @throws HoldfastError `invalid-argument` for another kind of client.
  */
-function requesterOf(redis: UpstashRedis): Requester {
+function findRequester(redis: UpstashRedis): Requester {
   const { client, pipeline } = (redis ?? {}) as { client?: Partial<Requester>; pipeline?: unknown };
   // A pipeline has a requester, too, but no function `pipeline`.
   if (typeof client?.request !== "function" || typeof pipeline !== "function")
@@ -92,7 +92,7 @@ function checkCredentials(requester: Requester): void {
 }
 
 /** Returns the token that the client's requester sends. Empty if the client has its own requester. */
-function tokenOf(requester: Requester): string {
+function findToken(requester: Requester): string {
   const { headers } = requester as { headers?: Readonly<Record<string, string>> };
   return /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1] ?? "";
 }
@@ -105,7 +105,7 @@ function sendOver(requester: Requester): Transport["send"] {
   return async (commands, signal) => {
     const [single = [], ...others] = commands;
     const request = others.length > 0 ? { path: ["pipeline"], body: commands } : { body: single };
-    const token = tokenOf(requester);
+    const token = findToken(requester);
     try {
       const answer = await requester.request({ ...request, signal: signal() });
       return withoutToken(restReplies(answer, commands.length) ?? [NOT_THE_PROTOCOL], token);
@@ -142,12 +142,12 @@ interface HttpClient {
  *
  * Without a URL, since the client has its own requester, waiters poll.
  */
-function serverOf(requester: Requester): Pick<Transport, "listen" | "traits"> {
+function describeServer(requester: Requester): Pick<Transport, "listen" | "traits"> {
   const { baseUrl = "", options } = requester as Requester & HttpClient;
   if (!URL.canParse(baseUrl)) return {};
   const { origin, pathname, search, hash, username, password } = new URL(baseUrl);
   const traits = traitsOf(origin + pathname);
-  const token = tokenOf(requester);
+  const token = findToken(requester);
   // The client's commands work with such a URL, but a channel cannot be appended to it.
   if (!token || search || hash || username || password) return { traits };
   // On Fastly, `fetch` needs a back end. Other platforms ignore the option.

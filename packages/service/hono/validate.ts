@@ -92,7 +92,7 @@ function nearestForm(forms: readonly z.core.$ZodIssue[][]): z.core.$ZodIssue[] |
 
 /** @throws Problem `body-too-large`, before anything reads the body. */
 export const limitedBody: MiddlewareHandler = async (c, next) => {
-  const length = lengthOf(c.req.raw) ?? (await takeBody(c, LIMITS.bodyBytes))?.length;
+  const length = readLength(c.req.raw) ?? (await takeBody(c, LIMITS.bodyBytes))?.length;
   if (length === undefined || length > LIMITS.bodyBytes)
     throw new Problem("body-too-large", `The body has more than ${LIMITS.bodyBytes} bytes.`);
   await next();
@@ -105,7 +105,7 @@ const MAX_DISCARDED = 64 * 1_048_576;
 export const drainRefusedBody: MiddlewareHandler = async (c, next) => {
   const request = c.req.raw;
   await next();
-  if (c.res.ok || (lengthOf(request) ?? MAX_DISCARDED) <= LIMITS.bodyBytes || request.body?.locked) return;
+  if (c.res.ok || (readLength(request) ?? MAX_DISCARDED) <= LIMITS.bodyBytes || request.body?.locked) return;
   const reader = request.body?.getReader();
   for (let size = 0; size <= MAX_DISCARDED; ) {
     const part = await reader?.read().catch(() => undefined);
@@ -115,7 +115,7 @@ export const drainRefusedBody: MiddlewareHandler = async (c, next) => {
 };
 
 /** The body's length according to the client. `undefined` if it is unknown, 0 without a body. */
-function lengthOf({ method, headers }: Request): number | undefined {
+function readLength({ method, headers }: Request): number | undefined {
   if (headers.has("transfer-encoding")) return undefined;
   const length = headers.get("content-length");
   return length === null && !["GET", "HEAD"].includes(method) ? undefined : Number(length);

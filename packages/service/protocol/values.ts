@@ -41,7 +41,7 @@ export const within = ({ min, max }: Range) => z.int().min(min).max(max);
 export const ttlMs = within(LIMITS.ttlMs);
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
 /** A cursor from the previous page: a 64-bit number, with an optional prefix that matches `before`. */
-const cursorOf = (before = "") => {
+const cursorSchema = (before = "") => {
   const pattern = new RegExp(`^${before}(\\d{1,20})$`);
   return z
     .string()
@@ -52,11 +52,11 @@ const cursorOf = (before = "") => {
     )
     .describe("The cursor of the previous page.");
 };
-export const keyCursor = cursorOf();
+export const keyCursor = cursorSchema();
 /** With a dot: a position in the job list. Without: a SCAN cursor, for unlisted jobs. */
-export const jobCursor = cursorOf("\\.?");
+export const jobCursor = cursorSchema("\\.?");
 /** A SCAN cursor. With several nodes, its prefix is the node's number. */
-export const lockCursor = cursorOf("(?:\\d{1,2}\\.)?");
+export const lockCursor = cursorSchema("(?:\\d{1,2}\\.)?");
 const ISO_8601 = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d))?$/i;
 /** Milliseconds since the epoch. */
 export const moment = z.int().min(0).openapi({ example: 1_795_256_641_773 });

@@ -4,7 +4,7 @@ import type { InspectReply } from "../../../packages/sdk/core/commands/replies.t
 import type { JobHistory, JobPage } from "../../../packages/sdk/cron/commands.ts";
 import { hasSubscriber } from "../../../packages/sdk/memory/database.ts";
 import type { Lock, Waiter } from "../../../packages/sdk/memory/lock/lock.ts";
-import { findWaiter, hasTimedOut, isAbsent, queueOf } from "../../../packages/sdk/memory/lock/queue.ts";
+import { findWaiter, hasTimedOut, isAbsent, listQueue } from "../../../packages/sdk/memory/lock/queue.ts";
 import { Disagreement } from "./judge.ts";
 import type { LockTrial } from "./locks/trial.ts";
 import { NAMESPACE, type Sides } from "./sides.ts";
@@ -58,12 +58,12 @@ export async function finishBatches({ server }: Sides, name: string, waiters: nu
 /** The waiter that polls after a lease has expired. */
 export function firstLiveWaiter(trial: LockTrial, lock: Lock): Waiter | undefined {
   const step = trial.sides.step();
-  return queueOf(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(trial, waiter));
+  return listQueue(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(trial, waiter));
 }
 
 /** A waiter that must leave the queue before the clock is set to `then`, since the sides might treat it differently. */
 export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): Waiter | undefined {
-  const queue = queueOf(lock);
+  const queue = listQueue(lock);
   const expiring = lock.holders.filter(({ expiresAt }) => expiresAt <= then);
   const looksReserved = (fence: number, expiresAt: number) =>
     expiresAt - Math.floor(fence / 1000) <= (queue[0]?.terms.claimMs ?? 0);
@@ -87,7 +87,7 @@ export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): W
 export function returnsToEmptyQueue(trial: LockTrial, name: string, attempt: string): boolean {
   const lock = trial.lock(name);
   if (!lock || !findWaiter(lock, attempt)?.isSkipped) return false;
-  return lock.holders.length === 0 || queueOf(lock).every((waiter) => hasTimedOut(waiter, trial.sides.now));
+  return lock.holders.length === 0 || listQueue(lock).every((waiter) => hasTimedOut(waiter, trial.sides.now));
 }
 
 function isDead({ sides }: LockTrial, { terms }: Waiter): boolean {

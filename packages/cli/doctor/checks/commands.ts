@@ -1,6 +1,6 @@
 import { KEY_LOCKING } from "../../../sdk/core/store/index.ts";
-import { evaluate, resultOf } from "../database.ts";
-import { type Check, problem, refusalOf, refused, type Status, success } from "../finding.ts";
+import { evaluate, readResult } from "../database.ts";
+import { type Check, classifyRefusal, problem, refused, type Status, success } from "../finding.ts";
 
 /**
  * Calls each command that the scripts of locks use, in the same way. If it can neither delete keys nor set a TTL, it
@@ -53,11 +53,11 @@ export const commands: Check = {
     const keys = ["text", "hash", "set"].map((part) => context.key(part));
     const answer = await evaluate(context, SCRIPT, keys);
     const errors =
-      "error" in answer ? [answer.error] : (resultOf(answer) as string[]).map(context.database.clean);
+      "error" in answer ? [answer.error] : (readResult(answer) as string[]).map(context.database.clean);
     if (errors.length === 0) return success(`all ${COMMANDS.length} that locks use, on ${namespace}:*`);
 
     const keysDenied = errors.some((error) => /\bkeys\b/.test(error));
-    const statuses = new Set<Status>(errors.map(refusalOf));
+    const statuses = new Set<Status>(errors.map(classifyRefusal));
     const status =
       (["not-allowed", "not-supported"] as const).find((known) => statuses.has(known)) ?? "unknown";
     const names = "error" in answer ? [] : [...new Set(errors.map((error) => error.split(" ")[0] ?? ""))];

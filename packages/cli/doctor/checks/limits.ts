@@ -1,7 +1,15 @@
 import { sleep } from "../../../sdk/core/clock.ts";
 import { systemClock } from "../../../sdk/core/index.ts";
-import { evaluate, infoOf, NoAnswer } from "../database.ts";
-import { type Check, type Context, type Finding, problem, refusalOf, refused, success } from "../finding.ts";
+import { evaluate, NoAnswer, readInfo } from "../database.ts";
+import {
+  type Check,
+  type Context,
+  classifyRefusal,
+  type Finding,
+  problem,
+  refused,
+  success,
+} from "../finding.ts";
 
 /** The second size is more than the largest request of locks, for a hundred renewals or names. */
 const SIZES = [64_000, 1_000_000];
@@ -80,7 +88,7 @@ export const scriptLimit: Check = {
         "only on request, as it blocks the database",
         "Use --script-limit with a database that is not in use.",
       );
-    const others = Number((await infoOf(context.database, "stats"))?.get("instantaneous_ops_per_sec") ?? 0);
+    const others = Number((await readInfo(context.database, "stats"))?.get("instantaneous_ops_per_sec") ?? 0);
     if (others > BUSY_SERVER)
       return notTried(
         `other clients send ${others} commands per second`,
@@ -120,7 +128,7 @@ async function findLimit(context: Context): Promise<Finding> {
 }
 
 function stopped({ namespace }: Context, ranMs: number, stoppedMs: number, error: string): Finding {
-  if (refusalOf(error) !== "unknown") return refused(namespace, "warning", error);
+  if (classifyRefusal(error) !== "unknown") return refused(namespace, "warning", error);
   const data = { ranMs, stoppedMs, error };
   const found = `one of about ${ranMs} ms ran, one was stopped after ${stoppedMs} ms: ${error}`;
   if (ranMs >= ENOUGH_MS) return success(found, data);

@@ -1,4 +1,4 @@
-import { type Answer, evaluate, infoOf } from "../database.ts";
+import { type Answer, evaluate, readInfo } from "../database.ts";
 import { type Check, type Context, type Finding, problem, refused, success } from "../finding.ts";
 
 /** More than any server has, so that it waits for all replicas until the time limit. */
@@ -12,7 +12,7 @@ export const replicas: Check = {
   optional: true,
   async run(context) {
     const { database } = context;
-    const role = (await infoOf(database, "replication"))?.get("role");
+    const role = (await readInfo(database, "replication"))?.get("role");
     if (role !== undefined && role !== "master")
       return problem("error", "this server is a read-only replica", "Use the URL of the primary.");
     if (await usesPool(context))

@@ -1,6 +1,6 @@
 import { proxyHint } from "../../proxy.ts";
-import { type Answer, infoOf, NoAnswer } from "../database.ts";
-import { type Check, type Finding, problem, refusalOf, refused, success } from "../finding.ts";
+import { type Answer, NoAnswer, readInfo } from "../database.ts";
+import { type Check, classifyRefusal, type Finding, problem, refused, success } from "../finding.ts";
 
 const SAMPLES = 4;
 /** Within a region, a round trip takes a few milliseconds, and more on a busy machine. */
@@ -14,7 +14,7 @@ export const connection: Check = {
     const times: number[] = [];
     for (let i = 0; i < SAMPLES; i++) {
       const sent = performance.now();
-      const answer = await answerOf(database.ask(["TIME"]));
+      const answer = await awaitAnswer(database.ask(["TIME"]));
       if (answer instanceof NoAnswer)
         return {
           status: "unknown",
@@ -31,7 +31,7 @@ export const connection: Check = {
           unknown: "Check the URL: it must be that of a Redis REST endpoint, not of a web page or a console.",
         });
     }
-    const info = await infoOf(database, "server");
+    const info = await readInfo(database, "server");
     const server = info?.get("valkey_version")
       ? `Valkey ${info.get("valkey_version")}`
       : info?.get("redis_version") && `Redis ${info.get("redis_version")}`;
@@ -47,7 +47,7 @@ export const connection: Check = {
   },
 };
 
-function answerOf(asked: Promise<Answer>): Promise<Answer | NoAnswer> {
+function awaitAnswer(asked: Promise<Answer>): Promise<Answer | NoAnswer> {
   return asked.catch((error) => {
     if (error instanceof NoAnswer) return error;
     throw error;
@@ -101,7 +101,7 @@ export const eviction: Check = {
   id: "eviction",
   optional: true,
   async run({ database }) {
-    const info = await infoOf(database, "memory");
+    const info = await readInfo(database, "memory");
     const policy = info?.get("maxmemory_policy") ?? (await configured("maxmemory-policy"));
     const limit = info?.get("maxmemory") ?? (await configured("maxmemory"));
     if (typeof policy !== "string") return hidden(policy, database.host);
@@ -130,5 +130,5 @@ function hidden({ error }: { readonly error: string }, host: string): Finding {
     host === "Upstash"
       ? "Check the console: under Configuration, Eviction must be off."
       : "Ask the server's operator: maxmemory-policy must be noeviction.";
-  return { status: refusalOf(error), severity: "warning", found: error, cure: where };
+  return { status: classifyRefusal(error), severity: "warning", found: error, cure: where };
 }

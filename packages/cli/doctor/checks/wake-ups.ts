@@ -1,4 +1,4 @@
-import { evaluate, resultOf } from "../database.ts";
+import { evaluate, readResult } from "../database.ts";
 import { aborted } from "../examine.ts";
 import { type Check, type Context, type Finding, problem, refused, success } from "../finding.ts";
 
@@ -43,7 +43,7 @@ export const wakeUps: Check = {
         const heard = new Promise<number>((resolve) => {
           hear = (message) => message === text && resolve(performance.now() - sent);
         });
-        counted &&= Number(resultOf(await evaluate(context, PUBLISH, [], [channel, text]))) > 0;
+        counted &&= Number(readResult(await evaluate(context, PUBLISH, [], [channel, text]))) > 0;
         const late = AbortSignal.timeout(HEARD_WITHIN_MS);
         delays.push(await Promise.race([heard, aborted(AbortSignal.any([late, context.signal]))]));
       }

@@ -20,7 +20,7 @@ const acceptsEvents = (accept: string | undefined): boolean =>
   accept === undefined || /text\/event-stream|text\/\*|\*\/\*/i.test(accept);
 
 /** The rest of the path is the channel's name, slashes included, since clients do not encode it. */
-const channelOf = (segments: readonly string[]): string => {
+const parseChannel = (segments: readonly string[]): string => {
   const channel = segments.map(decodeSegment).join("/");
   if (channel === "") throw new RequestProblem("ERR the channel is missing: /subscribe/<channel>");
   return channel;
@@ -30,7 +30,7 @@ const channelOf = (segments: readonly string[]): string => {
 export const streamCommand = ({ incoming, target }: AdmittedCall): string[] | undefined => {
   const [kind, ...rest] = target.segments;
   if (incoming.method === "HEAD") return undefined;
-  if (kind === "subscribe" || kind === "psubscribe") return [kind.toUpperCase(), channelOf(rest)];
+  if (kind === "subscribe" || kind === "psubscribe") return [kind.toUpperCase(), parseChannel(rest)];
   return kind === "monitor" && rest.length === 0 ? ["MONITOR"] : undefined;
 };
 
@@ -86,7 +86,7 @@ const event = (data: string): string => {
 };
 
 /** The text for a reply, such as `message,<channel>,<message>`, or a line of MONITOR. */
-const textOf = (reply: Reply): string => {
+const readText = (reply: Reply): string => {
   if (Array.isArray(reply)) return reply.map(String).join(",");
   const line = String(reply);
   // The embedded engine has no client addresses. Upstash shows zeros in that case.
@@ -115,7 +115,7 @@ const openEventStream = async (
   const events = new PassThrough();
   const delayed = new Set<NodeJS.Timeout>();
   const write = (reply: Reply): void => {
-    const line = event(textOf(reply));
+    const line = event(readText(reply));
     events.write(line);
     meter.used.bytesOut += Buffer.byteLength(line);
     if (events.writableLength >= LARGEST_BACKLOG_BYTES) breakOff();

@@ -33,7 +33,7 @@ export const rewritten = (source: Argument, rewrite: (text: string) => string): 
 const WHOLE_DATABASE = ["flushall", "flushdb", "keys", "randomkey", "scan", "swapdb"];
 
 /** Returns the encoded specifications by command name. */
-const specsOf = (table: CommandTable): ReadonlyMap<string, string> => {
+const listSpecs = (table: CommandTable): ReadonlyMap<string, string> => {
   const specs = new Map(WHOLE_DATABASE.map((name) => [name, "*"]));
   for (const { name, keys, flags } of table.values()) {
     // Scripts cannot call these commands, so they need no entry.
@@ -76,7 +76,7 @@ export type KeyCheck = (source: string) => string;
  * @param declaredKeysOnly - Whether a shared hash tag is not enough.
  */
 export const keyCheck = (table: CommandTable, server: boolean, declaredKeysOnly: boolean): KeyCheck => {
-  const specs = specsOf(table);
+  const specs = listSpecs(table);
   const list = `\\n${[...specs].map(([name, spec]) => `${name} ${spec}`).join("\\n")}\\n`;
   return (source) => oneLine(prologue(list, namedIn(source, table, specs), server, declaredKeysOnly));
 };

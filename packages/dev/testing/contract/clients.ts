@@ -166,7 +166,7 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
 }
 
 /** Creates a script for a test, with the digests that `EVALSHA` needs. */
-export async function scriptOf(source: string): Promise<Script> {
+export async function createScript(source: string): Promise<Script> {
   const [digest, keyLockingDigest] = await Promise.all([sha1(source), sha1(KEY_LOCKING + source)]);
   return { name: "contract", source, digest, keyLockingDigest };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Lease, Locks, Reply, Store } from "../../../sdk/core/index.ts";
-import { type ContractClients, scriptOf } from "./clients.ts";
+import { type ContractClients, createScript } from "./clients.ts";
 
 /** A network that executes every request twice and returns the second answer. */
 function repeating(store: Store): Store {
@@ -77,7 +77,7 @@ export function repliesContract({ store, name }: ContractClients): void {
     const tag = `{${name()}}`;
     const keys = TEXTS.map((text) => `${tag}-${text.slice(0, 20)}`);
     const sizes = TEXTS.map((text) => new TextEncoder().encode(text).length);
-    const echo = await scriptOf(
+    const echo = await createScript(
       "local sizes = {} for i, text in ipairs(ARGV) do sizes[i] = #text end return { KEYS, ARGV, sizes }",
     );
     expect(await run(echo, keys, TEXTS)).toEqual([keys, TEXTS, sizes]);
@@ -97,7 +97,7 @@ export function repliesContract({ store, name }: ContractClients): void {
     ["return redis.status_reply('PONG')", "PONG"],
     ["return redis.status_reply('OK')", "OK"],
   ] satisfies [string, Reply][])("%s returns %j", async (source, reply) => {
-    expect(await (await store()).run(await scriptOf(source), [name()], [])).toEqual(reply);
+    expect(await (await store()).run(await createScript(source), [name()], [])).toEqual(reply);
   });
 
   it("passes any number of keys and arguments in order", async () => {
@@ -105,8 +105,8 @@ export function repliesContract({ store, name }: ContractClients): void {
     const tag = `{${name()}}`;
     const keys = Array.from({ length: 500 }, (_, i) => `${tag}-${i}`);
     const args = Array.from({ length: 1000 }, (_, i) => String(i));
-    const script = await scriptOf("return { #KEYS, KEYS[500], #ARGV, ARGV[1], ARGV[1000] }");
+    const script = await createScript("return { #KEYS, KEYS[500], #ARGV, ARGV[1], ARGV[1000] }");
     expect(await run(script, keys, args)).toEqual([500, keys[499], 1000, "0", "999"]);
-    expect(await run(await scriptOf("return { #KEYS, #ARGV }"), [], [])).toEqual([0, 0]);
+    expect(await run(await createScript("return { #KEYS, #ARGV }"), [], [])).toEqual([0, 0]);
   });
 }

@@ -4,9 +4,9 @@ import { watchListeners } from "../watch-listeners.ts";
 import {
   type ContractClients,
   contractClients,
+  createScript,
   namesContract,
   type StoreContract,
-  scriptOf,
 } from "./clients.ts";
 import { mutexContract } from "./mutex.ts";
 import { repeatedContract, repliesContract } from "./repeated.ts";
@@ -49,7 +49,7 @@ export function storeContract(contract: StoreContract): void {
 
 function runContract({ store, name }: ContractClients): void {
   /** A script that no server has cached. */
-  const fresh = (source: string) => scriptOf(`${source} -- ${crypto.randomUUID()}`);
+  const fresh = (source: string) => createScript(`${source} -- ${crypto.randomUUID()}`);
 
   it("runs a script whether or not the server has it cached", async () => {
     const script = await fresh("return ARGV[1]");

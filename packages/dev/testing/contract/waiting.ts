@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Lease } from "../../../sdk/core/index.ts";
-import { type ContractClients, killable, scriptOf, withoutWakeUps } from "./clients.ts";
+import { type ContractClients, createScript, killable, withoutWakeUps } from "./clients.ts";
 
 const CLAIM_MS = 500;
 
@@ -96,7 +96,7 @@ function tests(
 }
 
 export function wakeUpContract({ store, name }: ContractClients): void {
-  const publish = () => scriptOf("return redis.call('PUBLISH', ARGV[1], ARGV[2])");
+  const publish = () => createScript("return redis.call('PUBLISH', ARGV[1], ARGV[2])");
 
   it("delivers each message of this channel once and in order after subscribe resolved", async ({ skip }) => {
     const [speaker, listener] = [await store(), await store()];
@@ -143,7 +143,7 @@ export function wakeUpContract({ store, name }: ContractClients): void {
     await closed;
     await vi.waitFor(async () => expect(await reached()).toBe(0), 5000);
     // The store still works, and can subscribe again.
-    expect(await listener.run(await scriptOf("return 1"), [name()], [])).toBe(1);
+    expect(await listener.run(await createScript("return 1"), [name()], [])).toBe(1);
     const again = new AbortController();
     await listener.subscribe(channel, () => {}, again.signal);
     expect(await reached()).toBe(1);

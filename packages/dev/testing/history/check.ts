@@ -44,7 +44,7 @@ type Part =
 
 export function reporter(history: History, promise: string, violations: Violation[]): Report {
   const ops = new Set<Operation>();
-  const wordsOf = (part: Part): string => {
+  const describePart = (part: Part): string => {
     if (typeof part !== "object") return String(part);
     if ("name" in part) return nameWords(part.name);
     if ("at" in part) return timeWords(part.at);
@@ -54,7 +54,7 @@ export function reporter(history: History, promise: string, violations: Violatio
   };
   return ([, first = "", ...texts], at, ...parts) => {
     ops.clear();
-    const text = String.raw({ raw: [first.replace(": ", ""), ...texts] }, ...parts.map(wordsOf));
+    const text = String.raw({ raw: [first.replace(": ", ""), ...texts] }, ...parts.map(describePart));
     violations.push({ promise, at, ops: [...ops], text });
   };
 }

@@ -25,7 +25,7 @@ export function formatHistory(events: readonly HistoryEvent[], options: FormatOp
   for (const event of events) {
     if (event.type === "invoked") clients.set(event.op, event.client);
     if (event.type === "server" && ops) {
-      const part = partOf(event, ops);
+      const part = formatPart(event, ops);
       const changed = shown.get(event.name) !== part;
       shown.set(event.name, part);
       if (!changed || part === "" || event.at < from || event.at > to) continue;
@@ -105,7 +105,7 @@ function faultWords({ at, until, what, breaks }: Fault): string {
 }
 
 /** The part of a state that concerns these operations. */
-function partOf({ holders, queue }: ServerState, ops: ReadonlySet<Operation>): string {
+function formatPart({ holders, queue }: ServerState, ops: ReadonlySet<Operation>): string {
   const held = holders.filter(({ op }) => ops.has(op)).map(({ op, until }) => `${op} ${until}`);
   const waits = queue.flatMap(({ op }, place) => (ops.has(op) ? [`${op} ${place}`] : []));
   return [...held, ...waits].join();

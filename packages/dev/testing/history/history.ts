@@ -9,7 +9,7 @@ import type {
   Withdrawn,
 } from "./events.ts";
 import { countWhile, FaultIndex } from "./intervals.ts";
-import { bounded, fenceOf, type Noted, type OperationRecord, recordOf } from "./operation-record.ts";
+import { bounded, createRecord, findFence, type Noted, type OperationRecord } from "./operation-record.ts";
 import { readServed, type Served } from "./served.ts";
 
 /** A history, indexed by operation and name. */
@@ -37,7 +37,7 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
     end: events.findLast((event) => event.type === "end"),
     lastAt: events.at(-1)?.at ?? 0,
   };
-  const nameOf = (name: string): NameHistory => {
+  const findName = (name: string): NameHistory => {
     const found = names.get(name) ?? new NameHistory(history, name);
     names.set(name, found);
     return found;
@@ -46,10 +46,10 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
   for (const [index, event] of events.entries()) {
     switch (event.type) {
       case "server":
-        nameOf(event.name).states.push(event);
+        findName(event.name).states.push(event);
         continue;
       case "withdrawn": {
-        const { states, withdrawn } = nameOf(event.name);
+        const { states, withdrawn } = findName(event.name);
         withdrawn.push({ ...event, state: states.length - 1 });
         continue;
       }
@@ -59,16 +59,16 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
         continue;
       case "invoked": {
         if (operations.has(event.op)) continue;
-        const record = recordOf({ ...event, index });
+        const record = createRecord({ ...event, index });
         operations.set(event.op, record);
-        for (const name of record.names) nameOf(name).asked.push(record);
+        for (const name of record.names) findName(name).asked.push(record);
         continue;
       }
     }
     const record = operations.get(event.op);
     if (!record) continue;
     if (event.type === "granted" && !record.granted)
-      for (const name of record.names) nameOf(name).granted.push(record);
+      for (const name of record.names) findName(name).granted.push(record);
     note(record, { ...event, index }, toleranceMs);
   }
   return history;
@@ -149,7 +149,7 @@ export function exemptFrom(name: NameHistory, record: OperationRecord): number {
 
 /** When the server granted the lock, or the earliest time at which it may have. */
 function grantedAt(name: NameHistory, record: OperationRecord): number {
-  const fence = fenceOf(record, name.name);
+  const fence = findFence(record, name.name);
   const serve = name.served.of(record.op).find((one) => fence === undefined || one.fence === fence);
   return serve?.from ?? record.invoked.at;
 }

@@ -52,7 +52,7 @@ export function bounded(weight: number): number {
   return Math.min(weight, UNBOUNDED);
 }
 
-export function recordOf(invoked: Noted<Invoked>): OperationRecord {
+export function createRecord(invoked: Noted<Invoked>): OperationRecord {
   const { op, client, names, fair = true, waits = true } = invoked;
   const [capacity, weight] = [bounded(invoked.capacity), bounded(invoked.weight)];
   const exclusive = weight >= capacity;
@@ -61,7 +61,7 @@ export function recordOf(invoked: Noted<Invoked>): OperationRecord {
 }
 
 /** The fencing token that the client got for a name with the grant. */
-export function fenceOf(record: OperationRecord, name: string): number | undefined {
+export function findFence(record: OperationRecord, name: string): number | undefined {
   return fenceIn(record, name, record.granted);
 }
 
@@ -79,7 +79,7 @@ export interface Token extends Noted {
 }
 
 /** All fencing tokens that the client got for a name, from the grant and from conversions. */
-export function fencesOf(record: OperationRecord, name: string): Token[] {
+export function listFences(record: OperationRecord, name: string): Token[] {
   const grant = { asked: record.invoked, converted: record.granted, weight: record.weight };
   return [grant, ...record.conversions].flatMap(({ asked, converted: told, weight }) => {
     const fence = fenceIn(record, name, told);

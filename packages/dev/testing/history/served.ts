@@ -45,7 +45,7 @@ export function readServed(states: readonly ServerState[]): Served {
     const now: Serve[] = [];
     let place = 0;
     for (const holder of holders) {
-      place = placeOf(holder, before, place);
+      place = findPlace(holder, before, place);
       let serve = before[place];
       if (!serve || (at > serve.to && holder.until > at)) serve = begin(holder, state);
       // An expired holder stays in the data until the next request. If the clock jumped ahead, longer leases end now,
@@ -97,7 +97,7 @@ export function readServed(states: readonly ServerState[]): Served {
 }
 
 /** The holder's index in the previous state. The order rarely changes, so the search starts at the same index. */
-function placeOf(
+function findPlace(
   { op, attempt, fence, weight }: ServerHolder,
   before: readonly Serve[],
   guess: number,
@@ -133,7 +133,7 @@ export interface QueueChange {
 }
 
 /** Identifies an attempt of an operation. */
-export function keyOf({ op, attempt = "" }: { op: Operation; attempt?: string | undefined }): string {
+export function encodeKey({ op, attempt = "" }: { op: Operation; attempt?: string | undefined }): string {
   return `${op} ${attempt}`;
 }
 

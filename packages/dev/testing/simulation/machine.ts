@@ -65,7 +65,7 @@ export function createMachine(
 
   const monotonic = () => startMs + ((clockStoppedAt ?? time.nowMs) - stoppedMs) * rate;
   /** The true time at which the monotonic clock shows `dueMs`. */
-  const trueTimeOf = (dueMs: number) => (dueMs - startMs) / rate + stoppedMs;
+  const toTrueTime = (dueMs: number) => (dueMs - startMs) / rate + stoppedMs;
   let shownMs = monotonic();
   const now = () => (stands ? Math.floor(shownMs) : monotonic());
 
@@ -92,7 +92,7 @@ export function createMachine(
     return {
       dueMs,
       fire,
-      planned: time.at(trueTimeOf(dueMs) + (stands ? Math.abs(jitterMs) : jitterMs), run),
+      planned: time.at(toTrueTime(dueMs) + (stands ? Math.abs(jitterMs) : jitterMs), run),
     };
   }
 

@@ -8,7 +8,7 @@ import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./
  */
 export type AcquireMode = "try" | "wait" | "barge" | "barge-try" | "barge-steal";
 
-/** The arguments of the command `acquire`. */
+/** The arguments of the command `acquire`. It fails instead of queueing behind `maxWaiters` waiters; 0 for no limit. */
 export type AcquireArguments = [
   target: Target,
   claim: Claim,

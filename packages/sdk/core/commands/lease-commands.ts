@@ -1,5 +1,5 @@
 import type { RunOptions } from "../store/store.ts";
-import type { AcquireMode } from "./acquire-arguments.ts";
+import type { AcquireArguments, AcquireMode } from "./acquire-arguments.ts";
 import type { AcquireReply } from "./replies.ts";
 import type { SlotOf } from "./slots.ts";
 import type { AttemptTerms, Claim, Target } from "./target.ts";
@@ -17,15 +17,8 @@ export interface LeaseCommands {
    * names if any of them can share a call.
    */
   readonly slotOf: SlotOf;
-  /** `maxWaiters`: fails instead of queueing behind this many waiters; 0 for no limit. */
-  acquire(
-    target: Target,
-    claim: Claim,
-    terms: AttemptTerms,
-    acquireMode: AcquireMode,
-    maxWaiters: number,
-    options: RunOptions,
-  ): Promise<AcquireReply>;
+  /** Takes a free lock, joins the queue of a busy one, polls, or confirms a reservation. */
+  acquire(...acquire: AcquireArguments): Promise<AcquireReply>;
   /**
    * Returns the remaining milliseconds of each lease; 0 if it is no longer held, -1 if that is unknown. If this takes
    * several requests, `onSend` is called for the first one only, so that no lease is relied on for too long.

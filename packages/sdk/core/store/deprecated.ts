@@ -5,24 +5,35 @@ import type { TryFailure as Failure } from "./retry.ts";
 import { runScript, type ScriptServer } from "./script-runner.ts";
 import { findRetryReason } from "./server-error.ts";
 import type { Reply, RunOptions, Script, Subscribe } from "./store.ts";
+import { withTimeLimit } from "./time-limit.ts";
 
-// Functions for custom stores from before `createStore`, still exported from the main entry.
+// The deprecated names of `holdfast` and `holdfast/store`: functions for custom stores from before `createStore`.
 export {
   /** @deprecated Use `createStore` of `holdfast/store`. */
   parseStoreTiming,
 } from "./create-store.ts";
 export {
   /** @deprecated Import it from `holdfast/store`. */
-  KEY_LOCKING,
+  retryAfterMs,
+} from "./exchange.ts";
+export type {
+  /** @deprecated Use `SendOutcome`. */
+  SendOutcome as Heard,
+} from "./replies.ts";
+export {
   /** @deprecated Import it from `holdfast/store`. */
   parseRetryPolicy,
   /** @deprecated Import it from `holdfast/store`. */
-  retryAfterMs,
+  withRetries,
+} from "./retry.ts";
+export {
   /** @deprecated Import it from `holdfast/store`. */
   serverError,
+} from "./server-error.ts";
+export {
   /** @deprecated Import it from `holdfast/store`. */
-  withRetries,
-} from "./index.ts";
+  KEY_LOCKING,
+} from "./store.ts";
 
 /** @deprecated Import it from `holdfast/store`. */
 export interface TryFailure<T = never> extends Failure<T> {
@@ -51,7 +62,7 @@ export type ScriptRunner = (
 
 /** @deprecated Use `createStore` of `holdfast/store`. */
 export function createScriptRunner(acks?: Required<AcksOptions>): ScriptRunner {
-  const server = { clock: systemClock, traits: {}, acks: acks && acksOf(acks), loaders: () => new Map() };
+  const server = { clock: systemClock, traits: {}, acks: acks && toAcks(acks), loaders: () => new Map() };
   return (send, script, keys, args, options = {}) => {
     const ask: ScriptServer["ask"] = async (command, _options, _started, next) => {
       const reply = await send(command, next);
@@ -72,7 +83,7 @@ export function unproven<S extends Subscribe | undefined>(
   acks: Required<AcksOptions> | undefined,
   subscribe: S,
 ): S {
-  return acks && subscribe ? (acksOf(acks).unproven(subscribe) as S) : subscribe;
+  return acks && subscribe ? (toAcks(acks).unproven(subscribe) as S) : subscribe;
 }
 
 /** @deprecated Use `createStore` of `holdfast/store`, which retries while a server is busy. */
@@ -80,6 +91,20 @@ export function isBusy(line: string): boolean {
   return findRetryReason(line) === "busy";
 }
 
-function acksOf(options: Required<AcksOptions>): Acks {
+/** @deprecated Use `createStore` of `holdfast/store`, which limits each try. */
+export async function within<T>(
+  clock: Clock,
+  limitMs: number,
+  options: RunOptions,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T | (Failure & { readonly text: string })> {
+  // In an object, since the result may be falsy.
+  const outcome = await withTimeLimit(clock, limitMs, options, async (signal) => ({
+    answer: await work(signal()),
+  }));
+  return "answer" in outcome ? outcome.answer : { text: "", ...outcome };
+}
+
+function toAcks(options: Required<AcksOptions>): Acks {
   return "begin" in options ? (options as Acks) : (parseAcks(options, Number.POSITIVE_INFINITY) as Acks);
 }

@@ -61,17 +61,3 @@ async function jumpsAfter(clock: Clock, aborted: Promise<unknown>, background?: 
   await atMost(systemClock, ABORT_WAIT_MS, ended, undefined, background);
   return clock.now() - before > MIN_JUMP_MS;
 }
-
-/** @deprecated Use `createStore` of `holdfast/store`, which limits each try. */
-export async function within<T>(
-  clock: Clock,
-  limitMs: number,
-  options: RunOptions,
-  work: (signal: AbortSignal) => Promise<T>,
-): Promise<T | (TryFailure & { readonly text: string })> {
-  // In an object, since the result may be falsy.
-  const outcome = await withTimeLimit(clock, limitMs, options, async (signal) => ({
-    answer: await work(signal()),
-  }));
-  return "answer" in outcome ? outcome.answer : { text: "", ...outcome };
-}

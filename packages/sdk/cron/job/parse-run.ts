@@ -1,7 +1,7 @@
 import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { checkFunction, checkJob, checkOneOf, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
-import { COMMON, planOf } from "../run/options.ts";
+import { COMMON, parsePlan } from "../run/options.ts";
 import type { Backoff, Plan } from "../run/plan.ts";
 import { formerName, type JobTask } from "../schedule/former-name.ts";
 import { defaultKeepMs } from "../schedule/retention.ts";
@@ -69,7 +69,7 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
   checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
   checkMetadata(given.metadata);
   const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = given;
-  const plan = planOf(task, { ...given, keepForMs }, MIN_KEEP_MS);
+  const plan = parsePlan(task, { ...given, keepForMs }, MIN_KEEP_MS);
   return {
     ...plan,
     ask: {

@@ -1,6 +1,6 @@
 import { checkFlag, checkKnown } from "../../core/check.ts";
 import { checkFunction, checkText, DAY_MS, TASK_LIMITS } from "../check.ts";
-import { COMMON, type CommonOptions, planOf } from "../run/options.ts";
+import { COMMON, type CommonOptions, parsePlan } from "../run/options.ts";
 import type { Attempt, Plan } from "../run/plan.ts";
 import type { ThrownAnswer } from "../run/thrown-success.ts";
 
@@ -97,7 +97,7 @@ export function parseOnce<T>(key: string, options: OnceOptions<T>): OncePlan<T> 
   checkFunction("rethrow", rethrow);
   const keepForMs = typeof keep === "function" ? DAY_MS : keep;
   const terms = { ...given, keepForMs, waitMs, maxResultLength };
-  const plan = planOf({ once: checkKey(key) }, terms, TASK_LIMITS.keepForMs.min);
+  const plan = parsePlan({ once: checkKey(key) }, terms, TASK_LIMITS.keepForMs.min);
   return {
     ...plan,
     ask: { ...plan.ask, fingerprint: fingerprint ?? "" },

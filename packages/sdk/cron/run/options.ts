@@ -52,7 +52,7 @@ const DEFAULT_TTL_MS = 30_000;
 const DEFAULT_GRACE_MS = 5000;
 
 /** Checks the options that `once` has, too. The rest of the plan is that of `once`. */
-export function planOf(
+export function parsePlan(
   task: Task,
   given: CommonOptions & { keepForMs: number; waitMs?: number; lockAtLeastForMs?: number },
   minKeepMs: number,

@@ -5,7 +5,7 @@ import { decodeName, encodeName } from "../../core/names.ts";
 import { TASK_LIMITS } from "../check.ts";
 import { noteFailureScript, readListScript, updateListScript } from "../scripts.generated.ts";
 import { createReader, type RunScript } from "./job-histories.ts";
-import { failuresKey, jobOf, jobPattern, listKeys } from "./keys.ts";
+import { failuresKey, jobPattern, listKeys, parseJobKey } from "./keys.ts";
 import type { FoundJob } from "./replies.ts";
 
 const NAMES_PER_PAGE = 100;
@@ -74,7 +74,7 @@ export function createJobList(store: Store, namespace: string, run: RunScript) {
     let cursor = from;
     for (let scans = 0; scans < SCANS_PER_PAGE; scans++) {
       const [next = "0", ...jobs] = await scanKeys(store, cursor, pattern, KEYS_PER_SCAN, options);
-      for (const key of jobs) found.add(jobOf(namespace, key));
+      for (const key of jobs) found.add(parseJobKey(namespace, key));
       cursor = next;
       if (cursor === "0") break;
     }

@@ -51,7 +51,7 @@ export function jobPattern(namespace: string): string {
   return `${namespace}:{${jobLock("*")}}:job`;
 }
 
-export function jobOf(namespace: string, key: string): string {
+export function parseJobKey(namespace: string, key: string): string {
   return decodeName(key.slice(`${namespace}:{${jobLock("")}`.length, -"}:job".length));
 }
 

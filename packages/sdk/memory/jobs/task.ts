@@ -46,12 +46,12 @@ export interface TaskState {
 const SPARE_MS = 60_000;
 
 export function findTask(step: Step, id: Task): TaskState | undefined {
-  return tasks(step).get(keyOf(id));
+  return tasks(step).get(taskKey(id));
 }
 
 export function saveTask(step: Step, task: TaskState, keepMs: number): void {
   task.keptUntil = step.now + keepMs;
-  tasks(step).set(keyOf(task.id), task);
+  tasks(step).set(taskKey(task.id), task);
 }
 
 /** The attempts that may still run, and the names of their locks. */
@@ -71,7 +71,7 @@ function tasks(step: Step): Table<TaskState> {
   return openTable(step, "tasks");
 }
 
-function keyOf(id: Task): string {
+function taskKey(id: Task): string {
   return JSON.stringify("once" in id ? [id.once] : [id.job, id.occurrence]);
 }
 

@@ -4,7 +4,7 @@ import type { Step } from "../database.ts";
 import { kindMismatch } from "../names.ts";
 import { describeBusy, endLease, expireLeases, findHolder, grant, hasRoom, prolong } from "./holders.ts";
 import { type Holder, hasEnded, type Lock, openLock, type Request } from "./lock.ts";
-import { advance, findWaiter, joinQueue, leaveQueue, queueOf } from "./queue.ts";
+import { advance, findWaiter, joinQueue, leaveQueue, listQueue } from "./queue.ts";
 
 /**
  * The one request of an attempt: it takes a free lock, joins the queue of a busy one, polls, and confirms a reservation.
@@ -41,7 +41,7 @@ function decide(
     for (const robbed of lock.holders) endLease(lock, robbed, "broken", now);
     lock.closedUntil = 0;
   }
-  const waiting = queueOf(lock).length;
+  const waiting = listQueue(lock).length;
   const isFair = mode === "try" || mode === "wait";
   const hasTurn = !isFair || waiting === 0;
   if (hasTurn && hasRoom(lock, target.weight, capacity, now)) {
@@ -55,7 +55,7 @@ function decide(
   const waiter = known ?? joinQueue(lock, request, capacity, now);
   waiter.askedAt = now;
   waiter.isSkipped = false;
-  return busy("queued", lock, queueOf(lock).indexOf(waiter) + 1, now);
+  return busy("queued", lock, listQueue(lock).indexOf(waiter) + 1, now);
 }
 
 /** The attempt holds the lock already: by a reservation, or because this request is a repetition. */

@@ -7,13 +7,13 @@ import type { Json } from "../../core/values.ts";
 import type { Step } from "../database.ts";
 import { byExpiry, usedWeight } from "./holders.ts";
 import { findLock, type Holder, readLock, type Waiter } from "./lock.ts";
-import { advance, hasTimedOut, isAbsent, queueOf } from "./queue.ts";
+import { advance, hasTimedOut, isAbsent, listQueue } from "./queue.ts";
 
 /** The state of a lock, with up to `limit` holders and as many waiters. */
 export function inspect(step: Step, name: string, limit: number): InspectReply {
   const lock = readLock(step, name);
   advance(step, lock);
-  const queue = queueOf(lock);
+  const queue = listQueue(lock);
   return {
     kind: lock.kind,
     capacity: lock.capacity,
@@ -56,7 +56,7 @@ export function summarize(step: Step, name: string): ListedLock | undefined {
     capacity: lock.capacity,
     used: usedWeight({ ...lock, holders }),
     holders: holders.length,
-    waiting: queueOf(lock).length,
+    waiting: listQueue(lock).length,
     lastFence: lock.fence,
     serverNow: step.now,
     holder: first && {

@@ -17,7 +17,7 @@ export function advance(step: Step, lock: Lock, caller?: Waiter): void {
 }
 
 /** The waiters in the order in which they are served. */
-export function queueOf(lock: Lock): Waiter[] {
+export function listQueue(lock: Lock): Waiter[] {
   return lock.waiters.filter((waiter) => !waiter.isSkipped);
 }
 
@@ -51,7 +51,7 @@ function isListening(step: Step, { terms }: Waiter): boolean {
 
 /** First come, first served, while there is room. A waiter that does not fit blocks those behind it. */
 function serveWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void {
-  for (const waiter of queueOf(lock)) {
+  for (const waiter of listQueue(lock)) {
     const { target, claim, terms } = waiter;
     if (hasTimedOut(waiter, step.now) && waiter !== caller) {
       leaveQueue(lock, claim.attempt);
@@ -74,7 +74,7 @@ function serveWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void 
 
 /** Waiters often die together. After one has missed its reservation, the others must not cost a claim window each. */
 function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void {
-  for (const waiter of queueOf(lock)) {
+  for (const waiter of listQueue(lock)) {
     if (waiter === caller) return;
     if (hasTimedOut(waiter, step.now)) continue;
     if (!isAbsent(step, waiter)) return;
@@ -87,7 +87,7 @@ function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): 
  * does a deputy: the first one that listens.
  */
 function tellWatchers(step: Step, lock: Lock, caller: Waiter | undefined): void {
-  const [first, ...others] = queueOf(lock);
+  const [first, ...others] = listQueue(lock);
   const pollsAt = freeAt(lock, step.now);
   if (!first || first.pollsAt === pollsAt) return;
   first.pollsAt = pollsAt;

@@ -112,7 +112,7 @@ function ioredisConnection(client: Ioredis): Connection {
     sendTogether: client.isCluster
       ? "a Cluster may send WAIT on another connection than the script, and repeats both after a redirection. Leave out acks, or use a Redis client for one primary."
       : (commands) => rejectIfRefused(sendTogether(client, commands)),
-    masters: async () => (client.isCluster ? mastersOf(client as IoredisCluster) : [send]),
+    masters: async () => (client.isCluster ? listMasters(client as IoredisCluster) : [send]),
     openSubscriber: (events) => openIoredisSubscriber(client, events),
   };
 }
@@ -152,8 +152,8 @@ function decode(reply: unknown): unknown {
   return reply instanceof Uint8Array ? reply.toString() : reply;
 }
 
-async function mastersOf(cluster: IoredisCluster): Promise<Send[]> {
-  const masters = (await readyMastersOf(cluster)).map((node) => {
+async function listMasters(cluster: IoredisCluster): Promise<Send[]> {
+  const masters = (await listReadyMasters(cluster)).map((node) => {
     const { host, port } = node.options;
     return { address: `${host}:${port}`, send: sender(node) };
   });
@@ -179,7 +179,7 @@ async function openIoredisSubscriber(
   client: Ioredis,
   { onMessage, onClose }: SubscriberEvents,
 ): Promise<Subscriber> {
-  const nodes = client.isCluster ? await readyMastersOf(client as IoredisCluster) : [client as IoredisNode];
+  const nodes = client.isCluster ? await listReadyMasters(client as IoredisCluster) : [client as IoredisNode];
   const own = await tryServers(nodes, connect);
   own.on("close", onClose);
   own.on("message", onMessage as never);
@@ -200,7 +200,7 @@ async function connect(node: IoredisNode): Promise<IoredisNode> {
   return own;
 }
 
-async function readyMastersOf(cluster: IoredisCluster): Promise<IoredisNode[]> {
+async function listReadyMasters(cluster: IoredisCluster): Promise<IoredisNode[]> {
   // The client connects for this command if it must, and answers once it knows all masters.
   if (cluster.status !== "ready") await cluster.ping();
   return cluster.nodes("master");

@@ -38,7 +38,7 @@ export type NodeRedisStoreOptions = StoreTiming;
  * ```
  */
 export function nodeRedisStore(client: NodeRedisClient, options: NodeRedisStoreOptions = {}): Store {
-  return tcpStore(nodeRedisConnection(client, kindOf(client)), options);
+  return tcpStore(nodeRedisConnection(client, detectKind(client)), options);
 }
 
 /** Options of one command. They override the client's. */
@@ -90,14 +90,14 @@ interface Kind {
 }
 
 /** @throws HoldfastError `invalid-argument` for anything but a client. */
-function kindOf(client: NodeRedisClient): Kind {
+function detectKind(client: NodeRedisClient): Kind {
   const has = (name: string) =>
     typeof (client as unknown as Record<string, unknown> | null | undefined)?.[name] === "function";
   if (typeof client?.isOpen === "boolean" && has("sendCommand")) {
     if (has("nodeClient")) return ofCluster(client as NodeRedisCluster);
     if (has("getMasterNode"))
       return {
-        send: (command, signal) => client.sendCommand(false, command, optionsOf(signal)),
+        send: (command, signal) => client.sendCommand(false, command, createCommandOptions(signal)),
         sendTogether: severalConnections("createSentinel"),
       };
     if (has("execute")) return ofNodes(client, (use) => (client as NodeRedisPool).execute(use));
@@ -137,7 +137,7 @@ function nodeRedisConnection(client: NodeRedisClient, kind: Kind): Connection {
  * Overrides the client's options for commands: replies keep their types, only the store's time limit counts, and a
  * command that is still queued when that ends is not sent.
  */
-function optionsOf(signal: () => AbortSignal, chainId?: symbol): CommandOptions {
+function createCommandOptions(signal: () => AbortSignal, chainId?: symbol): CommandOptions {
   return { abortSignal: signal(), typeMapping: {}, timeout: undefined, asap: false, chainId };
 }
 
@@ -145,18 +145,18 @@ function ofCluster(cluster: NodeRedisCluster): Kind {
   const sendTo =
     (master: Master): Send =>
     async (command, signal) =>
-      (await cluster.nodeClient(master)).sendCommand(command, optionsOf(signal));
-  const addressOf = ({ host, port }: Master) => `${host}:${port}`;
+      (await cluster.nodeClient(master)).sendCommand(command, createCommandOptions(signal));
+  const formatAddress = ({ host, port }: Master) => `${host}:${port}`;
   return {
     send(command, signal) {
       const [, , keys, first] = command;
-      if (keys !== "0") return cluster.sendCommand(first, false, command, optionsOf(signal));
+      if (keys !== "0") return cluster.sendCommand(first, false, command, createCommandOptions(signal));
       // A script without keys may write. Without this, the client could send it to a read-only replica.
       return sendTo(cluster.masters[0] as Master)(command, signal);
     },
     sendTogether: severalConnections("createCluster"),
     masters: async () =>
-      [...cluster.masters].sort((a, b) => (addressOf(a) < addressOf(b) ? -1 : 1)).map(sendTo),
+      [...cluster.masters].sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1)).map(sendTo),
     // Any master will do, since every message is sent to all nodes.
     connect: () => tryServers(cluster.masters, async (master) => connect(await cluster.nodeClient(master))),
   };
@@ -165,10 +165,10 @@ function ofCluster(cluster: NodeRedisCluster): Kind {
 /** A single connection, or a pool. `execute` calls a function with one of its connections. */
 function ofNodes(client: NodeRedisClient, execute: NodeRedisPool["execute"]): Kind {
   return {
-    send: (command, signal) => client.sendCommand(command, optionsOf(signal)),
+    send: (command, signal) => client.sendCommand(command, createCommandOptions(signal)),
     sendTogether(commands, signal) {
       // With one chain id, the rest is not sent on a new connection if the first one breaks.
-      const chain = optionsOf(signal, Symbol("script and wait"));
+      const chain = createCommandOptions(signal, Symbol("script and wait"));
       return execute((node) =>
         Promise.allSettled(commands.map((command) => node.sendCommand(command, chain))),
       );

@@ -20,7 +20,7 @@ import { commonPrefix } from "./rights.ts";
 
 const getVerifiers = /* @__PURE__ */ perService(
   ({ options }) =>
-    new Map(options.jwt.map((issuer) => [issuer.issuer, { issuer, keys: keysOf(issuer) }] as const)),
+    new Map(options.jwt.map((issuer) => [issuer.issuer, { issuer, keys: createKeyLookup(issuer) }] as const)),
 );
 
 /** Whether the text consists of three parts in base64url. The last one, the signature, must not be empty. */
@@ -98,7 +98,7 @@ const TIMEOUT_MS = 3000;
 /** The issuer's keys could not be fetched. The token may be valid. */
 class KeysUnavailable extends Error {}
 
-function keysOf({ secret, jwks, jwksUrl }: CheckedIssuer): JWTVerifyGetKey {
+function createKeyLookup({ secret, jwks, jwksUrl }: CheckedIssuer): JWTVerifyGetKey {
   if (secret !== undefined) {
     const bytes = new TextEncoder().encode(secret);
     return async () => bytes;

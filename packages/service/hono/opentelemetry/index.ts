@@ -84,7 +84,7 @@ function span(tracer: Tracer, event: RequestEvent): void {
         ...(principal !== undefined && { "enduser.id": principal }),
       },
     },
-    parentOf(event),
+    findParent(event),
   );
   if (status >= 500) made.setStatus({ code: SpanStatusCode.ERROR });
   made.end(at);
@@ -106,7 +106,7 @@ function ofTenant({ tenant }: { readonly tenant?: string | undefined }): Attribu
   return tenant === undefined ? {} : { "holdfast.tenant": tenant };
 }
 
-function parentOf({ traceparent }: RequestEvent): Context {
+function findParent({ traceparent }: RequestEvent): Context {
   const [, traceId, spanId, flags] = traceparent?.split("-") ?? [];
   if (!traceId || !spanId || !flags) return ROOT_CONTEXT;
   return trace.setSpanContext(ROOT_CONTEXT, {

@@ -60,7 +60,7 @@ const issuer = z
     path: ["tenant"],
     message: "must not be set with tenantClaim",
   })
-  .transform((it) => ({ ...it, name: it.name ?? hostOf(it.issuer) }));
+  .transform((it) => ({ ...it, name: it.name ?? parseHost(it.issuer) }));
 
 const issuers = z
   .array(issuer)
@@ -86,7 +86,7 @@ function isSafeUrl(text: string): boolean {
 }
 
 /** Otherwise the text, without the character that separates the issuer's name from the user's id, and others. */
-function hostOf(text: string): string {
+function parseHost(text: string): string {
   return parseUrl(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
 }
 

@@ -3,7 +3,7 @@ import type { StoreCommands } from "../../../../packages/sdk/core/commands/lock-
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
 import { hasSubscriber } from "../../../../packages/sdk/memory/database.ts";
 import { findLock, type Lock, type Waiter } from "../../../../packages/sdk/memory/lock/lock.ts";
-import { queueOf } from "../../../../packages/sdk/memory/lock/queue.ts";
+import { listQueue } from "../../../../packages/sdk/memory/lock/queue.ts";
 import { names } from "../../../../packages/sdk/memory/names.ts";
 import {
   BATCH,
@@ -46,7 +46,7 @@ export class LockTrial {
 
   queue(name: string): Waiter[] {
     const lock = this.lock(name);
-    return lock ? queueOf(lock) : [];
+    return lock ? listQueue(lock) : [];
   }
 
   /** Returns what was `given` when this move was first played: a repetition has the same arguments. */

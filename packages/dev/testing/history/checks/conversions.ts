@@ -65,7 +65,7 @@ export interface Stretch {
 }
 
 /** The holder's periods until `to`. */
-export function stretchesOf({ reliance, weight, conversions }: OperationRecord, to: number): Stretch[] {
+export function listStretches({ reliance, weight, conversions }: OperationRecord, to: number): Stretch[] {
   if (!reliance || to <= reliance.from) return [];
   const stretches: Stretch[] = [];
   let from = reliance.from;
@@ -86,6 +86,6 @@ export function stretchesOf({ reliance, weight, conversions }: OperationRecord, 
 
 /** The weight that the holder could rely on at that time, or the last one before. */
 export function weightAt(record: OperationRecord, at: number): number {
-  const stretches = stretchesOf(record, Number.POSITIVE_INFINITY);
+  const stretches = listStretches(record, Number.POSITIVE_INFINITY);
   return stretches.findLast(({ from }) => from <= at)?.weight ?? record.weight;
 }

@@ -1,7 +1,7 @@
 import { type Check, perName } from "../check.ts";
 import { exemptFrom, type History, type NameHistory } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
-import { type Stretch, stretchesOf } from "./conversions.ts";
+import { listStretches, type Stretch } from "./conversions.ts";
 
 interface Span extends Stretch {
   readonly record: OperationRecord;
@@ -40,7 +40,7 @@ export const exclusion: Check = perName((named, _, report) => {
 function spans(name: NameHistory): Span[] {
   const found = name.granted.flatMap((record) => {
     const to = Math.min(record.reliance?.to ?? 0, exemptFrom(name, record));
-    return stretchesOf(record, to).map((stretch) => ({ record, ...stretch }));
+    return listStretches(record, to).map((stretch) => ({ record, ...stretch }));
   });
   return found.sort((a, b) => a.from - b.from);
 }

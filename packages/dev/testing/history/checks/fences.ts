@@ -2,7 +2,7 @@ import { type Check, perName, type Report } from "../check.ts";
 import type { Operation, ServerState } from "../events.ts";
 import { exemptFrom, type NameHistory } from "../history.ts";
 import { countWhile } from "../intervals.ts";
-import { fencesOf, type Token } from "../operation-record.ts";
+import { listFences, type Token } from "../operation-record.ts";
 import { weightAt } from "./conversions.ts";
 
 /**
@@ -43,7 +43,7 @@ function byClients(named: NameHistory, report: Report): void {
   const { name } = named;
   const tokens = named.granted.flatMap((record) => {
     const ordered = exemptFrom(named, record) === Number.POSITIVE_INFINITY;
-    return fencesOf(record, name).map((token) => ({
+    return listFences(record, name).map((token) => ({
       ...token,
       fence: record.granted?.fence ?? token.fence,
       ordered,

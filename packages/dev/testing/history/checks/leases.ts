@@ -1,8 +1,8 @@
 import { type Check, perName, timeWords } from "../check.ts";
 import { exemptFrom } from "../history.ts";
-import { bounded, fencesOf } from "../operation-record.ts";
+import { bounded, listFences } from "../operation-record.ts";
 import type { Serve } from "../served.ts";
-import { type Stretch, stretchesOf } from "./conversions.ts";
+import { listStretches, type Stretch } from "./conversions.ts";
 
 /** A holder relies on a lease only while the server holds it, with at least that weight and the same fencing token. */
 export const agreement: Check = perName((named, _, report) => {
@@ -12,13 +12,13 @@ export const agreement: Check = perName((named, _, report) => {
     const { op, reliance } = record;
     const to = Math.min(reliance?.to ?? 0, exemptFrom(named, record));
     const serves = served.of(op);
-    for (const stretch of stretchesOf(record, to)) {
+    for (const stretch of listStretches(record, to)) {
       const gap = gapIn(stretch, serves);
       if (gap)
         report`${gap.at}: ${{ op }} relied on ${{ name }} from ${{ at: stretch.from }} until ${{ at: stretch.to }}, but ${gap.text}`;
     }
 
-    for (const { at, fence } of serves.length > 0 ? fencesOf(record, name) : [])
+    for (const { at, fence } of serves.length > 0 ? listFences(record, name) : [])
       if (!serves.some((serve) => serve.fence === fence))
         report`${at}: ${{ op }} got fence ${fence} for ${{ name }}, which the server did not issue to it`;
   }

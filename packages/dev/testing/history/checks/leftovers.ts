@@ -17,7 +17,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
     const checkEntry = (op: string, until: number, what: string) => {
       const record = operations.get(op);
       if (!record || reported.has(op)) return;
-      if (!due.has(record)) due.set(record, dueOf(history, record, measures));
+      if (!due.has(record)) due.set(record, findDue(history, record, measures));
       const gone = due.get(record);
       if (!gone || until <= gone.by || faults.exclusion.overlap(record.invoked.at, at)) return;
       // The server may have ended the lease long before the answer arrived.
@@ -30,7 +30,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
     };
     for (const { op, until } of holders) checkEntry(op, Math.min(until, nextAt), "holds");
     for (const { op } of queue) {
-      const placeEnd = measures.placesEnd ? placeEndOf(operations.get(op)) : nextAt;
+      const placeEnd = measures.placesEnd ? findPlaceEnd(operations.get(op)) : nextAt;
       checkEntry(op, Math.min(nextAt, placeEnd), "waits for");
     }
   });
@@ -40,7 +40,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
 const LONGEST = 1.02;
 
 /** When the queue entry of an ended call expires. The server may still store it. */
-function placeEndOf(record: OperationRecord | undefined): number {
+function findPlaceEnd(record: OperationRecord | undefined): number {
   const waitMs = record?.invoked.waitMs;
   return record?.ended && waitMs !== undefined
     ? record.ended.at + waitMs * LONGEST
@@ -54,7 +54,7 @@ interface Due {
   readonly by: number;
 }
 
-function dueOf(history: History, record: OperationRecord, measures: Measures): Due | undefined {
+function findDue(history: History, record: OperationRecord, measures: Measures): Due | undefined {
   const { ended, granted, released, handed } = record;
   const client = handed?.to ?? record.client;
   if (ended && !granted) {

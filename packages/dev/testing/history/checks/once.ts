@@ -1,7 +1,7 @@
 import { type Check, perName, type Report } from "../check.ts";
 import type { Operation, ServerWaiter, Withdrawn } from "../events.ts";
 import type { History } from "../history.ts";
-import { keyOf, type Serve, sameWaiter } from "../served.ts";
+import { encodeKey, type Serve, sameWaiter } from "../served.ts";
 
 /**
  * An operation has one effect, even if the network repeats its requests: the client gets one grant, each attempt one
@@ -76,12 +76,12 @@ export const withdrawals: Check = perName(({ history, name, states, withdrawn },
   states.forEach(({ at, holders, queue }, i) => {
     // The first state to check is the one after the cancellation.
     for (let one = withdrawn[next]; one && one.state <= i; one = withdrawn[++next])
-      cancelled.set(keyOf(one), one);
+      cancelled.set(encodeKey(one), one);
     if (cancelled.size === 0) return;
     const found = (present: { op: string; attempt?: string }, what: string) => {
-      const over = cancelled.get(keyOf(present));
+      const over = cancelled.get(encodeKey(present));
       if (!over || history.faults.exclusion.overlap(over.at, at)) return;
-      cancelled.delete(keyOf(present));
+      cancelled.delete(encodeKey(present));
       const since = Math.max(at, over.at);
       report`${since}: ${{ op: present.op }} was cancelled for ${{ name }} at ${{ at: over.at }}, but ${what} it at ${{ at: since }}`;
     };

@@ -1,7 +1,7 @@
 import { type Check, type Measures, perName, type Report } from "../check.ts";
 import type { ServerState, ServerWaiter } from "../events.ts";
 import type { History, NameHistory } from "../history.ts";
-import { fenceOf, type OperationRecord } from "../operation-record.ts";
+import { findFence, type OperationRecord } from "../operation-record.ts";
 import { compareQueues, type QueueChange, sameWaiter } from "../served.ts";
 
 /**
@@ -118,15 +118,16 @@ export const overtaking: Check = perName(({ history, name, states, asked }, _, r
     .filter((record) => record.queued && inLine(record) && undisturbed(history, record))
     .sort((a, b) => queuedAt(a) - queuedAt(b));
   // Fencing tokens, if any, show the order of the grants on the server.
-  const fenced = waiters.every((record) => fenceOf(record, name) !== undefined);
-  const orderOf = (record: OperationRecord) => (fenced ? fenceOf(record, name) : record.granted?.index) ?? 0;
+  const fenced = waiters.every((record) => findFence(record, name) !== undefined);
+  const findOrder = (record: OperationRecord) =>
+    (fenced ? findFence(record, name) : record.granted?.index) ?? 0;
 
   let last: OperationRecord | undefined;
   let next = 0;
   for (const record of asked) {
     for (let one = waiters[next]; one && queuedAt(one) < record.invoked.index; one = waiters[++next])
-      if (!last || orderOf(one) > orderOf(last)) last = one;
-    if (!last || !inLine(record) || orderOf(record) >= orderOf(last)) continue;
+      if (!last || findOrder(one) > findOrder(last)) last = one;
+    if (!last || !inLine(record) || findOrder(record) >= findOrder(last)) continue;
     report`${record.granted?.at ?? 0}: ${{ op: record.op }} was granted ${{ name }} before ${{ op: last.op }}, which was in the queue before its call`;
   }
 });

@@ -1,8 +1,8 @@
 import { type Check, perName, type Report } from "../check.ts";
 import type { Operation, ServerState, ServerWaiter } from "../events.ts";
 import type { NameHistory } from "../history.ts";
-import { fenceOf } from "../operation-record.ts";
-import { freeFrom, keyOf } from "../served.ts";
+import { findFence } from "../operation-record.ts";
+import { encodeKey, freeFrom } from "../served.ts";
 
 /** A grant to a waiter lasts one claim window until it is claimed, so that a dead waiter delays others no longer. */
 export const claims: Check = perName(({ history, name, served, states }, measures, report) => {
@@ -21,7 +21,7 @@ export const claims: Check = perName(({ history, name, served, states }, measure
       record.ended?.type === "unknown" ||
       // The client may have sent its request before it died.
       history.faults.down(record.client).overlap(from, limit) ||
-      (record.granted !== undefined && (fenceOf(record, name) ?? serve.fence) === serve.fence);
+      (record.granted !== undefined && (findFence(record, name) ?? serve.fence) === serve.fence);
     if (serve.firstUntil > limit && (serve.begunIn.requestedBy || !byOwnRequest(states, from, op)))
       report`${from}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} until ${{ at: serve.firstUntil }}, longer than the claim window of ${claimMs}`;
     else if (!claimed && serve.to > limit && !wasConfirmed(states, op, from, limit))
@@ -83,7 +83,7 @@ export const places: Check = perName((name, measures, report) => {
   const since = joinTimes(name, report);
   for (const serve of placesEnd ? served.all : []) {
     const { waitMs, claimMs, ttlMs = 0 } = history.operations.get(serve.op)?.invoked ?? {};
-    const at = since.get(keyOf(serve));
+    const at = since.get(encodeKey(serve));
     if (!serve.fromQueue || waitMs === undefined || claimMs === undefined || at === undefined) continue;
     // A request at the very end of the wait may find the lock free.
     if (ttlMs <= claimMs || serve.firstUntil > serve.from + claimMs + toleranceMs) continue;
@@ -103,8 +103,8 @@ function joinTimes({ history, name, states }: NameHistory, report: Report): Map<
   for (const { at, queue } of states)
     for (let place = queue.length - 1; place >= 0; place--) {
       const waiter = queue[place] as ServerWaiter;
-      if (since.has(keyOf(waiter))) break;
-      since.set(keyOf(waiter), at);
+      if (since.has(encodeKey(waiter))) break;
+      since.set(encodeKey(waiter), at);
       const most = history.operations.get(waiter.op)?.invoked.maxWaiters;
       if (most === undefined || place < most) continue;
       report`${at}: ${{ op: waiter.op }} joined the queue of ${{ name }} behind ${place} others, and allowed no more than ${most - 1}`;
@@ -126,7 +126,7 @@ export const wakeUps: Check = perName(({ history, name, served }, measures, repo
     const { client, granted, ended } = record;
     // It was served already: a late duplicate created this queue entry.
     if (granted && granted.at < from) continue;
-    const knows = to > by || (granted && granted.at <= by && (fenceOf(record, name) ?? fence) === fence);
+    const knows = to > by || (granted && granted.at <= by && (findFence(record, name) ?? fence) === fence);
     // One of several names is handed out with a common token, which may be greater.
     const isRaised = served.of(op).some(({ continues }) => continues?.from === from);
     if (knows || isRaised || by > history.lastAt || (ended && ended.at <= by)) continue;

@@ -21,7 +21,7 @@ export interface Limits {
   readonly budget: Budget;
 }
 
-export function keyOf({ held, open, unexplained }: Configuration): string {
+export function encodeKey({ held, open, unexplained }: Configuration): string {
   const ids = (items: readonly Item[]) =>
     items
       .map(({ id }) => id)
@@ -103,7 +103,7 @@ export interface Item {
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** @param lingerMs how long a call may leave data on the server after it ended. */
-export function itemsOf(name: NameHistory, model: LockModel, lingerMs: number): Item[] {
+export function listItems(name: NameHistory, model: LockModel, lingerMs: number): Item[] {
   const { history } = name;
   const waiting = waitingTimes(name, lingerMs);
   const items: Item[] = [];
@@ -112,13 +112,13 @@ export function itemsOf(name: NameHistory, model: LockModel, lingerMs: number): 
   for (const record of name.asked) {
     const { reliance, granted, conversions, ended, released, waits, invoked } = record;
     const call = invoked.index;
-    const weight = weightOf(model, record);
+    const weight = findWeight(model, record);
     const ghost = { record, kind: "ghost", weight, call, due: NEVER, free: call, gone: NEVER } as const;
     if (granted && reliance) {
       // A converted lease may be released at any time, as far as its client can tell.
       for (const conversion of conversions) {
         const { index } = conversion.asked;
-        add({ ...ghost, weight: weightOf(model, conversion), call: index, free: index });
+        add({ ...ghost, weight: findWeight(model, conversion), call: index, free: index });
       }
       const to = Math.min(reliance.to, conversions[0]?.asked.at ?? NEVER, exemptFrom(name, record));
       const gone = released?.outcome === "released" ? released.index : NEVER;
@@ -170,11 +170,11 @@ export function semaphoreModel(permits: number): LockModel {
   return { capacity: permits };
 }
 
-export function capacityOf(model: LockModel, records: readonly OperationRecord[]): number {
+export function findCapacity(model: LockModel, records: readonly OperationRecord[]): number {
   if (model.capacity !== undefined) return bounded(model.capacity);
   return records.reduce((most, { capacity }) => Math.max(most, capacity), 0);
 }
 
-function weightOf(model: LockModel, { weight }: Pick<OperationRecord, "weight">): number {
+function findWeight(model: LockModel, { weight }: Pick<OperationRecord, "weight">): number {
   return model.weight === undefined ? weight : bounded(model.weight);
 }

@@ -1,7 +1,7 @@
 import { DEFAULT_TOLERANCE_MS, nameWords, opsWords, timeWords } from "../check.ts";
 import type { HistoryEvent, Operation } from "../events.ts";
 import { type History, readHistory } from "../history.ts";
-import { capacityOf, itemsOf, type LockModel } from "./configuration.ts";
+import { findCapacity, type LockModel, listItems } from "./configuration.ts";
 import { type Stuck, search } from "./search.ts";
 
 /** Options of {@link linearizable}. */
@@ -51,8 +51,8 @@ export function linearizable(
   let undecided = false;
   let first: { name: string; stuck: Stuck } | undefined;
   for (const name of history.names.values()) {
-    const items = itemsOf(name, model, lingerMs);
-    const found = search(items, { capacity: capacityOf(model, name.asked), budget });
+    const items = listItems(name, model, lingerMs);
+    const found = search(items, { capacity: findCapacity(model, name.asked), budget });
     if (found === "undecided") undecided = true;
     else if (found !== "linearizable" && (!first || found.item.due < first.stuck.item.due))
       first = { name: name.name, stuck: found };

@@ -3,8 +3,8 @@ import {
   type Configuration,
   called,
   EMPTY,
+  encodeKey,
   type Item,
-  keyOf,
   type Limits,
   released,
 } from "./configuration.ts";
@@ -35,7 +35,7 @@ export interface Stuck {
  * linearizable, but the history before it is.
  */
 export function search(items: readonly Item[], limits: Limits): Found {
-  const steps = stepsOf(items);
+  const steps = listSteps(items);
   const seen = new Set<string>();
   const stack = [{ next: 0, configuration: EMPTY }];
   let furthest = { next: -1, configuration: EMPTY };
@@ -51,7 +51,7 @@ export function search(items: readonly Item[], limits: Limits): Found {
     branched ||= followers.length > 1;
     for (const follower of followers.reverse()) {
       if (branched) {
-        const key = `${next} ${keyOf(follower)}`;
+        const key = `${next} ${encodeKey(follower)}`;
         if (seen.has(key)) continue;
         seen.add(key);
       }
@@ -63,7 +63,7 @@ export function search(items: readonly Item[], limits: Limits): Found {
   return { item, inTheWay: furthest.configuration.held.filter(({ free }) => free > place) };
 }
 
-function stepsOf(items: readonly Item[]): Step[] {
+function listSteps(items: readonly Item[]): Step[] {
   const steps: Step[] = [];
   for (const item of items) {
     steps.push({ place: item.call, what: "call", item });
@@ -91,13 +91,13 @@ function follow(before: Configuration, { place, what, item }: Step, limits: Limi
  */
 function explained(start: Configuration, limits: Limits, place: number): Configuration[] {
   const found = [start];
-  const seen = new Set([keyOf(start)]);
+  const seen = new Set([encodeKey(start)]);
   const unseen = [start];
   for (let before = unseen.pop(); before; before = unseen.pop()) {
     if (before.unexplained.length === 0) continue;
     for (const item of before.open)
       for (const after of afterAcquiring(before, item, limits, place)) {
-        const key = keyOf(after);
+        const key = encodeKey(after);
         if (seen.has(key) || !limits.budget.spend()) continue;
         seen.add(key);
         unseen.push(after);

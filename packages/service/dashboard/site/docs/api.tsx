@@ -63,15 +63,15 @@ function resolved<T extends object>(api: Api, part: T | Reference): T {
 }
 
 /** A short description of a type, such as `integer, 10 to 86400000` or `list of Lease`. */
-export function typeOf(schema: Schema): string {
+export function describeType(schema: Schema): string {
   const { $ref, type, items, enum: values, const: only, minimum, maximum, minLength, maxLength } = schema;
   const choices = schema.anyOf ?? schema.oneOf;
   if ($ref !== undefined) return $ref.split("/").at(-1) ?? "";
-  if (choices) return [...new Set(choices.map(typeOf))].join(" or ");
-  if (schema.allOf) return schema.allOf.map(typeOf).join(" and ");
+  if (choices) return [...new Set(choices.map(describeType))].join(" or ");
+  if (schema.allOf) return schema.allOf.map(describeType).join(" and ");
   if (values) return values.map((value) => JSON.stringify(value)).join(" or ");
   if (only !== undefined) return JSON.stringify(only);
-  const name = items ? `list of ${typeOf(items)}` : [type ?? "any"].flat().join(" or ");
+  const name = items ? `list of ${describeType(items)}` : [type ?? "any"].flat().join(" or ");
   const [least, most] = [minimum ?? minLength, maximum ?? maxLength];
   const range = most === undefined ? (least ? `at least ${least}` : "") : `${least ?? 0} to ${most}`;
   return (range && `${name}, ${range}${(minLength ?? maxLength) ? " characters" : ""}`) || name;
@@ -82,7 +82,7 @@ export function outline(api: Api, schema: Schema, indent = ""): string {
   const { properties = {}, required = [], anyOf, oneOf, allOf, items } = resolved(api, schema);
   const own = Object.entries(properties).map(([name, property]) => {
     const { description } = resolved(api, property);
-    const line = `${indent}${name}${required.includes(name) ? "" : "?"}: ${typeOf(property)}`;
+    const line = `${indent}${name}${required.includes(name) ? "" : "?"}: ${describeType(property)}`;
     return `${line}${description ? `  // ${description}` : ""}\n${outline(api, property, `${indent}  `)}`;
   });
   const parts = anyOf ?? oneOf ?? allOf ?? (items ? [items] : []);
@@ -90,14 +90,14 @@ export function outline(api: Api, schema: Schema, indent = ""): string {
 }
 
 /** A value that the schema accepts: its example, or the examples of its required properties. */
-function exampleOf(api: Api, schema: Schema): unknown {
+function createExample(api: Api, schema: Schema): unknown {
   const { example, examples, default: standard, properties, required = [], ...whole } = resolved(api, schema);
   const own = example ?? examples?.[0] ?? standard;
   if (own !== undefined) return own;
   if (!properties)
-    return whole.items ? [exampleOf(api, whole.items)] : whole.type === "string" ? "" : undefined;
+    return whole.items ? [createExample(api, whole.items)] : whole.type === "string" ? "" : undefined;
   const parts = Object.entries(properties).filter(([name]) => required.includes(name));
-  return Object.fromEntries(parts.map(([name, part]) => [name, exampleOf(api, part)]));
+  return Object.fromEntries(parts.map(([name, part]) => [name, createExample(api, part)]));
 }
 
 /** A description from the document, with `code` set as code. */
@@ -158,13 +158,13 @@ export function Try({ api, method, path, operation }: EntryProps) {
         <div key={name}>
           <label>
             <span>
-              {name} <span class="muted">{`${place}, ${typeOf(schema)}`}</span>
+              {name} <span class="muted">{`${place}, ${describeType(schema)}`}</span>
               {required && <span data-tone="warn"> required</span>}
             </span>
             <input
               name={`${place}:${name}`}
               required={required}
-              defaultValue={required ? String(exampleOf(api, schema) ?? "") : ""}
+              defaultValue={required ? String(createExample(api, schema) ?? "") : ""}
             />
           </label>
           <Prose text={description} />
@@ -176,7 +176,7 @@ export function Try({ api, method, path, operation }: EntryProps) {
           <textarea
             name="body"
             rows={6}
-            defaultValue={JSON.stringify(exampleOf(api, body.schema) ?? {}, null, 2)}
+            defaultValue={JSON.stringify(createExample(api, body.schema) ?? {}, null, 2)}
           />
         </label>
       )}

@@ -3,7 +3,7 @@ import "../styles/tokens.css";
 import "../styles/base.css";
 import "../styles/frame.css";
 import "../styles/docs.css";
-import { type Api, type EntryProps, key, outline, Prose, Try, typeOf } from "./api.tsx";
+import { type Api, describeType, type EntryProps, key, outline, Prose, Try } from "./api.tsx";
 
 function Reference({ api }: { api: Api }) {
   const all = Object.entries(api.paths).flatMap(([path, methods]) =>
@@ -64,7 +64,7 @@ function Entry(props: EntryProps) {
             <strong>{status}</strong> {meaning}
           </summary>
           {Object.entries(content ?? {}).map(([type, { schema }]) => (
-            <pre key={type}>{`${type}: ${typeOf(schema)}\n\n${outline(api, schema)}`}</pre>
+            <pre key={type}>{`${type}: ${describeType(schema)}\n\n${outline(api, schema)}`}</pre>
           ))}
         </details>
       ))}

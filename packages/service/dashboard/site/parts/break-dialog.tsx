@@ -32,7 +32,7 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
       });
       if (broken) ended += 1;
     }
-    onBroken(resultOf(ended, shown.length, holder === undefined));
+    onBroken(describeResult(ended, shown.length, holder === undefined));
   };
   return (
     <FormDialog
@@ -78,7 +78,7 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
   );
 }
 
-function resultOf(ended: number, shown: number, isWhole: boolean): string {
+function describeResult(ended: number, shown: number, isWhole: boolean): string {
   if (ended === 0)
     return `Nothing was released: ${shown === 1 ? "the lease that was shown" : "the leases that were shown"} had ended before. A new holder keeps the lock.`;
   if (ended < shown) return `${plural(ended, "lease")} ended. The other ${shown - ended} had ended before.`;

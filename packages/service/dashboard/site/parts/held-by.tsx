@@ -3,7 +3,7 @@ import { now } from "../state/clock.ts";
 import { useAnswer } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
-import { buildSpans, type Span, startOf } from "../state/spans.ts";
+import { buildSpans, findStart, type Span } from "../state/spans.ts";
 import { duration } from "./format.ts";
 import { Text } from "./text.tsx";
 import { At } from "./values.tsx";
@@ -18,7 +18,7 @@ export function HeldBy({ session, holder }: { session: Session; holder: string }
   const holds = [...byName].flatMap(([name, events]) =>
     buildSpans(events, null).flatMap((span) => (span.heldFrom === undefined ? [] : [{ name, span }])),
   );
-  holds.sort((a, b) => startOf(b.span) - startOf(a.span));
+  holds.sort((a, b) => findStart(b.span) - findStart(a.span));
   return (
     <section class="card" aria-labelledby="held-by">
       <h2 id="held-by">

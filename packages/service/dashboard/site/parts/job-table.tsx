@@ -1,6 +1,6 @@
 import type { JobRow } from "../state/jobs.ts";
 import { linkTo } from "../state/route.ts";
-import { describeProblem, latestOf, stateOfJob } from "../state/runs.ts";
+import { describeProblem, findLatest, stateOfJob } from "../state/runs.ts";
 import { Mark, RUN_MARKS, State } from "./marks.tsx";
 import { Text } from "./text.tsx";
 import { FromNow, since } from "./values.tsx";
@@ -62,7 +62,7 @@ type Job = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
 
 /** The latest run. An old success says nothing about a job that should have run since. */
 export function Latest({ job }: { job: Job }) {
-  const latest = latestOf(job.runs);
+  const latest = findLatest(job.runs);
   const state = stateOfJob(job);
   if (state === null || latest === undefined) return null;
   if (state === "missed") return <State mark={RUN_MARKS[state]} text={state} />;

@@ -39,7 +39,7 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
     results.value = answer.runs;
   };
   const isDone = results.value !== null;
-  const resultOf = ({ job, occurrence }: Run) =>
+  const findResult = ({ job, occurrence }: Run) =>
     results.value?.find((result) => result.job === job && result.occurrence === occurrence);
   const choose = (run: Run, chosen: boolean) => {
     const next = new Set(left.value);
@@ -72,7 +72,7 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
               <span>
                 <Text value={run.job} title={false} /> <Text value={run.occurrence} title={false} />{" "}
                 {isDone ? (
-                  <strong>{RESULT_TEXTS[resultOf(run)?.state ?? "unchanged"]}</strong>
+                  <strong>{RESULT_TEXTS[findResult(run)?.state ?? "unchanged"]}</strong>
                 ) : (
                   <span class="muted small">
                     <Text value={(run.error ?? run.state).split("\n")[0] ?? ""} />

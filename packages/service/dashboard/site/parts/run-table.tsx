@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { now } from "../state/clock.ts";
-import { failuresOf, isLatestRun, type Run, tookMs } from "../state/runs.ts";
+import { isLatestRun, listFailures, type Run, tookMs } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { age, count, duration } from "./format.ts";
 import { RUN_MARKS, State } from "./marks.tsx";
@@ -15,7 +15,7 @@ const SHORT = 140;
 
 export function RunTable({ runs, session }: { runs: readonly Run[]; session: Session }) {
   const again = useSignal<readonly Run[] | null>(null);
-  const failures = session.mayAdminister ? failuresOf(runs) : [];
+  const failures = session.mayAdminister ? listFailures(runs) : [];
   const mayRunAgain = (run: Run) =>
     failures.includes(run) || (session.mayAdminister && run.state === "succeeded" && isLatestRun(run, runs));
   const { shown, more } = useFolded(runs, FIRST, `Show all ${count(runs.length)}`);

@@ -1,7 +1,7 @@
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 import { now } from "../state/clock.ts";
 import { choices, choose } from "../state/route.ts";
-import { buildLanes, buildSpans, type Span, startOf } from "../state/spans.ts";
+import { buildLanes, buildSpans, findStart, type Span } from "../state/spans.ts";
 import { Chart } from "./chart.tsx";
 import { Choice } from "./fields.tsx";
 import { duration, plain, plural, time } from "./format.ts";
@@ -42,7 +42,7 @@ export function Timeline({ events, inspection }: Props) {
   const spans = buildSpans(events, inspection);
   const holds = spans.filter(({ heldFrom }) => heldFrom !== undefined);
   const first = holds.at(-AT_A_GLANCE) ?? holds[0] ?? spans[0];
-  const from = first === undefined ? now.value : startOf(first);
+  const from = first === undefined ? now.value : findStart(first);
   const fitting = WINDOWS.find(([, many]) => now.value - from < many * MINUTE_MS * 0.95)?.[1] ?? 10_080;
   const minutes = WINDOWS.find(([, many]) => String(many) === choices.value.minutes)?.[1] ?? fitting;
   return (
@@ -89,7 +89,7 @@ function Spans({ spans, windowMs }: { spans: readonly Span[]; windowMs: number }
         {shown.map((lane, index) => (
           <div class="lane" key={index}>
             {lane.map((span) => (
-              <Bar span={span} from={from} at={at} key={`${span.hash} ${startOf(span)}`} />
+              <Bar span={span} from={from} at={at} key={`${span.hash} ${findStart(span)}`} />
             ))}
           </div>
         ))}

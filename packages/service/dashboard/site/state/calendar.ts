@@ -1,4 +1,4 @@
-import { dueAt, type Run, type RunState, stateOf } from "./runs.ts";
+import { dueAt, findState, type Run, type RunState } from "./runs.ts";
 
 /** Groups runs by minute, hour or day, in the browser's time zone. */
 
@@ -25,10 +25,11 @@ const MINUTE = 60_000;
 const HALF_HOUR = 30 * MINUTE;
 const DAY = 86_400_000;
 
-const formatOf = (options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat("en-GB", options).format;
-const date = formatOf({ weekday: "short", day: "numeric", month: "short" });
-const month = formatOf({ month: "short" });
-const clock = formatOf({ hour: "2-digit", minute: "2-digit" });
+const createFormat = (options: Intl.DateTimeFormatOptions) =>
+  new Intl.DateTimeFormat("en-GB", options).format;
+const date = createFormat({ weekday: "short", day: "numeric", month: "short" });
+const month = createFormat({ month: "short" });
+const clock = createFormat({ hour: "2-digit", minute: "2-digit" });
 
 interface Shape {
   readonly rows: number;
@@ -53,7 +54,7 @@ const SHAPES: Readonly<Record<Unit, Shape>> = {
     rows: 7,
     columns: 24,
     from: (end, row, column) => localTime(end, row - 6, column),
-    rowLabel: formatOf({ weekday: "short", day: "numeric" }),
+    rowLabel: createFormat({ weekday: "short", day: "numeric" }),
     columnLabel: (column) => (column % 6 === 0 ? `${String(column).padStart(2, "0")}:00` : ""),
   },
   days: {
@@ -63,7 +64,7 @@ const SHAPES: Readonly<Record<Unit, Shape>> = {
       const sinceMonday = (new Date(end).getDay() + 6) % 7;
       return localTime(end, row - sinceMonday - 7 * (25 - column));
     },
-    rowLabel: formatOf({ weekday: "short" }),
+    rowLabel: createFormat({ weekday: "short" }),
     // The label is on the week in which a month begins.
     columnLabel: (_, sunday) => (new Date(sunday).getDate() <= 7 ? month(sunday) : ""),
   },
@@ -84,7 +85,7 @@ export function buildCalendar(runs: readonly Run[], unit: Unit, now: number): Ca
     rowLabels: Array.from({ length: rows }, (_, at) => rowLabel(from(end, at, 0))),
     slots: slots.flatMap((slot) => {
       const runs = found.get(slot);
-      return runs === undefined ? [] : [{ ...slot, state: stateOf(runs), runs }];
+      return runs === undefined ? [] : [{ ...slot, state: findState(runs), runs }];
     }),
     older: found.get(undefined)?.length ?? 0,
   };

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import {
   describeProblem,
-  failuresOf,
-  latestOf,
+  findLatest,
+  findState,
+  listFailures,
   type Run,
   type RunState,
-  stateOf,
   stateOfJob,
 } from "./runs.ts";
 
@@ -35,14 +35,14 @@ test("an error is shown although later runs were missed, if the service sends it
 test("only the latest failure of an occurrence that has not succeeded can run again", () => {
   const [a, b] = [{ occurrence: "a" }, { occurrence: "b" }];
   const runs = [run("failed", 40, a), run("succeeded", 30, b), run("failed", 20, b), run("failed", 10, a)];
-  expect(failuresOf(runs).map(({ id }) => id)).toEqual(["40"]);
+  expect(listFailures(runs).map(({ id }) => id)).toEqual(["40"]);
 });
 
 test("the worst outcome of several occurrences counts, and failures before a success do not", () => {
   const a = { occurrence: "a" };
   const retried = [run("skipped", 30, a), run("succeeded", 20, a), run("failed", 10, a)];
-  expect(stateOf(retried)).toBe("succeeded");
-  expect(stateOf([...retried, run("abandoned", 15)])).toBe("abandoned");
-  expect(stateOf([run("skipped", 15)])).toBe("skipped");
-  expect(latestOf(retried)?.state).toBe("succeeded");
+  expect(findState(retried)).toBe("succeeded");
+  expect(findState([...retried, run("abandoned", 15)])).toBe("abandoned");
+  expect(findState([run("skipped", 15)])).toBe("skipped");
+  expect(findLatest(retried)?.state).toBe("succeeded");
 });

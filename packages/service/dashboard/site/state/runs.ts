@@ -10,14 +10,14 @@ export function dueAt(run: Run): number {
 }
 
 /** Runs are sorted latest first. Without one, it is the latest skipped delivery. */
-export function latestOf(runs: readonly Run[]): Run | undefined {
+export function findLatest(runs: readonly Run[]): Run | undefined {
   return runs.find(({ state }) => state !== "skipped" && state !== "missed") ?? runs[0];
 }
 
 const WORST_FIRST: readonly RunState[] = ["failed", "abandoned", "missed", "running", "skipped", "succeeded"];
 
 /** The worst outcome counts. An occurrence that has succeeded is fine, however many attempts it needed. */
-export function stateOf(runs: readonly Run[]): RunState {
+export function findState(runs: readonly Run[]): RunState {
   const outcomes = new Map<string, RunState>();
   for (const { occurrence, state } of runs.toSorted((a, b) => a.startedAt - b.startedAt)) {
     const before = outcomes.get(occurrence);
@@ -50,7 +50,7 @@ function hasFailed(state: RunState | null): boolean {
 export function stateOfJob({
   overdue,
   runs = [],
-  state = latestOf(runs)?.state ?? null,
+  state = findLatest(runs)?.state ?? null,
 }: Job): RunState | null {
   return overdue && !hasFailed(state) ? "missed" : state;
 }
@@ -62,7 +62,7 @@ export function isInTrouble(job: Job): boolean {
 /** Returns the problem in words. An error comes first, since missed runs can follow from it. */
 export function describeProblem(job: Job, ago: (at: number) => string): string | undefined {
   if (!isInTrouble(job)) return undefined;
-  const { lastSucceededAt, runs = [], error = latestOf(runs)?.error } = job;
+  const { lastSucceededAt, runs = [], error = findLatest(runs)?.error } = job;
   if (error) return error.split("\n")[0];
   const state = stateOfJob(job);
   if (state !== "missed")
@@ -78,6 +78,6 @@ export function isLatestRun(run: Run, runs: readonly Run[]): boolean {
 }
 
 /** The latest run of each occurrence, if it failed. Latest first. */
-export function failuresOf(runs: readonly Run[]): Run[] {
+export function listFailures(runs: readonly Run[]): Run[] {
   return runs.filter((run) => hasFailed(run.state) && isLatestRun(run, runs));
 }

@@ -47,13 +47,13 @@ export function buildSpans(events: readonly LockEventBody[], inspection: Inspect
   if (inspection !== null)
     for (const span of all) {
       const isPresent = present.some(({ holder }) => holder === span.hash);
-      if (span.endedAt !== undefined || isPresent || startOf(span) >= inspection.asOf) continue;
+      if (span.endedAt !== undefined || isPresent || findStart(span) >= inspection.asOf) continue;
       span.endedAt = inspection.asOf;
       if (span.heldFrom !== undefined) span.ending = "expired";
     }
   const isSemaphore = inspection?.kind === "semaphore" || events.some(({ kind }) => kind === "semaphore");
   if (!isSemaphore) endWithNext(all);
-  return all.sort((a, b) => startOf(a) - startOf(b));
+  return all.sort((a, b) => findStart(a) - findStart(b));
 }
 
 /** How the present holders and waiters got there. */
@@ -88,7 +88,7 @@ function endWithNext(spans: readonly Span[]): void {
   }
 }
 
-export function startOf(span: Span): number {
+export function findStart(span: Span): number {
   return span.waitedFrom ?? span.heldFrom ?? span.endedAt ?? 0;
 }
 
@@ -131,7 +131,7 @@ export function buildLanes(spans: readonly Span[], now: number): Span[][] {
   const lanes: Span[][] = [];
   const freeFrom: number[] = [];
   for (const span of spans) {
-    const found = freeFrom.findIndex((free) => free <= startOf(span));
+    const found = freeFrom.findIndex((free) => free <= findStart(span));
     const lane = found === -1 ? lanes.length : found;
     const spansThere = lanes[lane] ?? [];
     spansThere.push(span);

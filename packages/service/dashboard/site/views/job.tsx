@@ -115,7 +115,7 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
           {calendar.older > 0 && ` ${plural(calendar.older, "run")} are older than this view.`}
         </p>
       </section>
-      {endedOf(runs).length > 0 && (
+      {listEnded(runs).length > 0 && (
         <section class="card" aria-labelledby="durations">
           <h2 id="durations">Durations</h2>
           <RunPlot runs={runs} />
@@ -142,7 +142,7 @@ interface Ended {
 }
 
 function RunPlot({ runs }: { runs: readonly Run[] }) {
-  const ended = endedOf(runs);
+  const ended = listEnded(runs);
   const most = Math.max(1, ...ended.map(({ ms }) => ms)) * 1.1;
   const [first = 0, last = first] = [ended[0]?.run.startedAt, ended.at(-1)?.run.startedAt];
   const marginMs = Math.max(5000, (last - first) * 0.03);
@@ -167,7 +167,7 @@ function RunPlot({ runs }: { runs: readonly Run[] }) {
   );
 }
 
-function endedOf(runs: readonly Run[]): Ended[] {
+function listEnded(runs: readonly Run[]): Ended[] {
   return runs
     .flatMap((run) => {
       const ms = tookMs(run);

@@ -7,7 +7,7 @@ import { Empty, Loaded, Title } from "../parts/view.tsx";
 import { type JobList, loadJobs } from "../state/jobs.ts";
 import { useRefresher } from "../state/refresher.ts";
 import { choices } from "../state/route.ts";
-import { failuresOf, type Run } from "../state/runs.ts";
+import { listFailures, type Run } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 
 const PACE = { everyMs: 30_000, gapMs: 5000 };
@@ -23,7 +23,7 @@ export function JobsView({ session }: { session: Session }) {
   const again = useSignal<readonly Run[] | null>(null);
   // The latest failure of each job. The job's page has the others.
   const failures = session.mayAdminister
-    ? (page.data.value?.rows ?? []).flatMap(({ runs }) => failuresOf(runs).slice(0, 1))
+    ? (page.data.value?.rows ?? []).flatMap(({ runs }) => listFailures(runs).slice(0, 1))
     : [];
   return (
     <>
