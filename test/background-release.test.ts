@@ -57,6 +57,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
     acquireAll: (locks, name) => locks.acquireAll([name, `${name}-too`], { waitMs: 0 }),
     update: (locks, name) => locks.update(name, () => "value", { waitMs: 0 }),
     inspect: async (locks, name) => (await locks.inspect(name)).holders.length === 0,
+    leader: async (locks, name) => (await locks.election(name).leader()) === undefined,
   };
 
   it.each(Object.entries(nextCalls))(
@@ -68,6 +69,14 @@ onEveryEngine('request with release: "background"', (fixture) => {
       expect(await next(locks, name)).toBeTruthy();
     },
   );
+
+  it("the client's next upgrade does not find its own reader in the way", async () => {
+    const { locks, network } = fixture.client();
+    const { read, upgrade } = locks.readWrite(fixture.name());
+    const lease = await read.acquire();
+    await read.request(BACKGROUND, () => void network.fail({ action: "delay-request", delayMs: 300 }));
+    expect(await upgrade(lease)).toMatchObject({ mode: "exclusive" });
+  });
 
   it("a call about another name does not wait for it", async () => {
     const { locks, network } = await slowToRelease();

@@ -109,7 +109,9 @@ export function election(context: LocksContext, name: string): Election {
   const { clock } = context;
 
   async function findLeader(signal?: AbortSignal): Promise<Leader | undefined> {
-    const reply = await context.commands.inspect(name, 1, { signal });
+    const reply = await context.releases.after([name], signal, () =>
+      context.commands.inspect(name, 1, { signal }),
+    );
     const { kind = "mutex", capacity, holders } = inspection(name, reply, clock.wall());
     if (kind !== "mutex") checkReadable(name, ["kind", kind, capacity]);
     const [holder] = holders;

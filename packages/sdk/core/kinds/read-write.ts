@@ -46,7 +46,10 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
     context.closing.check();
     // Through the lease's own client: this one may use another namespace or database.
     const { commands } = lease.keeper;
-    const send = commands.convert?.bind(commands) as SendConvert;
+    const sendNow = commands.convert?.bind(commands) as SendConvert;
+    // A reader that this client is still releasing would make the store refuse an upgrade.
+    const send: SendConvert = (...request) =>
+      context.releases.after([name], undefined, () => sendNow(...request));
     await convert(send, lease.leaseState, mode).catch((error) => {
       throw withLock(error, [name]);
     });
