@@ -2,6 +2,7 @@ import { hasCode } from "../../core/errors.ts";
 import { leave } from "../../core/lease/held-lease.ts";
 import type { Context } from "../context.ts";
 import { runAttempt } from "../run/attempt.ts";
+import type { Finish } from "../run/record.ts";
 import { MAX_STALE_LEASES, mismatchError, unknownStateError } from "../run/start.ts";
 import type { OnceOutcome, OncePlan, OnceRun } from "./options.ts";
 import { outcomeOfRepetition, outcomeOfRun, resultStorer, sharedFailure } from "./outcome.ts";
@@ -20,7 +21,8 @@ export async function callOnce<T>(
   switch (start.state) {
     case "began":
       try {
-        return outcomeOfRun(await runAttempt(context, plan, start, fn, resultStorer(plan)));
+        const started = { ...start, finish: withoutErrorIfCancelled(start.finish, plan.signal) };
+        return outcomeOfRun(await runAttempt(context, plan, started, fn, resultStorer(plan)));
       } finally {
         await leave(start.lease);
       }
@@ -33,6 +35,11 @@ export async function callOnce<T>(
     case "stale":
       throw unknownStateError();
   }
+}
+
+/** The error of a cancelled call concerns its caller alone. With no error to share, a waiting call runs next. */
+function withoutErrorIfCancelled(finish: Finish, signal: AbortSignal | undefined): Finish {
+  return (record, options) => finish(signal?.aborted ? { ...record, error: null } : record, options);
 }
 
 async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Promise<Exclude<Start, Busy>> {

@@ -1,0 +1,33 @@
+import { expect, it, vi } from "vitest";
+import type { OnceRun } from "../../packages/sdk/cron/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { cronClient } from "./client.ts";
+
+onEveryEngine("once, if the call that runs is cancelled", (f) => {
+  it.each([
+    ["with the lock", () => ({})],
+    ["by separate requests", () => ({ locks: f.client().locks })],
+  ])("a call that waits with shareFailure runs the function itself (%s)", async (_, optionsOf) => {
+    const key = f.name();
+    const began = gate();
+    const runUntilCancelled = ({ signal }: OnceRun) => {
+      began.open();
+      return new Promise((__, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
+    };
+    const controller = new AbortController();
+    const options = { shareFailure: true, signal: controller.signal };
+    const cancelled = cronClient(f, optionsOf()).once(key, runUntilCancelled, options).catch(String);
+    await began.opened;
+
+    const { once, network } = cronClient(f, optionsOf());
+    const waiting = once(key, () => "own result", { shareFailure: true }).catch(String);
+    // It subscribes when it has found the other call running.
+    const isListening = () => network.requests.some(({ url }) => url.includes("/subscribe/"));
+    await vi.waitFor(() => expect(isListening()).toBe(true), 10_000);
+    controller.abort("the visitor has left");
+
+    expect(await cancelled).toBe("the visitor has left");
+    expect(await waiting).toMatchObject({ outcome: "ran", result: "own result" });
+  });
+});
