@@ -16,6 +16,7 @@ import { byAnn } from "./app.ts";
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 const LOCK_AT_MOST_MS = 2000;
 const TIMEOUT_MS = 150;
+const STREAM_MS = 300;
 
 const answer = fc.record({
   status: fc.constantFrom(200, 201, 202, 303, 400, 401, 404, 408, 409, 429, 500, 503, 504),
@@ -44,6 +45,10 @@ const OTHERS = {
     c.header("retry-after", "1");
     return next();
   },
+  "adds Retry-After afterwards": () => async (c, next) => {
+    await next();
+    if (c.finalized) c.res.headers.set("retry-after", "1");
+  },
   "throws after": (given) => (_, next) => next().then(() => Promise.reject(exceptionOf(given))),
   "replaces the response": (given) => async (c, next) => {
     await next();
@@ -68,6 +73,9 @@ const scene = fc.record({
   between: others,
   after: others,
   shape: fc.constantFrom("plain", "catch-all", "mounted", "combined", "all combined"),
+  /** What `onError` makes of errors that have no status. */
+  onError: errorAnswer,
+  callerLeaves: fc.boolean(),
   locked: fc.boolean(),
   timeoutMs: fc.constantFrom(undefined, undefined, TIMEOUT_MS),
   waitMs: fc.constantFrom(0, 1000),
@@ -83,14 +91,20 @@ function saysNothingWasDone({ answer: { status, retryAfter }, how }: HandlerRun)
   return retryAfter || [401, 408, 409, 429].includes(status);
 }
 
-function respond(c: Context, { answer: given, how }: HandlerRun): Response {
+function respond(
+  c: Context,
+  { answer: given, how }: HandlerRun,
+  work: (ms: number) => Promise<void>,
+): Response {
   if (how === "throws") throw exceptionOf(given);
   if (how === "throws an Error") throw new Error("broken");
   if (how === "new Response") return responseOf(given);
   if (how === "c.json") return c.json({}, given.status as 200, headersOf(given));
   c.status(given.status as 200);
   if (given.retryAfter) c.header("retry-after", "1");
-  return streamText(c, async (stream) => void (await stream.write("streamed")));
+  return streamText(c, async (stream) => {
+    await Promise.all([stream.write("streamed"), work(STREAM_MS)]);
+  });
 }
 
 function createApp(drawn: Scene, store: Store, handler: Handler, guard: MiddlewareHandler | undefined): Hono {
@@ -99,11 +113,11 @@ function createApp(drawn: Scene, store: Store, handler: Handler, guard: Middlewa
   const lock = lockRoute(crypto.randomUUID(), { store, waitMs: drawn.waitMs, maxHoldMs: 10_000, ...limit });
   const ours = [...(guard ? [guard] : []), ...create(drawn.between), ...(drawn.locked ? [lock] : [])];
   const chain = [...ours, ...create(drawn.after)] as MiddlewareHandler[];
-  const onError = (error: Error, c: Context) =>
-    error instanceof HTTPException ? error.getResponse() : c.text("sorry", 500);
+  const onError = (error: Error) =>
+    error instanceof HTTPException ? error.getResponse() : responseOf(drawn.onError);
   const app = new Hono().onError(onError);
   for (const middleware of create(drawn.before)) app.use(middleware);
-  const routes = drawn.shape === "mounted" ? new Hono().onError((error, c) => onError(error, c)) : app;
+  const routes = drawn.shape === "mounted" ? new Hono().onError((error) => onError(error)) : app;
   const steps = {
     combined: [every(...chain), handler],
     "all combined": [every(...chain, handler as MiddlewareHandler)],
@@ -117,22 +131,25 @@ function createApp(drawn: Scene, store: Store, handler: Handler, guard: Middlewa
 /** Sends the request after each gap, and waits until all handlers have ended. */
 async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler) {
   const seen = { runs: 0, effects: 0, running: 0, mostAtOnce: 0 };
+  async function work(ms: number): Promise<void> {
+    seen.mostAtOnce = Math.max(seen.mostAtOnce, ++seen.running);
+    if (ms > 0) await pause(ms);
+    seen.running--;
+  }
   const handler: Handler = async (c) => {
     const run = drawn.runs[seen.runs++] as HandlerRun;
     if (!saysNothingWasDone(run)) seen.effects++;
-    seen.mostAtOnce = Math.max(seen.mostAtOnce, ++seen.running);
-    if (run.durationMs > 0) await pause(run.durationMs);
-    seen.running--;
-    return respond(c, run);
+    await work(run.durationMs);
+    return respond(c, run, work);
   };
   const app = createApp(drawn, store, handler, guard);
   const request = { method: "POST", headers: byAnn(), body: "{}" };
+  const receive = (response: Response) =>
+    (drawn.callerLeaves ? response.body?.cancel() : response.text())?.catch(() => {});
   const sent: Promise<unknown>[] = [];
   for (const gapMs of drawn.gapsMs) {
     await pause(gapMs);
-    sent.push(
-      Promise.resolve(app.request("/pay", request)).then((response) => response.text().catch(() => {})),
-    );
+    sent.push(Promise.resolve(app.request("/pay", request)).then(receive));
   }
   await Promise.all(sent);
   do await pause(300);

@@ -135,27 +135,51 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(charge).toHaveBeenCalledOnce();
   });
 
-  describe.each(["the app", "a mounted app"])(
-    "with an onError of %s that always adds Retry-After",
-    (whose) => {
-      it.each([
-        ["an Error is stored", () => new Error("half done"), 1],
-        ["an HTTPException is stored", () => new HTTPException(500), 1],
-        ["an HTTPException with its own Retry-After frees the key", tryAgain, 2],
-      ])("%s", async (_, createError, runs) => {
-        const store = restStore({ url: fixture.gateway.url, token: TOKEN });
-        const charge = vi.fn(() => Promise.reject(createError()));
-        const app = new Hono();
-        app.use(idempotency({ store }));
-        const routes = whose === "the app" ? app : new Hono();
-        routes.onError((_, c) => c.text("sorry", 503, { "retry-after": "1" })).post("/pay", charge);
-        if (routes !== app) app.route("/", routes);
-        const request = { method: "POST", headers: byAnn() };
-        for (let i = 0; i < 2; i++) expect(await (await app.request("/pay", request)).text()).toBe("sorry");
-        expect(charge).toHaveBeenCalledTimes(runs);
-      });
-    },
-  );
+  describe.each([
+    ["the app", 503],
+    ["the app", 409],
+    ["a mounted app", 503],
+    ["a mounted app", 409],
+  ] as const)("with an onError of %s that always answers %i with Retry-After", (whose, status) => {
+    it.each([
+      ["an Error is stored", () => new Error("half done"), 1],
+      ["an HTTPException is stored", () => new HTTPException(500), 1],
+      ["an HTTPException with its own Retry-After frees the key", tryAgain, 2],
+    ])("%s", async (_, createError, runs) => {
+      const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+      const charge = vi.fn(() => Promise.reject(createError()));
+      const app = new Hono();
+      app.use(idempotency({ store }));
+      const routes = whose === "the app" ? app : new Hono();
+      routes.onError((_, c) => c.text("sorry", status, { "retry-after": "1" })).post("/pay", charge);
+      if (routes !== app) app.route("/", routes);
+      const request = { method: "POST", headers: byAnn() };
+      for (let i = 0; i < 2; i++) expect(await (await app.request("/pay", request)).text()).toBe("sorry");
+      expect(charge).toHaveBeenCalledTimes(runs);
+    });
+  });
+
+  it("a Retry-After that a middleware writes into the handler's response does not free the key", async () => {
+    const adviseRetry: MiddlewareHandler = async (c, next) => {
+      await next();
+      c.res.headers.set("retry-after", "5");
+    };
+    const { runs, send } = payments(
+      (guard) => [guard, adviseRetry],
+      (c) => c.text("half done", 500),
+    );
+    expect([(await send()).status, (await send()).status, runs.count]).toEqual([500, 500, 1]);
+  });
+
+  it("a validator's error that onError answers with 400 frees the key", async () => {
+    const refuseTen: MiddlewareHandler = async (c, next) => {
+      if ((await c.req.text()) === "10") throw new RangeError("too little");
+      await next();
+    };
+    const { hono, send } = payments((guard) => [guard, refuseTen]);
+    hono.onError((error, c) => c.text(error.message, 400));
+    expect([(await send({ body: "10" })).status, (await send({ body: "20" })).status]).toEqual([400, 201]);
+  });
 
   it("a handler that sets Retry-After and then throws frees the key", async () => {
     const { runs, send } = payments(

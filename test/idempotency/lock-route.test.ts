@@ -66,7 +66,7 @@ onRealEngine("a route under a lock", (fixture) => {
     expect(await told(refused)).toBe("503 unavailable, retry after 1 s");
   });
 
-  it("holds the lock until a streamed body has ended or its reader has disconnected", async () => {
+  it("holds the lock until a streamed body has ended", async () => {
     const { opened, open } = gate();
     const { post } = appWith((c) =>
       streamText(c, async (stream) => {
@@ -82,32 +82,48 @@ onRealEngine("a route under a lock", (fixture) => {
     open();
     expect(await answer.text()).toBe("onetwo");
     expect(await held()).toBe(false);
-
-    const endless = appWith((c) =>
-      streamText(c, async (stream) => {
-        await stream.write("one, which nobody reads");
-        await new Promise(() => {});
-      }),
-    );
-    const left = await endless.post(id);
-    expect(await held()).toBe(true);
-    await left.body?.cancel();
-    expect(await held()).toBe(false);
   });
 
-  it.each(["GET", "HEAD"])("aborts the signal only if the stream of a %s is left unread", async (method) => {
-    const signals: AbortSignal[] = [];
-    const name = fixture.name();
-    const app = new Hono().get("/chat", lockRoute(name, { store: store() }), (c) =>
-      streamText(c, async () => {
-        signals.push(c.var.lease.signal);
-        if (c.req.query("endless")) await new Promise(() => {});
-      }),
-    );
-    await (await app.request("/chat")).text();
-    await (await app.request("/chat?endless=1", { method })).body?.cancel();
-    expect(signals.map(({ reason }) => reason?.code)).toEqual([undefined, "lost"]);
-    expect((await locks().inspect(name)).held).toBe(false);
+  it.each(["a caller that leaves", "a HEAD request", "a middleware that replaces the response"])(
+    "holds the lock until the work of a stream has ended, after %s",
+    async (cause) => {
+      const name = fixture.name();
+      const [wrote, finish] = [gate(), gate()];
+      const app = new Hono().use(lockRoute(name, { store: store() }));
+      if (cause.includes("replaces"))
+        app.use(async (c, next) => {
+          await next();
+          c.res = new Response("other");
+        });
+      app.get("/chat", (c) =>
+        streamText(c, async (stream) => {
+          for (let i = 0; i < 10; i++) await stream.write("part");
+          wrote.open();
+          await finish.opened;
+        }),
+      );
+      const answer = await app.request("/chat", { method: cause.includes("HEAD") ? "HEAD" : "GET" });
+      await answer.body?.cancel();
+      await wrote.opened;
+      expect((await app.request("/chat")).status).toBe(409);
+      finish.open();
+      await expect.poll(async () => (await locks().inspect(name)).held, { timeout: 5000 }).toBe(false);
+    },
+  );
+
+  it("cancels an endless body that nobody reads after maxHoldMs, and lets timers run meanwhile", async () => {
+    const cancelled = gate();
+    const endless = new ReadableStream({
+      pull: (controller) => controller.enqueue(new Uint8Array(1024)),
+      cancel: () => cancelled.open(),
+    });
+    const { post } = appWith(() => new Response(endless), { maxHoldMs: 2000 });
+    const id = fixture.name();
+    await (await post(id)).body?.cancel();
+    await cancelled.opened;
+    await expect
+      .poll(async () => (await locks().inspect(`invoice:${id}`)).held, { timeout: 5000 })
+      .toBe(false);
   });
 
   it("holds the lock until a stream has ended that began after the time limit", async () => {
@@ -141,7 +157,7 @@ onRealEngine("a route under a lock", (fixture) => {
       streamText(c, async (stream) => void (await stream.write("all"))),
     );
     expect((await app.request("/", { method: "HEAD" })).status).toBe(200);
-    expect((await locks().inspect(name)).held).toBe(false);
+    await expect.poll(async () => (await locks().inspect(name)).held, { timeout: 5000 }).toBe(false);
   });
 
   it("releases the lock before the response ends, so that the caller finds it free", async () => {

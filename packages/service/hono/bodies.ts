@@ -57,31 +57,6 @@ function withBody(raw: Request, body: Bytes): Request {
   }
 }
 
-/** Returns the same body, but delays its end until `atEnd` has settled. If the reader cancels, `atCancel` runs. */
-export function endingWith(
-  body: Stream,
-  atEnd: () => Promise<unknown>,
-  atCancel: () => Promise<unknown>,
-): Stream {
-  const reader = body.getReader();
-  return new ReadableStream({
-    async pull(controller) {
-      try {
-        const { done, value } = await reader.read();
-        if (!done) return controller.enqueue(value);
-      } catch (error) {
-        await atEnd();
-        return controller.error(error);
-      }
-      await atEnd();
-      controller.close();
-    },
-    async cancel(reason) {
-      await Promise.allSettled([reader.cancel(reason), atCancel()]);
-    },
-  });
-}
-
 const STREAMED = /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
 
 /** Whether a response is sent in pieces over time, so that it must not be collected first. */

@@ -53,12 +53,6 @@ export class LossSignal {
     this.#wasSeen = true;
   }
 
-  /** Aborts the signal although the lease was not lost. */
-  abort(reason: unknown): void {
-    this.#controller ??= new AbortController();
-    abortWith(this.#controller, reason);
-  }
-
   #abortIfLost(controller: AbortController): void {
     const { name, fence, loss } = this.#lease;
     if (loss) abortWith(controller, new LockLostError(name, fence, loss));

@@ -1,6 +1,6 @@
 import type { Context, Next } from "hono";
 import { withResolvers } from "../context.ts";
-import { beginRun, isHttpException, noteEnd, noteError, noteMountedEnd } from "./step-run.ts";
+import { beginRun, isHttpException, noteEnd, noteError, noteMountedEnd, noteResponse } from "./step-run.ts";
 import { observeLaterSteps, type Step, watchMountedStep } from "./steps.ts";
 
 /** The work behind a middleware: the handler, and the middleware in between. */
@@ -16,12 +16,10 @@ export interface Handling {
 export interface HandlingEnd {
   /** The response of the innermost step that ran, or what `onError` made of its error. `undefined`: not known. */
   readonly ownResponse: Response | undefined;
-  /** What that step has thrown, if anything. */
-  readonly error: unknown;
+  /** Status and headers with which that step itself has reported a failure, if it has. */
+  readonly ownFailure: Response | undefined;
   /** Whether the handler has begun. If not, that step is a middleware, such as a validator. */
   readonly hasHandlerBegun: boolean;
-  /** Whether a Retry-After may be from other code: from `onError`, or set earlier, since Hono copies it into responses. */
-  readonly inheritsRetryAfter: boolean;
   /** Whether the caller got another response, such as that of a timeout. `c.res` must then be left alone. */
   readonly isOvertaken: boolean;
   /** Whether `next()` has rejected, so that `c.res` is not the response yet. */
@@ -82,13 +80,12 @@ export function startHandling(c: Context, next: Next): Handling {
   function closeCall(): void {
     openCalls--;
     if (openCalls > 0) return;
-    const { response, isHandler, inheritsRetryAfter, isLate, mayBeCombined, thrown } = innermost;
+    const { response, failure, isHandler, isLate, mayBeCombined, thrown } = innermost;
     const isReplaced = !errorsBehind.has(c.error) && !errorsBehind.has(c.error?.cause);
     ended.resolve({
       ownResponse: response,
-      error: thrown?.error,
+      ownFailure: failure,
       hasHandlerBegun: isHandler,
-      inheritsRetryAfter,
       isOvertaken: isAnsweredEarly || isLate || isReplaced,
       hasRejected,
       mayStillRun: mayBeCombined && isHttpException(thrown?.error),
@@ -100,7 +97,7 @@ export function startHandling(c: Context, next: Next): Handling {
     try {
       await next();
       // The response of a handler that is combined with this middleware cannot be told from that of others.
-      if (!innermost.isHandler && innermost === first && c.finalized) first.response = c.res;
+      if (!innermost.isHandler && innermost === first && c.finalized) noteResponse(first, c.res, false);
     } catch (error) {
       hasRejected = true;
       if (innermost === first) noteError(c, first, error);

@@ -24,8 +24,8 @@ interface Settings<E extends Env> {
   readonly keepHeaders?: readonly string[];
   /**
    * Whether to store the handler's response. Otherwise the key is free and the next try runs the handler again, so
-   * return `false` only if nothing was done. Responses below 400 are always stored. A handler that was cut off counts
-   * as a 500. Default {@link isFinal}.
+   * return `false` only if nothing was done. Responses below 400 are always stored. It gets status and headers. A handler
+   * that was cut off, or threw anything but an `HTTPException`, counts as a 500. Default {@link isFinal}.
    */
   readonly remember?: (response: Response) => boolean;
   /**

@@ -2,15 +2,14 @@ import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import { checkKnown, checkMs } from "../../../sdk/core/check.ts";
 import { sleep, systemClock } from "../../../sdk/core/clock.ts";
 import { invalid } from "../../../sdk/core/errors.ts";
-import { HoldfastError, type Lease, LockLostError } from "../../../sdk/core/index.ts";
-import { isHeldLease } from "../../../sdk/core/lease/held-lease.ts";
+import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";
-import { endingWith, isStream, readUpTo } from "../bodies.ts";
+import { isStream, readUpTo } from "../bodies.ts";
 import { waitUntilOf, withResolvers } from "../context.ts";
+import { discardBody, endingWith } from "./body-end.ts";
 import { briefly, clientFor, type DefaultStoreOptions, type StoreOptions } from "./connection.ts";
-import { type Handling, type HandlingEnd, startHandling } from "./handler.ts";
+import { type Handling, startHandling } from "./handler.ts";
 import { dropAnswer, refusalFor, responseToDisconnected } from "./refusal.ts";
-import { isSameResponse } from "./step-run.ts";
 import { checkTimeout, withTimeout } from "./time-limit.ts";
 
 interface Settings {
@@ -43,7 +42,7 @@ export type LockRouteOptions<E extends Env = Env> = Settings &
 
 /** The variables in `c.var` for handlers behind {@link lockRoute}. */
 export interface LockRouteVariables {
-  /** The lease. `signal` aborts when the lock is lost, or the caller leaves a stream. Send `fence` with each write. */
+  /** The lease. `signal` aborts when the lock is lost. Send `fence` with each write. */
   lease: Lease;
 }
 
@@ -55,7 +54,8 @@ const COLLECTED_BYTES = 65_536;
 /**
  * Runs the following handlers for one request at a time per name. The lock is released before the last byte of the
  * response is sent, so a caller with the response finds the lock free. If the store is silent by then, the response is
- * sent within a second, and releasing continues. If a timeout answers first, the lock is held until the handler ends.
+ * sent within a second, and releasing continues. If a timeout answers first, or the caller leaves a stream, the lock is
+ * held until the handler and its response body have ended.
  *
  * It throws a Refusal, which Hono returns as a problem (RFC 9457) unless `app.onError` changes that: 409 with
  * Retry-After while another request holds the lock, 503 if the store is unavailable or the lock was lost while the
@@ -121,47 +121,37 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     throw error;
   }
   const { answeredEarly, ended, returned } = handling;
-  async function releaseAtEnd(): Promise<void> {
-    const end = await ended;
-    // A handler whose end cannot be seen keeps the lock for `maxHoldMs`.
-    if (end.mayStillRun) return;
-    if (end.ownResponse && isUnsent(c, end)) await discardBody(end.ownResponse, lease.signal);
+  /** A middleware may have replaced a response whose body is still being written. */
+  async function releaseAfterBody(): Promise<void> {
+    await discardBody((await ended).ownResponse?.body, lease.signal);
     await release();
   }
+  async function releaseAfterUnsent(): Promise<void> {
+    // A handler whose end cannot be seen keeps the lock for `maxHoldMs`.
+    if ((await ended).mayStillRun) return;
+    // `idempotency` may want to store the handler's response. It takes its copy first.
+    await sleep(systemClock, 0);
+    await releaseAfterBody();
+  }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
-    void releaseAtEnd();
+    void releaseAfterUnsent();
     throw error;
   });
   if (!end) {
-    void releaseAtEnd();
+    void releaseAfterUnsent();
     return returned;
   }
-  if (isUnsent(c, end) || end.hasRejected || end.mayStillRun) {
-    await briefly(releaseAtEnd());
+  if (end.isOvertaken || end.hasRejected || end.mayStillRun) {
+    await briefly(releaseAfterUnsent());
     return returned;
   }
   try {
     lease.signal.throwIfAborted();
-    await holdUntilSent(c, lease, release);
+    await holdUntilSent(c, lease, () => briefly(releaseAfterBody()));
   } catch (error) {
     await release();
     throw error;
   }
-}
-
-/** Whether the caller gets another response than the handler's: an earlier one, or the error of a middleware. */
-function isUnsent(c: Context, { isOvertaken, ownResponse, error }: HandlingEnd): boolean {
-  const hasMiddlewareThrown = c.error !== undefined && error === undefined;
-  return (
-    isOvertaken || (hasMiddlewareThrown && ownResponse !== undefined && !isSameResponse(ownResponse, c.res))
-  );
-}
-
-/** Reads a response that no caller gets to its end, since a stream is written by work that still needs the lock. */
-async function discardBody(response: Response, signal: AbortSignal): Promise<void> {
-  // `idempotency` may want to store this response. It takes its copy first.
-  await sleep(systemClock, 0);
-  await response.body?.pipeTo(new WritableStream(), { signal }).catch(() => {});
 }
 
 function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E>) => RouteLocks {
@@ -191,20 +181,9 @@ function releaseOnce(c: Context, lease: Lease): () => Promise<void> {
   };
 }
 
-const UNREAD =
-  "the lock is released, since nobody reads the response any more. Stop the work that writes it.";
-
 async function holdUntilSent(c: Context, lease: Lease, release: () => Promise<void>): Promise<void> {
-  /** The work that writes a cancelled body may go on, and its end cannot be seen. */
-  function releaseAndAbort(): Promise<void> {
-    const released = release();
-    if (isHeldLease(lease)) lease.abortSignal(new HoldfastError("lost", UNREAD));
-    return released;
-  }
   const response = c.res;
   if (response.body === null) return release();
-  // Nobody reads the body of a response to HEAD.
-  if (c.req.method === "HEAD") return response.body.cancel().then(releaseAndAbort);
   const body = isStream(response)
     ? { longer: response.body }
     : await readUpTo(response.body, COLLECTED_BYTES);
@@ -212,9 +191,12 @@ async function holdUntilSent(c: Context, lease: Lease, release: () => Promise<vo
     // The work that writes the body may have taken its time.
     lease.signal.throwIfAborted();
     await release();
+    c.res = new Response(body.whole, response);
+  } else if (c.req.method === "HEAD") {
+    // Hono drops the body without reading it.
+    await endingWith(body.longer, release, lease.signal).cancel();
+    c.res = new Response(null, response);
+  } else {
+    c.res = new Response(endingWith(body.longer, release, lease.signal), response);
   }
-  c.res = new Response(
-    "whole" in body ? body.whole : endingWith(body.longer, release, releaseAndAbort),
-    response,
-  );
 }

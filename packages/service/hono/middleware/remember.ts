@@ -2,7 +2,6 @@ import type { Context } from "hono";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "./answer.ts";
 import type { HandlingEnd } from "./handler.ts";
 import { Refusal } from "./refusal.ts";
-import { isHttpException } from "./step-run.ts";
 
 // Decides what an Idempotency-Key remembers of a request. Once the handler has begun, only the handler's own response
 // frees the key, and never one below 400.
@@ -42,13 +41,11 @@ export async function chooseWhatToStore(c: Context, end: HandlingEnd, rules: Sto
 }
 
 function wasNothingDone(end: HandlingEnd, { remember }: StoreRules): boolean {
-  const { error, ownResponse, hasHandlerBegun, inheritsRetryAfter, mayStillRun } = end;
-  // Inside `every()`, an error passes the middleware before `onError` sees it.
-  const response = ownResponse ?? (isHttpException(error) ? error.getResponse() : undefined);
-  if (response === undefined || response.status < 400 || mayStillRun) return false;
+  const { ownFailure, hasHandlerBegun, mayStillRun } = end;
+  if (ownFailure === undefined || mayStillRun) return false;
   // A validator has refused the request. The caller may correct it.
-  if (!hasHandlerBegun && response.status < 500) return true;
-  return asksToForget(remember, inheritsRetryAfter ? withoutRetryAfter(response) : response);
+  if (!hasHandlerBegun && ownFailure.status < 500) return true;
+  return asksToForget(remember, ownFailure);
 }
 
 function asksToForget(remember: StoreRules["remember"], response: Response): boolean {
@@ -58,12 +55,6 @@ function asksToForget(remember: StoreRules["remember"], response: Response): boo
     // A bug in `remember` does not say that nothing was done.
     return false;
   }
-}
-
-function withoutRetryAfter(response: Response): Response {
-  const copy = new Response(null, { status: response.status, headers: response.headers });
-  copy.headers.delete("retry-after");
-  return copy;
 }
 
 /** For a caller that got another response. A retry gets the handler's. */

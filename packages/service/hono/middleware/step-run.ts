@@ -7,13 +7,18 @@ export interface StepRun {
   readonly isHandler: boolean;
   /** Whether it may be several in one, as made by `every()`. */
   readonly mayBeCombined: boolean;
-  /** Whether a Retry-After in its response may be from other code: an earlier response, or `onError`. */
-  inheritsRetryAfter: boolean;
+  /** Whether a Retry-After was set before it began. Hono copies that header into its response. */
+  readonly inheritsRetryAfter: boolean;
   /** Whether another response was given before its own. */
   isLate: boolean;
   thrown?: { readonly error: unknown };
+  /** Its response, or what `onError` made of its error. */
   response?: Response | undefined;
+  /** Status and headers of the failure that it has reported itself. A copy, since others may change the response. */
+  failure?: Response | undefined;
 }
+
+type Head = Pick<Response, "status" | "headers">;
 
 export function beginRun(c: Context, { takesNext, isLast }: Step, isBehindHandler = false): StepRun {
   return {
@@ -29,47 +34,67 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
     const response = result as Response;
     // Hono drops a response if there is one already. The step may have set that one itself.
     run.isLate = c.finalized && !isSameResponse(response, c.res);
-    run.response = response;
+    noteResponse(run, response, run.isLate && hasRetryAfter(c));
   } else if (c.finalized && c.error === errorBefore) {
-    run.response = c.res;
+    noteResponse(run, c.res, false);
   }
-  if (run.isLate) run.inheritsRetryAfter ||= hasRetryAfter(c);
 }
 
 export function noteMountedEnd(c: Context, run: StepRun, whose: MountedResponse, errorBefore: unknown): void {
   run.isLate = whose !== "own";
   if (whose === "dropped") return;
   // The earlier response is gone, so its headers are not known.
-  run.inheritsRetryAfter ||= run.isLate;
-  run.response = c.res;
+  noteResponse(run, c.res, run.isLate);
   if (c.error === errorBefore) return;
   run.thrown = { error: c.error };
-  run.inheritsRetryAfter ||= run.isHandler && !carriesRetryAfter(c.error);
+  if (run.isHandler) noteFailure(run, describeError(c.error), false);
 }
 
+/**
+ * `onError` answers all errors alike, and does not know what the handler has done. So its response counts only for a
+ * middleware, such as a validator that throws its library's errors.
+ */
 export function noteError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
-  onErrorResponse(c, error, (response) => {
-    run.response = response;
-  });
   run.isLate = c.finalized;
-  if (run.isLate) run.inheritsRetryAfter ||= hasRetryAfter(c);
-  // `onError` may add the header to every error, and does not know what the handler has done.
-  run.inheritsRetryAfter ||= run.isHandler && !hasRetryAfter(c) && !carriesRetryAfter(error);
+  const mayInherit = run.isLate && hasRetryAfter(c);
+  noteFailure(run, describeError(error, readHeaders(c)), mayInherit);
+  onErrorResponse(c, error, (response) => {
+    if (run.isHandler) run.response = response;
+    else noteResponse(run, response, mayInherit);
+  });
+}
+
+/** @param mayInherit - Whether a Retry-After may be that of a response which was given while the step ran. */
+export function noteResponse(run: StepRun, response: Response, mayInherit: boolean): void {
+  run.response = response;
+  noteFailure(run, response, mayInherit);
+}
+
+function noteFailure(run: StepRun, { status, headers }: Head, mayInherit: boolean): void {
+  run.failure = status >= 400 && status < 600 ? new Response(null, { status, headers }) : undefined;
+  if (mayInherit || run.inheritsRetryAfter) run.failure?.headers.delete("retry-after");
+}
+
+/** Only an `HTTPException` has a status of its own. Any other error counts as a 500. */
+function describeError(error: unknown, headers = new Headers()): Head {
+  const response: Partial<Head> = isHttpException(error) ? error.getResponse() : {};
+  for (const [name, value] of response.headers ?? []) headers.set(name, value);
+  return { status: response.status ?? 500, headers };
 }
 
 /** Hono copies a response to add headers, and keeps its body. */
-export function isSameResponse(one: Response, other: Response): boolean {
+function isSameResponse(one: Response, other: Response): boolean {
   return one === other || (one.body !== null && one.body === other.body);
 }
 
 /** Does not read `c.res`: that would create a response, and change how Hono merges headers. */
-function hasRetryAfter(c: Context): boolean {
-  return c.newResponse(null, 200).headers.has("retry-after");
+function readHeaders(c: Context): Headers {
+  return new Headers(c.newResponse(null, 200).headers);
 }
 
-function carriesRetryAfter(error: unknown): boolean {
-  return isHttpException(error) && error.getResponse().headers.has("retry-after");
+function hasRetryAfter(c: Context): boolean {
+  return readHeaders(c).has("retry-after");
 }
 
 /** Not `instanceof`: the app may have another copy of Hono. */
