@@ -9,6 +9,7 @@ import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
 import { type AppOptions, appOver, byAnn, told } from "./app.ts";
 
 type Around = NonNullable<AppOptions["around"]>;
@@ -179,6 +180,27 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     const { hono, send } = payments((guard) => [guard, refuseTen]);
     hono.onError((error, c) => c.text(error.message, 400));
     expect([(await send({ body: "10" })).status, (await send({ body: "20" })).status]).toEqual([400, 201]);
+  });
+
+  it("a handler may set headers while the 504 of its time limit is sent", async () => {
+    const sending = gate();
+    const { send } = payments(
+      (guard) => [guard],
+      async (c) => {
+        await sending.opened;
+        return c.redirect("/payments/1", 303);
+      },
+      { timeoutMs: 50, waitMs: 10_000 },
+    );
+    const timedOut = await send();
+    timedOut.body?.getReader();
+    sending.open();
+    const retried = await send();
+    expect([timedOut.status, retried.status, retried.headers.get("location")]).toEqual([
+      504,
+      303,
+      "/payments/1",
+    ]);
   });
 
   it("a handler that sets Retry-After and then throws frees the key", async () => {

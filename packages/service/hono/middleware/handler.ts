@@ -1,7 +1,7 @@
 import type { Context, Next } from "hono";
 import { withResolvers } from "../context.ts";
 import { beginRun, isHttpException, noteEnd, noteError, noteMountedEnd, noteResponse } from "./step-run.ts";
-import { observeLaterSteps, type Step, watchMountedStep } from "./steps.ts";
+import { allowLateHeaders, observeLaterSteps, type Step, watchMountedStep } from "./steps.ts";
 
 /** The work behind a middleware: the handler, and the middleware in between. */
 export interface Handling {
@@ -39,6 +39,7 @@ export function startHandling(c: Context, next: Next): Handling {
   let isAnsweredEarly = false;
   let hasRejected = false;
 
+  allowLateHeaders(c);
   const hasLaterSteps = observeLaterSteps(c, observe);
   // Until a later step begins, only what is combined with this middleware runs. If none follows, that is the handler.
   let innermost = beginRun(c, { takesNext: true, isLast: !hasLaterSteps, isMounted: false });

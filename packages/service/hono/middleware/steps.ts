@@ -130,3 +130,18 @@ export function onErrorResponse(c: Context, error: unknown, listener: (response:
     if (c.error === error || c.error?.cause === error) listener(c.res);
   });
 }
+
+/**
+ * `c.header()` copies `c.res`, which throws while that is sent, and up to Hono 4.13.0 also afterwards.
+ * A handler that goes on after a timeout would fail there, or in `c.redirect()`, with its work half done.
+ */
+export function allowLateHeaders(c: Context): void {
+  const { header } = c;
+  c.header = (name: string, value?: string, options?: { readonly append?: boolean }) => {
+    const isSent = c.finalized && (c.res.bodyUsed || c.res.body?.locked);
+    if (!isSent) header(name, value, options);
+    else if (value === undefined) c.res.headers.delete(name);
+    else if (options?.append) c.res.headers.append(name, value);
+    else c.res.headers.set(name, value);
+  };
+}
