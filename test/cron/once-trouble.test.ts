@@ -43,6 +43,26 @@ onEveryEngine("once in trouble", (f) => {
     expect(large).toHaveBeenCalledOnce();
   });
 
+  it("a success stays one if its key is forgotten before its report is repeated", async () => {
+    const key = f.name();
+    const other = cronClient(f).once;
+    let losesNextReply = false;
+    const losing: typeof fetch = async (url, init) => {
+      const response = await fetch(url, init);
+      if (!losesNextReply || (await response.clone().text()).includes("NOSCRIPT")) return response;
+      losesNextReply = false;
+      await other.forget(key);
+      throw new TypeError("fetch failed");
+    };
+    const once = createOnce({ store: restStore({ url: f.gateway.url, token: TOKEN, fetch: losing }) });
+    const outcome = await once(key, () => {
+      losesNextReply = true;
+      return "old";
+    });
+    expect(outcome).toMatchObject({ outcome: "ran", result: "old" });
+    expect(await other(key, () => "new")).toMatchObject({ outcome: "ran", result: "new" });
+  });
+
   it("a waiting call outlasts a failover", async () => {
     const key = f.name();
     const { end } = await startCall(key);

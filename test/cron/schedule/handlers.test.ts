@@ -64,11 +64,17 @@ onEveryEngine("one call", (f) => {
       expect(logged).toEqual([expect.stringMatching(/skipped .* it has already succeeded/)]);
     });
 
-    it("runs once for each of two triggers that fire together", async () => {
+    it.each([
+      ["also with duplicates", 500, [FULL, SMALL, SMALL, FULL]],
+      ["also if each takes seven minutes", 7 * MINUTE_MS, [FULL, SMALL]],
+    ])("runs once for each of two triggers that fire together, %s", async (_, runMs, crons) => {
       await goTo(tomorrowAtSix());
       const fired: unknown[] = [];
-      const scheduled = cloudflareCron(f.name(), ({ firedBy }) => work(500).then(() => fired.push(firedBy)));
-      await Promise.all([FULL, SMALL, SMALL, FULL].map((cron) => scheduled(trigger(cron), variables(), ctx)));
+      const scheduled = cloudflareCron(f.name(), async ({ firedBy, signal }) => {
+        await work(runMs);
+        if (!signal.aborted) fired.push(firedBy);
+      });
+      await Promise.all(crons.map((cron) => scheduled(trigger(cron), variables(), ctx)));
       expect(fired.sort()).toEqual([SMALL, FULL]);
     });
 
@@ -78,16 +84,22 @@ onEveryEngine("one call", (f) => {
       expect(fn).toHaveBeenCalledTimes(3);
     });
 
-    it("stays within the 50 subrequests of the free plan for the longest wait and the longest run", async () => {
-      const job = f.name();
-      const { network } = cronClient(f);
-      const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch });
-      const other = cronClient(f).cron.run({ job, occurrence: "other" }, () => work(58_000));
-      await work(100);
-      await cloudflareCron(job, () => work(14 * MINUTE_MS), { store })(trigger(""), {}, ctx);
-      await other;
-      expect(network.requests.length).toBeLessThanOrEqual(40);
-    });
+    it.each([
+      [58_000, 14 * MINUTE_MS - 10_000],
+      [7 * MINUTE_MS, 7 * MINUTE_MS],
+    ])(
+      "stays within the 50 subrequests of the free plan if it waits for %i ms and runs for %i",
+      async (waitMs, runMs) => {
+        const job = f.name();
+        const { network } = cronClient(f);
+        const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch });
+        const other = cronClient(f).cron.run({ job, occurrence: "other" }, () => work(waitMs));
+        await work(100);
+        await cloudflareCron(job, () => work(runMs), { store })(trigger(""), {}, ctx);
+        await other;
+        expect(network.requests.length).toBeLessThanOrEqual(40);
+      },
+    );
 
     it("refuses an unknown option at once, and a missing database at the first delivery", async () => {
       expect(() => cloudflareCron("report", () => {}, { retries: 3 } as never)).toThrow(
@@ -161,6 +173,23 @@ onEveryEngine("one call", (f) => {
         expect((await route(vercelRequest("45 6 * * *"))).status).toBe(200);
       }
       expect(ran).toEqual(startMinutes.map((_, day) => six + day * DAY_MS + 45 * MINUTE_MS));
+    });
+
+    it.each([
+      ["*/2 * * * *", "early", 2 * MINUTE_MS],
+      ["* * * * *", "in the last second of its minute", MINUTE_MS],
+    ])("runs each start of %s, also one that comes %s", async (schedule, _, intervalMs) => {
+      const at = tomorrowAtSix();
+      const fn = vi.fn();
+      const route = vercelCron(f.name(), fn);
+      for (const ms of [0, 2 * MINUTE_MS - 300]) {
+        await goTo(at + ms);
+        await route(vercelRequest(schedule));
+      }
+      expect(fn.mock.calls.map(([run]) => run.scheduledAt)).toEqual([
+        new Date(at),
+        new Date(at + intervalMs),
+      ]);
     });
 
     it("runs once for each path that is called at the same time with the same expression", async () => {

@@ -42,7 +42,6 @@ const CLOUDFLARE = {
   defaults: {
     // Cloudflare ends a trigger after this time.
     lockAtMostForMs: 15 * MINUTE_MS,
-    waitMs: MINUTE_MS,
     // The free plan allows 50 subrequests. The rest is for the work.
     maxRequests: 36,
   },
@@ -50,7 +49,7 @@ const CLOUDFLARE = {
 
 /**
  * Creates the `scheduled` handler of a Worker, which runs the function once for each time of each Cron Trigger. It finds
- * the database in `env`, waits up to a minute for another run of the job, and tries the function three times. The
+ * the database in `env`, waits for another run of the job, and tries the function three times. The
  * handler rejects unless the occurrence has succeeded. Does no I/O.
  *
  * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.

@@ -1,6 +1,6 @@
 import { checkKnown, checkSignal } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { checkJob } from "../check.ts";
+import { checkJob, MINUTE_MS } from "../check.ts";
 import { type CronOptions, storeContext } from "../context.ts";
 import { deliver, type Run } from "../job/deliver.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
@@ -29,7 +29,7 @@ interface Platform {
   /** The public function that was called. */
   readonly maker: string;
   /** `lockAtMostForMs` is the time after which the platform ends a delivery. */
-  readonly defaults: Pick<CronRunOptions, "waitMs" | "maxRequests"> & { readonly lockAtMostForMs: number };
+  readonly defaults: Pick<CronRunOptions, "maxRequests"> & { readonly lockAtMostForMs: number };
 }
 
 /** One delivery, as the platform describes it. */
@@ -59,15 +59,17 @@ export function createHandler(
   checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
   const { store, namespace, host, onEvent, ...given } = options;
   checkSignal(given.signal);
-  const settings = {
-    overlap: "queue",
-    whenRunning: "wait",
-    backoff: { firstMs: 1000 },
-    ...defaults,
-  } as const;
   // With times of its own, the app may have another limit.
   const hasOwnTimes = given.lockAtMostForMs !== undefined || given.waitMs !== undefined;
   const limitMs = hasOwnTimes ? undefined : defaults.lockAtMostForMs;
+  const settings = {
+    overlap: "queue",
+    whenRunning: "wait",
+    // After a longer wait, a run that takes as long as the one before it would not end within the limit.
+    waitMs: limitMs === undefined ? MINUTE_MS : limitMs / 2,
+    backoff: { firstMs: 1000 },
+    ...defaults,
+  } as const;
 
   return async (firing: Firing, work: (run: ScheduledRun) => unknown): Promise<Outcome<unknown>> => {
     const { env, ...client } = firing.client;

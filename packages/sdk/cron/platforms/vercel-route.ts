@@ -8,12 +8,12 @@ import { fromVercel } from "./vercel.ts";
 const VERCEL = {
   maker: "vercelCron",
   // Vercel ends a function after five minutes, unless it sets `maxDuration`.
-  defaults: { lockAtMostForMs: 5 * MINUTE_MS, waitMs: MINUTE_MS },
+  defaults: { lockAtMostForMs: 5 * MINUTE_MS },
 };
 
 /**
  * Creates the route of a Vercel schedule or cron job, which runs the function once for each time of each schedule that
- * calls it. It checks `CRON_SECRET`, finds the database in the usual variables, waits up to a minute for another run of
+ * calls it. It checks `CRON_SECRET`, finds the database in the usual variables, waits for another run of
  * the job, and tries the function three times. It answers as `answerFor` does, or with 401. A request that names no
  * schedule is a start by hand, and runs. Does no I/O.
  *

@@ -22,6 +22,8 @@ const SCHEDULES_DELAY_MS = 16 * MINUTE_MS;
 /** On the free plan, which allows one run a day, the older cron jobs start at any time within their hour. */
 const DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
 const AT_MOST_DAILY = /^(\d+) +\d+ /;
+/** One minute of the hour, or steps of 2 to 39 minutes. */
+const MINUTES_APART = /^(\d+|\*\/([2-9]|[1-3]\d)) /;
 
 /**
  * Identifies the run of a Vercel schedule by its name and scheduled time, which does not include the start delay. The
@@ -65,8 +67,10 @@ function fromSchedule({ name, namespace = "default", executionId, scheduledAt }:
 function fromCronJob(firedBy: string): Known {
   const known = { schedule: firedBy, firedBy };
   const [, minute] = AT_MOST_DAILY.exec(firedBy) ?? [];
-  // The others start at any second of their minute, and the last seconds must not count for the next one.
-  if (minute === undefined) return { ...known, missedAfterMs: 2 * MINUTE_MS, skewMs: 0 };
   // A start within the hour may come before the scheduled minute.
-  return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
+  if (minute !== undefined)
+    return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
+  // The others start at any second of their minute. If the next minute may be due too, the last seconds must not
+  // count for it: such starts are common, and clocks that are behind are not.
+  return { ...known, missedAfterMs: 2 * MINUTE_MS, ...(!MINUTES_APART.test(firedBy) && { skewMs: 0 }) };
 }

@@ -50,11 +50,21 @@ function translatePart(field: Field, part: string): string {
   if (first === last) return write(first);
   if (first <= last && step === 1) return `${write(first)}-${write(last)}`;
   if (first === min && last === max) return `*/${step}`;
-  const values: string[] = [];
+  return listRange(first, last, step, [min, max]).map(write).join(",") || part;
+}
+
+/** Returns the values of a range. If it ends before it begins, it wraps around. */
+function listRange(
+  first: number,
+  last: number,
+  step: number,
+  [min, max]: readonly [number, number],
+): number[] {
+  const values: number[] = [];
   const end = first <= last ? last : last + max - min + 1;
   for (let value = first; step > 0 && value <= end; value += step)
-    values.push(write(value > max ? value - max + min - 1 : value));
-  return values.join(",") || part;
+    values.push(value > max ? value - max + min - 1 : value);
+  return values;
 }
 
 function readValue(field: Field, text: string): number {
@@ -67,8 +77,9 @@ const FULL_NAME =
   /\b(?:(?:sun|mon|tues|wednes|thurs|fri|satur)day|january|february|march|april|june|july|august|september|october|november|december)\b/gi;
 
 /**
- * Rewrites what some schedulers of the dialect `cron` accept and croner does not: names in full (node-cron), `5/15` for
- * "from 5, every 15" (Kubernetes, Spring), and a step that is longer than its field, which matches once (cron(8)).
+ * Rewrites what some schedulers of the dialect `cron` accept and croner does not: names in full and ranges that wrap
+ * around (node-cron), `5/15` for "from 5, every 15" (Kubernetes, Spring), and a step that is longer than its field, which
+ * matches once (cron(8)).
  */
 export function translateCron(field: Field, text: string): string {
   const [min, max] = field === WEEKDAY ? [0, 6] : LIMITS[field];
@@ -79,5 +90,20 @@ export function translateCron(field: Field, text: string): string {
     return from === "*" || to !== undefined ? part : `${from}-${max}/${step}`;
   };
   const parts = text.replace(FULL_NAME, (name) => name.slice(0, 3)).split(",");
-  return parts.map(translateStep).join(",");
+  return parts.map((part) => listIfWrapping(field, part) ?? translateStep(part)).join(",");
+}
+
+/** Returns a range such as `22-2` or `FRI-MON` as a list, and `undefined` for anything else. */
+function listIfWrapping(field: Field, part: string): string | undefined {
+  const [, from = "", to = "", step = 1] = PART.exec(part.toUpperCase()) ?? [];
+  // Croner reads SUN as 7 at the end of a range.
+  if (to === "SUN") return undefined;
+  const [min, max] = field === WEEKDAY ? [0, 6] : LIMITS[field];
+  const read = (text: string) =>
+    field === WEEKDAY && DAYS.includes(text) ? DAYS.indexOf(text) : readValue(field, text);
+  const [first, last] = [read(from), read(to)];
+  if (!(min <= last && last < first && first <= max)) return undefined;
+  // Weekdays as names, since stored expressions are read without a dialect.
+  const write = (value: number) => (field === WEEKDAY ? DAYS[value] : value);
+  return listRange(first, last, Number(step), [min, max]).map(write).join(",") || undefined;
 }

@@ -14,7 +14,7 @@ export interface Times {
 export type ClockChanges = "cron" | "aws";
 
 /** `L-3`: three days before the last day of the month. `L-3W`: the weekday nearest to that. */
-const BEFORE_LAST_DAY = /(?<= )L-(\d|[12]\d|30)(W?)(?= )/i;
+const BEFORE_LAST_DAY = /^L-(\d|[12]\d|30)(W?)$/i;
 
 /**
  * Returns the times of a nickname, or of an expression in croner's notation.
@@ -22,17 +22,26 @@ const BEFORE_LAST_DAY = /(?<= )L-(\d|[12]\d|30)(W?)(?= )/i;
  * @throws The error of croner for an invalid expression.
  */
 export function createTimes(text: string, timeZone: string, clockChanges: ClockChanges): Times {
-  const [, days, nearestWeekday] = BEFORE_LAST_DAY.exec(text) ?? [];
-  if (days === undefined) return cronerTimes(text, timeZone, clockChanges);
-  // Croner cannot count from the end of a month, so each length of a month gets an expression with a plain day.
+  const fields = text.split(" ");
+  const dayField = fields.length === 5 ? 2 : 3;
+  const days = fields[dayField]?.split(",") ?? [];
+  if (!days.some((day) => BEFORE_LAST_DAY.test(day))) return cronerTimes(text, timeZone, clockChanges);
+  // Croner cannot count from the end of a month, so each length of a month gets an expression with plain days.
   const byLength = new Map<number, Times>();
   for (const length of [28, 29, 30, 31]) {
-    const day = length - Number(days);
-    if (day < 1) continue;
-    const plain = text.replace(BEFORE_LAST_DAY, `${day}${nearestWeekday}`);
+    const plainDays = days.flatMap((day) => countFromStart(day, length)).join(",");
+    if (plainDays === "") continue;
+    const plain = fields.map((field, i) => (i === dayField ? plainDays : field)).join(" ");
     byLength.set(length, cronerTimes(plain, timeZone, clockChanges));
   }
   return monthByMonth(byLength, cronerTimes("0 0 1 * *", timeZone, "cron"));
+}
+
+/** Returns `L-3` as a day of a month with this length, or nothing if that is too short. Other days stay as they are. */
+function countFromStart(day: string, length: number): string[] {
+  const [, before, nearestWeekday] = BEFORE_LAST_DAY.exec(day) ?? [];
+  if (before === undefined) return [day];
+  return length > Number(before) ? [`${length - Number(before)}${nearestWeekday}`] : [];
 }
 
 function cronerTimes(text: string, timezone: string, clockChanges: ClockChanges): Times {

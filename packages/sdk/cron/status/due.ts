@@ -29,7 +29,7 @@ export function runTime({ scheduledAt, startedAt }: RunRecord): number {
   return scheduledAt ?? startedAt + SKEW_MS;
 }
 
-/** Whether this line shows that its occurrence has succeeded. */
-export function showsSuccess({ state, why }: RunRecord): boolean {
-  return state === "succeeded" || why === "succeeded";
+/** Whether this line shows a success for its `runTime`. A duplicate with an id may repeat a run of any earlier time. */
+export function showsSuccess({ state, why, scheduledAt }: RunRecord): boolean {
+  return state === "succeeded" || (why === "succeeded" && scheduledAt !== null);
 }

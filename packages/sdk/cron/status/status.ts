@@ -81,9 +81,7 @@ function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | und
 /** Returns the moment up to which successes have met the schedule, if there was one. */
 function findMetUntil({ runs, lastSucceededAt }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
-  // A delivery that gave way to a run which then succeeded was left out on purpose.
-  const gaveWay = (run: RunRecord) => run.why === "overlap" && run.startedAt <= lastSucceededAt;
-  const met = runs.filter((run) => showsSuccess(run) || gaveWay(run)).map(runTime);
+  const met = runs.filter(showsSuccess).map(runTime);
   // Of what happened before the oldest of these runs, only the time of the latest success is known.
   return Math.max(...met, Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt));
 }

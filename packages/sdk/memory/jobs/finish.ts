@@ -39,6 +39,8 @@ export function judgeEnding(
   ending: Pick<FinishAsk, "fence" | "round" | "state">,
 ): "new" | "repeated" | "ignored" | "stale" {
   const order = compareAttempts(ending, task.latest);
+  // No attempt follows a success under the same lease, so the task was forgotten or reopened since.
+  if (order < 0 && ending.state === "succeeded" && ending.fence === task.latest.fence) return "ignored";
   if (order < 0) return "stale";
   if (order > 0) return task.state === "succeeded" ? "stale" : "new";
   if (task.state === ending.state) return "repeated";

@@ -133,10 +133,15 @@ end
 -- Says what to do with a report of how an attempt ended. `ending`: { fence, round, state }.
 --   "stale"     a later attempt has started, or another one has succeeded
 --   "repeated"  it has been recorded
---   "ignored"   another ending of this attempt has been recorded, and only a success may replace that
+--   "ignored"   another ending of this attempt has been recorded, and only a success may replace that;
+--               or it has succeeded, and the task was forgotten or reopened since
 --   "new"       record it, also if the attempt's start has not arrived or was lost
 function Task.judge_ending(task, ending)
-  if Task.is_later_attempt(task, ending) then return 'stale' end
+  if Task.is_later_attempt(task, ending) then
+    -- No attempt follows a success under the same lease, so forget.lua or reopen.lua has raised the round.
+    if ending.state == 'succeeded' and task.fence == ending.fence then return 'ignored' end
+    return 'stale'
+  end
   if Task.is_later_attempt(ending, task) then
     -- The start of this attempt has not been recorded.
     if task.state == 'succeeded' then return 'stale' end

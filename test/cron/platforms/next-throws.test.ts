@@ -1,0 +1,32 @@
+import { createRequire } from "node:module";
+import { expect, it, vi } from "vitest";
+import { createOnce } from "../../../packages/sdk/cron/index.ts";
+import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+
+// What the installed Next.js throws, and whether it accepts what a repetition throws.
+
+interface Navigation {
+  redirect(url: string, type?: "push" | "replace"): never;
+  permanentRedirect(url: string): never;
+  notFound(): never;
+  /** Throws the errors that Next handles itself, and returns for others. */
+  unstable_rethrow(error: unknown): void;
+}
+
+const requireInExample = createRequire(new URL("../../../examples/next/package.json", import.meta.url));
+const next: Navigation = requireInExample("next/navigation");
+
+it.each([
+  ["redirect()", () => next.redirect("/orders/1")],
+  ["redirect() of a Server Action", () => next.redirect("/orders?ids=1;2", "push")],
+  ["permanentRedirect()", () => next.permanentRedirect("https://example.com/")],
+  ["notFound()", () => next.notFound()],
+])("%s ends a success, and Next accepts its repetition", async (_, end) => {
+  const once = createOnce({ store: memoryStore() });
+  const action = vi.fn(end);
+  const call = () => once("order", action).catch((error: unknown) => error);
+  const [first, again] = [await call(), await call()];
+  expect(action).toHaveBeenCalledOnce();
+  expect(again).toEqual(first);
+  expect(() => next.unstable_rethrow(again)).toThrow();
+});

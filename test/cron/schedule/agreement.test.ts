@@ -1,0 +1,55 @@
+import { expect, it, vi } from "vitest";
+import { HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+import { cronClient, startRun } from "../client.ts";
+import { goTo } from "./time.ts";
+
+const schedule = "0 * * * *";
+
+onEveryEngine("the status, missed and onMissed", (f) => {
+  async function goToNextHour(): Promise<number> {
+    const at = Math.ceil(Date.now() / HOUR_MS) * HOUR_MS;
+    await goTo(at);
+    return at;
+  }
+
+  async function readReports(job: string, since: number) {
+    const { cron } = cronClient(f);
+    const [status] = (await cron.status({ prefix: job })).jobs;
+    const missed = await cron.missed(job, { schedule, since: new Date(since) });
+    const times = missed.map(({ scheduledAt }) => scheduledAt);
+    return { state: status?.state, overdueSince: status?.overdueSince, missed: times };
+  }
+
+  it.each([1, 20])("agree on a time whose %i deliveries were skipped for an overlap", async (deliveries) => {
+    const { cron } = cronClient(f);
+    const onMissed = vi.fn();
+    const options = { job: f.name(), schedule, onMissed, lockAtMostForMs: 2 * HOUR_MS, ttlMs: HOUR_MS };
+    const first = await goToNextHour();
+    const skipped = new Date(first + HOUR_MS);
+    const long = await startRun(cron, options);
+    await goTo(skipped.getTime());
+    for (let i = 0; i < deliveries; i++) await cron.run(options, () => {});
+    await goTo(first + 70 * MINUTE_MS);
+    long.end();
+    await long.outcome;
+    const expected = { state: "missed", overdueSince: skipped, missed: [skipped] };
+    expect(await readReports(options.job, first)).toEqual(expected);
+
+    await goToNextHour();
+    await cron.run(options, () => {});
+    await expect.poll(() => onMissed.mock.calls).toMatchObject([[[{ scheduledAt: skipped }]]]);
+  });
+
+  it("do not take the duplicate of an earlier message for the run of a later time", async () => {
+    const { cron } = cronClient(f);
+    const options = { job: f.name(), schedule, occurrence: "message-1" };
+    const first = await goToNextHour();
+    await cron.run(options, () => {});
+    await goTo(first + 65 * MINUTE_MS);
+    await cron.run(options, () => {});
+    const second = new Date(first + HOUR_MS);
+    const expected = { state: "missed", overdueSince: second, missed: [second] };
+    expect(await readReports(options.job, first)).toEqual(expected);
+  });
+});
