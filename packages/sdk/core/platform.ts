@@ -26,7 +26,7 @@ export function readVariable(variables: object, name: string): string {
   }
 }
 
-/** Where this code runs. Only for the advice in messages. */
+/** Where this code runs, as far as its globals and variables tell. */
 export function detectPlatform(): Platform {
   const { process, Deno, document } = globalThis as Globals;
   if (isWorkerd()) return "workers";

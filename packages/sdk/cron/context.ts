@@ -1,5 +1,5 @@
+import { createBackground } from "../core/background.ts";
 import { checkKnown } from "../core/check.ts";
-import { createBackground } from "../core/client/background.ts";
 import { checkClock } from "../core/clock.ts";
 import { invalid } from "../core/errors.ts";
 import { type Emit, emitter, notify } from "../core/events.ts";

@@ -1,3 +1,4 @@
+import { canWorkInBackground, createBackground, warnWithoutWaitUntil } from "../background.ts";
 import { checkKnown } from "../check.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
 import { wakeUpChannel } from "../commands/channels.ts";
@@ -15,7 +16,6 @@ import { WakeUps } from "../queue/wake-ups.ts";
 import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
 import type { Store, Subscribe } from "../store/store.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
-import { canWorkInBackground, createBackground, warnWithoutWaitUntil } from "./background.ts";
 import { BackgroundReleases } from "./background-releases.ts";
 import { Closing } from "./closing.ts";
 

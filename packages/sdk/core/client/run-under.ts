@@ -12,8 +12,8 @@ export function parseRelease(context: ClientContext, given: unknown): ReleaseMod
   const release = given === undefined ? context.defaults.release : checkRelease(given);
   if (release === "background" && !context.canWorkInBackground())
     throw invalid(
-      'release: "background" needs waitUntil in a Worker, which would otherwise end the release with its response. ' +
-        'Pass it with the options of your locks: import { waitUntil } from "cloudflare:workers".',
+      'release: "background" needs waitUntil in a Worker and on Lambda, where the release would stop with the response. ' +
+        'Pass it with the options of your locks; in a Worker: import { waitUntil } from "cloudflare:workers".',
     );
   return release;
 }
@@ -26,6 +26,7 @@ export async function runToEnd<T>(context: ClientContext, call: () => Promise<T>
     new Promise<void>((resolve) => {
       end = resolve;
     }),
+    { endsWithCall: true },
   );
   try {
     return await call();

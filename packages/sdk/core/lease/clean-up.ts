@@ -1,3 +1,4 @@
+import type { Background } from "../background.ts";
 import { type Clock, instant, msUntil } from "../clock.ts";
 import type { Leftover } from "../commands/lease-commands.ts";
 import { hasCode } from "../errors.ts";
@@ -6,12 +7,6 @@ import type { RunOptions } from "../store/store.ts";
 import type { BatchState, Task } from "./lane.ts";
 import { portions } from "./portions.ts";
 import { createScheduler, type Scheduler } from "./scheduler.ts";
-
-/**
- * Takes a promise that nothing awaits. Where the platform supports it (`waitUntil`), the process stays alive until the
- * promise settles. A rejection is ignored.
- */
-export type Background = (work: Promise<unknown>) => void;
 
 /**
  * Removes what a client no longer needs from the store: leases, queue entries, and votes. Also cancels acquire requests

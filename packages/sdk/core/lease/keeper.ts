@@ -1,7 +1,8 @@
+import type { Background } from "../background.ts";
 import type { Clock, Deadline } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import { captureContext, type InContext } from "../request-scope.ts";
-import { type Background, type CleanUp, createCleanUp } from "./clean-up.ts";
+import { type CleanUp, createCleanUp } from "./clean-up.ts";
 import type { KeeperCommands } from "./extend.ts";
 import { type LeaseOrigin, LeaseState } from "./lease-state.ts";
 import { Renewer } from "./renewer.ts";

@@ -91,7 +91,7 @@ export type ReleaseMode = "await" | "background";
 export interface RequestOptions extends AcquireOptions {
   /**
    * `background` answers as soon as the function has, and releases afterwards, under `waitUntil`. That saves a round
-   * trip, but other clients may find the lock busy for that long. In a Worker it needs `waitUntil`. Default `await`.
+   * trip, but other clients may find the lock busy for that long. Workers and Lambda need `waitUntil`. Default `await`.
    */
   readonly release?: ReleaseMode;
 }

@@ -1,5 +1,5 @@
+import type { Background } from "../background.ts";
 import { HoldfastError } from "../errors.ts";
-import type { Background } from "./clean-up.ts";
 import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendAnswer } from "./extend.ts";
 import { type BatchState, MAX_BATCH_NAMES, type Task } from "./lane.ts";
 import type { LeaseState } from "./lease-state.ts";
@@ -53,6 +53,7 @@ export class Renewer {
       new Promise<void>((resolve) => {
         letExit = resolve;
       }),
+      { endsWithCall: true },
     );
     const task: RenewalTask = {
       renewal,

@@ -31,8 +31,10 @@ export async function foundQuorum(stores: readonly Store[], options: FoundingOpt
   const { namespace = "holdfast", ...rest } = options;
   checkNamespace(namespace);
   checkKnown(rest, ["nodeTimeoutMs", "restarts", "labels", "waitUntil", "clock"], "foundQuorum option");
+  // This waits for every node, so it needs no `waitUntil`.
+  const defaults = { nodeTimeoutMs: 5000, waitUntil() {} };
   // With the shortest `maxTtlMs`, since nodes keep the greatest that they have seen: clients bring the real one.
-  const parsed = createQuorum("foundQuorum", stores, { nodeTimeoutMs: 5000, ...rest, maxTtlMs: MIN_TTL_MS });
+  const parsed = createQuorum("foundQuorum", stores, { ...defaults, ...rest, maxTtlMs: MIN_TTL_MS });
   const quorum = createQuorumClient(parsed, namespace, undefined);
   const known = await askAll(quorum, {}, (node, options) => readMembership(quorum, node, options));
   if (known.errors[0]) throw known.errors[0];

@@ -1,3 +1,4 @@
+import { type Background, createBackground } from "../background.ts";
 import type { Instant } from "../clock.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { lockCommands } from "../commands/lock-scripts.ts";
@@ -35,7 +36,7 @@ export interface Quorum extends Omit<QuorumSettings, "waitUntil"> {
   readonly tryName: () => string;
   /** Creates a name for the next membership epoch, in case one begins. */
   readonly epochName: () => string;
-  readonly background: (work: Promise<unknown>) => void;
+  readonly background: Background;
 }
 
 /** @throws HoldfastError `invalid-argument` for nodes or options that cannot work. */
@@ -60,14 +61,7 @@ export function createQuorum(caller: string, stores: readonly Store[], options: 
       random ??= randomToken(clock);
       return `${random}.${++epochs}`;
     },
-    background(work) {
-      const settled = work.catch(() => {});
-      try {
-        waitUntil?.(settled);
-      } catch {
-        // A failing `waitUntil` must not affect the lock.
-      }
-    },
+    background: createBackground(caller, waitUntil),
   };
 }
 

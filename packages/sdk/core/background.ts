@@ -1,16 +1,26 @@
-import type { Background } from "../lease/clean-up.ts";
-import { isWorkerd } from "../request-scope.ts";
+import { detectPlatform } from "./platform.ts";
+import { isWorkerd } from "./request-scope.ts";
 
 type WaitUntil = (work: Promise<unknown>) => void;
+
+/**
+ * Takes a promise that nothing awaits. Where the platform supports it (`waitUntil`), the process stays alive until the
+ * promise settles. A rejection is ignored.
+ *
+ * `endsWithCall`: the work is usually over when a call or its lease is, so a caller that awaits those leaves none behind.
+ */
+export type Background = (work: Promise<unknown>, options?: { readonly endsWithCall: true }) => void;
 
 /**
  * Keeps work alive that the platform would otherwise end with the response. `maker` is the public function or class that
  * was called.
  */
 export function createBackground(maker: string, waitUntil: WaitUntil | undefined): Background {
-  return (work) => {
+  return (work, options) => {
     const settled = work.catch(() => {});
     warnWithoutWaitUntil(maker, waitUntil);
+    // Lambda has no `waitUntil` to pass, and most calls need none. So only work that is left behind is worth a warning.
+    if (!options?.endsWithCall && lacksWaitUntil(waitUntil) && isLambda()) warnOnce(frozen(maker));
     try {
       (waitUntil ?? findWaitUntil())?.(settled);
     } catch (error) {
@@ -20,9 +30,9 @@ export function createBackground(maker: string, waitUntil: WaitUntil | undefined
   };
 }
 
-/** False where work ends with the response: in a Worker that has not passed its `waitUntil`. */
+/** False where work stops with the response: in a Worker or on Lambda, without a `waitUntil`. */
 export function canWorkInBackground(waitUntil: WaitUntil | undefined): boolean {
-  return !isWorkerd() || (waitUntil ?? findWaitUntil()) !== undefined;
+  return !lacksWaitUntil(waitUntil) || !(isWorkerd() || isLambda());
 }
 
 /**
@@ -30,15 +40,35 @@ export function canWorkInBackground(waitUntil: WaitUntil | undefined): boolean {
  * says it, while its author is still watching `wrangler dev`.
  */
 export function warnWithoutWaitUntil(maker: string, waitUntil: WaitUntil | undefined): void {
-  if (canWorkInBackground(waitUntil)) return;
-  // The classes that replace other libraries have no such option.
-  const advice = maker.startsWith("create")
-    ? `Add it to the options: ${maker}({ …, waitUntil })`
-    : `Give ${maker} locks in the place of its Redis client: createLocks({ env, waitUntil })`;
+  if (!isWorkerd() || !lacksWaitUntil(waitUntil)) return;
   warnOnce(
     `${maker} has no waitUntil, so this Worker stops renewals and clean-up when it has answered, and a name can stay ` +
-      `locked until its lease expires. ${advice}, with import { waitUntil } from "cloudflare:workers".`,
+      `locked until its lease expires. ${advise(maker, "env")}, with import { waitUntil } from "cloudflare:workers".`,
   );
+}
+
+function frozen(maker: string): string {
+  return (
+    `${maker} has work left in the background and no waitUntil. Lambda freezes that work when the handler returns, and ` +
+    `a name can stay locked until its lease expires. ${advise(maker, "…")}, with a function that collects the ` +
+    "promises, and await them before the handler returns."
+  );
+}
+
+/** The classes that replace other libraries have no such option. */
+function advise(maker: string, otherOptions: string): string {
+  const isClass = /^[A-Z]/.test(maker);
+  return isClass
+    ? `Give ${maker} locks in the place of its Redis client: createLocks({ ${otherOptions}, waitUntil })`
+    : `Add it to the options: ${maker}({ …, waitUntil })`;
+}
+
+function lacksWaitUntil(waitUntil: WaitUntil | undefined): boolean {
+  return (waitUntil ?? findWaitUntil()) === undefined;
+}
+
+function isLambda(): boolean {
+  return detectPlatform() === "lambda";
 }
 
 function detached(maker: string): string {
