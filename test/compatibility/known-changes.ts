@@ -12,10 +12,6 @@ export const EXCEPTIONS: Exceptions = {
 /** The differences from a release that are meant, each with its reason. Those that users notice are in docs/upgrading.md. */
 const KNOWN_CHANGES: readonly (readonly [difference: RegExp, reason: string])[] = [
   [
-    /^SimulatedServer\.carryOut\(\)/,
-    "It returned its answer at first, and a promise in 9f9c896a. `await` takes both.",
-  ],
-  [
     /^(AcquireReply\.open|(Lease|Lock)Commands\.(acquire\(\)\.open|release\(open\))): is gone$/,
     "An optional hint for time slices, which a transport could always ignore.",
   ],

@@ -5,7 +5,7 @@ import { startSimulation } from "./simulation.ts";
 const request = (...command: string[]) =>
   readRequest("http://redis.test", { method: "POST", body: JSON.stringify(command) }) as ReadRequest;
 
-it("carryOut returns its answer, not a promise", async () => {
+it("carryOut returns its answer at once", async () => {
   const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   expect(server.carryOut(request("INCR", "count"))).toEqual({ status: 200, body: '{"result":1}' });
   server.restart(1000, "kept");
@@ -18,4 +18,28 @@ it("carryOut stops a script after stopAfter commands, and keeps their writes", a
   const answer = server.carryOut(request("EVAL", script, "1", "count"), 2);
   expect(answer).toEqual({ status: 400, body: expect.stringContaining("execution timed out") });
   expect(server.command("GET", "count")).toBe("2");
+});
+
+it("carryOut's answer works as a promise", async () => {
+  const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
+  const count = () => server.carryOut(request("INCR", "count"));
+  expect(await count().then((answer) => answer?.body)).toBe('{"result":1}');
+  expect(await count().catch(() => {})).toEqual({ status: 200, body: '{"result":2}' });
+  expect(await count().finally(() => {})).toEqual({ status: 200, body: '{"result":3}' });
+});
+
+it("carryOut with the faults of scripts returns a promise, also while the server is down", async () => {
+  const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
+  server.restart(1000, "kept");
+  expect(await server.carryOut(request("INCR", "count"), () => undefined).then((answer) => [answer])).toEqual(
+    [undefined],
+  );
+});
+
+it("carryOut runs no command of a transaction that has an invalid one", async () => {
+  const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
+  const body = JSON.stringify([["INCR", "count"], ["INCR"]]);
+  const transaction = readRequest("http://redis.test/multi-exec", { method: "POST", body }) as ReadRequest;
+  expect(await server.carryOut(transaction).then((answer) => answer?.status)).toBe(400);
+  expect(server.command("GET", "count")).toBeNull();
 });

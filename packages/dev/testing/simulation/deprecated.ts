@@ -8,17 +8,30 @@ import type { FindScriptFault } from "../../gateway/scripts/disturber.ts";
 import { KeyLocking, sha1 } from "../../gateway/scripts/key-locking.ts";
 import type { ReadRequest } from "../fetch-request.ts";
 
-/** Sends `sent` in the place of the client's `args`, and reports what `replyTo` makes of the server's reply. */
-type Send = (sent: readonly Argument[], args: readonly string[], replyTo: (reply: Reply) => Reply) => Reply;
+interface Answer {
+  readonly status: number;
+  readonly body: string;
+}
 
+/** Earlier releases returned the answer, and one returned a promise of it. Programs for either compile with this. */
+export type CarriedOut = Answer & Promise<Answer | undefined>;
+
+/** What `carryOut` needs of its server. */
+interface Server {
+  readonly table: CommandTable;
+  readonly time: { entered(): void };
+  isDown(): boolean;
+  withStops(inScripts: FindScriptFault | undefined): FindScriptFault;
+  execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<Answer | undefined>;
+  /** Sends `sent` in the place of the client's `args`, and reports what `replyTo` makes of the server's reply. */
+  send(sent: readonly Argument[], args: readonly string[], replyTo: (reply: Reply) => Reply): Reply;
+}
+
+const TRANSACTION = /\/multi-exec\/?(?:\?|$)/;
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
 /** The server's `carryOut`, which returns its answer at once. The gateway's executor cannot, since it awaits replies. */
-export function createCarryOut(
-  table: CommandTable,
-  withStops: (inScripts: FindScriptFault | undefined) => FindScriptFault,
-  send: Send,
-) {
+export function createCarryOut({ table, time, isDown, withStops, execute, send }: Server) {
   const keyLocking = new KeyLocking(table, true, { strictKeyLocking: false });
   const sources = new Map<string, Argument>();
 
@@ -38,11 +51,10 @@ export function createCarryOut(
     });
   }
 
-  return ({ url, method, body, resend }: ReadRequest, stopAfter?: number | FindScriptFault) => {
+  function answerAtOnce(request: ReadRequest, afterCalls: number | undefined): Answer {
+    const { url, method, body, resend } = request;
     const find = withStops(
-      typeof stopAfter === "number"
-        ? () => ({ afterCalls: stopAfter, refusesPublish: false, ended() {} })
-        : stopAfter,
+      afterCalls === undefined ? undefined : () => ({ afterCalls, refusesPublish: false, ended() {} }),
     );
     try {
       const target = readTarget(url.replace(/^\w+:\/\/[^/?#]+/, ""));
@@ -55,5 +67,22 @@ export function createCarryOut(
       if (!(error instanceof RequestProblem)) throw error;
       return { status: error.status, body: errorBody(error.message) };
     }
-  };
+  }
+
+  function carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault) {
+    // Only the release that returned promises had these faults, and transactions.
+    if (typeof stopAfter === "function") return execute(request, stopAfter);
+    if (stopAfter === undefined && TRANSACTION.test(request.url)) return execute(request);
+    time.entered();
+    return isDown() ? undefined : addPromiseMethods(answerAtOnce(request, stopAfter));
+  }
+  return carryOut as (...args: Parameters<typeof carryOut>) => CarriedOut;
+}
+
+/** They are not enumerable, so the answer still equals a plain one. */
+function addPromiseMethods(answer: Answer): Answer {
+  const promise = Promise.resolve({ ...answer });
+  for (const name of ["then", "catch", "finally"] as const)
+    Object.defineProperty(answer, name, { value: promise[name].bind(promise) });
+  return answer;
 }

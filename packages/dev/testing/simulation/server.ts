@@ -5,7 +5,7 @@ import { RequestProblem } from "../../gateway/http/context.ts";
 import { answerOf, errorBody, plainValue, type Reply } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/disturber.ts";
 import type { ReadRequest } from "../fetch-request.ts";
-import { createCarryOut } from "./deprecated.ts";
+import { type CarriedOut, createCarryOut } from "./deprecated.ts";
 import { bootValkey, type ServerReply, type Valkey, type ValkeyConnection } from "./valkey.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
@@ -21,10 +21,11 @@ export interface SimulatedServer {
    */
   execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<ServerAnswer | undefined>;
   /**
-   * @deprecated Use `execute`. This returns the answer at once, and has no transactions.
-   * @param stopAfter - Stops its scripts after that many commands.
+   * @deprecated Use `execute`. This returns the answer, which also works as a promise of itself. While the server is
+   * down it returns `undefined`, so use `await` instead of `then` there.
+   * @param stopAfter - Stops its scripts after that many commands. With a function, this is `execute`.
    */
-  carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault): ServerAnswer | undefined;
+  carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault): CarriedOut;
   /** Stops the next matching script after `after` commands. */
   stopNext(after: number, fits: (command: readonly string[]) => boolean): PlannedStop;
   /** Subscribes until the returned function is called or the server ends it. `undefined` while the server is down. */
@@ -155,15 +156,22 @@ export async function startServer(
       return { afterCalls: planned.after, refusesPublish: false, ended };
     };
 
-  const carryOut = createCarryOut((await facts).commands, withStops, (sent, args, replyTo) => {
-    const reply = replyTo(main.send(sent));
-    subscribers.deliver();
-    tell(args, reply);
-    return reply;
+  const carryOut = createCarryOut({
+    table: (await facts).commands,
+    time,
+    isDown: () => time.nowMs < upAgainAt,
+    withStops,
+    execute: (request, inScripts) => server.execute(request, inScripts),
+    send(sent, args, replyTo) {
+      const reply = replyTo(main.send(sent));
+      subscribers.deliver();
+      tell(args, reply);
+      return reply;
+    },
   });
 
-  return {
-    carryOut: (request, stopAfter) => (time.nowMs < upAgainAt ? undefined : carryOut(request, stopAfter)),
+  const server: SimulatedServer = {
+    carryOut,
     async execute({ url, method, body, resend }, inScripts) {
       time.entered();
       if (time.nowMs < upAgainAt) return undefined;
@@ -236,6 +244,7 @@ export async function startServer(
       limitMemory("0");
     },
   };
+  return server;
 }
 
 /** For the gateway's code. One connection serves all clients, since each command ends before the next one begins. */
