@@ -1,6 +1,7 @@
+import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { planWorkerProject } from "../../packages/cli/worker-project.ts";
 
@@ -40,6 +41,11 @@ it("gives each project its own key, and keeps it in a second run", () => {
   );
   expect(new Set(keys).size).toBe(2);
   expect(folders.map((folder) => planWorkerProject(folder).size)).toEqual([0, 0]);
+});
+
+it("says what npm run dev lacks in a clone of the project", () => {
+  const run = spawnSync(process.execPath, [resolve("apps/worker/template/dev.mjs")], { cwd: folderWith([]) });
+  expect([run.status, String(run.stderr)]).toEqual([1, expect.stringContaining("Copy .dev.vars.example")]);
 });
 
 it("keeps the user's versions, scripts and ignored files, as Windows saves them", () => {

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
@@ -6,16 +7,18 @@ import { modulesOf } from "./page-modules.ts";
 
 const { path } = modulesOf(["docs/recipes.md"]);
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+const LAMBDA_EXAMPLE = join(import.meta.dirname, "../../examples/aws-lambda/src/handler.ts");
 const HOUR_MS = 3_600_000;
 
 onEveryEngine("recipes", (f) => {
   let loads = 0;
-  /** Loads a recipe as another process would, with the database in its variables. */
-  function load(name: string) {
+  const load = (recipe: string) => loadFile(path(recipe));
+  /** Loads a module as another process would, with the database in its variables. */
+  function loadFile(file: string) {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
     onTestFinished(() => void vi.unstubAllEnvs());
-    return import(`${path(name)}?process=${++loads}`);
+    return import(`${file}?process=${++loads}`);
   }
 
   /** Lets no request through until the returned function is called. */
@@ -47,6 +50,33 @@ onEveryEngine("recipes", (f) => {
       if (day < 3) await sleep(24 * HOUR_MS);
     }
     expect(fulfil).toHaveBeenCalledTimes(2);
+  });
+
+  it("a queue consumer logs why it puts a message back", async () => {
+    vi.doMock("cloudflare:workers", () => ({ env: {}, waitUntil() {} }));
+    const logged = vi.spyOn(console, "error").mockImplementation(() => {});
+    onTestFinished(() => {
+      vi.doUnmock("cloudflare:workers");
+      logged.mockRestore();
+    });
+    const message = { body: { id: "1", url: "https://mail.test" }, ack: vi.fn(), retry: vi.fn() };
+    await (await load("consumer.ts")).default.queue({ messages: [message] });
+    expect(String(logged.mock.calls)).toContain("createOnce found no database");
+    expect([message.ack.mock.calls.length, message.retry.mock.calls.length]).toEqual([0, 1]);
+  });
+
+  it("the example for Lambda answers in time if an outage begins during its work", async () => {
+    const toDatabase = fetch;
+    vi.stubEnv("PAYMENTS_URL", "https://payments.test");
+    vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
+      if (!url.startsWith("https://payments.test")) return toDatabase(url, init);
+      if (init.method === "POST") startOutage();
+      return Response.json({ paid: false });
+    });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const { handler } = await loadFile(LAMBDA_EXAMPLE);
+    const answer = handler({ pathParameters: { id: f.name() } }, { getRemainingTimeInMillis: () => 6000 });
+    expect(await Promise.race([answer, sleep(6000)])).toMatchObject({ statusCode: 200 });
   });
 
   describe("without the lock", () => {

@@ -54,8 +54,23 @@ onEveryEngine("a Workflow", (f) => {
     expect(await runImport("after-a-dead-one")).toEqual([200]);
   });
 
-  it("may have a short id", async () => {
-    expect(await runImport("run-7")).toEqual([200]);
+  it.each(["run-7", "0 * * * *-1795256582000"])("may have the id %s", async (id) => {
+    expect(await runImport(id)).toEqual([200]);
+  });
+
+  it("does not share its lease with another Workflow's instance of the same id", async () => {
+    const fences: unknown[] = [];
+    const neverUnlocking: typeof step = {
+      async do(name, ...rest) {
+        const result = name === "unlock" ? undefined : await step.do(name, ...rest);
+        if (name === "lock") fences.push(Object(result).fence);
+        return result;
+      },
+    };
+    await runImport("order-42", [], neverUnlocking);
+    await runImport("order-42", [], neverUnlocking);
+    await f.client().locks.forceRelease("import");
+    expect(new Set(fences).size).toBe(2);
   });
 
   it("repeats an import that was refused", async () => {

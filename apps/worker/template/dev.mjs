@@ -1,9 +1,14 @@
 // `npm run dev`: `wrangler dev`, and the database of .dev.vars if that is on this machine. Its data ends with it.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { startGateway } from "holdfast/gateway";
 
+// Git ignores the file, so a clone of this project has none.
+if (!existsSync(".dev.vars")) {
+  console.error("There is no .dev.vars. Copy .dev.vars.example to it, and fill in HOLDFAST_API_KEY.");
+  process.exit(1);
+}
 const settings = readFileSync(".dev.vars", "utf8");
 const port = /^UPSTASH_REDIS_REST_URL="?http:\/\/(?:127\.0\.0\.1|localhost):(\d+)/m.exec(settings)?.[1];
 const token = /^UPSTASH_REDIS_REST_TOKEN="?([^"\s]+)/m.exec(settings)?.[1];

@@ -23,7 +23,11 @@ export async function handler(
     if (!(error instanceof LockTimeoutError)) throw error;
     return { statusCode: 409, headers: { "retry-after": "2" }, body: "another request is paying it" };
   } finally {
-    await Promise.all(background.splice(0));
+    // In an outage, clean-up goes on until the lease expires. The answer must not wait for that.
+    await Promise.race([
+      Promise.all(background.splice(0)),
+      new Promise((resolve) => setTimeout(resolve, 1000)),
+    ]);
   }
 }
 
