@@ -6,13 +6,13 @@ import { ENTRIES } from "../../scripts/package/entries.ts";
 export interface PublicApi {
   /** The functions, classes and constants of each entry. */
   readonly values: ReadonlyMap<string, readonly string[]>;
-  /** The options and methods of the given entries, by the name of the type that declares them. */
+  /** The options and methods of all entries, by the name of the type that declares them. */
   readonly members: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
 const PACKAGES = join(import.meta.dirname, "../../packages");
 
-export function readPublicApi(detailed: readonly string[]): PublicApi {
+export function readPublicApi(): PublicApi {
   const files = Object.entries(ENTRIES).map(([entry, file]) => [entry, join(PACKAGES, file)] as const);
   const program = ts.createProgram(
     files.map(([, file]) => file),
@@ -42,7 +42,13 @@ export function readPublicApi(detailed: readonly string[]): PublicApi {
       const [node] = member.declarations ?? [];
       const isOurs = node && !node.getSourceFile().fileName.includes("node_modules");
       const isMethod = checker.getTypeOfSymbol(member).getNonNullableType().getCallSignatures().length > 0;
-      if (!isOurs || isDeprecated(member) || !/^[a-z]/i.test(member.name) || !(areOptions || isMethod))
+      if (
+        !isOurs ||
+        isDeprecated(member) ||
+        isInternal(member) ||
+        !/^[a-z]/i.test(member.name) ||
+        !(areOptions || isMethod)
+      )
         continue;
       const owner = ts.findAncestor(node, isNamedType)?.name?.text ?? symbol.name;
       members.set(owner, (members.get(owner) ?? new Set<string>()).add(member.name));
@@ -59,7 +65,6 @@ export function readPublicApi(detailed: readonly string[]): PublicApi {
       entry,
       exported.filter(({ symbol }) => symbol.flags & ts.SymbolFlags.Value).map(({ name }) => name),
     );
-    if (!detailed.includes(entry)) continue;
     for (const { symbol } of exported) if (symbol.flags & ts.SymbolFlags.Type) addMembers(symbol);
   }
   return { values, members };
@@ -67,6 +72,11 @@ export function readPublicApi(detailed: readonly string[]): PublicApi {
 
 function isDeprecated({ declarations = [] }: ts.Symbol): boolean {
   return declarations.length > 0 && declarations.every((node) => ts.getJSDocDeprecatedTag(node));
+}
+
+/** The build leaves these out of the declarations. */
+function isInternal(symbol: ts.Symbol): boolean {
+  return symbol.getJsDocTags().some(({ name }) => name === "internal");
 }
 
 function isNamedType(

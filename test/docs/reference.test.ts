@@ -4,23 +4,14 @@ import { type PublicApi, readPublicApi } from "./public-api.ts";
 
 // docs/reference.md against the exported names. A comment `<!-- of: Type … -->` says whose members follow.
 
-/** The entries for applications. Of the others, the page lists only the exports, and links to their own pages. */
-const DETAILED = [
-  ...[".", "./mutex", "./memory", "./upstash", "./redis", "./web-locks", "./cron", "./cron/platforms"],
-  ...[
-    "./client",
-    "./client/cron",
-    "./react",
-    "./dashboard",
-    "./hono",
-    "./hono/middleware",
-    "./hono/opentelemetry",
-  ],
-];
-/** Types that describe what others implement: platforms, Redis clients, custom stores and transports. */
-const FOR_IMPLEMENTERS = [
-  ...["Clock", "Store", "RunOptions", "Script", "CronCommands", "RouteLocks"],
-  ...["IoredisClient", "NodeRedisClient", "CloudflareContext"],
+/** Types that describe what others have defined: platforms, Redis clients, other locks, Node's `EventEmitter`. */
+const FOREIGN = [
+  "IoredisClient",
+  "NodeRedisClient",
+  "UpstashRedisClient",
+  "CloudflareContext",
+  "DebounceConfig",
+  "ErrorEmitter",
 ];
 
 const page = readFileSync(new URL("../../docs/reference.md", import.meta.url), "utf8");
@@ -38,7 +29,7 @@ const headsIn = (text: string) =>
 
 let api: PublicApi;
 beforeAll(() => {
-  api = readPublicApi(DETAILED);
+  api = readPublicApi();
 });
 
 it("names every export that is not deprecated", () => {
@@ -52,7 +43,7 @@ it("names every export that is not deprecated", () => {
 
 it("has every method and option in the section of its type", () => {
   const missing = [...api.members].flatMap(([type, members]) => {
-    if (FOR_IMPLEMENTERS.includes(type)) return [];
+    if (FOREIGN.includes(type)) return [];
     const texts = sections.filter(({ types }) => types.includes(type)).map(({ text }) => text);
     const listed = [...headsIn(shared), ...texts.flatMap(namesIn)];
     return [...members].filter((name) => !listed.includes(name)).map((name) => `${type}.${name}`);
@@ -67,6 +58,5 @@ it("has no line for what does not exist", () => {
     const members = types.flatMap((type) => [...(api.members.get(type) ?? [])]);
     return headsIn(text).filter((name) => !exported.includes(name) && !members.includes(name));
   });
-  const tools = namesIn(page.slice(page.indexOf("## For tools and adapters")));
-  expect([...invented, ...tools.filter((name) => !exported.includes(name))]).toEqual([]);
+  expect(invented).toEqual([]);
 });
