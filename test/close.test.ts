@@ -3,6 +3,7 @@ import { createLocks, LockLostError, type Locks, restStore } from "../packages/s
 import { createMutexes } from "../packages/sdk/core/mutex/index.ts";
 import { named } from "./properties/calls.ts";
 import { onEveryEngine, TOKEN } from "./support/fixture.ts";
+import { restOptions } from "./waiting/queue.ts";
 
 onEveryEngine("close() of locks", (f) => {
   const inspect = (name: string) => f.client().locks.inspect(name);
@@ -41,6 +42,33 @@ onEveryEngine("close() of locks", (f) => {
     await locks.close();
     expect((await inspect(name)).waiting).toBe(0);
     expect(await ended).toMatchObject(waits.map(() => ({ status: "rejected", reason: closed })));
+  });
+
+  it.each([1, 2])("releases a lease of %i names whose grant has just arrived", async (count) => {
+    // One of these calls of close() falls between the store's answer and the beginning of the lease.
+    const closeAfter = async (microtasks: number) => {
+      const name = f.name();
+      const store = restStore(restOptions(f));
+      const close = async () => {
+        for (let i = 0; i < microtasks; i++) await undefined;
+        await locks.close();
+      };
+      const locks = createLocks({
+        store: { run: (...run) => store.run(...run).finally(() => void close()) },
+      });
+      await locks.acquireAll([name, f.name()].slice(0, count)).catch(() => {});
+      await locks.close();
+      return (await inspect(name)).held;
+    };
+    const held = await Promise.all(Array.from({ length: 12 }, (_, i) => closeAfter(i)));
+    expect(held).not.toContain(true);
+  });
+
+  it("makes adopt throw, since nothing would end the renewal", async () => {
+    const json = (await f.client().locks.acquire(f.name())).toJSON();
+    const { locks } = f.client();
+    await locks.close();
+    expect(() => locks.adopt(json, { renew: true })).toThrow(/closed/);
   });
 
   it.each(Object.entries({ ...named, list: (locks: Locks, prefix: string) => locks.list({ prefix }) }))(

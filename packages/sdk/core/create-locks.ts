@@ -163,7 +163,10 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
         context.commands.forceRelease(name, randomToken(clock), {}, fence?.toString()),
       );
     },
-    adopt: (json, options) => adopt(context.current.keeper, json, options),
+    adopt(json, options) {
+      context.closing.check();
+      return adopt(context.current.keeper, json, options);
+    },
   };
 }
 

@@ -53,19 +53,24 @@ export class Closing {
   async #close(): Promise<void> {
     if (this.#controller) abortWith(this.#controller, closed());
     const keeper = this.#keeper();
-    // The holders must not rely on their leases any more when these are released.
-    for (const lease of keeper.revokeLeases()) void releaseLater(keeper, lease);
-    keeper.renewer.stopAll();
     const started = this.#clock.now();
-    // The cancelled waits leave their queues after their own steps.
-    do await sleep(this.#clock, POLL_MS);
-    while (keeper.isReleasing && this.#clock.now() - started < CLOSE_MS);
+    endLeases(keeper);
+    // Calls take some steps to end: a cancelled wait leaves its queue, and a grant that has arrived becomes a lease.
+    await sleep(this.#clock, POLL_MS);
+    endLeases(keeper);
+    while (keeper.isReleasing && this.#clock.now() - started < CLOSE_MS) await sleep(this.#clock, POLL_MS);
     if (keeper.isReleasing)
       throw new HoldfastError(
         "unavailable",
         "the store did not answer, so what these locks still hold expires.",
       );
   }
+}
+
+function endLeases(keeper: LeaseKeeper): void {
+  // The holders must not rely on their leases any more when these are released.
+  for (const lease of keeper.revokeLeases()) void releaseLater(keeper, lease);
+  keeper.renewer.stopAll();
 }
 
 function closed(): HoldfastError {
