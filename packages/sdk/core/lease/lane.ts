@@ -222,11 +222,11 @@ export class Lane {
   #noteFailure({ entries, sentAt }: Request, errors: readonly unknown[]): void {
     // Counted from the request: one that waited for its time limit needs no pause after it.
     this.#pausedSince = sentAt;
-    if (errors.every((error) => hasCode(error, "unavailable"))) {
+    if (errors.every(isOutage)) {
       this.#failures++;
       return;
     }
-    // A store that refuses is not down. Smaller requests find the task or the size that it refuses.
+    // The store may accept other requests. Smaller ones find the task or the size that it refuses.
     this.#failures = 1;
     const names = entries.reduce((sum, { task }) => sum + task.names.length, 0);
     this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_SHARE));
@@ -234,6 +234,12 @@ export class Lane {
     if (only && entries.length === 1)
       only.retryAt = sentAt + Math.min(backOffMs(only.failures), only.task.resendAfterMs());
   }
+}
+
+/** Whether any other request would have failed, too. */
+function isOutage(error: unknown): boolean {
+  if (hasCode(error, "refused")) return error.reason !== undefined && error.reason !== "too-large";
+  return hasCode(error, "unavailable");
 }
 
 function backOffMs(failures: number): number {

@@ -148,6 +148,35 @@ describe("renewal of many leases", () => {
     expect(lost(events)).toBe(0);
   });
 
+  describe.each([
+    new HoldfastError("unavailable", "HTTP 503"),
+    new HoldfastError("refused", "READONLY", { reason: "read-only" }),
+    new HoldfastError("refused", "OOM", { reason: "out-of-memory" }),
+  ])("P15 after an outage with $message", (error) => {
+    it.each([
+      { count: 800, roundTrips: 1 },
+      { count: 1600, roundTrips: 2 },
+    ])(
+      "renews $count leases with a second and $roundTrips round trips left",
+      async ({ count, roundTrips }) => {
+        const roundTripMs = 450;
+        const { hold, extend } = renewing();
+        let isDown = true;
+        extend.mockImplementation(async (leases) => {
+          const fails = isDown;
+          await new Promise((resolve) => setTimeout(resolve, roundTripMs));
+          if (fails) throw error;
+          return leases.map(({ ttlMs }) => ttlMs);
+        });
+        const leases = Array.from({ length: count }, () => hold(4000));
+        await vi.advanceTimersByTimeAsync((leases[0]?.remainingMs() ?? 0) - 1000 - roundTrips * roundTripMs);
+        isDown = false;
+        await vi.advanceTimersByTimeAsync(1100 + roundTrips * roundTripMs);
+        expect(leases.filter((lease) => lease.remainingMs() === 0).length).toBe(0);
+      },
+    );
+  });
+
   it("sends few requests while the store is down, and renews all leases when it is back", async () => {
     const { hold, extend, events } = renewing();
     for (let i = 0; i < 500; i++) hold(60_000);
