@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
-import { startService } from "./service.ts";
+import { expect, test, vi } from "vitest";
+import type { HistoryBody } from "../../packages/service/protocol/index.ts";
+import { KEY, startService } from "./service.ts";
 
 test.each(["close", "releaseAll"] as const)("%s() leaves a lease alone whose JSON was taken", async (end) => {
   await using service = await startService();
@@ -28,4 +29,40 @@ test("the service decides the mode of an adopted lease", async () => {
   await lock.downgrade(lease);
   await adopted.extend();
   expect([adopted.mode, adopted.fence]).toEqual(["shared", lease.fence]);
+});
+
+test("close() leaves a lease alone that its adopter has downgraded", async () => {
+  await using service = await startService();
+  const name = service.name();
+  const { client } = service.client();
+  const sent = await client.readWrite(name).write.acquire();
+  const adopted = await service.beside.readWrite(name).downgrade(service.beside.adopt(sent.toJSON()));
+  await sent.extend();
+  await client.close();
+  expect(await service.beside.readWrite(name).write.tryAcquire()).toBeNull();
+  expect(await adopted.release()).toBe("released");
+});
+
+test("the history has the conversions of an adopted lease, but not the checks of its mode", async () => {
+  await using service = await startService({ history: {} });
+  const name = service.name();
+  const { client } = service.client();
+  const lease = await client.readWrite(name).write.acquire();
+  const adopted = service.client().client.adopt(lease.toJSON());
+  await adopted.extend();
+  await client.readWrite(name).downgrade(lease);
+  await adopted.extend();
+  await adopted.release();
+
+  const readTypes = async () => {
+    const response = await fetch(`${service.url}/v1/history`, {
+      headers: { authorization: `Bearer ${KEY}` },
+    });
+    return ((await response.json()) as HistoryBody).events.map(({ type }) => type).sort();
+  };
+  // Events are written after the response.
+  await vi.waitFor(
+    async () => expect(await readTypes()).toEqual(["acquired", "converted", "released"]),
+    20_000,
+  );
 });

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
+import { createLocks } from "../../packages/sdk/core/index.ts";
+import { memoryStore } from "../../packages/sdk/memory/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { readState } from "../waiting/queue.ts";
 
@@ -136,4 +138,21 @@ onEveryEngine("within", (fixture) => {
     });
     expect(work).not.toHaveBeenCalled();
   });
+});
+
+onEveryEngine("a conversion", (fixture) => {
+  it.each(["upgrade", "downgrade"] as const)(
+    "by %s is refused for a mutex, and leaves it held",
+    async (convert) => {
+      for (const locks of [fixture.client().locks, createLocks({ store: memoryStore() })]) {
+        const lease = await locks.acquire(fixture.name());
+        // Only the store knows the kind: JSON without one may also be that of an old read/write lease.
+        const converting = locks.readWrite(lease.name)[convert](locks.adopt(lease.toJSON()));
+        await expect(converting).rejects.toMatchObject({ code: "kind-mismatch", lock: lease.name });
+        expect((await locks.inspect(lease.name)).holders).toMatchObject([
+          { fence: lease.fence, mode: "exclusive" },
+        ]);
+      }
+    },
+  );
 });

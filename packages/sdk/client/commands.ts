@@ -4,6 +4,7 @@ import { forSeveral } from "../core/commands/slots.ts";
 import type { Claim } from "../core/commands/target.ts";
 import { hasCode, withLock } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
+import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
 import {
   readAcquire,
@@ -203,11 +204,16 @@ export function httpCommands(
         forget(names, claim);
       },
       async convert(name, claim, fence, mode, _weight, options) {
-        const body = { owner: claim.owner, attemptId: claim.attempt, fence, mode };
+        const body = {
+          owner: claim.owner,
+          attemptId: claim.attempt,
+          fence: Math.max(fence, MODE_CHECK_FENCE),
+          mode,
+        };
         const call = { path: lockPath(name, "convert"), body, name };
         const reply = await send("extend", [name], options, call, readConvert);
+        // After "lost" the attempt stays, since its lease may only have the other mode.
         if (reply.status === "converted") attempts.granted(name, claim, reply.fence, reply.remainingMs);
-        if (reply.status === "lost") attempts.ended(name, claim);
         return reply;
       },
       async resize({ name, capacity }, attempt, options) {

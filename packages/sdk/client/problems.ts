@@ -1,5 +1,5 @@
 import type { ProblemBody } from "../../service/protocol/index.ts";
-import { HoldfastError, UnacknowledgedError } from "../core/errors.ts";
+import { HoldfastError, REFUSAL_REASONS, UnacknowledgedError } from "../core/errors.ts";
 
 /** The body of an error response (RFC 9457), as far as it could be parsed. */
 export type Problem = Partial<ProblemBody>;
@@ -46,10 +46,16 @@ export function problemError(status: number, problem: Problem, name: string | un
   if (title !== "" && problem.code !== "not-found")
     return problem.code === "under-replicated"
       ? new UnacknowledgedError("unavailable", `${answered}.`)
-      : new HoldfastError("refused", `${answered}.`);
+      : refusal(answered, problem);
   const what = status === 0 || (status >= 300 && status < 400) ? "a redirect" : `HTTP ${status}`;
   return new HoldfastError(
     "refused",
     `the lock service answered ${what}: check that the URL is that of a Holdfast lock service, and that no proxy in front of it asks to sign in.`,
   );
+}
+
+/** Ignores a reason that this version does not know. */
+function refusal(answered: string, problem: Problem): HoldfastError {
+  const reason = REFUSAL_REASONS.find((known) => known === problem.reason);
+  return new HoldfastError("refused", reason ? `${answered}: ${reason}.` : `${answered}.`, { reason });
 }

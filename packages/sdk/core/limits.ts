@@ -17,6 +17,8 @@ export const MAX_NAMES = 100;
 export const MAX_PERMITS = 1_000_000;
 /** The capacity of a read/write lock. A reader takes 1, a writer all of it. */
 export const READ_WRITE_CAPACITY = 1_000_000_000;
+/** The smallest fencing token that the lock service accepts. A conversion from it only checks the mode of the lease. */
+export const MODE_CHECK_FENCE = 1;
 export const MAX_LATCH_COUNT = 100_000;
 export const MIN_KEEP_MS = 1000;
 

@@ -1,5 +1,6 @@
 import { z } from "@hono/zod-openapi";
 import { isChannel } from "../../sdk/core/commands/channels.ts";
+import { MODE_CHECK_FENCE } from "../../sdk/core/limits.ts";
 import {
   duration,
   fence,
@@ -57,7 +58,13 @@ export const releaseBody = z
 export const releaseAnswer = z.object({ outcome }).openapi("Released");
 
 export const convertBody = z
-  .strictObject({ ...held, fence, mode: mode.describe("The new mode.") })
+  .strictObject({
+    ...held,
+    fence: fence.describe(
+      `The lease's fencing token. ${MODE_CHECK_FENCE} changes nothing: the answer is lost unless the lease has this mode.`,
+    ),
+    mode: mode.describe("The new mode."),
+  })
   .openapi("Convert");
 
 export const convertAnswer = z.object({ fence, remainingMs: duration }).openapi("Converted");

@@ -29,8 +29,16 @@ export interface ProblemBody extends WaitFields {
   retryInMs?: number | undefined;
   /** Only with held and queue-full: the database's clock. */
   storeTime?: number | undefined;
-  /** Only with lost. */
-  reason?: "expired" | "taken" | "max-hold" | undefined;
+  /** With lost; with refused if one applies. */
+  reason?:
+    | "expired"
+    | "taken"
+    | "max-hold"
+    | "quota"
+    | "out-of-memory"
+    | "read-only"
+    | "too-large"
+    | undefined;
   /** Only with lost: the lease's fencing token, if known. */
   fence?: number | undefined;
 }

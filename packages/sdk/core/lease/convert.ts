@@ -13,6 +13,9 @@ export const MODE_WEIGHTS: Readonly<Record<LeaseMode, number>> = {
   exclusive: READ_WRITE_CAPACITY,
 };
 
+/** Less than every fencing token. */
+const BEFORE_ALL_FENCES = 0;
+
 /**
  * Turns a lease of a read/write lock into a read or a write lease, after the conversions that were called before.
  *
@@ -59,10 +62,9 @@ export async function learnMode(send: SendConvert, lease: LeaseState, options: R
   if (!lease.needsModeCheck) return;
   const { terms } = lease;
   const { claim, mode: knownMode } = terms;
-  const earlierFence = lease.fence - 1;
   const otherMode = knownMode === "shared" ? "exclusive" : "shared";
   for (const mode of [knownMode, otherMode] as const) {
-    const reply = await send(lease.name, claim, earlierFence, mode, MODE_WEIGHTS[mode], options);
+    const reply = await send(lease.name, claim, BEFORE_ALL_FENCES, mode, MODE_WEIGHTS[mode], options);
     // Another call was faster, or this client has converted the lease meanwhile.
     if (lease.terms !== terms) return;
     if (reply.status !== "converted") continue;

@@ -122,9 +122,13 @@ export function findRetryReason(line: string): Rule["retry"] {
   return rule ? rule.retry : "status";
 }
 
+export function findRefusalReason(line: string): RefusalReason | undefined {
+  return classify(line)?.reason;
+}
+
 /** Whether the line says that the plan is used up. Hosts send that with various HTTP statuses. */
 export function isQuotaError(line: string): boolean {
-  return classify(line)?.reason === "quota";
+  return findRefusalReason(line) === "quota";
 }
 
 /** Whether the server would answer any other command with the same error line. */

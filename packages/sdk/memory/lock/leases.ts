@@ -2,7 +2,7 @@ import type { ConvertReply } from "../../core/commands/replies.ts";
 import type { Claim, Target } from "../../core/commands/target.ts";
 import type { LeaseMode } from "../../core/values.ts";
 import type { Step } from "../database.ts";
-import { names } from "../names.ts";
+import { kindMismatch, names } from "../names.ts";
 import { endLease, expireLeases, findOwnLease, hasRoom, nextFence, prolong, raiseFence } from "./holders.ts";
 import { findLock, type Holder, KEEP_MS, type Lock, openLock, readLock } from "./lock.ts";
 import { advance, leaveQueue } from "./queue.ts";
@@ -71,8 +71,11 @@ export function convert(step: Step, name: string, claim: Claim, conversion: Conv
   const lock = readLock(step, name);
   expireLeases(lock, step.now);
   const holder = findOwnLease(lock, claim);
-  const reply = holder ? convertLease(lock, holder, conversion, step.now) : ({ status: "lost" } as const);
+  const isOtherKind = holder && lock.kind !== "readwrite";
+  const reply =
+    holder && !isOtherKind ? convertLease(lock, holder, conversion, step.now) : ({ status: "lost" } as const);
   advance(step, lock);
+  if (isOtherKind) throw kindMismatch(name, lock);
   return reply;
 }
 

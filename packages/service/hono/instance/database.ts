@@ -1,4 +1,5 @@
 import { atMost, systemClock } from "../../../sdk/core/clock.ts";
+import { findRefusalReason } from "../../../sdk/core/store/server-error.ts";
 import { OPTION_NAMES } from "../options/options.ts";
 import { misconfigured, Problem } from "../problem.ts";
 
@@ -58,7 +59,9 @@ export function databaseProblem(error: unknown): Problem {
     return misconfigured(`the database does not accept ${OPTION_NAMES.token}.`);
   // Only the words before any value, such as "ERR max requests limit exceeded".
   const [why = ""] = /^[A-Z]+ [A-Za-z ,-]*[A-Za-z](?=[^\w]|$)/.exec(message) ?? [];
-  return new Problem("refused", `The database refused a command of this service${why && `: ${why}`}.`);
+  return new Problem("refused", `The database refused a command of this service${why && `: ${why}`}.`, {
+    members: { reason: findRefusalReason(message) },
+  });
 }
 
 function unavailable(): Problem {

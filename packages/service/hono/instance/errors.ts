@@ -32,14 +32,14 @@ function lost({ message, fence, reason }: LockLostError): Problem {
   return new Problem("lost", message, { members: { reason, ...(fence > 0 && { fence }) } });
 }
 
-function fromCode({ code, message }: HoldfastError): Problem {
+function fromCode({ code, message, reason }: HoldfastError): Problem {
   switch (code) {
     case "invalid-argument":
     case "lost":
     case "attempt-ended":
     case "kind-mismatch":
     case "refused":
-      return new Problem(code, message);
+      return new Problem(code, message, { members: { reason } });
     case "unauthorized":
       return misconfigured(
         `the lock store refused ${OPTION_NAMES.token}, or a node refused its token in ${OPTION_NAMES.nodes}.`,

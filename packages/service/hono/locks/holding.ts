@@ -1,7 +1,7 @@
 import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
 import type { Claim } from "../../../sdk/core/commands/target.ts";
 import { LockLostError } from "../../../sdk/core/index.ts";
-import { READ_WRITE_CAPACITY } from "../../../sdk/core/limits.ts";
+import { MODE_CHECK_FENCE, READ_WRITE_CAPACITY } from "../../../sdk/core/limits.ts";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/rights.ts";
 import { attemptHash } from "../digest.ts";
@@ -100,13 +100,14 @@ export const convert: Handler<"convert"> = async (c, { params: { name }, body })
   const weight = mode === "exclusive" ? READ_WRITE_CAPACITY : 1;
   const reply = await connect(c).commands.convert(name, claim, fence, mode, weight, timeLimits());
   const event = { name, attempt: claim.attempt, kind: "readwrite", mode } as const;
+  const isCheck = fence === MODE_CHECK_FENCE;
   if (reply.status === "converted") {
-    record(c, { ...event, type: "converted", fence: reply.fence });
+    if (!isCheck) record(c, { ...event, type: "converted", fence: reply.fence });
     return c.json({ fence: reply.fence, remainingMs: reply.remainingMs }, 200);
   }
   if (reply.status === "refused")
     throw new Problem("other-readers", `${JSON.stringify(name)} has other readers, or a lock-delay.`);
-  record(c, { ...event, type: "lost", fence });
+  if (!isCheck) record(c, { ...event, type: "lost", fence });
   throw new LockLostError(name, fence, "taken");
 };
 

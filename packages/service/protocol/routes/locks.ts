@@ -43,7 +43,7 @@ export const lockRoutes = {
       ...needs("locks:acquire", "Locks"),
       request: { params: name, body: body(holding.convertBody) },
       responses: { 200: json(holding.convertAnswer, "The lease has the new mode.") },
-      problems: ["lost", "other-readers"],
+      problems: ["lost", "other-readers", "kind-mismatch"],
     },
   ),
   resize: route("post", "/v1/locks/{name}/resize", "resizeSemaphore", "Change a semaphore's permits", {

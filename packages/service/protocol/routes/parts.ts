@@ -1,4 +1,5 @@
 import { createRoute, type RouteConfig, z } from "@hono/zod-openapi";
+import { REFUSAL_REASONS } from "../../../sdk/core/errors.ts";
 import { PROBLEMS, type ProblemBody, type ProblemCode, type Scope, WAIT_FIELDS } from "../plain.ts";
 import { duration, lockName, token } from "../values.ts";
 
@@ -128,7 +129,10 @@ export const problem = z
         "Only with held, for a request with inQueue, if the locks are on several nodes, which have no queue: when to retry.",
       ),
     storeTime: z.int().optional().describe("Only with held and queue-full: the database's clock."),
-    reason: z.enum(["expired", "taken", "max-hold"]).optional().describe("Only with lost."),
+    reason: z
+      .enum(["expired", "taken", "max-hold", ...REFUSAL_REASONS])
+      .optional()
+      .describe("With lost; with refused if one applies. quota is a used-up plan of the database."),
     fence: z.int().optional().describe("Only with lost: the lease's fencing token, if known."),
   })
   .openapi("Problem") satisfies z.ZodType<ProblemBody>;

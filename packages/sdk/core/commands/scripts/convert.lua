@@ -31,6 +31,7 @@ end
 local function convert(lock)
   local holder = Holders.find_own(lock, attempt, owner)
   if not holder or holder.expires_at <= Clock.now() then return { 'lost' } end
+  if lock.record.kind ~= 'readwrite' then return Lock.mismatch(lock) end
   local is_repetition = holder.fence > fence and holder.mode == mode
   if is_repetition then return converted(holder) end
   if holder.fence ~= fence then return { 'lost' } end

@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import type { CreatedKey } from "../../packages/service/protocol/index.ts";
+import { KEY, type RunningService, startService } from "./service.ts";
+
+const REFUSALS = [
+  { error: "ERR max requests limit exceeded. Limit: 500000, Usage: 500000", reason: "quota" },
+  { error: "OOM command not allowed when used memory > 'maxmemory'.", reason: "out-of-memory" },
+  { error: "MISCONF Errors writing to the AOF file", reason: undefined },
+];
+
+async function post({ url }: RunningService, path: string, body: object): Promise<unknown> {
+  const response = await fetch(url + path, {
+    method: "POST",
+    headers: { authorization: `Bearer ${KEY}`, "content-type": "application/json" },
+    body: JSON.stringify(body),
+  });
+  return response.json();
+}
+
+test.each(REFUSALS)("a refusal of the database has the reason $reason", async ({ error, reason }) => {
+  await using service = await startService();
+  // With an API key, the database refuses already when the service looks it up.
+  const { key } = (await post(service, "/v1/keys", {
+    label: "test",
+    scopes: ["locks:acquire"],
+  })) as CreatedKey;
+  service.gateway.faults.inject({ action: "status", status: 400, error, times: 100 });
+  for (const token of [KEY, key]) {
+    const name = service.name();
+    const failure = await service
+      .client({ token })
+      .client.tryAcquire(name)
+      .catch((thrown) => thrown);
+    expect([failure.code, failure.reason, failure.lock]).toEqual(["refused", reason, name]);
+  }
+  service.gateway.faults.clear();
+});
+
+test("the route for conversions refuses a lease of a semaphore", async () => {
+  await using service = await startService();
+  const lease = await service
+    .client()
+    .client.semaphore(service.name(), { permits: 3 })
+    .acquire({ weight: 3 });
+  const { name, owner, attemptId, fence } = lease.toJSON();
+  const answer = await post(service, `/v1/locks/${name}/convert`, {
+    owner,
+    attemptId,
+    fence,
+    mode: "shared",
+  });
+  expect(answer).toMatchObject({ status: 409, code: "kind-mismatch" });
+  expect((await service.beside.inspect(name)).used).toBe(3);
+});
