@@ -43,6 +43,17 @@ onEveryEngine("an app with another copy of Hono than ours", (fixture) => {
     expect(await (await app.request("/alone", { method: "POST" })).json()).toBe("alone");
   });
 
+  it("works if c.header is a getter, as in Hono 5", async () => {
+    const app = new other.Hono().use((c, next) => {
+      const { header } = c;
+      Object.defineProperty(c, "header", { get: () => header });
+      return next();
+    });
+    app.post("/orders", idempotency({ store: restStore(redis()) }), (c) => c.redirect("/orders/1", 303));
+    const { status, headers } = await app.request("/orders", { method: "POST", headers: byAnn() });
+    expect([status, headers.get("location")]).toEqual([303, "/orders/1"]);
+  });
+
   it("can mount the lock service, whose events name the route", async () => {
     const routes: string[] = [];
     const onEvent = (event: { type: string }) =>

@@ -137,11 +137,13 @@ export function onErrorResponse(c: Context, error: unknown, listener: (response:
  */
 export function allowLateHeaders(c: Context): void {
   const { header } = c;
-  c.header = (name: string, value?: string, options?: { readonly append?: boolean }) => {
+  function setHeader(name: string, value?: string, options?: { readonly append?: boolean }): void {
     const isSent = c.finalized && (c.res.bodyUsed || c.res.body?.locked);
     if (!isSent) header(name, value, options);
     else if (value === undefined) c.res.headers.delete(name);
     else if (options?.append) c.res.headers.append(name, value);
     else c.res.headers.set(name, value);
-  };
+  }
+  // In Hono 5 it is a getter, which cannot be assigned.
+  Object.defineProperty(c, "header", { value: setHeader, configurable: true, writable: true });
 }
