@@ -72,7 +72,9 @@ export function noteResponse(run: StepRun, response: Response, mayInherit: boole
 }
 
 function noteFailure(run: StepRun, { status, headers }: Head, mayInherit: boolean): void {
-  run.failure = status >= 400 && status < 600 ? new Response(null, { status, headers }) : undefined;
+  // The `Response` of @hono/node-server does not copy the headers that it is given.
+  const init = { status, headers: new Headers(headers) };
+  run.failure = status >= 400 && status < 600 ? new Response(null, init) : undefined;
   if (mayInherit || run.inheritsRetryAfter) run.failure?.headers.delete("retry-after");
 }
 
