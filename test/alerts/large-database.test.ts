@@ -65,6 +65,37 @@ onEveryEngine("a database with many other keys", (fixture) => {
     expect(text).toContain('holdfast_locks_held{tenant=""} 20');
   }, 120_000);
 
+  it("instances that look at the same moment scan once", async () => {
+    const scene = await startScene(fixture, withoutAlerts);
+    await scene.addOtherKeys(40_000);
+    await scene.call("GET", SORTED);
+    const onePass = scene.count("SCAN");
+    await sleep(2 * MINUTE_MS);
+    await Promise.all([1, 2, 3].map(() => scene.startInstance()("GET", SORTED)));
+    expect(scene.count("SCAN")).toBeGreaterThan(onePass);
+    // The service's own keys can add a step.
+    expect(scene.count("SCAN")).toBeLessThanOrEqual(2 * onePass + 1);
+  });
+
+  it("a list without an order has a lock that an SDK has just taken, on one page", async () => {
+    const scene = await startScene(fixture, withoutAlerts);
+    await scene.addOtherKeys(100_000);
+    await scene.call("GET", SORTED);
+    await scene.locks().acquire("direct", FOR_A_DAY);
+    const page = await scene.call("GET", "/v1/locks");
+    expect([names(page), page.json.cursor]).toEqual([["direct"], undefined]);
+  });
+
+  it("a request that has waited long leaves the check of alerts to the next one", async () => {
+    const scene = await startScene(fixture);
+    await scene.addOtherKeys(40_000);
+    await scene.locks().acquire("busy", { ...FOR_A_DAY, ttlMs: MINUTE_MS });
+    const waited = await scene.call("POST", "/v1/locks/busy/acquire", { body: { waitMs: 25_000 } });
+    expect([waited.status, scene.count("SCAN")]).toEqual([409, 0]);
+    await scene.call("GET", "/healthz");
+    expect(scene.count("SCAN")).toBeGreaterThan(0);
+  });
+
   it("three instances scan no more than one step in two minutes together", async () => {
     const scene = await startScene(fixture);
     await scene.addOtherKeys(40_000);

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Command, InvalidArgumentError } from "commander";
 import { MAX_TIMER_MS } from "../../sdk/core/clock.ts";
-import type { Inspection, Locks } from "../../sdk/core/index.ts";
 import { type Cron, createCronOver, type JobStatus, type RunRecord } from "../../sdk/cron/index.ts";
 import { type ConnectOptions, connected } from "../connect.ts";
+import { type LockList, scanLocks, watchLocks } from "../list-locks.ts";
 import { jobJson, jobsText, runJson, runsText } from "../output/jobs.ts";
 import { lockJson, locksText, lockText } from "../output/locks.ts";
 import { print } from "../output/text.ts";
@@ -31,21 +31,11 @@ export function lsCommand(parent: Command): void {
     .option("--prefix <prefix>", "only names with this prefix", "")
     .addHelpText("after", LS_EXAMPLES);
   addShowOptions(command).action(async (options: ShowOptions & { readonly prefix: string }) => {
-    const json = (found: Inspection[]) => ({ locks: found.map(lockJson) });
-    await connected(options, ({ locks }) => show(options, () => all(locks, options.prefix), json, locksText));
+    const list = options.watch === undefined ? scanLocks : watchLocks;
+    const json = ({ locks, note }: LockList) => ({ locks: locks.map(lockJson), note });
+    const text = ({ locks, note }: LockList) => locksText(locks) + (note ? `\n\n${note}` : "");
+    await connected(options, ({ locks }) => show(options, () => list(locks, options.prefix), json, text));
   });
-}
-
-/** Returns the locks by name, since a name can be on two pages. */
-async function all(locks: Locks, prefix: string): Promise<Inspection[]> {
-  const found = new Map<string, Inspection>();
-  let cursor: string | undefined;
-  do {
-    const page = await locks.list({ prefix, limit: 1000, ...(cursor !== undefined && { cursor }) });
-    for (const lock of page.locks) found.set(lock.name, lock);
-    cursor = page.cursor;
-  } while (cursor !== undefined);
-  return [...found.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 const INSPECT_EXAMPLES = `

@@ -88,6 +88,11 @@ export const stuck = z
     locks: z.object({
       total: z.int().min(0),
       waiting: z.int().min(0).describe("The number of waiters for all locks, without those that are gone."),
+      uncheckedQueues: z
+        .int()
+        .min(0)
+        .optional()
+        .describe("The number of queues in which waiters that are gone still count."),
       mostWaited: few(lockRow).describe("The longest queues."),
       longestHeld: few(lockRow),
       ...freshness,

@@ -21,7 +21,7 @@ const sorting = {
     .enum(["name", "waiting", "held", "ends"])
     .optional()
     .describe(
-      "name: by name. waiting: longest queue first. held: longest held first. ends: earliest expiry first. Default: name if a filter is set, otherwise no order, which is cheapest.",
+      "name: by name. waiting: longest queue first. held: longest held first. ends: earliest expiry first. Default: name if a filter is set, otherwise no order. Without an order the list is exact, but each request scans the database for itself.",
     ),
   kind: kind.optional(),
   contains: z
@@ -132,7 +132,7 @@ export const lockRow = z
       .min(0)
       .optional()
       .describe(
-        "How many of the first 100 waiters are gone. Only in sorted lists, for the 50 longest queues.",
+        "How many of the first 100 waiters are gone. Only in sorted lists, for the 50 longest queues and 500 more with waits over a minute. Missing if unknown.",
       ),
     lastFence: z.int().min(0),
     holder: z.object(holding).optional().describe("The first holder."),
@@ -152,7 +152,7 @@ export const listQuery = z.strictObject({
     .enum(["true", "false"])
     .optional()
     .transform((text) => text === "true")
-    .describe("With true, the page has the inspection of each lock. Not with sort or a filter."),
+    .describe("With true, the page has the inspection of each lock."),
   ...sorting,
 });
 
@@ -181,7 +181,7 @@ export const lockPage = z
     inspections: z
       .array(inspection)
       .optional()
-      .describe("Only with details. The rows then have no `holder`."),
+      .describe("Only with details. Unsorted rows then have no `holder`."),
     cursor: z.string().optional().describe("Returns the next page. Missing after the last page."),
   })
   .openapi("LockPage");

@@ -40,9 +40,9 @@ export const within = ({ min, max }: Range) => z.int().min(min).max(max);
 
 export const ttlMs = within(LIMITS.ttlMs);
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
-/** A cursor from the previous page: a 64-bit number, with an optional prefix that matches `before`. */
-const cursorSchema = (before = "") => {
-  const pattern = new RegExp(`^${before}(\\d{1,20})$`);
+/** A cursor from the previous page: a 64-bit number, with an optional prefix that matches `before`, or `other`. */
+const cursorSchema = (before = "", other = "") => {
+  const pattern = new RegExp(`^${before}(\\d{1,20})$${other && `|^${other}$`}`);
   return z
     .string()
     .regex(pattern, { abort: true })
@@ -55,8 +55,8 @@ const cursorSchema = (before = "") => {
 export const keyCursor = cursorSchema();
 /** With a dot: a position in the job list. Without: a SCAN cursor, for unlisted jobs. */
 export const jobCursor = cursorSchema("\\.?");
-/** A SCAN cursor. With several nodes, its prefix is the node's number. */
-export const lockCursor = cursorSchema("(?:\\d{1,2}\\.)?");
+/** A SCAN cursor. With several nodes, its prefix is the node's number. In sorted lists: a position, or a name. */
+export const lockCursor = cursorSchema("(?:\\d{1,2}\\.)?", "after-[\\w-]+");
 const ISO_8601 = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d))?$/i;
 /** Milliseconds since the epoch. */
 export const moment = z.int().min(0).openapi({ example: 1_795_256_641_773 });

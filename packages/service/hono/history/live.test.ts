@@ -155,6 +155,18 @@ function followed(
   });
 }
 
+test("ends after its last read with the id to resume from, also if no event was wanted", async () => {
+  const options = service.options();
+  const key = `${options.namespace}:svc:events`;
+  const id = await service.gateway.command("XADD", key, "*", "e", JSON.stringify(queued("other")));
+  await service.gateway.meter.reset();
+  const timing = { keepAliveMs: 1, paceMs: 1 };
+  const body = await follow({ service: getService(options), key, wanted: () => false, maxReads: 5, timing });
+  expect(await new Response(body).text()).toMatch(new RegExp(`\nid: ${id}\n\n$`));
+  // It also subscribes, and reads the latest id.
+  expect((await service.gateway.meter.read()).requests).toBeLessThanOrEqual(5 + 2);
+});
+
 test("ends when the history can no longer be read, and reports that to onEvent", async () => {
   const reported: string[] = [];
   const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reported.push(event.during));

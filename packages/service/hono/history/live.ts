@@ -1,3 +1,4 @@
+import { getRuntimeKey } from "hono/adapter";
 import { notify } from "../../../sdk/core/events.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
 import type { Handler } from "../instance/context.ts";
@@ -9,16 +10,22 @@ import { pause } from "../timing.ts";
 import { createFilter, isForgotten } from "./entries.ts";
 import { joinFeed } from "./feed.ts";
 
+/** A free Worker may send 50 requests, and would fail at the next. Its stream ends before, and the client resumes it. */
+const MAX_WORKER_READS = 36;
+
 export const events: Handler<"events"> = async (c, { query }) => {
   const after = c.req.header("last-event-id") || undefined;
   if (after !== undefined && !/^\d{1,19}-\d{1,19}$/.test(after))
     throw unprocessable([{ field: "Last-Event-ID", detail: "must be the id of an event." }]);
-  const { service, keys, tenant, onEvent } = tenantContext(c);
+  const { service, keys, tenant, onEvent, db } = tenantContext(c);
+  const maxReads = getRuntimeKey() === "workerd" ? MAX_WORKER_READS : undefined;
+  db.reserve(maxReads ?? 0);
   const stream = await follow({
     service,
     key: keys.events,
     wanted: createFilter(c.get("principal"), query),
     after,
+    maxReads,
     signal: c.req.raw.signal,
     onTrouble: (error) =>
       notify(onEvent, {
@@ -44,6 +51,8 @@ export interface Following {
   readonly after?: string | undefined;
   /** Aborts when the client has disconnected. */
   readonly signal?: AbortSignal | undefined;
+  /** The stream ends after this many reads of the database. Default: no limit. */
+  readonly maxReads?: number | undefined;
   readonly onTrouble?: ((error: unknown) => void) | undefined;
   readonly timing?: Partial<Timing>;
 }
@@ -72,7 +81,7 @@ const SOON_MS = 25;
  * that takes nothing for a long time is disconnected.
  */
 export async function follow(following: Following): Promise<ReadableStream<Uint8Array>> {
-  const { service, key, wanted, after, signal, onTrouble } = following;
+  const { service, key, wanted, after, signal, maxReads = Number.POSITIVE_INFINITY, onTrouble } = following;
   const { keepAliveMs, paceMs, unreadMs, lifetimeMs } = { ...TIMING, ...following.timing };
   const stream = new AbortController();
   const ending = AbortSignal.any([stream.signal, ...(signal ? [signal] : [])]);
@@ -120,11 +129,14 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
     yield preface;
     let last = id;
     let saidAt = performance.now();
-    while (!ending.aborted && performance.now() < endsAt) {
+    let reads = 0;
+    while (!ending.aborted && performance.now() < endsAt && reads < maxReads) {
       if (!feed.hasListener) await feed.listen(wake, ending, end);
       const checkedAt = performance.now();
-      if (feed.isDue(last, keepAliveMs)) await feed.read();
+      const isDue = feed.isDue(last, keepAliveMs);
+      if (isDue) await feed.read();
       const isBehind = !feed.covers(last);
+      reads += Number(isDue) + Number(isBehind);
       const found = await feed.after(last);
       const hasNew = found.last !== last;
       last = found.last;
@@ -141,5 +153,7 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
         wakeUp = new AbortController();
       }
     }
+    // A client whose filter has matched nothing has no id, and would miss the events until it has connected again.
+    if (!ending.aborted) yield `id: ${last}\n\n`;
   }
 }

@@ -19,6 +19,8 @@ const KEYS_PER_STEP = 10_000;
 /** A pass may take this many steps before they are paid for. */
 const BURST_STEPS = 100;
 const MAX_MS = 3000;
+/** If a request fails after its claim, another one takes the same steps after this time. */
+const CLAIMED_MS = 10_000;
 const TTL_MS = 31 * 86_400_000;
 const NODE_LIMITS = { budgetMs: 1000, retryWhile: () => false };
 const HOUR_MS = 3_600_000;
@@ -64,9 +66,13 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
   const { scan: key } = sharedKeys(service);
   const stored = readStored<Progress>(await awaitReply(db.redis.get(key)));
   let progress: Progress = stored ?? {};
+  const isDue = () => nextStepAt(progress, pace) <= Date.now();
+  // Without progress the database may be small, and then each caller needs the keys that it finds.
+  if (stored && !(isDue() && db.hasRequests(reserve + 1) && (await claimSteps(context, stored))))
+    return describe(stored, pace);
   const keys: string[][] = [];
   const until = Date.now() + MAX_MS;
-  while (nextStepAt(progress, pace) <= Date.now() && Date.now() < until && db.hasRequests(reserve)) {
+  while (isDue() && Date.now() < until && db.hasRequests(reserve)) {
     const step = await takeStep(context, progress);
     keys.push(step.keys);
     progress = step.progress;
@@ -89,6 +95,17 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
     // A database that is full or read-only still has the names of the earlier pass, and the caller shows its age.
     return describe(stored ?? {}, pace);
   }
+}
+
+/**
+ * Returns whether this request takes the next steps. The claim names the position, so it needs no release. A database
+ * that refuses it could not store the result either.
+ */
+async function claimSteps({ service, db }: TenantContext, { current, last }: Progress): Promise<boolean> {
+  const { startedAt, steps } = current ?? last ?? {};
+  const key = `${sharedKeys(service).scan}:claim:${startedAt}:${steps}`;
+  const claiming = db.redis.set(key, "1", { nx: true, px: CLAIMED_MS });
+  return (await awaitReply(claiming).catch(() => null)) !== null;
 }
 
 function nextStepAt({ current, last }: Progress, pace: Pace): number {

@@ -16,6 +16,7 @@ import {
 } from "../instance/limits.ts";
 import { withOwnerLimit } from "../instance/nodes.ts";
 import { countNotice } from "../instance/notices.ts";
+import { tenantContext } from "../instance/tenant.ts";
 import { getOutage } from "./outage.ts";
 
 /** Edge runtimes do not allow requests to share I/O, so streams and timers belong to one request. Stores are shared. */
@@ -66,6 +67,8 @@ export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: Ev
     run: RunOptions,
     command: (run: RunOptions) => Promise<T>,
   ): Promise<T> {
+    // Background work, such as a check of alerts, gets only the requests that the wait leaves.
+    tenantContext(c).db.reserve(1);
     const sentAt = performance.now();
     const reply = await command(withUsualLimit(run));
     if ("serverNow" in reply) ahead = Number(reply.serverNow) - sentAt;

@@ -11,31 +11,40 @@ import type { Handler } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { inParts } from "../lists.ts";
-import { unprocessable } from "../problem.ts";
+import { isAfterName, wrongCursor } from "./cursor.ts";
 import { toInspectionBodies } from "./inspecting.ts";
 import { isSorted, sortedLocks } from "./sorted-list.ts";
 
-const MAX_SCANS = 8;
+/** The requests that are kept for one more scan and for reading the locks, for each database. */
+const RESERVED_REQUESTS = 4;
+const MAX_SCANNING_MS = 2000;
 const MAX_KEYS_PER_SCAN = 10_000;
 /** How much further each scan looks than the one before, at most. */
 const MAX_GROWTH = 8;
 /** Scripts must be short. */
 const NAMES_PER_SCRIPT = 20;
 
-/** `GET /v1/locks`. Names without one of the principal's prefixes are omitted. */
+/**
+ * `GET /v1/locks`. Names without one of the principal's prefixes are omitted. Without an order it is `list()` of the
+ * client, whose callers cannot be told that a lock may be missing, so it scans for itself.
+ */
 export const list: Handler<"list"> = async (c, { query }) => {
   const { prefix = "", cursor = "0", limit, details } = query;
+  const context = tenantContext(c);
   if (isSorted(query)) {
-    if (details) throw unprocessable([{ field: "details", detail: "cannot be used with sort or a filter." }]);
-    return c.json(await sortedLocks(c, query), 200);
+    const page = await sortedLocks(c, query);
+    if (!details) return c.json(page, 200);
+    const { inspections } = await readInspections(
+      context,
+      page.locks.map(({ name }) => name),
+    );
+    return c.json({ ...page, inspections, asOf: Date.now() } satisfies LockPageBody, 200);
   }
   const { service, principal } = c.var;
   const allowed = narrowest(principal.prefixes, prefix);
   if (allowed === undefined) return c.json({ locks: [], asOf: Date.now() } satisfies LockPageBody, 200);
   // Only cursors for several nodes have a dot. A single database must not receive them.
-  if (cursor.includes(".") && !service.nodes)
-    throw unprocessable([{ field: "cursor", detail: "must be the cursor of the previous page." }]);
-  const context = tenantContext(c);
+  if (isAfterName(cursor) || (cursor.includes(".") && !service.nodes)) throw wrongCursor();
   const page = await scanPage(context, allowed, cursor, limit);
   const names = page.names.filter((name) => mayName(principal, name));
   const found = details ? await readInspections(context, names) : { locks: await readRows(context, names) };
@@ -58,8 +67,9 @@ async function scanPage(context: TenantContext, prefix: string, from: string, li
   let cursor = from;
   let count = limit;
   let scanned = 0;
-  // A quorum's scan asks several nodes each time.
-  for (let scans = context.service.nodes ? 1 : MAX_SCANS; scans > 0; scans--) {
+  const { db } = context;
+  const until = Date.now() + MAX_SCANNING_MS;
+  do {
     const page = await listNames(store, namespace, { prefix, cursor, limit: count }, timeLimits());
     for (const name of page.names) names.add(name);
     cursor = page.cursor;
@@ -67,7 +77,7 @@ async function scanPage(context: TenantContext, prefix: string, from: string, li
     if (cursor === "0" || names.size >= limit) break;
     const needed = Math.ceil(((limit - names.size) * scanned) / names.size);
     count = Math.min(needed, count * MAX_GROWTH, MAX_KEYS_PER_SCAN);
-  }
+  } while (Date.now() < until && db.hasRequests(RESERVED_REQUESTS * db.lockStores.length));
   return { names: [...names], cursor };
 }
 

@@ -6,10 +6,9 @@ import type { Input, ServiceContext } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { viewLocks } from "../inventory/locks.ts";
 import type { SeenLock } from "../inventory/seen-lock.ts";
-import { unprocessable } from "../problem.ts";
+import { cursorAfter, findStart, isAfterName, wrongCursor } from "./cursor.ts";
 import { ORDERS, toRows } from "./rows.ts";
 
-/** The cursor is the number of locks on previous pages. */
 type SortedPage = Input<typeof routes.list>["query"];
 
 export function isSorted({ sort, kind, contains, holder, queue }: SortedPage): boolean {
@@ -18,9 +17,7 @@ export function isSorted({ sort, kind, contains, holder, queue }: SortedPage): b
 
 export async function sortedLocks(c: ServiceContext, page: SortedPage): Promise<LockPageBody> {
   const { sort = "name", kind, contains = "", holder, queue, prefix = "", cursor = "0", limit } = page;
-  const from = Number(cursor);
-  if (!Number.isSafeInteger(from))
-    throw unprocessable([{ field: "cursor", detail: "must be the cursor of the previous page." }]);
+  if (sort !== "name" && isAfterName(cursor)) throw wrongCursor();
   const context = tenantContext(c);
   const all = await viewLocks(context);
   const text = contains.toLowerCase();
@@ -34,7 +31,9 @@ export async function sortedLocks(c: ServiceContext, page: SortedPage): Promise<
   );
   const found = holder === undefined ? named : await heldBy(context, named, holder);
   found.sort(ORDERS[sort]);
+  const from = findStart(found, cursor);
   const rows = await toRows(context, found.slice(from, from + limit));
+  const next = sort === "name" ? cursorAfter(rows.at(-1)?.name ?? "") : String(from + limit);
   return {
     locks: rows,
     asOf: Date.now(),
@@ -42,7 +41,7 @@ export async function sortedLocks(c: ServiceContext, page: SortedPage): Promise<
     complete: all.complete,
     readAt: all.readAt,
     scannedAt: all.scannedAt,
-    ...(from + limit < found.length && { cursor: String(from + limit) }),
+    ...(from + limit < found.length && { cursor: next }),
   };
 }
 

@@ -2,6 +2,7 @@ import { mayName } from "../accounts/rights.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { type AllJobs, hasFailed, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
+import { countUncheckedQueues } from "../inventory/queues.ts";
 import type { Scan } from "../inventory/scan.ts";
 import { isLeadership, liveWaiters } from "../inventory/seen-lock.ts";
 import type { Principal } from "../options/options.ts";
@@ -11,6 +12,7 @@ import { maySeeJob } from "./stuck.ts";
 const HELP = {
   holdfast_locks_held: "Locks that are currently held.",
   holdfast_locks_waiting: "Waiters for locks, without those that are gone.",
+  holdfast_locks_unchecked_queues: "Queues in which waiters that are gone still count.",
   holdfast_lock_longest_hold_seconds: "Longest time that a current lock has been held, except by leaders.",
   holdfast_lock_longest_wait_seconds:
     "Longest time that a first waiter has been waiting, except for leadership.",
@@ -52,6 +54,7 @@ function measureLocks({ locks: all, complete, scannedAt }: AllLocks, principal: 
   return {
     holdfast_locks_held: locks.filter(({ holders }) => holders > 0).length,
     holdfast_locks_waiting: locks.reduce((sum, lock) => sum + liveWaiters(lock), 0),
+    holdfast_locks_unchecked_queues: countUncheckedQueues(locks),
     holdfast_lock_longest_hold_seconds: longest(others.map(({ holder }) => holder?.since)),
     holdfast_lock_longest_wait_seconds: longest(others.map(({ waitingSince }) => waitingSince)),
     holdfast_locks_complete: Number(complete),

@@ -162,7 +162,7 @@ test("lists are sorted across pages by name, queue, hold or expiry, and can be f
   expect(await sorted("contains=POOL")).toEqual(["C-pool"]);
 
   const first = await list(app, "sort=name&limit=2");
-  expect(first).toMatchObject({ total: 3, complete: true, cursor: "2" });
+  expect(first).toMatchObject({ total: 3, complete: true, cursor: expect.any(String) });
   const second = await list(app, `sort=name&limit=2&cursor=${first.cursor}`);
   expect(names(second.locks)).toEqual(["b"]);
   expect(second).not.toHaveProperty("cursor");

@@ -7,6 +7,7 @@ import type { ServiceContext } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { type AllJobs, hasFailed, JOBS_PACE, readJobs, type SeenJob } from "../inventory/jobs.ts";
 import { type AllLocks, viewLocks } from "../inventory/locks.ts";
+import { countUncheckedQueues } from "../inventory/queues.ts";
 import { isLeadership, liveWaiters, type SeenLock } from "../inventory/seen-lock.ts";
 import { ORDERS, toRows } from "../locks/rows.ts";
 import type { Principal } from "../options/options.ts";
@@ -46,7 +47,17 @@ async function describeLocks(
   ]);
   const waiting = waitedFor.reduce((sum, lock) => sum + liveWaiters(lock), 0);
   const { complete, readAt, scannedAt } = all;
-  return { total: mine.length, waiting, mostWaited, longestHeld, complete, readAt, scannedAt };
+  const uncheckedQueues = countUncheckedQueues(mine);
+  return {
+    total: mine.length,
+    waiting,
+    uncheckedQueues,
+    mostWaited,
+    longestHeld,
+    complete,
+    readAt,
+    scannedAt,
+  };
 }
 
 async function readLosses(context: TenantContext, principal: Principal): Promise<LockEventBody[]> {

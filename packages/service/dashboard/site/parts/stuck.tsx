@@ -19,7 +19,7 @@ export function Stuck({ session }: { session: Session }) {
   const data = stuck.data.value;
   if (data === null) return null;
   const losses = data.losses.filter(({ at }) => now.value - at < RECENT_MS);
-  const { mostWaited, longestHeld, waiting } = data.locks;
+  const { mostWaited, longestHeld, waiting, uncheckedQueues } = data.locks;
   if (
     longestHeld.length + mostWaited.length + losses.length + data.jobs.inTrouble === 0 &&
     data.jobs.complete
@@ -29,7 +29,7 @@ export function Stuck({ session }: { session: Session }) {
     <section class="stuck" aria-label="Problems">
       <Card
         title="Longest queues"
-        about={waiting === 0 ? "" : `${count(waiting)} waiting`}
+        about={waiting === 0 ? "" : `${uncheckedQueues ? "up to " : ""}${count(waiting)} waiting`}
         none="No waiters."
         lines={mostWaited.map((lock) => ({
           name: lock.name,

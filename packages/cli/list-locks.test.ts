@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { createClient } from "../sdk/client/index.ts";
+import { createLocks, restStore } from "../sdk/core/index.ts";
+import { lockService } from "../service/hono/index.ts";
+import { OPERATOR, testService } from "../service/hono/test-service.ts";
+import { watchLocks } from "./list-locks.ts";
+
+const service = testService();
+const names = Array.from({ length: 150 }, (_, i) => `order:${i}`).sort();
+
+/** @param rewrite - Changes the URL of each request. */
+async function start(rewrite = (url: string) => url) {
+  const options = service.options();
+  const direct = createLocks({ store: restStore(options.redis), namespace: options.namespace });
+  for (let from = 0; from < names.length; from += 50)
+    await direct.acquireAll(names.slice(from, from + 50), { ttlMs: 600_000, renew: false });
+  const app = lockService(options);
+  const urls: string[] = [];
+  const client = createClient({
+    url: "https://locks.example",
+    token: OPERATOR,
+    fetch: async (input, init) => {
+      urls.push(String(input));
+      return app.request(rewrite(String(input)), init);
+    },
+  });
+  /** Stores a scan that has this age, and whose next pass is not due. */
+  const setScanAge = (ms: number) => {
+    const last = { startedAt: Date.now() - ms, steps: 1000 };
+    return service.gateway.command("SET", `${options.namespace}:svc:scan`, JSON.stringify({ last }));
+  };
+  return { client, urls, setScanAge };
+}
+
+test("a watched list takes one request for each page", async () => {
+  const { client, urls } = await start();
+  const { locks, note } = await watchLocks(client, "order:");
+  expect(locks).toMatchObject(names.map((name) => ({ name, held: true })));
+  expect([urls.length, note]).toEqual([2, undefined]);
+});
+
+test("it uses the service's scan, and says how old that is", async () => {
+  const { client, setScanAge } = await start();
+  await setScanAge(3_600_000);
+  expect(await watchLocks(client, "")).toEqual({
+    locks: [],
+    note: expect.stringMatching(/directly with the SDK in the last 1h.* may be missing/),
+  });
+});
+
+test("it works with a service that refuses its query", async () => {
+  const { client } = await start((url) => url.replace("sort=name", "unknown=true"));
+  expect((await watchLocks(client, "")).locks.map(({ name }) => name)).toEqual(names);
+});

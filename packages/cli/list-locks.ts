@@ -1,0 +1,75 @@
+import { readPage } from "../sdk/client/answers.ts";
+import type { Client } from "../sdk/client/index.ts";
+import { clientInternals } from "../sdk/client/internals.ts";
+import { pagePath } from "../sdk/client/requests.ts";
+import type { Answer } from "../sdk/client/transport.ts";
+import { hasCode } from "../sdk/core/errors.ts";
+import type { Inspection, Locks } from "../sdk/core/index.ts";
+import { inspection } from "../sdk/core/kinds/inspection.ts";
+import type { LockPageBody } from "../service/protocol/index.ts";
+import { span } from "./output/text.ts";
+
+export interface LockList {
+  /** In the order of their names. */
+  readonly locks: readonly Inspection[];
+  /** Says which locks may be missing. */
+  readonly note?: string | undefined;
+}
+
+/** Scans the whole database, so that no lock is missing. */
+export async function scanLocks(locks: Locks, prefix: string): Promise<LockList> {
+  // A name can be on two pages.
+  const found = new Map<string, Inspection>();
+  let cursor: string | undefined;
+  do {
+    const page = await locks.list({ prefix, limit: 1000, ...(cursor !== undefined && { cursor }) });
+    for (const lock of page.locks) found.set(lock.name, lock);
+    cursor = page.cursor;
+  } while (cursor !== undefined);
+  return { locks: [...found.values()].sort((a, b) => (a.name < b.name ? -1 : 1)) };
+}
+
+/**
+ * For a list that is repeated. A lock service returns the locks that its dashboard shows, so the cost does not grow with
+ * the database.
+ */
+export async function watchLocks(locks: Locks, prefix: string): Promise<LockList> {
+  const transport = clientInternals.get(locks as Client)?.transport;
+  if (!transport) return scanLocks(locks, prefix);
+  const found: Inspection[] = [];
+  let note: string | undefined;
+  let cursor = "0";
+  try {
+    do {
+      const path = `${pagePath("v1/locks", { prefix, cursor, limit: 100 })}&sort=name&details=true`;
+      const page = await transport.call({ method: "GET", path }, {}, readSortedPage);
+      found.push(...page.locks);
+      note ??= page.note;
+      cursor = page.cursor;
+    } while (cursor !== "0");
+  } catch (error) {
+    // An older service refuses this query.
+    if (hasCode(error, "invalid-argument")) return scanLocks(locks, prefix);
+    throw error;
+  }
+  return { locks: found, note };
+}
+
+function readSortedPage(answer: Answer): (LockList & { readonly cursor: string }) | undefined {
+  const page = readPage(answer);
+  if (!page?.inspections) return undefined;
+  const locks = page.inspections.flatMap((reply, i) =>
+    reply ? [inspection(page.names[i] ?? "", reply, Date.now())] : [],
+  );
+  return { locks, cursor: page.cursor, note: describeGaps(answer.body as LockPageBody) };
+}
+
+/** A younger scan is not worth a note. */
+const RECENT_MS = 30_000;
+
+function describeGaps({ complete, asOf, scannedAt = asOf }: LockPageBody): string | undefined {
+  const advice = "Without --watch, the list has all locks.";
+  if (complete === false) return `This list is incomplete. ${advice}`;
+  if (asOf - scannedAt < RECENT_MS) return undefined;
+  return `Locks taken directly with the SDK in the last ${span(asOf - scannedAt)} may be missing. ${advice}`;
+}

@@ -1,0 +1,40 @@
+import { base64url } from "jose";
+import { decodeName, encodeName } from "../../../sdk/core/names.ts";
+import { type Problem, unprocessable } from "../problem.ts";
+
+/**
+ * Cursors of sorted lists. In the order of names, a cursor has the last name of its page, so that the next page skips
+ * nothing if earlier locks have ended. In other orders the locks themselves move, and it is their number on earlier pages.
+ */
+
+const AFTER = "after-";
+
+export function cursorAfter(name: string): string {
+  return AFTER + base64url.encode(encodeName(name));
+}
+
+export function isAfterName(cursor: string): boolean {
+  return cursor.startsWith(AFTER);
+}
+
+/** Returns the index at which the page begins. */
+export function findStart(sorted: readonly { readonly name: string }[], cursor: string): number {
+  if (/^\d{1,15}$/.test(cursor)) return Number(cursor);
+  const last = readName(cursor);
+  return sorted.findLastIndex(({ name }) => name <= last) + 1;
+}
+
+function readName(cursor: string): string {
+  if (!isAfterName(cursor)) throw wrongCursor();
+  try {
+    return decodeName(
+      new TextDecoder("utf-8", { ignoreBOM: true }).decode(base64url.decode(cursor.slice(AFTER.length))),
+    );
+  } catch {
+    throw wrongCursor();
+  }
+}
+
+export function wrongCursor(): Problem {
+  return unprocessable([{ field: "cursor", detail: "must be the cursor of the previous page." }]);
+}

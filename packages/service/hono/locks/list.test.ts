@@ -1,0 +1,61 @@
+import { expect, test } from "vitest";
+import { createLocks, restStore } from "../../../sdk/core/index.ts";
+import type { LockPageBody } from "../../protocol/index.ts";
+import { expectProblem, lockApp, send, testService } from "../test-service.ts";
+
+const service = testService();
+
+async function startWith(names: readonly string[]) {
+  const options = service.options();
+  const locks = createLocks({ store: restStore(options.redis), namespace: options.namespace });
+  const leases = await Promise.all(
+    names.map((name) => locks.acquire(name, { ttlMs: 600_000, renew: false })),
+  );
+  const { app, call } = lockApp(options);
+  return { app, leases, list: (query: string) => call<LockPageBody>("GET", `/v1/locks?${query}`) };
+}
+
+const namesIn = ({ locks }: LockPageBody) => locks.map(({ name }) => name);
+
+test("a page in the order of names skips no lock if those of earlier pages have ended", async () => {
+  const { leases, list } = await startWith(["a", "b", "c", "d"]);
+  const { cursor } = await list("sort=name&limit=2");
+  for (const lease of leases.slice(0, 2)) await lease.release();
+  expect(namesIn(await list(`sort=name&limit=2&cursor=${cursor}`))).toEqual(["c", "d"]);
+});
+
+test("any name can end a page", async () => {
+  const names = ["%0041", "a b&c", "half \ud83d", "€".repeat(512), "🔑", "\ufeffmark", "\uffff"].sort();
+  const { list } = await startWith(names);
+  let page = await list("sort=name&limit=1");
+  const seen = namesIn(page);
+  while (page.cursor !== undefined && seen.length <= names.length) {
+    page = await list(`sort=name&limit=1&cursor=${page.cursor}`);
+    seen.push(...namesIn(page));
+  }
+  expect(seen).toEqual(names);
+});
+
+test("a position is still accepted, and the cursor of another order is not", async () => {
+  const { app, list } = await startWith(["a", "b"]);
+  expect(namesIn(await list("sort=name&cursor=1"))).toEqual(["b"]);
+  const { cursor } = await list("sort=name&limit=1");
+  for (const query of [
+    `cursor=${cursor}`,
+    `sort=held&cursor=${cursor}`,
+    "sort=name&cursor=1.5",
+    "sort=name&cursor=after-a",
+  ])
+    expectProblem(await send(app, "GET", `/v1/locks?${query}`), 422, "invalid-argument");
+});
+
+test("a sorted page can have the inspections of its locks", async () => {
+  const { list } = await startWith(["a", "b", "c"]);
+  expect(await list("sort=name&limit=2&details=true")).toMatchObject({
+    total: 3,
+    inspections: [
+      { name: "a", held: true },
+      { name: "b", held: true },
+    ],
+  });
+});

@@ -1,0 +1,53 @@
+import { expect, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+
+onEveryEngine("waiters that have died", (fixture) => {
+  /** For each name, a held lock with this many waiters that never open their stream. */
+  async function startWithDead(names: readonly string[], waiters: number) {
+    const scene = await startScene(fixture, {}, { waitedMs: MINUTE_MS });
+    const setUp = scene.startInstance();
+    for (const name of names) {
+      await scene.locks().acquire(name, FOR_A_DAY);
+      for (let i = 0; i < waiters; i++) {
+        const inQueue = { channel: `wake:${"c".repeat(22)}`, nonce: `nonce-of-${i}`, forMs: 10 * MINUTE_MS };
+        const body = { inQueue, attemptId: `attempt-${i}`, owner: `owner-of-${i}` };
+        expect((await setUp("POST", `/v1/locks/${name}/acquire`, { body })).status).toBe(202);
+      }
+    }
+    return scene;
+  }
+  const sixty = Array.from({ length: 60 }, (_, i) => `import-${i}`);
+
+  it("cause no alert, however short their queues are", async () => {
+    const scene = await startWithDead(sixty, 1);
+    await scene.minutes(2);
+    expect(scene.alerts).toEqual([]);
+    expect((await scene.call("GET", "/v1/stuck")).json.locks).toMatchObject({
+      waiting: 0,
+      uncheckedQueues: 0,
+    });
+  });
+
+  it("count in queues that were not inspected, and lists and metrics say so", async () => {
+    const scene = await startWithDead(sixty, 1);
+    await sleep(10_000);
+    expect((await scene.call("GET", "/v1/stuck")).json.locks).toMatchObject({
+      waiting: 10,
+      uncheckedQueues: 10,
+    });
+    expect((await scene.call("GET", "/metrics")).text).toContain(
+      'holdfast_locks_unchecked_queues{tenant=""} 10',
+    );
+  });
+
+  it("do not hide the wait of a waiter behind a hundred of them", async () => {
+    const scene = await startWithDead(["import"], 100);
+    const leaving = new AbortController();
+    const waiting = scene.locks().acquire("import", { waitMs: 10 * MINUTE_MS, signal: leaving.signal });
+    await scene.minutes(2);
+    leaving.abort();
+    await expect(waiting).rejects.toThrow();
+    expect(scene.alerts).toMatchObject([{ rule: "waited", name: "import" }]);
+  });
+});
