@@ -44,9 +44,12 @@ export class Call {
     this.#busyAtMs = this.waitedMs();
   }
 
-  /** Call this if the clock has stood still before the call, as in a Worker. That time was not spent waiting. */
+  /**
+   * Call this if the clock has stood still, as in a Worker. Before the first answer, that time was not spent waiting.
+   * Afterwards it was, and the wait still ends after `waitMs`.
+   */
   restart(): void {
-    this.started = instant(this.#context.clock);
+    if (!this.#busy) this.started = instant(this.#context.clock);
   }
 
   /** The time in which a poll must find a reservation. That of a short lease ends before the claim window does. */

@@ -25,8 +25,8 @@ export const PROMISES: Mistakes = {
   "lease/lease-state.ts": {
     "adopted-mode-believed": {
       what: "An adopted lease has the mode of its JSON, which may be from before a downgrade.",
-      find: 'origin === "granted" || terms.kind !== "readwrite"',
-      replace: "true",
+      find: "if (!this.isModeKnown) return true;",
+      replace: 'if (this.#origin === "adopted") return false;',
       primitive: "rw",
       scene: "busy",
       faults: [],
@@ -81,6 +81,14 @@ export const PROMISES: Mistakes = {
       scene: "shards",
       faults: [],
       seed: 6,
+    },
+  },
+  "queue/call.ts": {
+    "wait-begins-again": {
+      what: "A Worker whose clock jumps in the middle of a wait waits for the whole waitMs again.",
+      find: "if (!this.#busy) this.started",
+      replace: "this.started",
+      seed: 1526,
     },
   },
   "queue/poll-plan.ts": {

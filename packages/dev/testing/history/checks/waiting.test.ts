@@ -126,6 +126,8 @@ describe("the check `wake-ups`", () => {
     ]);
     expect(check(letIn, a1.granted(310, 390, 2))).toHaveLength(1);
     expect(check(letIn, server(250, [a1.holds(1250, 2)])), "confirmed").toEqual([]);
+    expect(check(letIn, server(250, [a1.holds(1250, 2)]), server(260, [])), "and released").toEqual([]);
+    expect(check(letIn, server(260, [])), "only taken away").toHaveLength(1);
   });
 
   it("ignores clients that gave up, miss messages, had a fault or were served before", () => {

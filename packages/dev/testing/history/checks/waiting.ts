@@ -116,7 +116,7 @@ function joinTimes({ history, name, states }: NameHistory, report: Report): Map<
 export const wakeUps: Check = perName(({ history, name, served }, measures, report) => {
   const { promptMs, aftermathMs = 0, claimMs: usual, toleranceMs } = measures;
   if (promptMs === undefined) return;
-  for (const { op, fence, from, to, fromQueue } of served.all) {
+  for (const { op, fence, from, to, fromQueue, seenIn } of served.all) {
     const record = history.operations.get(op);
     const { claimMs = usual, ttlMs = claimMs } = record?.invoked ?? {};
     if (!fromQueue || !record || claimMs === undefined || ttlMs === undefined) continue;
@@ -126,7 +126,10 @@ export const wakeUps: Check = perName(({ history, name, served }, measures, repo
     const { client, granted, ended } = record;
     // It was served already: a late duplicate created this queue entry.
     if (granted && granted.at < from) continue;
-    const knows = to > by || (granted && granted.at <= by && (findFence(record, name) ?? fence) === fence);
+    // A confirmed lease may be released again at once, if it is one of several names and another was lost.
+    const isConfirmed = to > by || seenIn.holders.some((holder) => holder.op === op && holder.until > by);
+    const knows =
+      isConfirmed || (granted && granted.at <= by && (findFence(record, name) ?? fence) === fence);
     // One of several names is handed out with a common token, which may be greater.
     const isRaised = served.of(op).some(({ continues }) => continues?.from === from);
     if (knows || isRaised || by > history.lastAt || (ended && ended.at <= by)) continue;
