@@ -34,17 +34,21 @@ export const READ_WRITE: Kind = {
   take: (locks, name, weight) => locks.readWrite(name)[weight === WRITER ? "write" : "read"],
 };
 
+export function semaphore(permits: number): Kind {
+  return {
+    capacity: permits,
+    take(locks, name, weight) {
+      const { acquire, tryAcquire } = locks.semaphore(name, { permits });
+      return {
+        acquire: (options) => acquire({ ...options, weight }),
+        tryAcquire: (options) => tryAcquire({ ...options, weight }),
+      };
+    },
+  };
+}
+
 export const PERMITS = 12;
-export const SEMAPHORE: Kind = {
-  capacity: PERMITS,
-  take(locks, name, weight) {
-    const { acquire, tryAcquire } = locks.semaphore(name, { permits: PERMITS });
-    return {
-      acquire: (options) => acquire({ ...options, weight }),
-      tryAcquire: (options) => tryAcquire({ ...options, weight }),
-    };
-  },
-};
+export const SEMAPHORE = semaphore(PERMITS);
 
 /** A client in a simulation. Without `woken` it polls. */
 export function connect({ url, fetch, clock }: SimulatedClient, woken: boolean): Locks {

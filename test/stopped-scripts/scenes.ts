@@ -1,6 +1,16 @@
 import { cancelScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { type Cast, type Kind, MUTEX, PERMITS, READ_WRITE, SEMAPHORE, TTL_MS, WRITER } from "./cast.ts";
+import {
+  type Cast,
+  type Kind,
+  MUTEX,
+  PERMITS,
+  READ_WRITE,
+  SEMAPHORE,
+  semaphore,
+  TTL_MS,
+  WRITER,
+} from "./cast.ts";
 
 /** A state of a lock, and an operation of one client whose script is stopped. */
 export interface Scene {
@@ -136,6 +146,16 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   },
   "a permit is given back": { kind: SEMAPHORE, before: held(1, 2), act: release },
   "permits go to two who wait": { kind: SEMAPHORE, before: held(5, 7, 2, 3), act: release },
+  "permits go to more waiters than the record has room for, beside an overflow": {
+    kind: semaphore(15),
+    before: held(6, 9, ...readers(7)),
+    async act(cast, _, lease) {
+      await lease.release();
+      cast.forget(lease);
+      await cast.pause(TTL_MS);
+      await cast.fill();
+    },
+  },
   "a semaphore is resized": {
     kind: SEMAPHORE,
     before: busy(1, 3),

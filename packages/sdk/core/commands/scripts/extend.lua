@@ -33,7 +33,8 @@ local function extend(lock, lease)
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
   Holders.extend(lock, holder, lease.ttl_ms)
   Holders.raise_fence(lock, holder, lease.min_fence)
-  -- An extension that raises the token completes a grant, so it does not count as a renewal.
+  -- `renewed_at` lets inspect.lua show whether a holder renews. acquireAll extends its names once to give
+  -- them a common token, which is still a part of the grant.
   if lease.min_fence == 0 then holder.renewed_at = Clock.now() end
   return holder.expires_at - Clock.now()
 end

@@ -1,4 +1,4 @@
--- An attempt that has ended is never granted the lock again, however late its request arrives. The record
+-- Remembers attempts that have ended, so that a late request of theirs is not granted the lock. The record
 -- lists the latest attempts that had a lease. A cancelled attempt is a key of its own, for a minute.
 local Clock = require('locks.clock')
 local FirstRelease = require('locks.first-release')

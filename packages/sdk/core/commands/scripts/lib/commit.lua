@@ -1,12 +1,14 @@
--- The last step of every script that may change a lock. A script can be stopped after any command, and
--- nothing is rolled back. So the order matters:
+-- The last step of a script that may change a lock. (A release without waiters only saves.) A script can be
+-- stopped after any command, and nothing is rolled back. So the order matters:
 --
 --   before the SET of the record   only writes that do no harm if the SET never comes
 --   the SET                        the whole change takes effect
 --   after the SET                  only work that may be left out: deleting entries that no longer count
 --                                  (a later script or their TTL does it), and notifying waiters (they poll)
 --
--- So a stopped script has changed the lock either wholly or not at all, and the client repeats its request.
+-- So a stopped script has changed the holders either wholly or not at all, and the client repeats its
+-- request. A waiter may have joined the queue or been skipped without the SET, which its next poll repairs.
+-- join.lua saves once more in the middle when a skipped waiter returns; both saved states are valid.
 local Notifications = require('locks.notifications')
 local Queue = require('locks.queue')
 local Save = require('locks.save')

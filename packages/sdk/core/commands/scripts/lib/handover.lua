@@ -1,5 +1,6 @@
 -- Passes a lock on to its waiters. There is no timer on the server: a lease expires, and the next waiter is
--- served, when a script for the name runs. A waiter polls when the lease ends, so one does (watchers.lua).
+-- served, when a script for the name runs. A waiter polls when the lease ends, and that runs such a script
+-- (watchers.lua).
 --
 -- A handover has three steps. The script that makes room reserves the lock for the first waiter, for a claim
 -- window. It notifies the waiter after the commit. The waiter then confirms the reservation (acquire.lua).
@@ -40,7 +41,8 @@ local function reserve(lock, waiter)
 end
 
 -- During a roll call (roll-call.lua) the first waiter is served only when its own client sends a request.
--- That holds during a lock-delay too, or the reservation of each dead waiter would start another one.
+-- The roll call continues through a lock-delay. Otherwise each dead waiter would get a reservation after the
+-- delay, and the expiry of that reservation would start the next delay.
 local function must_answer_roll_call(lock, waiter)
   return lock.record.roll_call_since > 0 and not RollCall.is_present(lock, waiter)
 end

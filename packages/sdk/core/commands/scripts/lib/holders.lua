@@ -126,8 +126,8 @@ end
 
 function Holders.break_all(lock)
   local record = lock.record
-  -- `broken` may be too short to list all these holders, and Release.was_released would take the others for
-  -- released. It does not if their tokens are less than `oldest_fence`, so that moves past them.
+  -- `broken` may be too short to list all these holders, and none of them must count as released.
+  -- Release.was_released is false for tokens below `oldest_fence`, so raise that above all their tokens.
   if record.overflow_weight > 0 or #record.holders > Recent.MAX_LENGTH then
     record.oldest_fence = record.fence + 1
   end
@@ -155,7 +155,7 @@ function Holders.expire(lock)
     if holder.lock_delay_ms > 0 then
       record.closed_until = math.max(record.closed_until, holder.expires_at + holder.lock_delay_ms)
       -- The leases that are left for the next script have expired later, so their lock-delays may still be
-      -- running. This script must grant nothing.
+      -- running. Closing the name for 1 ms ensures that this script grants nothing.
       if has_more then record.closed_until = math.max(record.closed_until, Clock.now() + 1) end
     end
   end

@@ -52,6 +52,14 @@ function Lock.outlook(record)
   }
 end
 
+local function collect_attempts(holders)
+  local attempts = {}
+  for _, holder in ipairs(holders) do
+    attempts[holder.attempt] = true
+  end
+  return attempts
+end
+
 -- Returns the lock with this record, or nil and the reply that refuses the name.
 function Lock.from_text(keys, text)
   local record, reason = Record.decode(text)
@@ -62,6 +70,8 @@ function Lock.from_text(keys, text)
     record = record,
     -- The record as it is in the database.
     saved_text = text,
+    -- The set of attempts whose holders were in the record when it was read.
+    saved_attempts = collect_attempts(record.holders),
     -- Lock.outlook before this script changed anything.
     outlook_before = Lock.outlook(record),
     -- Whether the name had no record.

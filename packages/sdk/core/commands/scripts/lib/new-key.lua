@@ -1,4 +1,4 @@
--- Writes to a sorted set or a hash that may not exist yet, so that it never exists without a TTL. A script
+-- Writes to a sorted set or a hash that may not exist yet, so that it has a TTL from the start. A script
 -- may be stopped between a write and PEXPIRE, and only RESTORE creates such a key together with its TTL.
 -- There are no empty keys, so it is restored with a placeholder.
 local Form = require('locks.form')

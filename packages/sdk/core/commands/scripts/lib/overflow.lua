@@ -1,9 +1,10 @@
--- The record contains at most MAX_IN_RECORD holders. The older ones move to the overflow: a hash by attempt
+-- With more than MAX_IN_RECORD holders in the record, the older ones move to the overflow: a hash by attempt
 -- (`keys.holders`) and a sorted set by expiry (`keys.expiries`). They come back when their lease changes.
 --
 -- The record decides which entries count, so its SET still commits every change:
 --
---   * A holder is copied to the overflow before that SET. The copy is ignored while it is in the record.
+--   * A holder is copied to the overflow before that SET. The copy is ignored while the holder is in the
+--     record. So only holders of the saved record move: the copy of a new one would count without the SET.
 --   * A holder leaves the overflow by being listed in `record.hidden`. Its entry is deleted after the SET.
 --   * While `record.overflow_weight` is 0, both keys are ignored.
 local Clock = require('locks.clock')
@@ -156,13 +157,25 @@ local function copy_oldest(lock, count)
   end
 end
 
--- Moves the oldest holders out of a full record, before it is saved.
+-- How many of the oldest holders may move.
+local function count_movable(lock)
+  local holders = lock.record.holders
+  local max_count = #holders - LEFT_IN_RECORD
+  for i = 1, max_count do
+    -- Holders that this script has added are at the end of the list.
+    if not lock.saved_attempts[holders[i].attempt] then return i - 1 end
+  end
+  return max_count
+end
+
+-- Moves the oldest holders out of a full record, before it is saved. The next script moves the others.
 function Overflow.make_room(lock)
   local record = lock.record
   if #record.holders <= MAX_IN_RECORD then return end
   -- This script will delete the keys after the SET, so the next script has to move the holders.
   if lock.is_overflow_cleared then return end
-  local count = #record.holders - LEFT_IN_RECORD
+  local count = count_movable(lock)
+  if count == 0 then return end
   copy_oldest(lock, count)
   for _ = 1, count do
     local holder = table.remove(record.holders, 1)

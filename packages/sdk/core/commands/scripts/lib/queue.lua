@@ -2,7 +2,7 @@
 -- handover needs it. The others are in a sorted set of queue entries (`keys.queue`), where the score is
 --
 --   greater than the first waiter's ticket   for a waiter behind it: its ticket
---   from 0 up to that ticket                 for a leftover: the entry of a waiter that has reached the front
+--   from 0 up to that ticket                 for a leftover: the entry of the first waiter, or an earlier one
 --   negative                                 for a waiter that was skipped: minus its ticket (join.lua)
 --
 -- So the queue advances with the SET of the record alone, and leftovers are deleted afterwards.

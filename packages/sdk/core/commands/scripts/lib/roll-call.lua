@@ -83,13 +83,14 @@ local function find_absent(lock)
   local search = {
     -- Whether the first waiter's time to answer is over.
     is_overdue = RollCall.remaining_ms(record) == 0,
-    -- Whether the caller waits behind the first waiter.
+    -- Whether the caller waits behind the first waiter. It is set below.
     is_caller_queued = false,
     -- The channels that have no subscriber, and the number of messages that were sent to find them.
     silent_channels = {},
     probes = 0,
   }
   if not is_absent(lock, search, record.first) then return {} end
+  -- This costs a command, and matters only for the waiters behind an absent first one.
   if search.is_overdue and lock.caller then
     search.is_caller_queued = Queue.is_behind_first(record, Queue.score(lock, lock.caller))
   end
@@ -117,6 +118,7 @@ function RollCall.skip_absent(lock)
     -- The next script continues with the same client, which gets no more time.
     record.roll_call_since = since
   end
+  -- In the remaining case, the time is as Queue.set_first has left it: restarted if the waiter has a channel.
   return true
 end
 
