@@ -64,11 +64,21 @@ onEveryEngine("close() of locks", (f) => {
     expect(held).not.toContain(true);
   });
 
-  it("makes adopt throw, since nothing would end the renewal", async () => {
+  it("makes adopt with renew throw, since nothing would end the renewal", async () => {
     const json = (await f.client().locks.acquire(f.name())).toJSON();
     const { locks } = f.client();
     await locks.close();
     expect(() => locks.adopt(json, { renew: true })).toThrow(/closed/);
+  });
+
+  it("lets an open request still extend and release a lease that was handed over", async () => {
+    const name = f.name();
+    const json = (await f.client().locks.acquire(name)).toJSON();
+    const { locks } = f.client();
+    await locks.close();
+    const lease = locks.adopt(json);
+    await lease.extend();
+    expect([await lease.release(), (await inspect(name)).held]).toEqual(["released", false]);
   });
 
   it.each(Object.entries({ ...named, list: (locks: Locks, prefix: string) => locks.list({ prefix }) }))(

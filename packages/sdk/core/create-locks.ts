@@ -86,7 +86,7 @@ export interface Locks extends Mutexes {
    * Continues a lease from another process (`lease.toJSON()`). `remainingMs()` is 0 until the first `extend()` or
    * renewal, since the other process's clock may differ. The store then also decides whether it is a read or a write lease.
    *
-   * @throws HoldfastError `invalid-argument` when the value is not a lease's JSON.
+   * @throws HoldfastError `invalid-argument` when the value is not a lease's JSON, and for `renew` after `close()`.
    * @example
    * ```ts
    * const lease = locks.adopt(await message.json());
@@ -164,7 +164,8 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
       );
     },
     adopt(json, options) {
-      context.closing.check();
+      // Nothing would end the renewal. Without one, a request that is still open may finish with its lease.
+      if (options?.renew) context.closing.check();
       return adopt(context.current.keeper, json, options);
     },
   };
