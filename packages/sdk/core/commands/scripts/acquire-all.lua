@@ -37,7 +37,8 @@ for i = 1, Lock.count() do
   local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
   if not lock then return refusal end
   Handover.catch_up(lock)
-  -- An unused name must not become a mutex unless it is granted.
+  -- Save what catch_up has done for other waiters, even if this request is refused. But an unused name must
+  -- not become a mutex unless it is granted.
   if not lock.was_unused then Commit.run(lock) end
   local obstacle = find_obstacle(lock)
   if obstacle then return obstacle end

@@ -64,6 +64,6 @@ local status = find_status(lock)
 -- A lost lease is not released: a repetition would take that for the proof of a write.
 if status == 'lost' or status == 'forgotten' then return { 0, status } end
 if status == 'written' then write() end
--- Also for a repetition, whose first execution may have been stopped before it told the next waiter.
+-- A repetition runs this too, to continue a handover that has reached a limit.
 Release.run(lock, lease)
 return Notifications.mark_if_muted({ 1, status })

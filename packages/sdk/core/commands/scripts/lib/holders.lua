@@ -154,8 +154,8 @@ function Holders.expire(lock)
     Holders.break_lease(lock, holder)
     if holder.lock_delay_ms > 0 then
       record.closed_until = math.max(record.closed_until, holder.expires_at + holder.lock_delay_ms)
-      -- The leases that are left for the next script have expired later, so their lock-delays may still be
-      -- running. Closing the name for 1 ms ensures that this script grants nothing.
+      -- This lease had a lock-delay, so those that are left for the next script probably have one too.
+      -- Closing the name for 1 ms ensures that this script grants nothing.
       if has_more then record.closed_until = math.max(record.closed_until, Clock.now() + 1) end
     end
   end

@@ -33,9 +33,8 @@ end
 -- A skipped waiter returns to the front, and the first waiter moves back into the set.
 local function return_to_front(lock, waiter, ticket)
   local record, first = lock.record, lock.record.first
-  -- With an earlier ticket at the front, leftovers with later tickets would count as waiters again. So they
-  -- are deleted. But if this script has advanced the queue, the record in the database still counts some of
-  -- them as waiters. So the record is saved before.
+  -- The leftovers must be deleted, or they would count as waiters behind the earlier ticket. Save first:
+  -- the record in the database may still count some of them.
   Save.record(lock)
   Queue.delete_leftovers(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)

@@ -2,7 +2,7 @@
 -- handover needs it. The others are in a sorted set of queue entries (`keys.queue`), where the score is
 --
 --   greater than the first waiter's ticket   for a waiter behind it: its ticket
---   from 0 up to that ticket                 for a leftover: the entry of the first waiter, or an earlier one
+--   from 0 up to that ticket                 for a leftover: the entry of a waiter that is or was the first
 --   negative                                 for a waiter that was skipped: minus its ticket (join.lua)
 --
 -- So the queue advances with the SET of the record alone, and leftovers are deleted afterwards.
@@ -26,6 +26,7 @@ end
 
 -- ZADD with these arguments, which creates the set with its TTL if it may not exist.
 function Queue.add(lock, ...)
+  -- The set exists while the record counts waiters in it and its TTL has not run out.
   local key_exists = lock.record.waiters_behind > 0 and lock.record.keys_until > Clock.now()
   if key_exists then return redis.call('ZADD', lock.keys.queue, ...) end
   return NewKey.zadd(lock.keys.queue, Lifetimes.renew_other_keys(lock), ...)
@@ -114,9 +115,10 @@ function Queue.leave(lock, waiter)
   local score = Queue.score(lock, waiter)
   if not score then return end
   lock.left_entry = waiter.entry
-  if record.waiters_behind > 0 and Queue.is_behind_first(record, score) then
-    record.waiters_behind = Queue.count_behind(lock) - 1
-  end
+  if Queue.length(record) <= 1 then return end
+  -- Count again even if this entry is a skipped one: a stopped script may have left it in the count.
+  record.waiters_behind = Queue.count_behind(lock)
+  if Queue.is_behind_first(record, score) then record.waiters_behind = record.waiters_behind - 1 end
 end
 
 -- Marks absent waiters as skipped. `waiters`: the first waiter and some right behind it, in their order.

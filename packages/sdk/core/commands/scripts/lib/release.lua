@@ -25,7 +25,8 @@ function Release.run(lock, lease)
   if is_held then Holders.release(lock, holder) end
 
   if lock.record.first then
-    -- Also for a repetition: the earlier execution may have reached a limit, or been stopped.
+    -- A repetition continues a handover that has reached a limit. It does not send a lost "granted" again:
+    -- that waiter polls.
     Handover.catch_up(lock)
     Commit.run(lock)
   elseif is_held then

@@ -118,7 +118,7 @@ function RollCall.skip_absent(lock)
     -- The next script continues with the same client, which gets no more time.
     record.roll_call_since = since
   end
-  -- In the remaining case, the time is as Queue.set_first has left it: restarted if the waiter has a channel.
+  -- Otherwise a limit was reached and another client is first. Its time restarts only if it has a channel.
   return true
 end
 

@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import { startSimulation } from "../../packages/dev/testing/simulation/index.ts";
+import { Cast, MUTEX, settled } from "./cast.ts";
+
+it("P13 the queue keeps a TTL after a script that was stopped when it had skipped a waiter", async () => {
+  const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
+  const { command } = simulation.server;
+  const cast = new Cast(simulation, MUTEX, "n", true);
+  const queue = "holdfast:{n}:queue";
+  async function join(signal?: AbortSignal): Promise<void> {
+    cast.acquire(1, signal && { signal }).catch(() => {});
+    await cast.pause(2000);
+  }
+
+  async function play(): Promise<void> {
+    await cast.acquire(1, { ttlMs: 60_000 });
+    await join();
+    const leaving = new AbortController();
+    await join(leaving.signal);
+    // What the stopped script leaves: the score is negative, and the record still counts the waiter.
+    const [entry = "", ticket] = command("ZRANGE", queue, "0", "0", "WITHSCORES") as string[];
+    command("ZADD", queue, `-${ticket}`, entry);
+    leaving.abort();
+    await cast.pause(500);
+    expect(command("EXISTS", queue)).toBe(0);
+    await join();
+  }
+
+  await settled(simulation, play());
+  expect(command("PTTL", queue)).toBeGreaterThan(0);
+});
