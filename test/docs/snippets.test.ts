@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedPath, installPackage } from "../support/installed.ts";
 import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown.ts";
 import { fileOf, useReader } from "./reader.ts";
-import { RUNNERS } from "./test-runners.ts";
+import { CLOUDFLARE_PLUGIN, RUNNERS } from "./test-runners.ts";
 
 // Compiles the code of each page and the examples that it links, and runs its snippets, in an empty folder with the packed
 // package and what the page tells readers to install.
@@ -90,7 +90,8 @@ async function folderOf(
   const folder = await realpath(await mkdtemp(join(tmpdir(), "holdfast-snippets-")));
   const platform = Object.keys(OPTIONS).find((name) => libraries.includes(name)) ?? "@types/node";
   const compilerOptions = OPTIONS[platform as keyof typeof OPTIONS];
-  await installPackage(folder, [...new Set([...libraries, "@types/node", "vitest"])]);
+  const linked = libraries.filter((name) => name !== CLOUDFLARE_PLUGIN);
+  await installPackage(folder, [...new Set([...linked, "@types/node", "vitest"])]);
   const all = new Map([
     ["package.json", '{ "private": true, "type": "module" }'],
     [

@@ -10,6 +10,9 @@ import { installedPath } from "../support/installed.ts";
  */
 type Runner = (folder: string, variables: Readonly<Record<string, string>>) => Promise<string[]>;
 
+/** Not in the workspace, since nothing else needs it: its runner installs it. */
+export const CLOUDFLARE_PLUGIN = "@cloudflare/vitest-plugin";
+
 /** The apps of pages whose tests are run, by the name of their folder. Each gets the files that its page leaves out. */
 export const RUNNERS: Readonly<Record<string, Runner>> = {
   vitest: async () => [await vitest(), "run"],
@@ -33,8 +36,7 @@ export const RUNNERS: Readonly<Record<string, Runner>> = {
       "src/index.ts": WORKER,
       "src/forgotten.test.ts": FORGOTTEN_TEST,
     });
-    // Installed here, since nothing else in the repository needs it.
-    const libraries = ["@cloudflare/vitest-plugin@1.11.3", "vitest@5.1.0"];
+    const libraries = [`${CLOUDFLARE_PLUGIN}@1.11.3`, "vitest@5.1.0"];
     await promisify(execFile)("npm", ["install", "--no-save", "--no-audit", "--no-fund", ...libraries], {
       cwd: folder,
     });
