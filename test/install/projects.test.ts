@@ -11,6 +11,7 @@ import {
   inOnePackage,
   inScopedPackages,
   jestTest,
+  middlewareProgram,
   type Project,
   typedProgram,
   usePackage,
@@ -71,6 +72,13 @@ describe("with its aliases, and the libraries that users have themselves", () =>
     expect(new Set(copies).size).toBe(1);
     await compile("typescript-latest", "nodenext");
   });
+});
+
+it.each(["4.10.0", "5"])("the middleware works with hono %s", async (version) => {
+  await using project = await newProject();
+  await project.write({ "package.json": { private: true }, "app.mjs": middlewareProgram });
+  await project.run("npm", "install", file(), `hono@${version}`);
+  expect(await project.run("node", "app.mjs")).toContain("400 201 201 422 504 303, runs: 2");
 });
 
 describe("bundled", () => {

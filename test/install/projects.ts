@@ -71,6 +71,38 @@ const locks = createLocks({ store: restStore({ url, token }) });
 locks.request("a", (lease) => console.log("fence", lease.fence));
 `;
 
+/** Uses both middlewares, which depend on Hono's internals. Prints the statuses, and how often the handlers ran. */
+export const middlewareProgram = `
+import { idempotency, lockRoute } from "holdfast/hono/middleware";
+import { Hono } from "hono";
+
+const caller = crypto.randomUUID();
+const options = { scope: () => caller, waitMs: 30_000 };
+let goOn;
+const timedOut = new Promise((resolve) => (goOn = resolve));
+let runs = 0;
+const validate = async (c, next) => ((await c.req.text()) === "bad" ? c.text("bad", 400) : next());
+const mounted = new Hono().onError((error) => error.getResponse());
+mounted.post("/orders", idempotency(options), validate, lockRoute(caller), (c) => c.json(++runs, 201));
+const app = new Hono().route("/", mounted);
+app.post("/slow", idempotency({ ...options, timeoutMs: 50 }), async (c) => {
+  await timedOut;
+  return c.redirect("/orders/" + ++runs, 303);
+});
+
+async function send(path, body) {
+  const response = await app.request(path, { method: "POST", headers: { "idempotency-key": path }, body });
+  await response.text();
+  return response.status;
+}
+const statuses = [];
+for (const body of ["bad", "good", "good", "other"]) statuses.push(await send("/orders", body));
+statuses.push(await send("/slow"));
+goOn();
+statuses.push(await send("/slow"));
+console.log(statuses.join(" ") + ", runs: " + runs);
+`;
+
 /** Starts the service, requests its health and pages, and stops it. */
 export const serveProgram = `
 const { spawn } = require("node:child_process");
