@@ -1,5 +1,7 @@
+import { deflateSync, gzipSync } from "node:zlib";
 import { Hono, type MiddlewareHandler } from "hono";
 import { every } from "hono/combine";
+import { compress } from "hono/compress";
 import { cors } from "hono/cors";
 import { HTTPException } from "hono/http-exception";
 import { stream, streamText } from "hono/streaming";
@@ -203,6 +205,32 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     ]);
   });
 
+  it.each([
+    ["gzip", "plain"],
+    ["deflate", "plain"],
+    ["gzip", "compressed"],
+    ["deflate", "compressed"],
+  ] as const)(
+    "a retry can decode a late response if the 504 was sent as %s: a %s one",
+    async (encoding, kind) => {
+      const sent = gate();
+      const work: AppOptions["work"] = async (c) => {
+        await sent.opened;
+        if (kind === "plain") return c.text("paid", 201);
+        const body = new Uint8Array((encoding === "gzip" ? gzipSync : deflateSync)("paid"));
+        return c.body(body, 201, { "content-encoding": encoding });
+      };
+      const { send } = payments((guard) => [compress(), guard], work, { timeoutMs: 50, waitMs: 10_000 });
+      const request = { headers: { "accept-encoding": encoding } };
+      const timedOut = await send(request);
+      expect([timedOut.status, timedOut.headers.get("content-encoding")]).toEqual([504, encoding]);
+      sent.open();
+      const { status, headers, body } = await send(request);
+      expect([status, headers.get("content-encoding")]).toEqual([201, encoding]);
+      expect(await new Response(body?.pipeThrough(new DecompressionStream(encoding))).text()).toBe("paid");
+    },
+  );
+
   it("a handler that sets Retry-After and then throws frees the key", async () => {
     const { runs, send } = payments(
       (guard) => [guard],
@@ -261,6 +289,33 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, (await send()).status]).toEqual([504, 409]);
     await vi.waitFor(async () => expect((await send()).status).toBe(201), PATIENCE);
     expect(runs.count).toBe(2);
+  });
+
+  it("lockRoute holds the lock for a stream that a mounted app with onError begins after the timeout", async () => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const [timedOut, written, finish] = [gate(), gate(), gate()];
+    const mounted = new Hono().onError((error) => (error as HTTPException).getResponse());
+    mounted.post("/chat", lockRoute(fixture.name(), { store, timeoutMs: 50 }), async (c) => {
+      await timedOut.opened;
+      return streamText(c, async (stream) => {
+        // More than the buffers take, so it goes on only if the body is read.
+        for (let i = 0; i < 10; i++) await stream.write("word");
+        written.open();
+        await finish.opened;
+      });
+    });
+    const app = new Hono().route("/", mounted);
+    async function send(): Promise<number> {
+      const response = await app.request("/chat", { method: "POST" });
+      await response.text();
+      return response.status;
+    }
+    expect(await send()).toBe(504);
+    timedOut.open();
+    await written.opened;
+    expect(await send()).toBe(409);
+    finish.open();
+    await vi.waitFor(async () => expect(await send()).toBe(200), PATIENCE);
   });
 
   it("lockRoute answers 503 if the lock is lost while it collects a slow body", async () => {

@@ -10,6 +10,7 @@ import { discardBody, endingWith } from "./body-end.ts";
 import { briefly, clientFor, type DefaultStoreOptions, type StoreOptions } from "./connection.ts";
 import { type Handling, startHandling } from "./handler.ts";
 import { dropAnswer, refusalFor, responseToDisconnected } from "./refusal.ts";
+import { watchLateStreams } from "./steps.ts";
 import { checkTimeout, withTimeout } from "./time-limit.ts";
 
 interface Settings {
@@ -113,6 +114,7 @@ interface Hold {
 
 /** The lock ends with the work, which may be after the caller has a response. */
 async function handleUnderLock(c: Context, next: Next, { lease, release, timeoutMs }: Hold): Promise<void> {
+  const findLateStream = watchLateStreams(c);
   let handling: Handling;
   try {
     handling = startHandling(c, next);
@@ -123,7 +125,8 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
   const { answeredEarly, ended, returned } = handling;
   /** A middleware may have replaced a response whose body is still being written. */
   async function releaseAfterBody(): Promise<void> {
-    await discardBody((await ended).ownResponse?.body, lease.signal);
+    const { ownResponse } = await ended;
+    await discardBody(ownResponse ? ownResponse.body : findLateStream(), lease.signal);
     await release();
   }
   async function releaseAfterUnsent(): Promise<void> {

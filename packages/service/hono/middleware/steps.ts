@@ -147,3 +147,20 @@ export function allowLateHeaders(c: Context): void {
   // In Hono 5 it is a getter, which cannot be assigned.
   Object.defineProperty(c, "header", { value: setHeader, configurable: true, writable: true });
 }
+
+/**
+ * Hono drops the response of a mounted step if there is one already, and nothing else refers to it. But the helpers of
+ * `hono/streaming` pass their body to `c.newResponse()`.
+ *
+ * @returns a function that returns the latest body which was passed after a response was given, unless it is being sent.
+ */
+export function watchLateStreams(c: Context): () => ReadableStream | undefined {
+  const newResponse = c.newResponse as (...args: unknown[]) => Response;
+  let latest: ReadableStream | undefined;
+  function noteAndRespond(body: unknown, ...rest: unknown[]): Response {
+    if (body instanceof ReadableStream && c.finalized) latest = body;
+    return newResponse(body, ...rest);
+  }
+  Object.defineProperty(c, "newResponse", { value: noteAndRespond, configurable: true, writable: true });
+  return () => (latest && latest !== c.res.body ? latest : undefined);
+}
