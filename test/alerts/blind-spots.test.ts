@@ -1,5 +1,6 @@
-import { describe, expect, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { startVirtualGateway } from "../support/virtual/gateway.ts";
 import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 onEveryEngine("alerts have no blind spots", (fixture) => {
@@ -161,5 +162,44 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     await sleep(MINUTE_MS);
     await scene.checkInNewIsolate();
     expect(scene.alerts).toMatchObject([{ rule: "failed", tenant: "acme" }]);
+  });
+
+  it.each([1, 12])("a long hold of a semaphore is not hidden by %i short ones", async (count) => {
+    const scene = await startScene(fixture);
+    const pool = scene.locks().semaphore("pool", { permits: 20 });
+    await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-1" } });
+    await sleep(61 * MINUTE_MS);
+    for (let i = 0; i < count; i++) await pool.acquire({ ttlMs: 10 * MINUTE_MS, renew: false });
+    await scene.minutes(1);
+    expect(scene.alerts).toMatchObject([
+      { rule: "held", text: expect.stringContaining("62 min by stuck-1") },
+    ]);
+    const { text } = await scene.call("GET", "/metrics");
+    expect(text).toMatch(/^holdfast_lock_longest_hold_seconds\{tenant=""\} 372\d/m);
+    // The record of a lock has only its latest 8 holders, which have all ended by then.
+    await scene.minutes(20);
+    expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
+  });
+
+  it("a tenant with only a rare job is still watched if the locks are on several nodes", async () => {
+    const nodes = [];
+    for (let i = 0; i < 3; i++) {
+      const node = await startVirtualGateway(TOKEN);
+      onTestFinished(() => node.close());
+      nodes.push({ url: node.url, token: TOKEN });
+    }
+    const scene = await startScene(fixture, { nodes });
+    const due = new Date(Date.now() + 60 * MINUTE_MS);
+    const schedule = `${due.getUTCMinutes()} ${due.getUTCHours()} ${due.getUTCDate()} * *`;
+    await scene.cron("acme").run({ job: "backup", occurrence: "first", schedule }, () => {});
+    // Its latest request to the service was almost a week ago.
+    const activeAt = Date.now() - (7 * 24 * 60 - 10) * MINUTE_MS;
+    await fixture.gateway.command("ZADD", `${scene.namespace}:svc:tenants`, activeAt, "acme");
+    for (const pause of [0, 30, 120]) {
+      await sleep(pause * MINUTE_MS);
+      await scene.minutes(1);
+    }
+    expect(scene.troubles).toEqual([]);
+    expect(scene.alerts).toMatchObject([{ rule: "overdue", tenant: "acme", name: "backup" }]);
   });
 });

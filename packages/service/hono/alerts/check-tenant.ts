@@ -6,6 +6,7 @@ import { databaseProblem } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { type AllJobs, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
+import { withOldestHolders } from "../inventory/oldest-holders.ts";
 import type { Scan } from "../inventory/scan.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import { MAX_LOSSES, RECENT_MS } from "./changes.ts";
@@ -33,7 +34,9 @@ export async function checkTenant(
   const checkedAt = Date.now();
   const report = (error: unknown) => void reportTrouble(context, databaseProblem(error).message);
   const [locks, jobs, history] = await Promise.all([
-    readLocks(context, scan).catch(report),
+    readLocks(context, scan)
+      .then((all) => withOldestHolders(context, all))
+      .catch(report),
     readJobs(context, scan, readsAllJobs ? JOBS_PACE.now : JOBS_PACE.alerts).catch(report),
     readsHistory ? readLosses(context).catch(report) : { losses: [], nextAt: before?.historyAt },
   ]);

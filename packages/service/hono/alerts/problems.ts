@@ -69,7 +69,7 @@ function heldTooLong(lock: SeenLock, now: number, heldMs: number, isReported: Is
   const { name, kind, holder } = lock;
   const waiting = liveWaiters(lock);
   if (!holder) return [];
-  // Of several holders, only the one whose lease ends first is known, and each renewal changes which one that is.
+  // The oldest of several holders is not always known, and then each renewal changes which one is seen.
   const isAlone = kind === "mutex";
   const key = isAlone ? `held ${name} ${holder.fence ?? holder.hash}` : `held ${name}`;
   if (now - holder.since < heldMs && (isAlone || !isReported(key))) return [];

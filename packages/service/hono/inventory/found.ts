@@ -43,8 +43,13 @@ export async function storeFound(context: TenantContext, found: Found): Promise<
     const own = forTenant(context, tenant);
     return [addFoundNames(own, [...locks]), listJobs(own, [...jobs])];
   });
-  const listed = tenants.length > 0 && awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
+  const listed = tenants.length > 0 && addFoundTenants(context, tenants);
   await Promise.all([listed, ...ofTenants]);
+}
+
+/** Keeps these tenants in the metrics and alerts. */
+export async function addFoundTenants(context: TenantContext, tenants: readonly string[]): Promise<void> {
+  await awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
 }
 
 /** Jobs list themselves, except those that only the first release has run. */

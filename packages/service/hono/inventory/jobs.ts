@@ -9,6 +9,7 @@ import { awaitReply, readStored } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { inParts } from "../lists.ts";
+import { addFoundTenants } from "./found.ts";
 import type { Scan } from "./scan.ts";
 
 /**
@@ -98,7 +99,13 @@ async function readAll(
     jobs.push(...found);
     gone.push(...part.filter((name) => !there.has(name)));
   }
-  await list.remove(gone.slice(0, JOBS_PER_REQUEST), "0", timeLimits());
+  const { service, tenant } = context;
+  // On a quorum the scan covers only the nodes, so it cannot find a quiet tenant by its jobs. The next reading tries again.
+  const keepsTenant = service.nodes && tenant !== undefined && jobs.length > 0;
+  await Promise.all([
+    list.remove(gone.slice(0, JOBS_PER_REQUEST), "0", timeLimits()),
+    keepsTenant && addFoundTenants(context, [tenant]).catch(() => {}),
+  ]);
   return { jobs, readAt, complete, failures };
 }
 
