@@ -33,8 +33,8 @@ end
 -- A skipped waiter returns to the front, and the first waiter moves back into the set.
 local function return_to_front(lock, waiter, ticket)
   local record, first = lock.record, lock.record.first
-  -- The leftovers must be deleted, or they would count as waiters behind the earlier ticket. Save first:
-  -- the record in the database may still count some of them.
+  -- The leftovers must be deleted, or they would count as waiters behind the earlier ticket. Waiters that
+  -- this script has served are leftovers only in memory so far. Save first, so that the database agrees.
   Save.record(lock)
   Queue.delete_leftovers(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)

@@ -35,7 +35,8 @@ local function other_keys_in_use(lock)
 end
 
 -- Makes the other keys live long enough, and returns their TTL. `needed_until` does not see the holders in
--- the overflow. They are still covered: each was in the record once, and `keys_until` only grows.
+-- the overflow. They are still covered: each was in the record once, and `keys_until` only grows for as
+-- long as one of these keys is in use.
 function Lifetimes.renew_other_keys(lock)
   local record = lock.record
   local needed = needed_until(record)

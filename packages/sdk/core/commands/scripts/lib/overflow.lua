@@ -180,6 +180,7 @@ function Overflow.make_room(lock)
   for _ = 1, count do
     local holder = table.remove(record.holders, 1)
     record.overflow_weight = record.overflow_weight + holder.weight
+    -- Its entry has just been written and counts from now on, so it must be neither hidden nor deleted.
     record.hidden[holder.attempt] = nil
     lock.obsolete_holders[holder.attempt] = nil
   end

@@ -116,7 +116,8 @@ function Queue.leave(lock, waiter)
   if not score then return end
   lock.left_entry = waiter.entry
   if Queue.length(record) <= 1 then return end
-  -- Count again even if this entry is a skipped one: a stopped script may have left it in the count.
+  -- Count again even if this entry is a skipped one. The record still counts it if the script that skipped
+  -- it was stopped between Queue.skip and the SET.
   record.waiters_behind = Queue.count_behind(lock)
   if Queue.is_behind_first(record, score) then record.waiters_behind = record.waiters_behind - 1 end
 end
@@ -149,7 +150,8 @@ local function second_of(ticket)
 end
 
 -- Leftovers are harmless, and every command is billed. So they are deleted only when the set has no more
--- waiters, or when the new first waiter joined in another second than the previous one.
+-- waiters, or when the new first waiter joined in another second than the previous one. That makes at most
+-- one deletion for all waiters that joined in the same second.
 local function delete_leftovers_if_due(lock)
   local record = lock.record
   if record.waiters_behind == 0 then

@@ -10,7 +10,8 @@
 --   overflow_weight   the weight of further holders, which are in other keys (overflow.lua)
 --   hidden            the set of attempts whose entries in those keys no longer count
 --   closed_until      nobody is granted the name before this time (lock-delay)
---   released, broken  the latest attempts that released their lease, and that lost it (attempts.lua)
+--   released, broken  the latest attempts that released their lease, and that lost it (attempts.lua).
+--                     `broken` also lists the ids of calls of ../force-release.lua and ../resize.lua
 --   cancelled_until   until when there may be cancelled attempts (attempts.lua)
 --   has_cancelled_set whether some of them are in the first release's set (first-release.lua)
 --   first             the first waiter (waiter.lua), or nil
@@ -149,6 +150,7 @@ function Record.decode(text)
   end
   local first = Form.decode(FIRST, stored.first)
   if first then record.first = Waiter.decode(first.entry, first.ticket) end
+  -- A held mutex needs the field `time` for its expiry, so it stores no roll call.
   local has_mutex_holder = stored.attempt ~= '-'
   if record.first and not has_mutex_holder then record.roll_call_since = stored.time end
   FirstRelease.decode_cancelled(record, stored)

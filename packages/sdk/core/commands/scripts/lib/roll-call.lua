@@ -118,7 +118,8 @@ function RollCall.skip_absent(lock)
     -- The next script continues with the same client, which gets no more time.
     record.roll_call_since = since
   end
-  -- Otherwise a limit was reached and another client is first. Its time restarts only if it has a channel.
+  -- Otherwise another client is first, and the next script checks it. Queue.skip has restarted its time,
+  -- unless it has no channel: a waiter that polls needs no message, so its time has been running already.
   return true
 end
 

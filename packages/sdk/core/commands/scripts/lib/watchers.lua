@@ -18,6 +18,7 @@ local NEAR_FRONT = 10
 
 local function has_outlook_changed(lock)
   local before, after = lock.outlook_before, Lock.outlook(lock.record)
+  -- `first` is the same table unless Queue.set_first has replaced it.
   return after.first ~= before.first
     or after.next_change ~= before.next_change
     or after.overflow_weight ~= before.overflow_weight
