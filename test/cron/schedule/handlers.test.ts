@@ -84,6 +84,13 @@ onEveryEngine("one call", (f) => {
       expect(fn).toHaveBeenCalledTimes(3);
     });
 
+    it("keeps the platform's default for an option that is undefined", async () => {
+      const fn = vi.fn(fails("down"));
+      const scheduled = cloudflareCron(f.name(), fn, { backoff: undefined } as never);
+      await expect(scheduled(trigger(""), variables(), ctx)).rejects.toThrow("down");
+      expect(fn).toHaveBeenCalledTimes(3);
+    });
+
     it.each([
       [58_000, 14 * MINUTE_MS - 10_000],
       [7 * MINUTE_MS, 7 * MINUTE_MS],

@@ -57,7 +57,11 @@ export function createHandler(
     throw invalid(`${maker} needs a name and a function: ${maker}("report", fn).`);
   const runOptions = [...JOB_OPTIONS, ...COMMON].filter((key) => !NOT_OFFERED.some((one) => one === key));
   checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
-  const { store, namespace, host, onEvent, ...given } = options;
+  const { store, namespace, host, onEvent, ...named } = options;
+  // `undefined` would replace the platform's default with that of `cron.run`.
+  const given: typeof named = Object.fromEntries(
+    Object.entries(named).filter(([, value]) => value !== undefined),
+  );
   checkSignal(given.signal);
   // With times of its own, the app may have another limit.
   const hasOwnTimes = given.lockAtMostForMs !== undefined || given.waitMs !== undefined;
