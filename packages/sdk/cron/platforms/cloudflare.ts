@@ -55,7 +55,12 @@ const CLOUDFLARE = {
  * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
  * @example
  * ```ts
- * export default { scheduled: cloudflareCron("report", async ({ signal }) => fetch(url, { signal })) };
+ * export default {
+ *   scheduled: cloudflareCron("report", async ({ signal }) => {
+ *     const { ok, status } = await fetch(url, { signal });
+ *     if (!ok) throw new Error(`refused: ${status}`);
+ *   }),
+ * };
  * ```
  */
 export function cloudflareCron<Env = unknown, Context extends CloudflareContext = CloudflareContext>(

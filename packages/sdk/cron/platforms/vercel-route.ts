@@ -20,7 +20,10 @@ const VERCEL = {
  * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
  * @example
  * ```ts
- * export const GET = vercelCron("report", async ({ signal }) => fetch(url, { signal }));
+ * export const GET = vercelCron("report", async ({ signal }) => {
+ *   const { ok, status } = await fetch(url, { signal });
+ *   if (!ok) throw new Error(`refused: ${status}`);
+ * });
  * ```
  */
 export function vercelCron(
