@@ -5,7 +5,8 @@ import { KEY, type RunningService, startService } from "./service.ts";
 const REFUSALS = [
   { error: "ERR max requests limit exceeded. Limit: 500000, Usage: 500000", reason: "quota" },
   { error: "OOM command not allowed when used memory > 'maxmemory'.", reason: "out-of-memory" },
-  { error: "MISCONF Errors writing to the AOF file", reason: undefined },
+  { error: "MISCONF Errors writing to the AOF file", reason: "read-only" },
+  { error: "ERR unknown command 'EVALSHA'", reason: undefined },
 ];
 
 async function post({ url }: RunningService, path: string, body: object): Promise<unknown> {

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { HoldfastError } from "../errors.ts";
+import { serverError } from "../store/server-error.ts";
 import { leaseBench, neverSettles, pendingTimers } from "./test-leases.ts";
 
 const TTL_MS = 9000;
@@ -150,8 +151,7 @@ describe("renewal of many leases", () => {
 
   describe.each([
     new HoldfastError("unavailable", "HTTP 503"),
-    new HoldfastError("refused", "READONLY", { reason: "read-only" }),
-    new HoldfastError("refused", "OOM", { reason: "out-of-memory" }),
+    ...["READONLY", "OOM", "NOREPLICAS", "MISCONF"].map((line) => serverError("extend", line)),
   ])("P15 after an outage with $message", (error) => {
     it.each([
       { count: 800, roundTrips: 1 },

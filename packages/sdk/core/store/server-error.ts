@@ -86,8 +86,18 @@ const RULES: readonly Rule[] = [
     reason: "too-large",
     advice: "the request is too large for the database; send less",
   },
-  { beginning: /^NOREPLICAS/, code: "refused", advice: "too few replicas take part in writes" },
-  { beginning: /^MISCONF/, code: "refused", advice: "the database cannot persist what is written" },
+  {
+    beginning: /^NOREPLICAS/,
+    code: "refused",
+    reason: "read-only",
+    advice: "too few replicas take part in writes",
+  },
+  {
+    beginning: /^MISCONF/,
+    code: "refused",
+    reason: "read-only",
+    advice: "the database cannot persist what is written",
+  },
   { beginning: /^CROSSSLOT/, code: "refused", advice: "its keys need one hash tag, such as {invoice:42}" },
   {
     beginning: /^Dynamic keys/,
