@@ -1,5 +1,5 @@
 import { checkReadable } from "../commands/script-caller.ts";
-import { HoldfastError, invalid } from "../errors.ts";
+import { HoldfastError, invalid, REFUSAL_REASONS } from "../errors.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** Why a node gave no usable answer. The message begins with the node's label. */
@@ -14,6 +14,7 @@ export class NodeError extends HoldfastError {
     const known = error instanceof HoldfastError ? error : undefined;
     super(known?.code ?? "unavailable", `${label}: ${known?.message ?? "the request failed."}`, {
       cause: known ? known.cause : error,
+      reason: REFUSAL_REASONS.find((reason) => reason === known?.reason),
     });
     this.isForeign = !known;
   }
