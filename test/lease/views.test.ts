@@ -147,8 +147,10 @@ onEveryEngine("a conversion", (fixture) => {
       for (const locks of [fixture.client().locks, createLocks({ store: memoryStore() })]) {
         const lease = await locks.acquire(fixture.name());
         // Only the store knows the kind: JSON without one may also be that of an old read/write lease.
-        const converting = locks.readWrite(lease.name)[convert](locks.adopt(lease.toJSON()));
+        const adopted = locks.adopt(lease.toJSON());
+        const converting = locks.readWrite(lease.name)[convert](adopted);
         await expect(converting).rejects.toMatchObject({ code: "kind-mismatch", lock: lease.name });
+        expect(adopted.mode).toBe("exclusive");
         expect((await locks.inspect(lease.name)).holders).toMatchObject([
           { fence: lease.fence, mode: "exclusive" },
         ]);

@@ -1,5 +1,5 @@
 import type { LockCommands } from "../commands/lock-commands.ts";
-import { HoldfastError } from "../errors.ts";
+import { HoldfastError, hasCode } from "../errors.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../values.ts";
@@ -39,12 +39,20 @@ export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): 
 
 async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<string> {
   lease.checkHeld();
-  const { name, fence } = lease;
+  const { name, fence, terms: before } = lease;
   const weight = MODE_WEIGHTS[mode];
   // Other readers may join as soon as the request arrives, so the lease must no longer count as exclusive.
   if (mode === "shared") lease.recordMode(mode, weight, fence);
   lease.unansweredConversion = mode;
-  const reply = await send(name, lease.terms.claim, fence, mode, weight, { budgetMs: lease.budgetMs() });
+  const options = { budgetMs: lease.budgetMs() };
+  const reply = await send(name, before.claim, fence, mode, weight, options).catch((error) => {
+    // After any other error, an earlier try may have converted the lease.
+    if (hasCode(error, "kind-mismatch")) {
+      lease.recordMode(before.mode, before.weight, fence);
+      lease.unansweredConversion = undefined;
+    }
+    throw error;
+  });
   lease.unansweredConversion = undefined;
   if (reply.status === "converted") lease.recordMode(mode, weight, reply.fence);
   if (reply.status === "lost") lease.lose("taken");
