@@ -6,6 +6,7 @@ import { HoldfastError } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/options.ts";
 import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
 import { pollingPace } from "../queue/pace.ts";
+import { msUntilLastPoll } from "../queue/poll-plan.ts";
 import { POLL } from "../queue/wake-up.ts";
 import type { WakeUps } from "../queue/wake-ups.ts";
 
@@ -107,6 +108,7 @@ export function latch(
     try {
       do {
         const budgetMs = waitMs === 0 ? SINGLE_POLL_LIMIT_MS : Math.min(leftMs(), POLL_LIMIT_MS);
+        const sentAt = instant(clock);
         remaining = await context.commands.latch(name, read, { signal, budgetMs });
         if (remaining === 0) return;
         if (leftMs() <= 0) break;
@@ -114,8 +116,9 @@ export function latch(
         const pauseMs = wakeUps.open
           ? HEARTBEAT_MS * (0.75 + randomFraction(clock) / 4)
           : polling.next({ position: remaining, freeInMs: Number.POSITIVE_INFINITY });
+        const lastPollInMs = msUntilLastPoll(leftMs(), elapsedMs(clock, sentAt));
         // If a notification is lost, poll before the open latch is deleted.
-        await inbox.next(Math.min(pauseMs, keepMs / 3, leftMs()), signal);
+        await inbox.next(Math.min(pauseMs, keepMs / 3, lastPollInMs), signal);
       } while (leftMs() > 0);
     } catch (error) {
       // The last poll failed only because the wait ended.

@@ -7,6 +7,16 @@ const SAME_EXPIRY_MS = 100;
 /** The last poll is sent two round trips before the end of the wait, and at least this long. */
 const MIN_LAST_POLL_MS = 50;
 
+/**
+ * The time until the last poll of a wait, or after that poll until the end. Without it, a wait could time out while the
+ * lock is free: nobody reports the expiry of a lease.
+ */
+export function msUntilLastPoll(leftMs: number, roundTripMs: number): number {
+  const lastPollInMs = leftMs - Math.max(2 * roundTripMs, MIN_LAST_POLL_MS);
+  const hasTimeForPoll = lastPollInMs > roundTripMs;
+  return hasTimeForPoll ? lastPollInMs : leftMs;
+}
+
 /** When one wait polls: at the pace of its position, within `maxRequests`, and once more before `waitMs` is over. */
 export class PollPlan {
   readonly #attempt: Attempt;
@@ -27,16 +37,11 @@ export class PollPlan {
     return Number.isFinite(this.#attempt.call.options.maxRequests) ? this.#ration(pauseMs, state) : pauseMs;
   }
 
-  /**
-   * Shortens a pause to the last poll, or after that to the end of the wait. Without the last poll, a wait could time out
-   * while the lock is free: nobody reports the expiry of a lease.
-   */
+  /** Shortens a pause to the last poll, if a request is left for it, or else to the end of the wait. */
   withinWait(pauseMs: number): number {
     const { call, roundTripMs } = this.#attempt;
     const leftMs = call.leftMs();
-    const lastPollInMs = leftMs - Math.max(2 * roundTripMs, MIN_LAST_POLL_MS);
-    const hasTimeForPoll = lastPollInMs > roundTripMs && call.pollsLeft() > 0;
-    return Math.min(pauseMs, hasTimeForPoll ? lastPollInMs : leftMs);
+    return Math.min(pauseMs, call.pollsLeft() > 0 ? msUntilLastPoll(leftMs, roundTripMs) : leftMs);
   }
 
   /**

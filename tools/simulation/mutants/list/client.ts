@@ -113,7 +113,9 @@ export const CLIENT: Mistakes = {
       what: "An unanswered acquire is withdrawn with a single request, which may be lost.",
       find: "if (second || mayBeTemporary(error)) return removals.map(() => error);",
       replace: "",
-      faults: ["restart"],
+      scene: "idle",
+      faults: ["restart", "lose-reply", "lose-request"],
+      seed: 2,
     },
   },
   "queue/acquire.ts": {
@@ -175,6 +177,9 @@ export const CLIENT: Mistakes = {
       what: "A wake-up that arrives after its claim window counts as a grant.",
       find: "return leftMs >= minLeftMs ?",
       replace: "return deadline ?",
+      scene: "busy",
+      faults: ["delay"],
+      seed: 29,
     },
     "no-look-after-listening": {
       what: "Grants during the opening of the stream are missed.",
@@ -215,7 +220,9 @@ export const CLIENT: Mistakes = {
       find: "    if (this.#openRequests > 0) this.#cancelRequests();\n",
       replace: "",
       primitive: "many",
-      seed: 210,
+      scene: "idle",
+      faults: ["lose-reply", "lose-request", "status"],
+      seed: 6,
     },
     "partial-leases-kept": {
       what: "If one of several names cannot be acquired, the others stay locked.",

@@ -8,7 +8,8 @@
 --
 -- So a stopped script has changed the holders either wholly or not at all, and the client repeats its
 -- request. A waiter may have joined the queue or been skipped without the SET, which its next poll repairs.
--- The entry of a waiter that has left stays until the request is repeated, or until it reaches the front.
+-- The entry of a waiter that has left stays until the request is repeated. If it reaches the front before,
+-- handover.lua drops it, since its attempt has ended.
 -- join.lua saves once more in the middle when a skipped waiter returns; both saved states are valid.
 local Notifications = require('locks.notifications')
 local Queue = require('locks.queue')

@@ -41,8 +41,6 @@ local function reserve(lock, waiter)
 end
 
 -- During a roll call (roll-call.lua) the first waiter is served only when its own client sends a request.
--- The roll call continues through a lock-delay. Otherwise each dead waiter would get a reservation after the
--- delay, and the expiry of that reservation would start the next delay.
 local function must_answer_roll_call(lock, waiter)
   return lock.record.roll_call_since > 0 and not RollCall.is_present(lock, waiter)
 end
@@ -57,6 +55,9 @@ local function serve_first(lock)
     -- Its client learns the reason when it polls.
     Notifications.postpone_poll(lock, waiter)
   elseif must_answer_roll_call(lock, waiter) then
+    -- This comes before has_room, which is false during a lock-delay and would end the roll call. Each dead
+    -- waiter would then get a reservation, whose expiry starts the next delay.
+    --
     -- A script searches for absent waiters only once.
     if lock.has_skipped then return false end
     return RollCall.skip_absent(lock)

@@ -168,7 +168,8 @@ local function count_movable(lock)
   return max_count
 end
 
--- Moves the oldest holders out of a full record, before it is saved. The next script moves the others.
+-- Moves the oldest holders out of a full record, before it is saved. Holders that this script has added
+-- cannot move yet; a later script moves them.
 function Overflow.make_room(lock)
   local record = lock.record
   if #record.holders <= MAX_IN_RECORD then return end

@@ -115,6 +115,7 @@ function Queue.leave(lock, waiter)
   local score = Queue.score(lock, waiter)
   if not score then return end
   lock.left_entry = waiter.entry
+  -- The record counts nobody in the set, so there is no count to correct.
   if Queue.length(record) <= 1 then return end
   -- Count again even if this entry is a skipped one. The record still counts it if the script that skipped
   -- it was stopped between Queue.skip and the SET.
@@ -136,6 +137,7 @@ function Queue.skip(lock, waiters)
   if record.waiters_behind > 0 then
     record.waiters_behind = math.max(record.waiters_behind - skipped_behind, 1)
   end
+  -- The skipped waiters have negative scores now, so one step reaches the waiter behind all of them.
   Queue.advance(lock)
   lock.has_skipped = true
 end

@@ -17,7 +17,8 @@ local RollCall = {}
 local ANSWER_SHARE = 3 / 4
 
 -- A fencing token is the time of its grant, so this compares the length of the lease with a claim window. A
--- confirmed lease is longer. Mistaking a short lease for a reservation is harmless.
+-- confirmed lease is longer. Mistaking a short lease for a reservation is harmless. A holder does not store
+-- its claim window, so `claim_ms` is the first waiter's. If that is shorter, the reservation is not noticed.
 local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end
@@ -109,6 +110,8 @@ function RollCall.skip_absent(lock)
   local since = record.roll_call_since
   local absent = find_absent(lock)
   if #absent == 0 then return false end
+  -- Through Queue.set_first, this restarts `roll_call_since` if the new first waiter has a channel. The two
+  -- cases below override that.
   Queue.skip(lock, absent)
   if not record.first then return true end
   if not lock.is_unfinished then
@@ -118,8 +121,6 @@ function RollCall.skip_absent(lock)
     -- The next script continues with the same client, which gets no more time.
     record.roll_call_since = since
   end
-  -- Otherwise another client is first, and the next script checks it. Queue.skip has restarted its time,
-  -- unless it has no channel: a waiter that polls needs no message, so its time has been running already.
   return true
 end
 

@@ -102,7 +102,7 @@ end
 function Watchers.notify(lock)
   local record = lock.record
   if not record.first then return end
-  -- The caller learns from its reply when to poll.
+  -- If the first waiter is the caller, it is alive and needs no deputy. Its reply says when to poll.
   if Lock.is_caller(lock, record.first) then return end
   if lock.is_unfinished or has_outlook_changed(lock) or is_caller_stuck(lock) then
     local is_received = Notifications.tell_to_poll(record.first, Holders.free_in(lock))

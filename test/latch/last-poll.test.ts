@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import { startSimulation } from "../../packages/dev/testing/simulation/index.ts";
+import { sleep } from "../../packages/sdk/core/clock.ts";
+import { connect, settled } from "../stopped-scripts/cast.ts";
+
+it("a wait without notifications polls once more before it times out", async () => {
+  const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
+  const [waiter, counter] = [simulation.addClient("waiter"), simulation.addClient("counter")];
+  // With so much missing, the next regular poll would come after the end of the wait.
+  const options = { count: 100 };
+  const waiting = connect(waiter, false).latch("ready", options).wait({ waitMs: 1000 });
+  const opening = sleep(counter.clock, 400).then(() =>
+    connect(counter, false).latch("ready", options).countDown(100),
+  );
+  expect(await settled(simulation, Promise.all([waiting, opening]))).toEqual([undefined, 0]);
+});
