@@ -80,6 +80,11 @@ it("--help and --version exit with 0 and write to standard output", async () => 
   expect(await runHoldfast(["--version"])).toMatchObject({ code: 0, out: "1.2.3\n" });
 });
 
+it("the help of ls says when free locks are not listed", async () => {
+  const { out } = await runHoldfast(["ls", "--help"]);
+  expect(out).toMatch(/last minute are listed too, except with --watch\s+through a lock service/);
+});
+
 it.each(["bash", "zsh", "fish", "powershell"])("completions for %s", async (shell) => {
   const log = vi.spyOn(console, "log").mockImplementation(() => {});
   expect((await runHoldfast(["completion", shell])).code).toBe(0);

@@ -18,6 +18,9 @@ interface ShowOptions extends ConnectOptions {
 }
 
 const LS_EXAMPLES = `
+Locks that were used within the last minute are listed too, except with --watch
+through a lock service.
+
 Examples:
   holdfast ls --prefix invoice: --watch
   holdfast ls --json | jq -r '.locks[] | select(.held) | .name'
@@ -27,7 +30,7 @@ Examples:
 export function lsCommand(parent: Command): void {
   const command = parent
     .command("ls")
-    .description("list the locks in use, or used within the last minute")
+    .description("list the locks in use")
     .option("--prefix <prefix>", "only names with this prefix", "")
     .addHelpText("after", LS_EXAMPLES);
   addShowOptions(command).action(async (options: ShowOptions & { readonly prefix: string }) => {
