@@ -108,13 +108,12 @@ function alertFor(
   { dashboardUrl }: AlertsOptions,
 ): Alert {
   const [first] = group as [Finding];
-  const { key, rule, name } = first;
+  const { key, occurrence, rule, name } = first;
   const since = Math.min(...group.map((problem) => problem.since));
   const page = `${dashboardUrl.replace(/\/+$/, "")}/#/${rule === "overdue" || rule === "failed" ? "jobs" : "locks"}`;
   const query = tenant === undefined ? "" : `?tenant=${tenant}`;
   const about = {
-    // A hold has its fencing token in its key. Others can come again, so their beginning belongs to the id.
-    id: [key, tenant ?? "", ...(rule === "held" || rule === "loss" ? [] : [since])].join(" "),
+    id: [key, tenant ?? "", ...(occurrence === undefined ? [] : [occurrence])].join(" "),
     rule,
     ...(tenant !== undefined && { tenant }),
     name,

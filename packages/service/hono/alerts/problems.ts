@@ -20,6 +20,8 @@ export type Rule = "failed" | "overdue" | "held" | "waited" | "loss";
 export interface Finding {
   /** The same as long as the problem lasts: with the fencing token for a hold, the name for a queue or a job. */
   readonly key: string;
+  /** Distinguishes it from a later problem with the same key. Unlike `since`, it is the same at every check. */
+  readonly occurrence?: number | undefined;
   readonly rule: Rule;
   readonly name: string;
   /** In ms since the epoch. */
@@ -62,21 +64,25 @@ function jobProblem(rule: Rule, seen: SeenJob, now: number): Finding {
     rule === "failed"
       ? `The job ${job} has failed${why}; last success: ${last}.`
       : `The job ${job} is overdue; last success: ${last}${why && `; its latest run failed${why}`}.`;
-  return { key: `job ${job}`, rule, name: job, since: lastSucceededAt ?? startedAt ?? 0, text };
+  const since = lastSucceededAt ?? startedAt ?? 0;
+  return { key: `job ${job}`, occurrence: since, rule, name: job, since, text };
 }
 
 function heldTooLong(lock: SeenLock, now: number, heldMs: number, isReported: IsReported): Finding[] {
   const { name, kind, holder } = lock;
   const waiting = liveWaiters(lock);
   if (!holder) return [];
-  // The oldest of several holders is not always known, and then each renewal changes which one is seen.
   const isAlone = kind === "mutex";
   const key = isAlone ? `held ${name} ${holder.fence ?? holder.hash}` : `held ${name}`;
-  if (now - holder.since < heldMs && (isAlone || !isReported(key))) return [];
+  // The oldest of several holders is not always known, and then the reported one may be behind the one that is seen.
+  const mayHideOlder = lock.holders > 1 && !lock.hasOldestHolder;
+  if (now - holder.since < heldMs && !(mayHideOlder && isReported(key))) return [];
   const by = nameInMetadata(holder.metadata);
   const held = `${name} has been held for ${lasting(now - holder.since)}${by ? ` by ${by}` : ""}`;
   const text = `${held}; ${waiting || "nobody"} ${waiting > 1 ? "wait" : "waits"} for it.`;
-  return [{ key, rule: "held", name, since: holder.since, text }];
+  return [
+    { key, occurrence: isAlone ? undefined : holder.fence, rule: "held", name, since: holder.since, text },
+  ];
 }
 
 function waitedTooLong(lock: SeenLock, now: number, waitedMs: number, isReported: IsReported): Finding[] {
@@ -85,7 +91,7 @@ function waitedTooLong(lock: SeenLock, now: number, waitedMs: number, isReported
   const key = `waited ${name}`;
   if (since === undefined || now - since < (isReported(key) ? waitedMs / 2 : waitedMs)) return [];
   const text = `${waiting} ${waiting === 1 ? "waits" : "wait"} for ${name}, the first for ${lasting(now - since)}.`;
-  return [{ key, rule: "waited", name, since, text }];
+  return [{ key, occurrence: lock.joinedAt, rule: "waited", name, since, text }];
 }
 
 export function lossProblem(event: LockEventBody): Finding {

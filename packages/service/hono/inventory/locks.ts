@@ -92,6 +92,7 @@ function toLocalTime({ holder, waitingSince, ...lock }: RecordedLock, ahead: num
   return {
     ...lock,
     waitingSince: local(waitingSince),
+    joinedAt: waitingSince,
     holder: holder && {
       ...holder,
       hash: undefined,

@@ -26,6 +26,7 @@ export async function withOldestHolders(context: TenantContext, all: AllLocks): 
     const since = Math.floor(fence / 1000) + aheadMs;
     return {
       ...lock,
+      hasOldestHolder: holders.length < SHOWN,
       holder: { attempt: undefined, hash, fence, since, expiresAt: expiry + aheadMs, mode, metadata },
     };
   }

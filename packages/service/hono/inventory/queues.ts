@@ -28,7 +28,7 @@ export async function countGoneWaiters(
     // Waiters behind the inspected ones count as alive. They have waited at most as long as the last of those.
     const first = alive[0] ?? (waiting > waiters.length ? waiters.at(-1) : undefined);
     const waitingSince = first && first.since + Date.now() - serverNow;
-    return { ...lock, waiting, waitingSince, gone: waiters.length - alive.length };
+    return { ...lock, waiting, waitingSince, joinedAt: first?.since, gone: waiters.length - alive.length };
   }
   return Promise.all(locks.map((lock) => (inspected.has(lock) ? countGone(lock).catch(() => lock) : lock)));
 }

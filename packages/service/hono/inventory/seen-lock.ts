@@ -3,6 +3,10 @@ import type { RecordedLock } from "../../../sdk/core/commands/records.ts";
 /** A lock, with times by this service's clock. `waitingSince` is that of the first waiter that is not gone. */
 export type SeenLock = Omit<RecordedLock, "holder"> & {
   readonly gone?: number;
+  /** `waitingSince` by the database's clock, on which every reading agrees. */
+  readonly joinedAt?: number | undefined;
+  /** Whether `holder` was chosen from all holders as the oldest. */
+  readonly hasOldestHolder?: boolean;
   readonly holder:
     | (Omit<NonNullable<RecordedLock["holder"]>, "attempt" | "fence"> & {
         /** The id of the attempt, until its hash is needed. Ten thousand hashes would take a while. */

@@ -25,7 +25,7 @@ export async function toRows(context: TenantContext, locks: readonly SeenLock[])
   const held = locks.filter(({ holder }) => holder !== undefined).map(({ name }) => name);
   const findActor = await readActors(context, held);
   return Promise.all(
-    locks.map(async ({ holder, ...row }) => {
+    locks.map(async ({ holder, joinedAt: _joinedAt, ...row }) => {
       if (holder === undefined) return row;
       const { attempt = "", hash = await attemptHash(attempt), fence: _, renewedAt, ...shown } = holder;
       const actor = findActor(row.name, hash);
