@@ -7,10 +7,13 @@
 --                                  (a later script or their TTL does it), and notifying waiters (they poll)
 --
 -- So a stopped script has changed the holders either wholly or not at all, and the client repeats its
--- request. A waiter may have joined the queue or been skipped without the SET, which its next poll repairs.
--- The entry of a waiter that has left stays until the request is repeated. If it reaches the front before,
--- handover.lua drops it, since its attempt has ended.
--- join.lua saves once more in the middle when a skipped waiter returns; both saved states are valid.
+-- request. The queue can be half changed, in two ways:
+--
+--   * A stop before the SET can leave a waiter joined or skipped. Its next poll repairs that.
+--   * A stop after the SET can leave the entry of a waiter that has left. The repeated request deletes it.
+--     If the entry reaches the front first, handover.lua drops it.
+--
+-- When a skipped waiter returns to the front, join.lua saves once more in the middle. Both states are valid.
 local Notifications = require('locks.notifications')
 local Queue = require('locks.queue')
 local Save = require('locks.save')

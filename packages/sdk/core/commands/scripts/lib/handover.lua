@@ -46,6 +46,9 @@ local function must_answer_roll_call(lock, waiter)
 end
 
 -- Returns whether the queue has advanced.
+--
+-- The roll call is checked before the room, so that it goes on during a lock-delay. Otherwise each dead
+-- waiter would get a reservation after the delay, and its expiry would start the next delay.
 local function serve_first(lock)
   local record, waiter = lock.record, lock.record.first
   if has_timed_out(lock, waiter) then
@@ -55,9 +58,6 @@ local function serve_first(lock)
     -- Its client learns the reason when it polls.
     Notifications.postpone_poll(lock, waiter)
   elseif must_answer_roll_call(lock, waiter) then
-    -- This comes before has_room, which is false during a lock-delay and would end the roll call. Each dead
-    -- waiter would then get a reservation, whose expiry starts the next delay.
-    --
     -- A script searches for absent waiters only once.
     if lock.has_skipped then return false end
     return RollCall.skip_absent(lock)

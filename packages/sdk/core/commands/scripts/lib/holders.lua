@@ -168,6 +168,7 @@ function Holders.free_in(lock)
   -- In both cases the next request of a waiter makes progress.
   if lock.is_unfinished or record.roll_call_since > 0 then return 0 end
   if Holders.is_closed(record) then return record.closed_until - now end
+  -- Entries that have expired may not be deleted yet. They would make waiters poll at once, for nothing.
   local earliest = Overflow.next_expiry(lock, now + 1)
   for _, holder in ipairs(record.holders) do
     if not earliest or holder.expires_at < earliest then earliest = holder.expires_at end

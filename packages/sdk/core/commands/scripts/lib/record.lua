@@ -1,7 +1,8 @@
 -- The record of a name is one string, so that one SET changes the state of a lock and its TTL. Only this
 -- file and those that it requires know the text. All other code sees these fields:
 --
---   kind, capacity    "mutex", "semaphore", "readwrite" or "unused" (no kind yet); the weight that fits
+--   kind, capacity    "mutex", "semaphore", "readwrite" or "unused" (no kind yet); the stored capacity.
+--                     A grant is checked against Holders.capacity_for, which may differ
 --   resized_at        when the capacity was last changed, or 0
 --   fence             the fencing token of the latest grant
 --   oldest_fence      the token of the first grant that this record remembers, or 0

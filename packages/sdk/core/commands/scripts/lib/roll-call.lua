@@ -16,9 +16,10 @@ local RollCall = {}
 -- polls at least every 5/8 of its claim window (pace.ts).
 local ANSWER_SHARE = 3 / 4
 
--- A fencing token is the time of its grant, so this compares the length of the lease with a claim window. A
--- confirmed lease is longer. Mistaking a short lease for a reservation is harmless. A holder does not store
--- its claim window, so `claim_ms` is the first waiter's. If that is shorter, the reservation is not noticed.
+-- Whether the lease was no longer than a claim window. Its fencing token is the time at which it began.
+--
+-- This is a guess, since a holder does not store its claim window: `claim_ms` is that of the first waiter.
+-- A wrong guess only starts a needless roll call, or delays one.
 local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end
@@ -100,8 +101,19 @@ local function find_absent(lock)
     if not is_absent(lock, search, waiter) then return absent end
     table.insert(absent, waiter)
   end
+  -- The first waiter and a whole page behind it are absent, so more may follow.
   if #absent > Limits.reads then lock.is_unfinished = true end
   return absent
+end
+
+-- Whether the waiter that is first after a skip gets its own time to answer. Otherwise the time runs on.
+local function gets_own_time(lock, old_first, new_first)
+  -- The search has found nothing against it.
+  if not lock.is_unfinished then return true end
+  -- The search has reached a limit before this waiter. Its client has had its time already.
+  if Waiter.is_same_client(old_first, new_first) then return false end
+  -- Another client must be told to answer, unless it polls anyway.
+  return new_first.channel ~= nil
 end
 
 -- Skips the absent waiters at the front. Returns whether there were any.
@@ -110,15 +122,11 @@ function RollCall.skip_absent(lock)
   local since = record.roll_call_since
   local absent = find_absent(lock)
   if #absent == 0 then return false end
-  -- Through Queue.set_first, this restarts `roll_call_since` if the new first waiter has a channel. The two
-  -- cases below override that.
   Queue.skip(lock, absent)
   if not record.first then return true end
-  if not lock.is_unfinished then
-    -- The new first waiter gets its own time to answer.
+  if gets_own_time(lock, absent[1], record.first) then
     record.roll_call_since = Clock.now()
-  elseif Waiter.is_same_client(absent[1], record.first) then
-    -- The next script continues with the same client, which gets no more time.
+  else
     record.roll_call_since = since
   end
   return true

@@ -35,8 +35,8 @@ local function is_caller_stuck(lock)
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
 
--- Whether the caller is far back, and all waiters ahead of it belong to one other client. If that client
--- is also the holder and dies, no script runs that could appoint a deputy.
+-- Whether the caller is far back, and all waiters ahead of it belong to one other client. That client
+-- may be the holder too, which the record does not show. If it dies, no script runs to appoint a deputy.
 local function is_caller_behind_one_client(lock)
   local first, position = lock.record.first, lock.caller_position
   if not position or position <= NEAR_FRONT then return false end
