@@ -33,9 +33,9 @@ end
 -- A skipped waiter returns to the front, and the first waiter moves back into the set.
 local function return_to_front(lock, waiter, ticket)
   local record, first = lock.record, lock.record.first
-  -- The leftovers must be deleted, or they would count as waiters behind the earlier ticket. Waiters that
-  -- this script has served are leftovers only in memory so far. Save first, so that the database agrees.
+  -- Waiters that this script has served still wait in the stored record. Save, so that they are leftovers.
   Save.record(lock)
+  -- Leftovers would count as waiters again once the first ticket is lower.
   Queue.delete_leftovers(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)
   record.waiters_behind = record.waiters_behind + 1
@@ -62,6 +62,7 @@ function Join.queue(lock, waiter)
   end
   if record.first.entry == waiter.entry then return 1 end
 
+  -- This also gives the set its TTL if the entry exists already, so a plain ZADD is enough afterwards.
   local is_added = Queue.add(lock, 'NX', Form.digits(new_ticket), waiter.entry) == 1
   if is_added then return count_as_last(record, new_ticket) end
   local score = Queue.score(lock, waiter)

@@ -4,7 +4,8 @@
 -- The record decides which entries count, so its SET still commits every change:
 --
 --   * A holder is copied to the overflow before that SET. The copy is ignored while the holder is in the
---     record. So only holders of the saved record move: the copy of a new one would count without the SET.
+--     record. A holder that this script has added cannot move yet: if the SET never came, it would be in no
+--     record, and its copy would count.
 --   * A holder leaves the overflow by being listed in `record.hidden`. Its entry is deleted after the SET.
 --   * While `record.overflow_weight` is 0, both keys are ignored.
 local Clock = require('locks.clock')

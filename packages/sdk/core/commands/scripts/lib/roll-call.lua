@@ -108,11 +108,11 @@ end
 
 -- Whether the waiter that is first after a skip gets its own time to answer. Otherwise the time runs on.
 local function gets_own_time(lock, old_first, new_first)
-  -- The search has found nothing against it.
-  if not lock.is_unfinished then return true end
-  -- The search has reached a limit before this waiter. Its client has had its time already.
+  local has_search_ended = not lock.is_unfinished
+  if has_search_ended then return true end
+  -- The search stopped at a limit. If both waiters belong to one client, that client has had its time.
   if Waiter.is_same_client(old_first, new_first) then return false end
-  -- Another client must be told to answer, unless it polls anyway.
+  -- A waiter with a channel must be told to answer. One without has been polling all the time.
   return new_first.channel ~= nil
 end
 

@@ -35,8 +35,8 @@ local function is_caller_stuck(lock)
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
 
--- Whether the caller is far back, and all waiters ahead of it belong to one other client. That client
--- may be the holder too, which the record does not show. If it dies, no script runs to appoint a deputy.
+-- Whether the caller is far back, and all waiters ahead of it belong to one other client. If that
+-- client also holds the lock and dies, nobody ahead is left to poll, so the caller must watch the lease.
 local function is_caller_behind_one_client(lock)
   local first, position = lock.record.first, lock.caller_position
   if not position or position <= NEAR_FRONT then return false end
@@ -45,7 +45,8 @@ local function is_caller_behind_one_client(lock)
   -- The number of waiters between the first one and the caller.
   local others_ahead = position - 2
   -- Check the waiter right ahead of the caller first. It mostly settles the question, with one entry read.
-  local right_ahead = Queue.read_behind(lock, others_ahead - 1, 1)[1]
+  local offset_of_last = others_ahead - 1
+  local right_ahead = Queue.read_behind(lock, offset_of_last, 1)[1]
   if not right_ahead or not Waiter.is_same_client(first, right_ahead) then return false end
   for _, waiter in ipairs(Queue.read_behind(lock, 0, math.min(others_ahead, Limits.reads))) do
     if not Waiter.is_same_client(first, waiter) then return false end
