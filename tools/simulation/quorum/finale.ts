@@ -45,6 +45,10 @@ export async function finale({ simulation, scene, connect, until }: Finale): Pro
   await sweep("sweeper again");
   await until(1000);
   await forgetToken();
+  // That lease needed only some of the nodes that it restarted. The others must vote again before more are taken away.
+  await until(mendMs(scene));
+  await sweep("sweeper after the loss");
+  await until(1000);
   await dead();
   for (const server of servers) server.heal();
   // What a silent node was asked is executed at the end of its pause.

@@ -103,7 +103,7 @@ export const QUORUM: Mistakes = {
       find: "if (yes.length >= majority) return reachedBy(yes, majority);",
       replace: "if (yes.length >= 1) return reachedBy(yes, 1);",
       faults: ["isolate-server", "lose-request"],
-      seed: 6,
+      seed: 40,
     },
   },
 };
