@@ -43,7 +43,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "packages/dev/testing/simulation/*.test.ts",
       "test/{released,stopped-scripts}/**/*.test.ts",
       "test/memory/judge/long.test.ts",
-      "test/alerts/{blind-spots,full-database,large-database,reports,repeats}.test.ts",
+      "test/alerts/{blind-spots,full-database,hidden-holders,large-database,reports,repeats}.test.ts",
       "tools/{quorum-model,simulation}/**/*.test.ts",
     ],
     time: "virtual",

@@ -32,6 +32,21 @@ onEveryEngine("alerts that come again", (fixture) => {
     expect(scene.resolved.map(({ id }) => id)).toEqual(ids);
   });
 
+  it("a job that runs at every check is resolved by a success, and its next failure is reported", async () => {
+    const scene = await startScene(fixture);
+    await scene.fail("sync");
+    await scene.minutes(1);
+    const run = (occurrence: string, work: () => Promise<void>) =>
+      scene.cron().run({ job: "sync", occurrence, throwOnFailure: false }, work);
+    await run("second", () => scene.minutes(17));
+    expect(scene.resolved).toEqual([]);
+    await run("third", () => scene.minutes(17));
+    expect(scene.resolved).toMatchObject([{ rule: "failed", name: "sync" }]);
+    await run("fourth", () => Promise.reject(new Error("no route")));
+    await scene.minutes(1);
+    expect(scene.alerts.slice(1)).toMatchObject([{ text: expect.stringContaining("no route") }]);
+  });
+
   it("a long wait keeps its id in each retry, however long the database takes to answer", async () => {
     const scene = await startScene(fixture);
     await scene.locks().acquire("report", FOR_A_DAY);

@@ -94,7 +94,9 @@ export const stuck = z
         .optional()
         .describe("The number of queues in which waiters that are gone still count."),
       mostWaited: few(lockRow).describe("The longest queues."),
-      longestHeld: few(lockRow),
+      longestHeld: few(lockRow).describe(
+        "A shared lock counts by the holder whose lease ends first, which may not be its oldest.",
+      ),
       ...freshness,
     }),
     losses: few(lockEvent).describe(

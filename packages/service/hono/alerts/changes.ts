@@ -22,7 +22,12 @@ export interface Alert {
 /** What a webhook was sent, as it is stored. Later versions may add fields. */
 export interface Reported {
   /** Alerts that are not over, with the problems that belong to them. */
-  readonly open: readonly { readonly alert: Alert; readonly keys: readonly string[] }[];
+  readonly open: readonly {
+    readonly alert: Alert;
+    readonly keys: readonly string[];
+    /** The latest `since` of those problems. Earlier versions did not store it. */
+    readonly begunBy?: number;
+  }[];
   /** Until when further problems of a kind are collected, after many of them were reported together. */
   readonly quiet: Partial<Record<Rule, number>>;
   /** The id of the latest reported loss. */
@@ -52,8 +57,10 @@ export const MAX_LOSSES = 200;
 /** Returns what a webhook does not know yet: new problems, and reported ones that are over. */
 export function findChanges(reported: Reported, seen: Check, options: AlertsOptions): Changes {
   const { now, tenant } = seen;
-  const known = new Set(reported.open.flatMap(({ keys }) => keys));
-  const current = findProblems(seen, options, (key) => known.has(key));
+  const known = new Map(
+    reported.open.flatMap(({ keys, begunBy = Infinity }) => keys.map((key) => [key, begunBy] as const)),
+  );
+  const current = findProblems(seen, options, known);
   const keys = new Set(current.map(({ key }) => key));
   const losses = (options.losses === false ? [] : seen.losses).filter(
     ({ id, at }) => isAfter(id, reported.loss) && now - at < RECENT_MS,
@@ -69,7 +76,11 @@ export function findChanges(reported: Reported, seen: Check, options: AlertsOpti
     const isMany = found.length > MAX_SINGLE[rule];
     if (isMany) quiet[rule] = now + COLLECTED_MS;
     for (const group of isMany ? [found] : found.map((problem) => [problem]))
-      open.push({ alert: alertFor(group, tenant, options), keys: group.map(({ key }) => key) });
+      open.push({
+        alert: alertFor(group, tenant, options),
+        keys: group.map(({ key }) => key),
+        begunBy: Math.max(...group.map(({ since }) => since)),
+      });
     for (const { id } of rule === "loss" ? losses : []) if (isAfter(id, loss)) loss = id;
   }
 

@@ -8,6 +8,7 @@ import { type AllJobs, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
 import { withOldestHolders } from "../inventory/oldest-holders.ts";
 import type { Scan } from "../inventory/scan.ts";
+import { mayHideOlderHolder } from "../inventory/seen-lock.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import { MAX_LOSSES, RECENT_MS } from "./changes.ts";
 import { type Check, HELD_MS, WAITED_MS } from "./problems.ts";
@@ -42,6 +43,7 @@ export async function checkTenant(
   ]);
   if (locks?.allRead === false || jobs?.complete === false)
     reportTrouble(context, "There are too many locks or jobs to check them all.");
+  if (locks && alerts.heldMs !== false) reportHiddenHolders(context, locks);
 
   const complete = { locks: locks?.complete ?? false, jobs: jobs?.complete ?? false };
   const losses = history?.losses ?? [];
@@ -64,6 +66,13 @@ export async function checkTenant(
     check,
     plan: { tenant, checkedAt, nextAt, historyAt, failure: latestFailure(jobs?.failures ?? "") },
   };
+}
+
+function reportHiddenHolders(context: TenantContext, { locks }: AllLocks): void {
+  const count = locks.filter(mayHideOlderHolder).length;
+  if (count === 0) return;
+  const which = count === 1 ? "1 shared lock" : `${count} shared locks`;
+  reportTrouble(context, `The oldest holder of ${which} is unknown, so a long hold may not be reported.`);
 }
 
 async function readLosses(

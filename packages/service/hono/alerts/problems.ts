@@ -1,7 +1,7 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { nameInMetadata } from "../../protocol/plain.ts";
 import { hasFailed, type SeenJob } from "../inventory/jobs.ts";
-import { isLeadership, liveWaiters, type SeenLock } from "../inventory/seen-lock.ts";
+import { isLeadership, liveWaiters, mayHideOlderHolder, type SeenLock } from "../inventory/seen-lock.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 
 export interface Check {
@@ -34,19 +34,25 @@ export const WAITED_MS = 300_000;
 
 type IsReported = (key: string) => boolean;
 
-/** @param isReported - What was reported is over a little later, so that it is not reported again and again. */
+/**
+ * @param reported - The keys of open alerts, each with a time by which its problem had begun. What was reported is over
+ *   a little later, so that it is not reported again and again.
+ */
 export function findProblems(
   { now, locks, jobs }: Check,
   options: AlertsOptions,
-  isReported: IsReported,
+  reported: ReadonlyMap<string, number>,
 ): Finding[] {
+  const isReported = (key: string) => reported.has(key);
   const { heldMs = HELD_MS, waitedMs = WAITED_MS, failed = true, overdue = true } = options;
   const mine = locks.filter((lock) => !isLeadership(lock));
   return [
     ...jobs.flatMap((job) => {
       // A problem lasts until the job succeeds, not until its next attempt begins or is missed.
       const isUndecided = job.state === "running" || job.state === "missed";
-      if (isUndecided && isReported(`job ${job.job}`)) return [jobProblem("failed", job, now)];
+      const begunBy = reported.get(`job ${job.job}`);
+      const hasNotSucceeded = begunBy !== undefined && (job.lastSucceededAt ?? 0) <= begunBy;
+      if (isUndecided && hasNotSucceeded) return [jobProblem("failed", job, now)];
       const rule = overdue && job.overdue ? "overdue" : failed && hasFailed(job) ? "failed" : undefined;
       return rule ? [jobProblem(rule, job, now)] : [];
     }),
@@ -71,12 +77,12 @@ function jobProblem(rule: Rule, seen: SeenJob, now: number): Finding {
 function heldTooLong(lock: SeenLock, now: number, heldMs: number, isReported: IsReported): Finding[] {
   const { name, kind, holder } = lock;
   const waiting = liveWaiters(lock);
-  if (!holder) return [];
   const isAlone = kind === "mutex";
-  const key = isAlone ? `held ${name} ${holder.fence ?? holder.hash}` : `held ${name}`;
+  const key = isAlone ? `held ${name} ${holder?.fence ?? holder?.hash}` : `held ${name}`;
   // The oldest of several holders is not always known, and then the reported one may be behind the one that is seen.
-  const mayHideOlder = lock.holders > 1 && !lock.hasOldestHolder;
-  if (now - holder.since < heldMs && !(mayHideOlder && isReported(key))) return [];
+  if (mayHideOlderHolder(lock) && isReported(key))
+    return [{ key, rule: "held", name, since: now, text: `${name} may still be held.` }];
+  if (!holder || now - holder.since < heldMs) return [];
   const by = nameInMetadata(holder.metadata);
   const held = `${name} has been held for ${lasting(now - holder.since)}${by ? ` by ${by}` : ""}`;
   const text = `${held}; ${waiting || "nobody"} ${waiting > 1 ? "wait" : "waits"} for it.`;

@@ -24,6 +24,11 @@ export function liveWaiters({ waiting, gone = 0 }: SeenLock): number {
   return Math.max(0, waiting - gone);
 }
 
+/** Whether a holder other than `holder` may have held the lock for longer. */
+export function mayHideOlderHolder({ holders, holder, hasOldestHolder }: SeenLock): boolean {
+  return holders > (holder ? 1 : 0) && !hasOldestHolder;
+}
+
 /** Whether the attempt is a candidacy in an election. */
 export function isElection(attempt: string | undefined): boolean {
   return /^(hf\.[\w-]{16}\.election-|election:)/.test(attempt ?? "");

@@ -5,7 +5,7 @@ import { type AllLocks, readLocks } from "../inventory/locks.ts";
 import { withOldestHolders } from "../inventory/oldest-holders.ts";
 import { countUncheckedQueues } from "../inventory/queues.ts";
 import type { Scan } from "../inventory/scan.ts";
-import { isLeadership, liveWaiters } from "../inventory/seen-lock.ts";
+import { isLeadership, liveWaiters, mayHideOlderHolder } from "../inventory/seen-lock.ts";
 import type { Principal } from "../options/options.ts";
 import { family, sample } from "../prometheus.ts";
 import { maySeeJob } from "./stuck.ts";
@@ -17,7 +17,7 @@ const HELP = {
   holdfast_lock_longest_hold_seconds: "Longest time that a current lock has been held, except by leaders.",
   holdfast_lock_longest_wait_seconds:
     "Longest time that a first waiter has been waiting, except for leadership.",
-  holdfast_locks_complete: "0 if the gauges of locks are missing or may lack locks.",
+  holdfast_locks_complete: "0 if the gauges of locks are missing, or may lack locks or their oldest holders.",
   holdfast_locks_scan_age_seconds: "Locks that SDKs have taken directly within this time may be missing.",
   holdfast_jobs_overdue: "Jobs that were due more than a minute ago and have not succeeded since.",
   holdfast_jobs_failed: "Jobs that have failed or were abandoned, and have not succeeded since.",
@@ -58,7 +58,7 @@ function measureLocks({ locks: all, complete, scannedAt }: AllLocks, principal: 
     holdfast_locks_unchecked_queues: countUncheckedQueues(locks),
     holdfast_lock_longest_hold_seconds: longest(others.map(({ holder }) => holder?.since)),
     holdfast_lock_longest_wait_seconds: longest(others.map(({ waitingSince }) => waitingSince)),
-    holdfast_locks_complete: Number(complete),
+    holdfast_locks_complete: Number(complete && !others.some(mayHideOlderHolder)),
     ...(scannedAt !== undefined && { holdfast_locks_scan_age_seconds: secondsSince(scannedAt) }),
   };
 }

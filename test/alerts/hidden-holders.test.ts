@@ -1,0 +1,61 @@
+import { expect, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+
+type Scene = Awaited<ReturnType<typeof startScene>>;
+const SHORT = { ttlMs: 10 * MINUTE_MS, renew: false } as const;
+
+async function addHolders(scene: Scene, name: string, count: number, lease: object = SHORT) {
+  const pool = scene.locks().semaphore(name, { permits: 200 });
+  for (let i = 0; i < count; i++) await pool.acquire(lease);
+}
+
+async function readComplete(scene: Scene) {
+  const { text } = await scene.call("GET", "/metrics");
+  return /^holdfast_locks_complete\{tenant=""\} (\d)$/m.exec(text)?.[1];
+}
+
+onEveryEngine("a stuck holder that may be hidden", (fixture) => {
+  it.each([
+    { what: "101 holders", locks: 1, holders: 101 },
+    { what: "51 shared locks", locks: 51, holders: 2 },
+  ])("by $what makes the metrics and the log say so, while it lasts", async ({ locks, holders }) => {
+    const scene = await startScene(fixture);
+    for (let i = 0; i < locks; i++) await addHolders(scene, `pool-${i}`, holders);
+    await scene.minutes(1);
+    expect(await readComplete(scene)).toBe("0");
+    expect(scene.troubles).toMatchObject([
+      { during: "alerting", reason: expect.stringContaining("oldest holder of 1 shared lock ") },
+    ]);
+    await sleep(SHORT.ttlMs);
+    await scene.minutes(1);
+    expect([await readComplete(scene), scene.troubles.length]).toEqual(["1", 1]);
+  });
+
+  it("is not claimed for 100 holders and 50 shared locks", async () => {
+    const scene = await startScene(fixture);
+    for (let i = 0; i < 50; i++) await addHolders(scene, `pool-${i}`, i === 0 ? 100 : 2);
+    await scene.minutes(1);
+    expect([await readComplete(scene), scene.troubles]).toEqual(["1", []]);
+  });
+
+  it("is not resolved while its lock cannot be inspected, although other alerts are", async () => {
+    const scene = await startScene(fixture);
+    await addHolders(scene, "stuck", 1, FOR_A_DAY);
+    const report = await scene.locks().acquire("report", FOR_A_DAY);
+    await sleep(60 * MINUTE_MS);
+    await scene.minutes(1);
+    // These push the stuck holder out of the record, and expire.
+    await addHolders(scene, "stuck", 8);
+    await report.release();
+    const send = globalThis.fetch;
+    globalThis.fetch = async (input, init) =>
+      String(init?.body).includes("{stuck}:holders")
+        ? Response.json({ error: "ERR busy" }, { status: 400 })
+        : send(input, init);
+    await sleep(SHORT.ttlMs);
+    await scene.minutes(1);
+    expect(scene.alerts.length).toBe(2);
+    expect(scene.resolved.map(({ name }) => name)).toEqual(["report"]);
+  });
+});
