@@ -137,12 +137,18 @@ function summarize(found: FoundJob): SeenJob {
     occurrence: latest?.occurrence ?? null,
     startedAt: latest?.startedAt ?? null,
     lastSucceededAt: lastSucceededAt?.getTime() ?? null,
-    error,
+    error: error ?? (state === "running" || state === "missed" ? describeCrash(found) : null),
     checkAt:
       isRare && !overdue && state !== "running" && dueAt
         ? dueAt + overdueMs + Date.now() - found.now
         : undefined,
   };
+}
+
+/** A crash leaves no error. Without one, a job that crashes in each run would look well whenever the next is running. */
+function describeCrash({ runs, lastSucceededAt }: FoundJob): string | null {
+  const crashes = runs.filter(({ state }) => state === "abandoned");
+  return crashes.some(({ startedAt }) => startedAt >= (lastSucceededAt ?? 0)) ? "a run was cut off" : null;
 }
 
 /** A job has failed until it succeeds, also while its next attempt runs or is missed. */
