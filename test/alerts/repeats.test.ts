@@ -49,37 +49,43 @@ onEveryEngine("alerts that come again", (fixture) => {
     expect(scene.alerts.slice(1)).toMatchObject([{ text: expect.stringContaining("no route") }]);
   });
 
-  it("a job that keeps crashing is reported until it succeeds, although each check finds it running", async () => {
-    const scene = await startScene(fixture);
-    /** Starts a run whose process never reaches the database again. */
-    async function crash(occurrence: string) {
-      let isDead = false;
-      const store = restStore({
-        url: fixture.gateway.url,
-        token: TOKEN,
-        fetch: (input, init) => (isDead ? Promise.reject(new Error("killed")) : fetch(input, init)),
-      });
-      const job = { job: "sync", occurrence, ttlMs: 1.5 * MINUTE_MS };
-      const run = createCron({ store, namespace: scene.namespace }).run(job, () => {
-        isDead = true;
-        return sleep(MINUTE_MS).then(() => {});
-      });
-      run.catch(() => {});
-      await scene.minutes(1);
-      const { text } = await scene.call("GET", "/metrics");
-      await sleep(MINUTE_MS);
-      return /^holdfast_jobs_failed\{tenant=""\} (\d)$/m.exec(text)?.[1];
-    }
-    const failed = [];
-    for (let i = 0; i < 12; i++) failed.push(await crash(`crash-${i}`));
-    expect([failed[0], failed.at(-1)]).toEqual(["0", "1"]);
-    expect(scene.alerts).toMatchObject([{ rule: "failed", text: expect.stringContaining("cut off") }]);
-    expect(scene.resolved).toEqual([]);
+  it.each([0, 14])(
+    "a job that keeps crashing and running is reported, with %i skips a run",
+    async (skips) => {
+      const scene = await startScene(fixture);
+      /** Starts a run whose process never reaches the database again. */
+      async function crash(occurrence: string) {
+        let isDead = false;
+        const store = restStore({
+          url: fixture.gateway.url,
+          token: TOKEN,
+          fetch: (input, init) => (isDead ? Promise.reject(new Error("killed")) : fetch(input, init)),
+        });
+        const job = { job: "sync", occurrence, ttlMs: 1.5 * MINUTE_MS };
+        const run = createCron({ store, namespace: scene.namespace }).run(job, () => {
+          isDead = true;
+          return sleep(MINUTE_MS).then(() => {});
+        });
+        run.catch(() => {});
+        await sleep(1000);
+        for (let i = 0; i < skips; i++)
+          await scene.cron().run({ ...job, occurrence: `${occurrence}-${i}` }, () => {});
+        await scene.minutes(1);
+        const { text } = await scene.call("GET", "/metrics");
+        await sleep(MINUTE_MS);
+        return /^holdfast_jobs_failed\{tenant=""\} (\d)$/m.exec(text)?.[1];
+      }
+      const failed = [];
+      for (let i = 0; i < 12; i++) failed.push(await crash(`crash-${i}`));
+      expect([failed[0], failed.at(-1)]).toEqual(["0", "1"]);
+      expect(scene.alerts).toMatchObject([{ rule: "failed", text: expect.stringContaining("cut off") }]);
+      expect(scene.resolved).toEqual([]);
 
-    await scene.cron().run({ job: "sync", occurrence: "mended" }, () => {});
-    await scene.cron().run({ job: "sync", occurrence: "next" }, () => scene.minutes(17));
-    expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 1]);
-  });
+      await scene.cron().run({ job: "sync", occurrence: "mended" }, () => {});
+      await scene.cron().run({ job: "sync", occurrence: "next" }, () => scene.minutes(17));
+      expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 1]);
+    },
+  );
 
   it("a long wait keeps its id in each retry, however long the database takes to answer", async () => {
     const scene = await startScene(fixture);

@@ -11,29 +11,37 @@ export function createJobOverview(store: Store, namespace: string) {
   const reader = createReader(store, namespace, undefined, run);
   return {
     list: createJobList(store, namespace, run),
+    /** A running job comes with the run before it, which may have crashed. */
     read: (names: readonly string[], limit: number, options: RunOptions) =>
-      readJobs(reader, names, limit, options),
+      readJobs(reader, names, limit, options, hasEnded),
   };
 }
 
-/** Returns each job with its latest `limit` runs, and with its latest run that was not skipped. */
+/** Returns each job with its latest `limit` runs, its latest run that was not skipped, and the latest that `isNeeded`. */
 export async function readJobs(
   reader: ReturnType<typeof createReader>,
   names: readonly string[],
   limit: number,
   options: RunOptions,
+  isNeeded = hasBegun,
 ): Promise<FoundJob[]> {
   const latest = await reader.jobs(names, limit, options);
   // While a long run is busy, many deliveries are skipped. The run still shows how the job is.
-  const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(hasBegun));
+  const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(isNeeded));
   const hiddenNames = hidden.map(({ job }) => job);
   const whole = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);
   return latest.map((job) => {
-    const begun = whole[hidden.indexOf(job)]?.runs.find(hasBegun);
-    return begun ? { ...job, runs: [...job.runs, begun] } : job;
+    const all = whole[hidden.indexOf(job)]?.runs ?? [];
+    const wanted = [all.find(hasBegun), all.find(isNeeded)];
+    const older = all.filter((run) => wanted.includes(run) && !job.runs.some(({ id }) => id === run.id));
+    return { ...job, runs: [...job.runs, ...older] };
   });
 }
 
 function hasBegun({ state }: RunRecord): boolean {
   return state !== "skipped";
+}
+
+function hasEnded(run: RunRecord): boolean {
+  return hasBegun(run) && run.state !== "running";
 }
