@@ -19,7 +19,9 @@ onEveryEngine("the status of a job", (f) => {
     const job = f.name();
     const killed = cronClient(f, { clock: movableClock() });
     const limits = { ttlMs: 5000, lockAtMostForMs: 24 * HOUR_MS };
-    const run = await startRun(killed.cron, { job, occurrence: hour(1), schedule: HOURLY, ...limits });
+    // With an earlier time, the job would have missed the current one.
+    const occurrence = hour(0);
+    const run = await startRun(killed.cron, { job, occurrence, schedule: HOURLY, ...limits });
     run.outcome.catch(() => {});
     expect(await statusOf(job)).toMatchObject({
       state: "running",
@@ -30,11 +32,16 @@ onEveryEngine("the status of a job", (f) => {
     await new Promise((resolve) => setTimeout(resolve, 6000));
     const abandoned = { state: "abandoned", latest: { state: "abandoned" } };
     expect(await statusOf(job)).toMatchObject(abandoned);
-    expect(await cronClient(f).cron.look(job, hour(1))).toMatchObject({ state: "abandoned" });
+    expect(await cronClient(f).cron.look(job, occurrence)).toMatchObject({ state: "abandoned" });
     // Later, the database has forgotten the lock.
     await f.gateway.command("DEL", `holdfast:{cron:${job}}`);
     const started = String(Date.now() - HOUR_MS);
-    await f.gateway.command("HSET", `holdfast:{cron:${job}}:at:${hour(1).toISOString()}`, "started", started);
+    await f.gateway.command(
+      "HSET",
+      `holdfast:{cron:${job}}:at:${occurrence.toISOString()}`,
+      "started",
+      started,
+    );
     expect(await statusOf(job)).toMatchObject(abandoned);
   });
 
