@@ -20,6 +20,7 @@ import { createLocks, type LockEvent, type Locks } from "../../packages/sdk/core
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { ioredisStore } from "../../packages/sdk/redis/ioredis/index.ts";
 import { nodeRedisStore } from "../../packages/sdk/redis/node-redis/index.ts";
+import { allJobs } from "../cron/client.ts";
 import { type Client, clients } from "../replication/clients.ts";
 
 const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore"] as const;
@@ -93,9 +94,18 @@ describe("a clustered database behind a single address", () => {
       }
       const { locks: listed } = await locks.list({ prefix: kind, limit: 1000 });
       expect(listed.map(({ name }) => name).sort()).toEqual(all);
-      const { locks: surveyed } = await survey(store, namespace, { prefix: kind });
-      expect(surveyed.map(({ name }) => name).sort()).toEqual(all);
-      const { jobs } = await cron.status({ prefix: kind });
+      // A page covers about 100 keys of the database, and the earlier tests have left that many.
+      const surveyed = new Set<string>();
+      for (let cursor: string | undefined = "0"; cursor !== undefined; ) {
+        const page: Awaited<ReturnType<typeof survey>> = await survey(store, namespace, {
+          prefix: kind,
+          cursor,
+        });
+        for (const { name } of page.locks) surveyed.add(name);
+        cursor = page.cursor;
+      }
+      expect([...surveyed].sort()).toEqual(all);
+      const { jobs } = await allJobs(cron, kind);
       expect(jobs.map(({ job }) => job).sort()).toEqual(all);
     });
   });
