@@ -93,8 +93,11 @@ async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease>
   try {
     // A request with a very short wait could end as `unavailable` before it is answered. So wait first, and then ask
     // with 0, which gives the request its usual time limit.
-    if (remainingWaitMs() < MIN_WAIT_MS) await sleep(context.clock, remainingWaitMs(), plan.signal);
-    const options = { ...leaseOptions(plan), waitMs: remainingWaitMs(), ...(isLimited && { maxRequests }) };
+    const isShort = remainingWaitMs() < MIN_WAIT_MS;
+    if (isShort) await sleep(context.clock, remainingWaitMs(), plan.signal);
+    // A timer can fire early, so the remaining time may still be above 0.
+    const waitMs = isShort ? 0 : remainingWaitMs();
+    const options = { ...leaseOptions(plan), waitMs, ...(isLimited && { maxRequests }) };
     return await context.locks.acquire(plan.lockName, options);
   } catch (error) {
     if (!hasCode(error, "timeout")) throw error;

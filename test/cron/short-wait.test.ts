@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { systemClock } from "../../packages/sdk/core/clock.ts";
+import type { Clock } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { cronClient, startRun } from "./client.ts";
+
+/** Node's timers count from the start of the event loop's turn, so they can fire before their time. */
+const earlyTimers: Clock = {
+  ...systemClock,
+  setTimeout: (fire, ms) => systemClock.setTimeout(fire, Math.max(ms - 3, 0)),
+};
+
+onEveryEngine("a job that queues for a short time", (f) => {
+  it("is skipped, and does not blame the store, if the timer of its wait fires early", async () => {
+    const job = f.name();
+    const first = await startRun(cronClient(f).cron, { job, occurrence: "a" });
+    const { cron, network } = cronClient(f, { clock: earlyTimers });
+    network.fail({ action: "delay-reply", delayMs: 10, times: Number.POSITIVE_INFINITY });
+    const second = cron.run({ job, occurrence: "b", overlap: "queue", waitMs: 400 }, () => "ran");
+    await expect(second).resolves.toMatchObject({ outcome: "skipped", why: "overlap" });
+    first.end();
+    await first.outcome;
+  });
+});
