@@ -21,6 +21,16 @@ it("gives each try twice the time of the one before, up to the store's timeout, 
   expect(limits).toEqual([500, 1000, 1500, 1500]);
 });
 
+it("makes up for a Worker's computation, even if each try moves its clock by no more than a short limit", async () => {
+  const clock = manualClock();
+  let behindMs = 20_000;
+  const answer = withRetries(clock, POLICY, 400, { patienceMs: 0 }, async (limitMs) => {
+    behindMs -= limitMs;
+    return behindMs > 0 ? { retry: "timeout", clockWasStale: true } : { answer: "yes" };
+  });
+  await Promise.all([expect(answer).resolves.toBe("yes"), clock.advance(5000)]);
+});
+
 it("retries a busy server for as long as the caller waits, also with minDelayMs: 0", async () => {
   const clock = manualClock();
   const until = (ms: number) => async () =>
