@@ -45,6 +45,12 @@ describe("the check `leftovers`, if the history contains all faults", () => {
     expect(prompt(...late, fault(300, "nothing", { client: "a" }), server(340, []))).toEqual([]);
   });
 
+  it("counts from the end of the aftermath of an earlier fault", () => {
+    const earlier = [held, fault(30, "nothing", { client: "a" }), a1.failed(100)];
+    expect(prompt(...earlier, server(179, []))).toEqual([]);
+    expect(prompt(...earlier, server(190, []))).toHaveLength(1);
+  });
+
   it("ignores expired queue entries", () => {
     const left = (waitMs: number) => {
       const events = [a1.asks(0, { waitMs }), server(20, [], ["a1"]), a1.failed(100), end(2000)];

@@ -84,7 +84,12 @@ function goneBy(
     return quietAt === undefined ? Number.POSITIVE_INFINITY : Math.max(quietAt, at) + graceMs;
   // The last requests of a call are sent before it ends.
   const sentAt = at - promptMs;
-  if (!faults.touching(client).overlap(sentAt, at + promptMs)) return at + promptMs;
+  const touching = faults.touching(client);
+  if (!touching.overlap(sentAt, at + promptMs)) {
+    // The clean-up may have to wait for an earlier request whose answer was lost.
+    const lastFaultAt = touching.endOf(at);
+    return (Number.isNaN(lastFaultAt) ? at : Math.max(at, lastFaultAt + aftermathMs)) + promptMs;
+  }
   // The client may wait in vain for a last answer, and after many retries its backoff is long.
   const calm = Math.max(faults.calmFrom(client, sentAt, 2 * aftermathMs + promptMs), at);
   return calm + Math.min(calm - at, aftermathMs) + aftermathMs + promptMs;
