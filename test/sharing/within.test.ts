@@ -26,6 +26,12 @@ onEveryEngine("re-entry", (fixture) => {
       ]);
   });
 
+  it("does not run the function of a call whose signal has aborted", async () => {
+    const { locks, name, outer } = await scene();
+    const nested = locks.request(name, { within: outer, signal: AbortSignal.abort("enough") }, () => "ran");
+    await expect(nested).rejects.toBe("enough");
+  });
+
   it("releases the name with the outermost lease, and not before", async () => {
     const { locks, name, outer, sent } = await scene();
     const inner = await locks.acquire(name, { within: outer });

@@ -14,7 +14,7 @@ const RENEW_AT = 2 / 3;
 /**
  * Renews a lease until it is released or lost: for 15 s at a time while the page is visible, and for 150 s while it
  * is hidden or frozen, since browsers then run it once a minute or not at all. Acquire the lease without `renew` and
- * with a `ttlMs` of 15,000. If the key's `maxTtlMs` is smaller, that applies.
+ * with a `ttlMs` of 15,000. If the key's `maxTtlMs` is smaller, that applies. Extend an adopted lease first.
  *
  * @example
  * const lease = await client.acquire("document:42", { ttlMs: 15_000, waitMs: Number.POSITIVE_INFINITY });

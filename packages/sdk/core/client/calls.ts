@@ -122,8 +122,9 @@ function take<Taken>(
   { target, options }: ParsedCall,
   fromStore: FromStore<Taken>,
 ): Promise<Taken | Lease> {
-  if (options.within !== undefined) return nest(context.current.keeper, options.within, target);
-  return takeFromStore(context, target, options, fromStore);
+  if (options.within === undefined) return takeFromStore(context, target, options, fromStore);
+  options.signal?.throwIfAborted();
+  return nest(context.current.keeper, options.within, target);
 }
 
 export function takeFromStore<Taken>(
