@@ -92,7 +92,7 @@ const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
 
 const shared = {
   maxWorkers: 2,
-  setupFiles: ["test/support/property-seed.ts"],
+  setupFiles: ["test/support/property-seed.ts", "test/support/each-try.ts"],
   // These end what hangs. Nothing fails for being slow.
   hookTimeout: 120_000,
   testTimeout: 60_000,

@@ -3,9 +3,6 @@ import { emitter } from "../packages/sdk/core/events.ts";
 import type { LockEvent } from "../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "./support/fixture.ts";
 import { about } from "./support/keys.ts";
-import { expectNoUnhandledRejection } from "./support/unhandled-rejections.ts";
-
-expectNoUnhandledRejection();
 
 const PATIENCE = { timeout: 10_000, interval: 10 };
 

@@ -10,8 +10,9 @@ import {
   type JobStatus,
 } from "../../packages/sdk/cron/index.ts";
 import { beginScript, finishScript } from "../../packages/sdk/cron/scripts.generated.ts";
-import { type Fixture, TOKEN } from "../support/fixture.ts";
+import { disconnect, type Fixture, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
+import { ifTryFails } from "../support/tries.ts";
 
 /** Creates a client with its own connection to the gateway, like a separate process. */
 export function cronClient(f: Fixture, options: Partial<Omit<CronOptions, "store">> = {}) {
@@ -20,13 +21,14 @@ export function cronClient(f: Fixture, options: Partial<Omit<CronOptions, "store
   const network = faultyFetch();
   const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch, clock });
   const given = { store, clock, onEvent: (event: CronEvent) => void events.push(event), ...rest };
+  ifTryFails(() => disconnect(network));
   return {
     cron: createCron(given),
     once: createOnce(given),
     events,
     network,
     /** Blocks all further requests and replies. */
-    crash: () => network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY }),
+    crash: () => disconnect(network),
   };
 }
 
@@ -51,7 +53,7 @@ export function fails(text: string): () => never {
   };
 }
 
-/** Starts a run that lasts until `end` is called, and then returns `result`. */
+/** Starts a run that lasts until `end` is called or the test fails, and then returns `result`. */
 export async function startRun<T>(cron: Cron, options: CronRunOptions, result?: T) {
   const [began, ended] = [gate(), gate()];
   const outcome = cron.run(options, async () => {
@@ -59,8 +61,11 @@ export async function startRun<T>(cron: Cron, options: CronRunOptions, result?: 
     await ended.opened;
     return result;
   });
-  await began.opened;
-  return { outcome, end: ended.open };
+  ifTryFails(ended.open);
+  const early = await Promise.race([began.opened, outcome]);
+  if (early) throw new Error(`the run did not begin: ${JSON.stringify(early)}`);
+  // The race has handled `outcome`. A new promise still reports a rejection that the test does not expect.
+  return { outcome: outcome.then(), end: ended.open };
 }
 
 /** Returns the status of all jobs with this prefix, and the number of pages. */

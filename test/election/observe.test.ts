@@ -3,13 +3,10 @@ import { manualClock } from "../../packages/dev/testing/index.ts";
 import { createLocks, type Leader, type Reply } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 
 const FOREVER = 3_600_000;
 
 onEveryEngine("election: observe", (f) => {
-  expectNoUnhandledRejection();
-
   it("yields the current leader, then every change", async () => {
     const name = f.name();
     const stop = new AbortController();

@@ -5,13 +5,10 @@ import { countingClock } from "../../packages/sdk/core/test-clock.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { recordKey } from "../support/server-view.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import { withoutPolls } from "../support/unsent.ts";
 import { eventually, polling } from "../waiting/queue.ts";
 
 onEveryEngine("latch: waiting", (f) => {
-  expectNoUnhandledRejection();
-
   it("times out after waitMs, with the remaining count in the error", async () => {
     const latch = f.client().locks.latch(f.name(), { count: 3 });
     await latch.countDown();

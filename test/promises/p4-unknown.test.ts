@@ -3,7 +3,6 @@ import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { about } from "../support/keys.ts";
 import { Order } from "../support/order.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import { eventually, readState } from "../waiting/queue.ts";
 
 /** Long, so that a name that is free within a test was released and did not expire. */
@@ -11,8 +10,6 @@ const TTL_MS = 60_000;
 const ALWAYS = Number.POSITIVE_INFINITY;
 
 onEveryEngine("P4 an unknown outcome", (fixture) => {
-  expectNoUnhandledRejection();
-
   const isFree = (name: string) => eventually(async () => (await readState(fixture, name)).held, false);
   const isHeld = (name: string) => eventually(async () => (await readState(fixture, name)).held, true);
   const count = ({ events }: Client, wanted: string) => events.filter(({ type }) => type === wanted).length;

@@ -4,7 +4,6 @@ import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { Order } from "../support/order.ts";
 import { recordKey } from "../support/server-view.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 
 const ALWAYS = Number.POSITIVE_INFINITY;
 
@@ -25,8 +24,6 @@ async function atOnce<T>(promise: Promise<T>): Promise<T | "still pending"> {
 }
 
 onEveryEngine("P5 a loss is reported in time", (fixture) => {
-  expectNoUnhandledRejection();
-
   it.each([
     ["without renewal", false],
     ["while renewal hangs", true],

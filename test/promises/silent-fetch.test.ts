@@ -4,7 +4,6 @@ import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
 import { type Client, calls, clientOf } from "../properties/calls.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 
 const TTL_MS = 30_000;
 /** The longest time that any method may take: four tries of 5 s with their pauses, or the rest of its lease. */
@@ -46,8 +45,6 @@ it.each(Object.entries({ ...calls, "acquire that waits for ever": waitsForEver }
 );
 
 onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
-  expectNoUnhandledRejection();
-
   async function held() {
     const clock = manualClock();
     const { locks, network } = await fixture.warmClient({ clock, timeoutMs: 5000 });

@@ -1,13 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { RestStoreOptions } from "../../packages/sdk/core/index.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import { calls, clientOf, TOKEN } from "./calls.ts";
 import { expectStable, settled, streamOf } from "./check-results.ts";
 import { watchedClock } from "./clocks.ts";
 import { anything, SECRET } from "./values.ts";
-
-expectNoUnhandledRejection();
 
 const PAGE = `<!doctype html><html><body><h1>502 Bad Gateway</h1>${SECRET}</body></html>`;
 /** With any status but 200, this is no grant either. */

@@ -3,12 +3,9 @@ import { describe, expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { HoldfastError, type Lease } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import { clientOf, TTL_MS } from "./calls.ts";
 import { expectStable, settled } from "./check-results.ts";
 import { watchedClock } from "./clocks.ts";
-
-expectNoUnhandledRejection();
 
 describe("P1 replies that make no sense", () => {
   it("a grant with any possible numbers is not trusted for longer than it says, or than was requested", async () => {

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { OPTIONS } from "../../packages/sdk/core/lease/options.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import * as limits from "./limits.ts";
 import {
   type CallResult,
@@ -13,8 +12,6 @@ import {
   type Verb,
   verbs,
 } from "./verbs.ts";
-
-expectNoUnhandledRejection();
 
 /** Whether the options are valid defaults of a client. */
 function fitsAsDefaults(defaults: unknown): boolean {

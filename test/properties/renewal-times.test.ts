@@ -1,11 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Store } from "../../packages/sdk/core/index.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import { watchedClock } from "./clocks.ts";
 
 describe("P8 renewal times", () => {
-  expectNoUnhandledRejection();
   const thousandths = (min: number, max: number) =>
     fc.integer({ min: min * 1000, max: max * 1000 }).map((n) => n / 1000);
   /** Leases of one client, short and long. The longest is at most 40 times as long as the shortest. */

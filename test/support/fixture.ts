@@ -11,6 +11,7 @@ import {
   restStore,
   systemClock,
 } from "../../packages/sdk/core/index.ts";
+import { ifTryFails } from "./tries.ts";
 import { type LockGateway, startVirtualGateway } from "./virtual/gateway.ts";
 
 declare module "vitest" {
@@ -141,7 +142,17 @@ function connect(
     events.push(event);
     options.onEvent?.(event);
   };
-  return { locks: createLocks({ store, clock, ...options, onEvent }), events, network };
+  const locks = createLocks({ store, clock, ...options, onEvent });
+  ifTryFails(() => {
+    disconnect(network);
+    void locks.close();
+  });
+  return { locks, events, network };
+}
+
+/** Drops all further requests, so that they use up no fault and change no count of the gateway. */
+export function disconnect(network: FaultyFetch): void {
+  network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
 }
 
 async function warm(client: Client, name: string): Promise<Client> {

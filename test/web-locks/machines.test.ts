@@ -7,14 +7,11 @@ import {
   type LockManagerOptions,
 } from "../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import { PATIENCE } from "../waiting/queue.ts";
 import { ask, hold, isFree, look } from "./requests.ts";
 
 // Cases that a single browser does not have: holders on other machines that crash, are stolen from, or lose their
 // connection.
-
-expectNoUnhandledRejection();
 
 /** After this time, a lease of 30 s is due for renewal, but it is not so close to its end that the request would be given up. */
 const TURN_MS = 10_000;

@@ -4,14 +4,11 @@ import { type RetryPolicy, restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager, type Lock as FencedLock } from "../../packages/sdk/web-locks/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { type Gate, gate } from "../support/order.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import { PATIENCE } from "../waiting/queue.ts";
 import { ask, hold, isFree, look } from "./requests.ts";
 
 // A manager's calls take effect in order, although concurrent requests can overtake each other. Here the network delays
 // one request for long enough that the next one would arrive first.
-
-expectNoUnhandledRejection();
 
 const LATE_MS = 150;
 

@@ -1,12 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { expectNoUnhandledRejection } from "../support/unhandled-rejections.ts";
 import { ask, hold, isFree } from "./requests.ts";
 
 // The specification (w3c.github.io/web-locks). model.test.ts tests its algorithms.
-
-expectNoUnhandledRejection();
 
 const never = () => expect.unreachable("the callback was called");
 const aborted = AbortSignal.abort(new Error("aborted before"));

@@ -1,0 +1,36 @@
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { describe, expect, it } from "vitest";
+
+const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
+
+function runSample(name: string) {
+  const vitest = path("../../node_modules/vitest/vitest.mjs");
+  const config = path("../support/samples/vitest.config.ts");
+  const { status, stdout, stderr } = spawnSync(process.execPath, [vitest, "run", "-c", config, "-t", name], {
+    encoding: "utf8",
+    env: { PATH: process.env.PATH, NO_COLOR: "1" },
+  });
+  return { status, output: stdout + stderr };
+}
+
+describe("an error that no test handles", () => {
+  it("is only printed if a failed first try left it behind", () => {
+    const { status, output } = runSample("fails once");
+    expect(output).toMatch(/Left behind by a failed try .*late rejection/);
+    expect(output).toMatch(/Left behind by a failed try .*late exception/);
+    expect(status, output).toBe(0);
+  });
+
+  it("fails the run if a test that passed left it behind", () => {
+    const { status, output } = runSample("passes and leaves");
+    expect(output).toMatch(/Unhandled Rejection.*\s+Error: late rejection/);
+    expect(status).toBe(1);
+  });
+
+  it("fails the test during which it happens", () => {
+    const { status, output } = runSample("ignores a rejection");
+    expect(output).toMatch(/FAIL .*ignores a rejection.*\s+Error: unhandledRejection: Error: early rejection/);
+    expect(status).toBe(1);
+  });
+});

@@ -1,0 +1,4 @@
+import { aroundEach } from "vitest";
+import { runTry } from "./tries.ts";
+
+aroundEach((runTest, { task }) => runTry(task.name, runTest, () => task.result?.state === "fail"));

@@ -1,0 +1,30 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, expect, it } from "vitest";
+import { gate } from "../order.ts";
+import { ifTryFails } from "../tries.ts";
+
+// `test/e2e/second-try.test.ts` runs these one at a time, with a second try.
+
+const testsEnded = gate();
+afterAll(async () => {
+  testsEnded.open();
+  await sleep(0);
+});
+const rejectLater = () => void testsEnded.opened.then(() => Promise.reject(new Error("late rejection")));
+
+let cleanups = 0;
+it("fails once and leaves work behind", ({ task }) => {
+  if (task.result?.retryCount) return expect(cleanups).toBe(1);
+  ifTryFails(() => cleanups++);
+  rejectLater();
+  void testsEnded.opened.then(() =>
+    process.nextTick(() => {
+      throw new Error("late exception");
+    }),
+  );
+  expect.unreachable();
+});
+
+it("passes and leaves work behind", rejectLater);
+
+it("ignores a rejection", () => void Promise.reject(new Error("early rejection")));
