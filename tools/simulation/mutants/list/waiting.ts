@@ -43,7 +43,7 @@ export const WAITING: Mistakes = {
       what: "A first waiter that does not fit moves to the end, so a writer starves.",
       find: "    record.roll_call_since = 0\n    return false",
       replace:
-        "    record.roll_call_since = 0\n    if record.waiters_behind == 0 or lock.has_queue_advanced then return false end\n    Queue.advance(lock)\n    require('locks.join').queue(lock, waiter)",
+        "    record.roll_call_since = 0\n    if record.waiters_behind == 0 or lock.has_new_leftovers then return false end\n    Queue.advance(lock)\n    require('locks.join').queue(lock, waiter)",
       primitive: "rw",
     },
     "grants-to-cancelled-waits": {

@@ -19,6 +19,8 @@
 --        {"kind", kind, capacity, 1} | {"newer", 1}: the name is refused (lib/lock.lua)
 --
 -- One step, because holders, queue, the next fencing token and the grant must belong to the same state.
+--
+-- The next line says which replies wait for replicas, if the store has `acks` (../acknowledged.ts).
 --@acknowledged granted
 local Acquire = require('locks.acquire')
 local Lock = require('locks.lock')

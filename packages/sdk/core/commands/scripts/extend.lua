@@ -4,7 +4,9 @@
 -- ARGV   three for each lease: attempt, owner, TTL in ms
 --        then, optionally, a minimum fencing token for each lease. acquireAll uses it to give one token to
 --        names that it has taken one by one
--- reply  for each lease its remaining ms | 0: not held by that owner | -1: a later version wrote the record
+-- reply  for each lease: its remaining ms
+--        | 0: not held by that owner, or the minimum token is refused
+--        | -1: a later version wrote the record
 --
 -- One step, because between the owner check and the write the lock could pass to somebody else.
 --@acknowledged extended
@@ -17,7 +19,8 @@ local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 
 local NOT_HELD, UNREADABLE = 0, -1
--- A record lives until the clock has passed its token, so a token may be at most a day ahead.
+-- A token far in the future would keep the record alive until then (lib/lifetimes.lua). So a minimum token
+-- that is more than a day ahead is refused.
 local MAX_AHEAD_MICROS = 86400000000
 
 local function lease_at(i)

@@ -6,7 +6,7 @@
 -- window. It notifies the waiter after the commit. The waiter then confirms the reservation (acquire.lua).
 local Attempts = require('locks.attempts')
 local Clock = require('locks.clock')
-local FirstRelease = require('locks.first-release')
+local Legacy = require('locks.legacy')
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
@@ -25,7 +25,7 @@ end
 
 local function can_ever_be_granted(lock, waiter)
   if waiter.weight > Holders.capacity_for(lock.record, waiter) then return false end
-  if FirstRelease.is_its_waiter(lock.record, waiter) then return false end
+  if Legacy.is_legacy_waiter(lock.record, waiter) then return false end
   return not Holders.find(lock, waiter.attempt) and not Attempts.has_ended(lock, waiter.attempt)
 end
 

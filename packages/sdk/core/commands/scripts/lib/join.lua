@@ -33,14 +33,15 @@ end
 -- A skipped waiter returns to the front, and the first waiter moves back into the set.
 local function return_to_front(lock, waiter, ticket)
   local record, first = lock.record, lock.record.first
-  -- Waiters that this script has served still wait in the stored record. Save, so that they are leftovers.
+  -- The returning waiter has a lower ticket, so leftovers would count as waiters behind it. They must be
+  -- deleted first. Some may belong to waiters that this script has just served: save their grants before
+  -- that, or a stop would lose both their places and their grants.
   Save.record(lock)
-  -- Leftovers would count as waiters again once the first ticket is lower.
   Queue.delete_leftovers(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)
   record.waiters_behind = record.waiters_behind + 1
   -- The returning waiter goes into the record, and its entry in the set is deleted after the commit.
-  lock.left_entry = waiter.entry
+  lock.entry_to_delete = waiter.entry
   waiter.ticket = ticket
   Queue.set_first(record, waiter)
   return 1
@@ -62,7 +63,8 @@ function Join.queue(lock, waiter)
   end
   if record.first.entry == waiter.entry then return 1 end
 
-  -- This also gives the set its TTL if the entry exists already, so a plain ZADD is enough afterwards.
+  -- Queue.add makes sure that the set has a TTL, even if it adds nothing. So the other ZADDs in this file
+  -- need not.
   local is_added = Queue.add(lock, 'NX', Form.digits(new_ticket), waiter.entry) == 1
   if is_added then return count_as_last(record, new_ticket) end
   local score = Queue.score(lock, waiter)

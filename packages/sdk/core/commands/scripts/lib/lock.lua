@@ -83,15 +83,20 @@ function Lock.from_text(keys, text)
     caller_position = nil,
     -- Whether a limit was reached (limits.lua).
     is_unfinished = false,
+
     -- The rest says what to delete and to publish once the record is saved.
-    -- queue.lua: whether there are new leftovers, and newly skipped waiters; an entry that has left the set.
-    has_queue_advanced = false,
+
+    -- Whether this script has left new leftovers in the queue's set (queue.lua).
+    has_new_leftovers = false,
+    -- Whether this script has skipped absent waiters.
     has_skipped = false,
-    left_entry = nil,
-    -- overflow.lua: whether to delete its keys; otherwise the set of attempts whose entries to delete.
+    -- An entry to delete from the queue's set.
+    entry_to_delete = nil,
+    -- Whether to delete both keys of the overflow (overflow.lua).
     is_overflow_cleared = false,
+    -- The set of attempts whose entries to delete from the overflow.
     obsolete_holders = {},
-    -- notifications.lua: a list of { channel, text }.
+    -- The messages to publish: a list of { channel, text } (notifications.lua).
     messages = {},
   }
 end

@@ -11,7 +11,7 @@ local Membership = { VOTING = 'voting', RECOVERING = 'barred' }
 
 local UNKNOWN_RUN = '-'
 
--- Later versions may add fields after a tab, which are kept. The first release takes such a text for a
+-- Later versions may add fields after a tab, which are kept. A legacy client mistakes such a text for a
 -- missing key and begins a new epoch, so nothing may be added while its clients are in use.
 local STORED = {
   separator = ' ',

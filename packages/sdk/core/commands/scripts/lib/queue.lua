@@ -7,7 +7,7 @@
 --
 -- So the queue advances with the SET of the record alone, and leftovers are deleted afterwards.
 --
--- Earlier releases wrote tickets with a fraction. Where a whole number is needed, it is cut off.
+-- Earlier versions wrote tickets with a fraction. Where a whole number is needed, it is cut off.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Lifetimes = require('locks.lifetimes')
@@ -64,7 +64,7 @@ function Queue.read_behind(lock, offset, count)
   local waiters = {}
   for i = 1, #reply, 2 do
     local entry, ticket = reply[i], tonumber(reply[i + 1])
-    if entry ~= lock.left_entry then table.insert(waiters, Waiter.decode(entry, ticket)) end
+    if entry ~= lock.entry_to_delete then table.insert(waiters, Waiter.decode(entry, ticket)) end
   end
   return waiters
 end
@@ -97,7 +97,7 @@ function Queue.advance(lock)
   -- a spare, since read_behind omits an entry that has just left.
   local behind = Queue.read_behind(lock, 0, 3)
   -- The entry of the new first waiter stays in the set, as a leftover.
-  if record.waiters_behind > 0 then lock.has_queue_advanced = true end
+  if record.waiters_behind > 0 then lock.has_new_leftovers = true end
   if #behind > 1 then
     -- The count is an estimate, and must not reach 0 while the set has a waiter.
     record.waiters_behind = math.max(record.waiters_behind - 1, 1)
@@ -114,7 +114,7 @@ function Queue.leave(lock, waiter)
   if record.first and record.first.entry == waiter.entry then return Queue.advance(lock) end
   local score = Queue.score(lock, waiter)
   if not score then return end
-  lock.left_entry = waiter.entry
+  lock.entry_to_delete = waiter.entry
   -- The record counts nobody in the set, so there is no count to correct.
   if Queue.length(record) <= 1 then return end
   -- Count again even if this entry is a skipped one. The record still counts it if the script that skipped
@@ -166,8 +166,8 @@ end
 -- Deletes what no longer counts, after the record is saved.
 function Queue.clean_up(lock)
   local key = lock.keys.queue
-  if lock.left_entry then redis.call('ZREM', key, lock.left_entry) end
-  if lock.has_queue_advanced then delete_leftovers_if_due(lock) end
+  if lock.entry_to_delete then redis.call('ZREM', key, lock.entry_to_delete) end
+  if lock.has_new_leftovers then delete_leftovers_if_due(lock) end
   if lock.has_skipped then
     -- Skipped waiters have minus their ticket as score, so the oldest are those nearest to 0.
     local oldest_ticket = (Clock.now() - SKIPPED_MS) * 1000

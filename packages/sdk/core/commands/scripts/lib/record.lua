@@ -14,7 +14,7 @@
 --   released, broken  the latest attempts that released their lease, and that lost it (attempts.lua).
 --                     `broken` also lists the ids of calls of ../force-release.lua and ../resize.lua
 --   cancelled_until   until when there may be cancelled attempts (attempts.lua)
---   has_cancelled_set whether some of them are in the first release's set (first-release.lua)
+--   has_cancelled_set whether some of them are in the set of legacy clients (legacy.lua)
 --   first             the first waiter (waiter.lua), or nil
 --   waiters_behind    an estimate of the waiters behind it (queue.lua); 0 only if there are none
 --   last_ticket       the latest ticket given to a waiter
@@ -22,7 +22,7 @@
 --   keys_until        until when the other keys of the name live (lifetimes.lua)
 --   unknown_fields    text that a later version has added (extra-fields.lua)
 local ExtraFields = require('locks.extra-fields')
-local FirstRelease = require('locks.first-release')
+local Legacy = require('locks.legacy')
 local Form = require('locks.form')
 local SharedField = require('locks.shared-field')
 local Waiter = require('locks.waiter')
@@ -115,7 +115,7 @@ local function decode_shared(record, stored, shared)
   record.holders = shared.holders
   record.closed_until = shared.closed_until
   record.resized_at = shared.resized_at
-  FirstRelease.decode_shared(record, stored, shared)
+  Legacy.decode_shared(record, stored, shared)
   if record.overflow_weight > 0 then record.hidden = shared.hidden end
 end
 
@@ -128,7 +128,7 @@ local function encode_shared(record, stored)
     hidden = record.hidden,
   }
   stored.used = record.overflow_weight
-  FirstRelease.encode_shared(record, stored, shared)
+  Legacy.encode_shared(record, stored, shared)
   stored.details = SharedField.encode(shared)
 end
 
@@ -154,7 +154,7 @@ function Record.decode(text)
   -- A held mutex needs the field `time` for its expiry, so it stores no roll call.
   local has_mutex_holder = stored.attempt ~= '-'
   if record.first and not has_mutex_holder then record.roll_call_since = stored.time end
-  FirstRelease.decode_cancelled(record, stored)
+  Legacy.decode_cancelled(record, stored)
   ExtraFields.decode(record, string.sub(text, extra_fields_at))
   return record
 end
@@ -169,7 +169,7 @@ function Record.encode(record)
     encode_mutex(record, stored)
   end
   if record.first then stored.first = Form.encode(FIRST, record.first) end
-  FirstRelease.encode_cancelled(record, stored)
+  Legacy.encode_cancelled(record, stored)
   return Form.encode(STORED, stored) .. ExtraFields.encode(record)
 end
 

@@ -25,8 +25,8 @@ function Release.run(lock, lease)
   if is_held then Holders.release(lock, holder) end
 
   if lock.record.first then
-    -- A repetition continues a handover that has reached a limit. It does not send a lost "granted" again:
-    -- that waiter polls.
+    -- Somebody waits, so hand the lock over. A repeated request does this too, in case its first execution
+    -- reached a limit.
     Handover.catch_up(lock)
     Commit.run(lock)
   elseif is_held then

@@ -16,7 +16,7 @@ local RollCall = {}
 -- polls at least every 5/8 of its claim window (pace.ts).
 local ANSWER_SHARE = 3 / 4
 
--- Whether the lease was no longer than a claim window. Its fencing token is the time at which it began.
+-- Whether the lease lasted at most one claim window. Its fencing token is the time at which it began.
 --
 -- This is a guess, since a holder does not store its claim window: `claim_ms` is that of the first waiter.
 -- A wrong guess only starts a needless roll call, or delays one.

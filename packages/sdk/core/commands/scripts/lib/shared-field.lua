@@ -12,13 +12,13 @@ local HEADER = {
   separator = ',',
   fields = {
     { 'version', tostring },
-    -- See first-release.lua.
+    -- See legacy.lua.
     { 'shown_closed_until', tonumber },
     { 'closed_until', tonumber },
     { 'resized_at', tonumber },
-    -- See first-release.lua.
+    -- See legacy.lua.
     { 'padding', tonumber },
-    -- 1 or 0. Only earlier releases read it.
+    -- 1 or 0. Only earlier versions read it.
     { 'has_overflow', tonumber },
     -- Attempts with commas between them, or "-".
     { 'hidden_list', tostring },

@@ -1,49 +1,49 @@
--- Everything that exists only for the first release of Holdfast. Its data must be read whole, and there must
--- never be two holders while its clients run beside this version.
+-- Everything that exists only for legacy clients, which run the first version of Holdfast. Their data must
+-- be read whole, and there must never be two holders while they run beside this version.
 --
 -- record.lua calls the functions that encode and decode, with
 --
 --   record   the record as all other code sees it
---   stored   the fields of its text. The first release reads and writes these, too
---   shared   the contents of one of those fields (shared-field.lua), which the first release keeps unread
+--   stored   the fields of its text. Legacy clients read and write these, too
+--   shared   the contents of one of those fields (shared-field.lua), which legacy clients keep unread
 local Recent = require('locks.recent')
 
-local FirstRelease = {}
+local Legacy = {}
 
 -- 1. Cancelled attempts
 --
--- The first release keeps them all in one sorted set. Later releases use a key for each, and need to search
--- that set only if the first release has cancelled something. `cancelled_until` shows this: later releases
--- round it to a whole second, and the first release does not.
+-- Legacy clients keep them all in one sorted set. This version uses a key for each, and needs to search that
+-- set only if a legacy client has cancelled something. `cancelled_until` shows this: this version rounds it
+-- to a whole second, and legacy clients do not.
 
 local function is_whole_second(time)
   return time % 1000 == 0
 end
 
-function FirstRelease.decode_cancelled(record, stored)
+function Legacy.decode_cancelled(record, stored)
   record.has_cancelled_set = not is_whole_second(stored.cancelled_until)
 end
 
 -- While the set is in use, the stored time must not be a whole second.
-function FirstRelease.encode_cancelled(record, stored)
+function Legacy.encode_cancelled(record, stored)
   if record.has_cancelled_set and is_whole_second(record.cancelled_until) then
     stored.cancelled_until = record.cancelled_until + 1
   end
 end
 
-function FirstRelease.is_cancelled(lock, attempt)
+function Legacy.is_cancelled(lock, attempt)
   if not lock.record.has_cancelled_set then return false end
   return redis.call('ZSCORE', lock.keys.cancelled, attempt) ~= false
 end
 
 -- 2. Holders of a semaphore or a read/write lock
 --
--- The first release knows only the holders in the overflow. It cannot see those in the record, and would
--- grant their permits again. So two stored fields show it other values than the real ones:
+-- A legacy client knows only the holders in the overflow. It cannot see those in the record, and would grant
+-- their permits again. So two stored fields show it other values than the real ones:
 --
 --   closed_until   The name looks closed until the leases in the record have ended, so it grants nothing.
---   used           A closed name does not stop it from upgrading what it takes for the only reader. So the
---                  weight of the holders in the record is added: the padding.
+--   used           Even on a closed name, it upgrades a reader that it believes to be the only one. So the
+--                  weight of the holders in the record is added to this field. That part is the padding.
 --
 -- `shared` keeps the real `closed_until`, the one that was shown, and the padding.
 
@@ -56,7 +56,7 @@ local function choose_shown_closed_until(record)
 end
 
 local function choose_padding(record)
-  -- Without an overflow, the first release has no reader that it could upgrade.
+  -- Without an overflow, a legacy client has no reader that it could upgrade.
   if record.kind ~= 'readwrite' or record.overflow_weight == 0 then return 0 end
   local padding = 0
   for _, holder in ipairs(record.holders) do
@@ -65,7 +65,7 @@ local function choose_padding(record)
   return padding
 end
 
-function FirstRelease.encode_shared(record, stored, shared)
+function Legacy.encode_shared(record, stored, shared)
   shared.shown_closed_until = choose_shown_closed_until(record)
   shared.padding = choose_padding(record)
   stored.closed_until = shared.shown_closed_until
@@ -79,14 +79,15 @@ local function break_holders_in_record(record)
   record.holders = {}
 end
 
--- Undoes encode_shared, and takes over what the first release has done to `closed_until` since.
-function FirstRelease.decode_shared(record, stored, shared)
+-- Undoes encode_shared, and adopts any change that a legacy client has made to `closed_until` since.
+function Legacy.decode_shared(record, stored, shared)
   record.overflow_weight = math.max(stored.used - shared.padding, 0)
   if stored.closed_until > shared.shown_closed_until then
-    -- It has started a lock-delay.
+    -- A legacy client has started a lock-delay.
     record.closed_until = stored.closed_until
   elseif stored.closed_until < shared.shown_closed_until then
-    -- It has stolen the lock, which opens the name. Its steal ended only the leases that it can see.
+    -- A legacy client has stolen the lock, which opens the name. It could not see the leases in the record,
+    -- so they are ended here.
     record.closed_until = stored.closed_until
     break_holders_in_record(record)
   end
@@ -94,12 +95,12 @@ end
 
 -- 3. Waiters for a semaphore or a read/write lock
 --
--- This version puts every new holder into the record, where the first release could not find it to extend
--- or release it. So handover.lua grants nothing to waiters of the first release. They are recognized by
--- their queue entry, which has no capacity.
+-- This version puts every new holder into the record, where a legacy client could not find its lease to
+-- extend or release it. So handover.lua grants nothing to the waiters of legacy clients. They are recognized
+-- by their queue entry, which has no capacity.
 
-function FirstRelease.is_its_waiter(record, waiter)
+function Legacy.is_legacy_waiter(record, waiter)
   return record.kind ~= 'mutex' and not waiter.capacity
 end
 
-return FirstRelease
+return Legacy
