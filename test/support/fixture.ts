@@ -145,7 +145,8 @@ function connect(
   const locks = createLocks({ store, clock, ...options, onEvent });
   ifTryFails(() => {
     disconnect(network);
-    void locks.close();
+    // It rejects, since it cannot release any more.
+    locks.close().catch(() => {});
   });
   return { locks, events, network };
 }
