@@ -36,9 +36,10 @@ local function extend(lock, lease)
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
   Holders.extend(lock, holder, lease.ttl_ms)
   Holders.raise_fence(lock, holder, lease.min_fence)
-  -- `renewed_at` lets inspect.lua show whether a holder renews. acquireAll extends its names once to give
-  -- them a common token, which is still a part of the grant.
-  if lease.min_fence == 0 then holder.renewed_at = Clock.now() end
+  -- A request with a minimum token is the last step of acquireAll, and not a renewal.
+  local is_renewal = lease.min_fence == 0
+  -- inspect.lua shows this time.
+  if is_renewal then holder.renewed_at = Clock.now() end
   return holder.expires_at - Clock.now()
 end
 

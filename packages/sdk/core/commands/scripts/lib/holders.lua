@@ -165,10 +165,10 @@ end
 -- Milliseconds until a waiter may get the lock without a release: the name opens, or a lease expires.
 function Holders.free_in(lock)
   local record, now = lock.record, Clock.now()
-  -- In both cases the next request of a waiter makes progress.
+  -- If work is unfinished or a roll call is running, a waiter should poll now.
   if lock.is_unfinished or record.roll_call_since > 0 then return 0 end
   if Holders.is_closed(record) then return record.closed_until - now end
-  -- Entries that have expired may not be deleted yet. They would make waiters poll at once, for nothing.
+  -- The overflow can still contain expired leases. Ignore them, or waiters would poll at once for nothing.
   local earliest = Overflow.next_expiry(lock, now + 1)
   for _, holder in ipairs(record.holders) do
     if not earliest or holder.expires_at < earliest then earliest = holder.expires_at end

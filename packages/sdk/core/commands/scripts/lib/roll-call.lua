@@ -3,7 +3,7 @@
 -- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so after
 -- one such reservation no further one is made blindly. Instead there is a roll call: the first waiter is
 -- told to poll, and gets the lock when it does. Absent waiters are skipped meanwhile. They get their place
--- back if they poll again (join.lua), so a wrong guess costs them one turn.
+-- back if they poll again while others still wait (join.lua), so a wrong guess costs them one turn.
 local Clock = require('locks.clock')
 local Limits = require('locks.limits')
 local Notifications = require('locks.notifications')
