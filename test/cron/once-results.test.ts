@@ -104,6 +104,15 @@ onEveryEngine("the result of once", (f) => {
       expect([thrown.status, [...thrown.headers]]).toEqual([302, [["location", "/orders/1"]]]);
     });
 
+    it.each([
+      ["redirectDocument()", "x-remix-reload-document"],
+      ["replace()", "x-remix-replace"],
+    ])("the repetition of React Router's %s navigates in the same way", async (_, header) => {
+      const headers = { location: "/orders/1", [header]: "true" };
+      const [, again] = await twice(throwing(new Response(null, { status: 302, headers })));
+      expect(Object.fromEntries((again as { thrown: Response }).thrown.headers)).toEqual(headers);
+    });
+
     it("a redirect of SvelteKit has succeeded, and rethrow repeats it", async () => {
       class Redirect {
         readonly status: number;

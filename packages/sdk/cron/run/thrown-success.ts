@@ -13,7 +13,7 @@ export type StoredThrow = ThrownAnswer &
   (
     | { readonly form: "next"; readonly digest: string }
     /** React Router and Remix. */
-    | { readonly form: "response" }
+    | { readonly form: "response"; readonly headers?: Readonly<Record<string, string>> }
     | { readonly form: "sveltekit" }
   );
 
@@ -32,6 +32,8 @@ const NOT_FOUND = 404;
 const NEXT_REDIRECT = /^NEXT_REDIRECT;\w+;(.*);(3\d\d);$/s;
 /** Next 15 and later, and earlier ones. `unauthorized()` and `forbidden()` say that nothing was done. */
 const NEXT_NOT_FOUND: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;404", "NEXT_NOT_FOUND"];
+/** Set by `redirectDocument()` and `replace()` of React Router. Other headers, such as cookies, are not stored. */
+const NAVIGATION_HEADERS = ["x-remix-reload-document", "x-remix-replace"];
 
 /** Returns `undefined` for a real failure. */
 export function asThrownSuccess(thrown: unknown): ThrownSuccess | undefined {
@@ -56,7 +58,10 @@ function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }
   if (!(thrown instanceof Response) || thrown.url !== "") return undefined;
   const { status, headers } = thrown;
   const location = headers.get("location");
-  if (isRedirect(status) && location !== null) return { form: "response", status, location };
+  if (isRedirect(status) && location !== null) {
+    const navigation = [...headers].filter(([name]) => NAVIGATION_HEADERS.includes(name));
+    return { form: "response", status, location, headers: Object.fromEntries(navigation) };
+  }
   return status === NOT_FOUND ? { form: "response", status } : undefined;
 }
 
@@ -84,7 +89,10 @@ export function recreateThrow(stored: StoredThrow): unknown {
     return Object.assign(new Error(message), { digest: stored.digest });
   }
   if (stored.form === "response")
-    return new Response(null, { status, headers: location === undefined ? {} : { location } });
+    return new Response(null, {
+      status,
+      headers: location === undefined ? {} : { ...stored.headers, location },
+    });
   const message =
     "An earlier call with this key ended with SvelteKit's redirect() or error(). SvelteKit accepts only its own " +
     "objects: pass the option rethrow to once.";

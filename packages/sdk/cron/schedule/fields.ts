@@ -82,6 +82,8 @@ const FULL_NAME =
  * matches once (cron(8)).
  */
 export function translateCron(field: Field, text: string): string {
+  // `+MON`: both the day and the weekday must match.
+  if (field === WEEKDAY && text.startsWith("+")) return `+${translateCron(field, text.slice(1))}`;
   const [min, max] = field === WEEKDAY ? [0, 6] : LIMITS[field];
   const translateStep = (part: string) => {
     const [, from, to, step] = PART.exec(part.toUpperCase()) ?? [];
@@ -102,7 +104,9 @@ function listIfWrapping(field: Field, part: string): string | undefined {
   const read = (text: string) =>
     field === WEEKDAY && DAYS.includes(text) ? DAYS.indexOf(text) : readValue(field, text);
   const [first, last] = [read(from), read(to)];
-  if (!(min <= last && last < first && first <= max)) return undefined;
+  // 7 is Sunday too, so `7-2` is `0-2`.
+  const isFromSunday = field === WEEKDAY && first === 7 && last < first;
+  if (!(isFromSunday || (min <= last && last < first && first <= max))) return undefined;
   // Weekdays as names, since stored expressions are read without a dialect.
   const write = (value: number) => (field === WEEKDAY ? DAYS[value] : value);
   return listRange(first, last, Number(step), [min, max]).map(write).join(",") || undefined;
