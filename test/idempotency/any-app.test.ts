@@ -65,7 +65,15 @@ const others = fc.array(
 );
 const handlerRun = fc.record({
   answer,
-  how: fc.constantFrom("c.json", "new Response", "throws", "throws an Error", "streams"),
+  how: fc.constantFrom(
+    "c.json",
+    "new Response",
+    "throws",
+    "throws an Error",
+    "streams",
+    "streams in new Response",
+    "streams in c.body",
+  ),
   durationMs: fc.constantFrom(0, 0, 100, 400, 400, 3500),
 });
 const scene = fc.record({
@@ -100,6 +108,10 @@ function respond(
   if (how === "throws an Error") throw new Error("broken");
   if (how === "new Response") return responseOf(given);
   if (how === "c.json") return c.json({}, given.status as 200, headersOf(given));
+  const init = { status: given.status as 200, headers: headersOf(given) };
+  const createBody = () => new ReadableStream({ start: (body) => work(STREAM_MS).then(() => body.close()) });
+  if (how === "streams in new Response") return new Response(createBody(), init);
+  if (how === "streams in c.body") return c.body(createBody(), init);
   c.status(given.status as 200);
   if (given.retryAfter) c.header("retry-after", "1");
   return streamText(c, async (stream) => {

@@ -66,26 +66,6 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
   return { base64: btoa(binary) };
 }
 
-/** Whether bytes begin as the encodings of Hono's `compress()` do (RFC 1952 and RFC 1950). */
-const BEGINS_AS: ReadonlyMap<string, (first: number, second: number) => boolean> = new Map([
-  ["gzip", (first, second) => first === 0x1f && second === 0x8b],
-  ["deflate", (first, second) => first % 16 === 8 && (first * 256 + second) % 31 === 0],
-]);
-
-/**
- * Removes a `Content-Encoding` that the body does not have. Hono copies the headers of a timeout's response into the
- * handler's late one, and `compress()` may have encoded the former.
- */
-export function withoutInheritedEncoding(stored: StoredResponse): StoredResponse {
-  if ("notKept" in stored) return stored;
-  // Compressed bytes are stored as base64.
-  const start = atob(stored.base64?.slice(0, 4) ?? "");
-  const isWrong = (encoding: string) =>
-    BEGINS_AS.get(encoding)?.(start.charCodeAt(0), start.charCodeAt(1)) === false;
-  const headers = stored.headers.filter(([name, value]) => name !== "content-encoding" || !isWrong(value));
-  return { ...stored, headers };
-}
-
 const WHY_NOT_KEPT: ReadonlyMap<string, string> = new Map([
   ["streamed", "was streamed"],
   ["too-large", "was too large to store"],

@@ -1,7 +1,7 @@
 import type { Context, Next } from "hono";
 import { withResolvers } from "../context.ts";
 import { beginRun, isHttpException, noteEnd, noteError, noteMountedEnd, noteResponse } from "./step-run.ts";
-import { allowLateHeaders, observeLaterSteps, type Step, watchMountedStep } from "./steps.ts";
+import { observeLaterSteps, type Step } from "./steps.ts";
 
 /** The work behind a middleware: the handler, and the middleware in between. */
 export interface Handling {
@@ -26,6 +26,8 @@ export interface HandlingEnd {
   readonly hasRejected: boolean;
   /** Whether the handler may still be running: a step that may contain both it and a timeout has thrown. */
   readonly mayStillRun: boolean;
+  /** Whether such a step has ended, and its response is not known. Unless that is sent, its body cannot be followed. */
+  readonly isResponseHidden: boolean;
 }
 
 /** Calls `next`, and follows the steps behind it to their end. */
@@ -39,25 +41,22 @@ export function startHandling(c: Context, next: Next): Handling {
   let isAnsweredEarly = false;
   let hasRejected = false;
 
-  allowLateHeaders(c);
   const hasLaterSteps = observeLaterSteps(c, observe);
   // Until a later step begins, only what is combined with this middleware runs. If none follows, that is the handler.
-  let innermost = beginRun(c, { takesNext: true, isLast: !hasLaterSteps, isMounted: false });
+  let innermost = beginRun(c, { takesNext: true, isLast: !hasLaterSteps });
   const first = innermost;
 
   async function observe(step: Step, run: (next: Next) => unknown, given: Next): Promise<unknown> {
     const current = beginRun(c, step, innermost.isHandler);
     innermost = current;
-    const whoseResponse = step.isMounted ? watchMountedStep(c) : undefined;
     const errorBefore = c.error;
     openCalls++;
     try {
       const result = await run(() => follow(given));
-      const whose = whoseResponse?.();
-      if (whose) noteMountedEnd(c, current, whose, errorBefore);
+      if (step.mounted) noteMountedEnd(c, current, step.mounted, errorBefore);
       else noteEnd(c, current, result, errorBefore);
       // A mounted step answers its own errors, so they are not thrown here.
-      if (whose && whose !== "dropped") errorsBehind.add(c.error);
+      if (current.thrown) errorsBehind.add(current.thrown.error);
       return result;
     } catch (error) {
       errorsBehind.add(error);
@@ -90,6 +89,7 @@ export function startHandling(c: Context, next: Next): Handling {
       isOvertaken: isAnsweredEarly || isLate || isReplaced,
       hasRejected,
       mayStillRun: mayBeCombined && isHttpException(thrown?.error),
+      isResponseHidden: mayBeCombined && !response && !thrown,
     });
   }
 

@@ -9,6 +9,7 @@ import { briefly, clientFor } from "./connection.ts";
 import { digest, type Fingerprint, fingerprintOf, parseIdempotencyKey } from "./fingerprint.ts";
 import { type Handling, startHandling } from "./handler.ts";
 import { type CheckedOptions, checkIdempotency, type IdempotencyOptions } from "./idempotency-options.ts";
+import { realContext } from "./mounted.ts";
 import { dropAnswer, Refusal, refusalFor, responseToDisconnected } from "./refusal.ts";
 import { chooseWhatToStore, repeatsAfterCutOff, type Verdict } from "./remember.ts";
 import { withTimeout } from "./time-limit.ts";
@@ -58,7 +59,7 @@ export function idempotency<E extends Env = Env>(
   const onceFor = onceClients(options);
 
   return async (given, next) => {
-    const c = given as unknown as Context<E>;
+    const c = realContext(given) as unknown as Context<E>;
     // If the middleware is registered twice, for all routes and for this one, the first one handles the key.
     if (SAFE_METHODS.includes(c.req.method) || given.get("idempotency") !== undefined) return next();
     try {

@@ -9,8 +9,8 @@ import { waitUntilOf, withResolvers } from "../context.ts";
 import { discardBody, endingWith } from "./body-end.ts";
 import { briefly, clientFor, type DefaultStoreOptions, type StoreOptions } from "./connection.ts";
 import { type Handling, startHandling } from "./handler.ts";
+import { realContext } from "./mounted.ts";
 import { dropAnswer, refusalFor, responseToDisconnected } from "./refusal.ts";
-import { watchLateStreams } from "./steps.ts";
 import { checkTimeout, withTimeout } from "./time-limit.ts";
 
 interface Settings {
@@ -80,7 +80,7 @@ export function lockRoute<E extends Env = Env>(
   const locksFor = lockClients(options);
 
   return async (given, next) => {
-    const c = given as unknown as Context<E & { Variables: LockRouteVariables }>;
+    const c = realContext(given) as unknown as Context<E & { Variables: LockRouteVariables }>;
     const context = c as unknown as Context<E>;
     const wasAnswered = c.finalized;
     const chosen = typeof name === "function" ? await name(context) : name;
@@ -114,7 +114,6 @@ interface Hold {
 
 /** The lock ends with the work, which may be after the caller has a response. */
 async function handleUnderLock(c: Context, next: Next, { lease, release, timeoutMs }: Hold): Promise<void> {
-  const findLateStream = watchLateStreams(c);
   let handling: Handling;
   try {
     handling = startHandling(c, next);
@@ -126,12 +125,13 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
   /** A middleware may have replaced a response whose body is still being written. */
   async function releaseAfterBody(): Promise<void> {
     const { ownResponse } = await ended;
-    await discardBody(ownResponse ? ownResponse.body : findLateStream(), lease.signal);
+    await discardBody(ownResponse?.body, lease.signal);
     await release();
   }
   async function releaseAfterUnsent(): Promise<void> {
-    // A handler whose end cannot be seen keeps the lock for `maxHoldMs`.
-    if ((await ended).mayStillRun) return;
+    const { mayStillRun, isResponseHidden } = await ended;
+    // Work whose end cannot be seen keeps the lock for `maxHoldMs`.
+    if (mayStillRun || isResponseHidden) return;
     // `idempotency` may want to store the handler's response. It takes its copy first.
     await sleep(systemClock, 0);
     await releaseAfterBody();

@@ -1,11 +1,5 @@
 import type { Context } from "hono";
-import {
-  INTERRUPTED,
-  readResponse,
-  type StoredParts,
-  type StoredResponse,
-  withoutInheritedEncoding,
-} from "./answer.ts";
+import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "./answer.ts";
 import type { HandlingEnd } from "./handler.ts";
 import { Refusal } from "./refusal.ts";
 
@@ -68,7 +62,7 @@ async function readOwnResponse(end: HandlingEnd, parts: StoredParts): Promise<St
   // If a middleware has thrown, it may have meant to withhold the handler's response.
   if (end.ownResponse === undefined || !end.isOvertaken) return INTERRUPTED;
   try {
-    return withoutInheritedEncoding((await readResponse(end.ownResponse.clone(), parts)).stored);
+    return (await readResponse(end.ownResponse.clone(), parts)).stored;
   } catch {
     return INTERRUPTED;
   }

@@ -1,6 +1,9 @@
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
-import { type MountedResponse, onErrorResponse, type Step } from "./steps.ts";
+import { copyErrorResponse, onResponse } from "./context-writes.ts";
+import { readHeaders } from "./late-headers.ts";
+import type { MountedEnd } from "./mounted.ts";
+import type { Step } from "./steps.ts";
 
 /** What is known about a step that has begun. */
 export interface StepRun {
@@ -40,14 +43,17 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
   }
 }
 
-export function noteMountedEnd(c: Context, run: StepRun, whose: MountedResponse, errorBefore: unknown): void {
-  run.isLate = whose !== "own";
-  if (whose === "dropped") return;
-  // The earlier response is gone, so its headers are not known.
-  noteResponse(run, c.res, run.isLate);
-  if (c.error === errorBefore) return;
-  run.thrown = { error: c.error };
-  if (run.isHandler) noteFailure(run, describeError(c.error), false);
+export function noteMountedEnd(c: Context, run: StepRun, end: MountedEnd, errorBefore: unknown): void {
+  const { response, isLate, thrown } = end;
+  if (response) {
+    run.isLate = isLate;
+    noteResponse(run, response, isLate && hasRetryAfter(c));
+  } else {
+    noteEnd(c, run, undefined, errorBefore);
+  }
+  if (!thrown) return;
+  run.thrown = thrown;
+  if (run.isHandler) noteFailure(run, describeError(thrown.error), false);
 }
 
 /**
@@ -59,7 +65,11 @@ export function noteError(c: Context, run: StepRun, error: unknown): void {
   run.isLate = c.finalized;
   const mayInherit = run.isLate && hasRetryAfter(c);
   noteFailure(run, describeError(error, readHeaders(c)), mayInherit);
-  onErrorResponse(c, error, (response) => {
+  const stop = onResponse(c, (given) => {
+    stop();
+    // Hono 5 wraps what is not an Error.
+    if (c.error !== error && c.error?.cause !== error) return;
+    const response = run.isLate ? copyErrorResponse(given) : given;
     if (run.isHandler) run.response = response;
     else noteResponse(run, response, mayInherit);
   });
@@ -88,11 +98,6 @@ function describeError(error: unknown, headers = new Headers()): Head {
 /** Hono copies a response to add headers, and keeps its body. */
 function isSameResponse(one: Response, other: Response): boolean {
   return one === other || (one.body !== null && one.body === other.body);
-}
-
-/** Does not read `c.res`: that would create a response, and change how Hono merges headers. */
-function readHeaders(c: Context): Headers {
-  return new Headers(c.newResponse(null, 200).headers);
 }
 
 function hasRetryAfter(c: Context): boolean {

@@ -1,0 +1,45 @@
+import type { Context } from "hono";
+
+/** Called with a response before it becomes `c.res`, where Hono adds the headers of the former one. */
+type Listener = (response: Response) => void;
+
+const listeners = new WeakMap<Context, Set<Listener>>();
+
+/** @returns a function that removes the listener. */
+export function onResponse(c: Context, listener: Listener): () => void {
+  const all = listeners.get(c) ?? watchResponses(c);
+  all.add(listener);
+  return () => all.delete(listener);
+}
+
+function watchResponses(c: Context): Set<Listener> {
+  const all = new Set<Listener>();
+  const prototype: object = Object.getPrototypeOf(c);
+  Object.defineProperty(c, "res", {
+    get: () => Reflect.get(prototype, "res", c),
+    set(response: Response | undefined) {
+      if (response) for (const listener of all) listener(response);
+      Reflect.set(prototype, "res", response, c);
+    },
+    configurable: true,
+  });
+  listeners.set(c, all);
+  return all;
+}
+
+/** Copies the response to a late error. Hono makes it `c.res`, so it may still be sent in place of the timeout's. */
+export function copyErrorResponse(response: Response): Response {
+  if (response.bodyUsed || response.body?.locked) return response;
+  const copy = response.clone();
+  // Cancelling a cloned body waits until the other one has been read, and the copy may never be.
+  copy
+    .clone()
+    .arrayBuffer()
+    .catch(() => {});
+  return copy;
+}
+
+/** In Hono 5 the methods of a context are getters, which cannot be assigned. */
+export function replaceMethod(c: Context, name: keyof Context, method: unknown): void {
+  Object.defineProperty(c, name, { value: method, configurable: true, writable: true });
+}

@@ -1,0 +1,123 @@
+import type { Context, Next } from "hono";
+import { onResponse, replaceMethod } from "./context-writes.ts";
+
+// After a timeout, the handler shares its context with the response that the caller gets. `c.json()` and its like copy
+// the headers of that response, so the handler's would claim a type, an encoding or a Retry-After that it does not have.
+// While a step works behind such a response, they build on a context of their own.
+
+const BUILDERS = ["newResponse", "body", "text", "json", "html"] as const;
+/** Headers that describe one response. Others, such as those of `cors()`, hold for any response to the request. */
+const OF_ONE_RESPONSE = /^(content-.*|transfer-encoding|retry-after|etag|cache-control|link)$/;
+
+type Builder = (...args: unknown[]) => Response | Promise<Response>;
+type HeaderArgs = [name: string, value?: string, options?: { readonly append?: boolean }];
+
+interface Work {
+  /** Whether a step runs that has not called `next`, or `onError` answers its error. */
+  isGoingOn: boolean;
+  /** The headers from before any response was given. */
+  early: Headers;
+  /** The calls of `c.header()` since the latest response was given. */
+  readonly lateCalls: HeaderArgs[];
+}
+
+const works = new WeakMap<Context, Work>();
+
+/** Does not read `c.res`: that would create a response, and change how Hono merges headers. */
+export function readHeaders(c: Context): Headers {
+  return new Headers(c.newResponse(null, 200).headers);
+}
+
+/** Runs a step, whose response then has none of the headers of a timeout that has answered in the meantime. */
+export async function runWithOwnHeaders(
+  c: Context,
+  run: (next: Next) => unknown,
+  next: Next,
+): Promise<unknown> {
+  const work = separateHeaders(c);
+  let hasPassedOn = false;
+  if (!c.finalized) work.early = readHeaders(c);
+  work.isGoingOn = true;
+  try {
+    const result = await run(() => {
+      hasPassedOn = true;
+      work.isGoingOn = false;
+      return next();
+    });
+    if (!hasPassedOn) work.isGoingOn = false;
+    return result;
+  } catch (error) {
+    if (hasPassedOn) throw error;
+    const stop = onResponse(c, () => {
+      work.isGoingOn = false;
+      stop();
+    });
+    throw error;
+  }
+}
+
+/** Call it before the steps run. */
+export function separateHeaders(c: Context): Work {
+  const known = works.get(c);
+  if (known) return known;
+  const work: Work = { isGoingOn: false, early: readHeaders(c), lateCalls: [] };
+  works.set(c, work);
+  followHeaderCalls(c, work);
+  replaceBuilders(c, work);
+  return work;
+}
+
+function followHeaderCalls(c: Context, work: Work): void {
+  const { header, error: errorBefore } = c;
+  replaceMethod(c, "header", (...args: HeaderArgs) => {
+    const isLate = c.finalized || c.error !== errorBefore;
+    if (isLate) work.lateCalls.push(args);
+    else setHeader(work.early, ...args);
+    // `c.header()` copies `c.res`, which throws while that is sent, and up to Hono 4.13.0 also afterwards.
+    if (c.finalized && (c.res.bodyUsed || c.res.body?.locked)) setHeader(c.res.headers, ...args);
+    else header(...args);
+  });
+  // A middleware that replaces the response, as to compress it, sets its headers before that or right after.
+  onResponse(c, () => queueMicrotask(() => work.lateCalls.splice(0)));
+}
+
+function replaceBuilders(c: Context, work: Work): void {
+  const newResponse = c.newResponse as (body: null) => Response;
+  const builtApart = new WeakSet<object>();
+  for (const name of BUILDERS) {
+    const build = c[name] as Builder;
+    replaceMethod(c, name, (...args: unknown[]) => {
+      if (!(c.finalized && work.isGoingOn)) return build(...args);
+      const response = (createOwnContext(c, newResponse(null), work)[name] as Builder)(...args);
+      builtApart.add(response);
+      return response;
+    });
+  }
+  // Other middleware may build a response at that time, too. If it replaces `c.res`, Hono adds all headers but this one.
+  onResponse(c, (response) => {
+    if (!builtApart.has(response) || response.headers.has("content-type") || !c.finalized) return;
+    const type = c.res.headers.get("content-type");
+    if (type !== null) response.headers.set("content-type", type);
+  });
+}
+
+/** @param shared - An empty response with the status and the headers of the shared context. */
+function createOwnContext(c: Context, shared: Response, { early, lateCalls }: Work): Context {
+  const own = new Headers(early);
+  for (const args of lateCalls) setHeader(own, ...args);
+  const headers = [
+    ...[...shared.headers].filter(([name]) => !OF_ONE_RESPONSE.test(name)),
+    ...[...own].filter(([name]) => OF_ONE_RESPONSE.test(name)),
+  ];
+  // The app may have another copy of Hono.
+  const context = new (c.constructor as new (request: Request) => Context)(c.req.raw);
+  context.status(shared.status as 200);
+  context.res = new Response(null, { headers });
+  return context;
+}
+
+function setHeader(headers: Headers, ...[name, value, options]: HeaderArgs): void {
+  if (value === undefined) headers.delete(name);
+  else if (options?.append) headers.append(name, value);
+  else headers.set(name, value);
+}

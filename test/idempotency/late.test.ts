@@ -1,0 +1,133 @@
+import { brotliCompressSync } from "node:zlib";
+import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
+import { every } from "hono/combine";
+import { HTTPException } from "hono/http-exception";
+import { describe, expect, it, vi } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { byAnn } from "./app.ts";
+
+// What a handler gives after its caller has got the 504.
+
+const PATIENCE = { timeout: 15_000, interval: 250 };
+const PLACES = ["the app", "a mounted app", "an app that is mounted twice"] as const;
+
+const onError = (error: Error, c: Context) =>
+  error instanceof HTTPException ? error.getResponse() : c.text("sorry", 500);
+
+function createApp(place: (typeof PLACES)[number], steps: unknown[], inFront?: MiddlewareHandler): Hono {
+  const app = new Hono().onError(onError);
+  if (inFront) app.use(inFront);
+  if (place === "the app") return app.post("/pay", ...(steps as [Handler]));
+  const mount = (inner: Hono) => new Hono().onError(onError).route("/", inner);
+  const routes = new Hono().onError(onError).post("/pay", ...(steps as [Handler]));
+  return app.route("/", place === "a mounted app" ? routes : mount(routes));
+}
+
+const brotli: MiddlewareHandler = async (c, next) => {
+  await next();
+  // Replays are left as they are, so that the test sees what was stored.
+  if (c.res.status !== 504) return;
+  const plain = await c.res.arrayBuffer();
+  c.res = c.body(new Uint8Array(brotliCompressSync(plain)), 504);
+  c.header("content-encoding", "br");
+};
+
+function withHeaders(c: Context): Response {
+  c.header("content-type", "application/zip");
+  c.header("content-encoding", "br");
+  return c.body("paid", 201);
+}
+
+function fail(): never {
+  throw new Error("broken");
+}
+
+onEveryEngine("a late response", (fixture) => {
+  const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });
+
+  describe.each(PLACES)("in %s", (place) => {
+    it.each<[string, (c: Context) => Response | Promise<Response>]>([
+      ["c.json()", (c) => c.json("paid", 201)],
+      ["c.body() without a type", (c) => c.body(new TextEncoder().encode("paid"), 201)],
+      ["c.html() of a promise", (c) => c.html(Promise.resolve("paid"))],
+      ["c.header() and c.body()", withHeaders],
+      [
+        "new Response()",
+        () => new Response("paid", { status: 201, headers: { "content-type": "text/csv" } }),
+      ],
+      ["an error", fail],
+    ])("is stored as it would be without the timeout: %s", async (_, respond) => {
+      const timedOut = gate();
+      async function handler(c: Context): Promise<Response> {
+        c.status(202);
+        c.header("content-language", "de");
+        await timedOut.opened;
+        return respond(c);
+      }
+      const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
+      const app = createApp(place, [guard, handler], brotli);
+      const request = { method: "POST", headers: byAnn() };
+      const { status, headers } = await app.request("/pay", request);
+      expect([status, headers.get("content-type"), headers.get("content-encoding")]).toEqual([
+        504,
+        "application/problem+json",
+        "br",
+      ]);
+      timedOut.open();
+      const retried = await app.request("/pay", request);
+      const plain = await createApp(place, [handler]).request("/pay", request);
+      expect(await describeResponse(retried)).toEqual(await describeResponse(plain));
+    });
+
+    it.each<[string, (c: Context, body: ReadableStream) => Response]>([
+      ["new Response()", (_, body) => new Response(body)],
+      ["c.body()", (c, body) => c.body(body)],
+    ])("keeps the lock until its stream ends: %s", async (_, respond) => {
+      const [timedOut, read, finish] = [gate(), gate(), gate()];
+      async function pull(body: ReadableStreamDefaultController): Promise<void> {
+        read.open();
+        await finish.opened;
+        body.close();
+      }
+      const app = createApp(place, [
+        lockRoute(fixture.name(), { store: store(), timeoutMs: 50 }),
+        async (c: Context) => {
+          await timedOut.opened;
+          return respond(c, new ReadableStream({ pull }, { highWaterMark: 0 }));
+        },
+      ]);
+      const send = async () => (await app.request("/pay", { method: "POST" })).status;
+      expect(await send()).toBe(504);
+      timedOut.open();
+      await read.opened;
+      expect(await send()).toBe(409);
+      finish.open();
+      await vi.waitFor(async () => expect(await send()).toBe(200), PATIENCE);
+    });
+  });
+
+  it("inside every(), where it cannot be seen, keeps the lock", async () => {
+    const [timedOut, responded] = [gate(), gate()];
+    const name = fixture.name();
+    const handler: MiddlewareHandler = async () => {
+      await timedOut.opened;
+      responded.open();
+      return new Response(new ReadableStream());
+    };
+    const lock = lockRoute(name, { store: store(), timeoutMs: 50, maxHoldMs: 20_000 });
+    const app = createApp("the app", [every(lock, handler)]);
+    expect((await app.request("/pay", { method: "POST" })).status).toBe(504);
+    timedOut.open();
+    await responded.opened;
+    const other = createApp("the app", [lockRoute(name, { store: store(), waitMs: 500 }), fail]);
+    expect((await other.request("/pay", { method: "POST" })).status).toBe(409);
+  });
+});
+
+async function describeResponse(response: Response): Promise<unknown[]> {
+  const headers = ["type", "encoding", "language"].map((name) => response.headers.get(`content-${name}`));
+  return [response.status, ...headers, await response.text()];
+}
