@@ -14,8 +14,10 @@ import { byAnn } from "./app.ts";
 const PATIENCE = { timeout: 15_000, interval: 250 };
 const PLACES = ["the app", "a mounted app", "an app that is mounted twice"] as const;
 
-const onError = (error: Error, c: Context) =>
-  error instanceof HTTPException ? error.getResponse() : c.text("sorry", 500);
+function onError(error: Error, c: Context): Response {
+  if (error instanceof HTTPException) return error.getResponse();
+  return error instanceof RangeError ? c.body(new Uint8Array([1]), 500) : c.text("sorry", 500);
+}
 
 function createApp(place: (typeof PLACES)[number], steps: unknown[], inFront?: MiddlewareHandler): Hono {
   const app = new Hono().onError(onError);
@@ -59,6 +61,7 @@ onEveryEngine("a late response", (fixture) => {
         () => new Response("paid", { status: 201, headers: { "content-type": "text/csv" } }),
       ],
       ["an error", fail],
+      ["an error that onError answers without a type", () => Promise.reject(new RangeError("too much"))],
     ])("is stored as it would be without the timeout: %s", async (_, respond) => {
       const timedOut = gate();
       async function handler(c: Context): Promise<Response> {

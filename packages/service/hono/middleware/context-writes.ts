@@ -5,7 +5,11 @@ type Listener = (response: Response) => void;
 
 const listeners = new WeakMap<Context, Set<Listener>>();
 
-/** @returns a function that removes the listener. */
+/**
+ * The latest listener is called first, so it sees the response before earlier ones change it.
+ *
+ * @returns a function that removes the listener.
+ */
 export function onResponse(c: Context, listener: Listener): () => void {
   const all = listeners.get(c) ?? watchResponses(c);
   all.add(listener);
@@ -18,7 +22,7 @@ function watchResponses(c: Context): Set<Listener> {
   Object.defineProperty(c, "res", {
     get: () => Reflect.get(prototype, "res", c),
     set(response: Response | undefined) {
-      if (response) for (const listener of all) listener(response);
+      if (response) for (const listener of [...all].reverse()) listener(response);
       Reflect.set(prototype, "res", response, c);
     },
     configurable: true,
