@@ -67,7 +67,7 @@ export const UNQUEUED: AttemptTerms = {
 };
 
 /**
- * Encodes an attempt as its queue entry, which is also how scripts receive it. `holders.lua` describes the format.
+ * Encodes an attempt as its queue entry, which is also how scripts receive it. `waiter.lua` describes the format.
  *
  * @param counted whether PUBLISH returns the number of all subscribers.
  */

@@ -28,7 +28,7 @@ function decide(
   maxWaiters: number,
   now: number,
 ): AcquireReply {
-  const { target, claim, terms } = request;
+  const { target, claim } = request;
   const holder = findHolder(lock, claim.attempt);
   if (holder) return confirm(holder, request, now);
   if (hasEnded(lock, claim.attempt, now)) return { status: "ended" };
@@ -44,10 +44,7 @@ function decide(
   const waiting = listQueue(lock).length;
   const isFair = mode === "try" || mode === "wait";
   const hasTurn = !isFair || waiting === 0;
-  if (hasTurn && hasRoom(lock, target.weight, capacity, now)) {
-    leaveQueue(lock, claim.attempt);
-    return granted(grant(lock, request, terms.ttlMs, now), now);
-  }
+  if (hasTurn && hasRoom(lock, target.weight, capacity, now)) return take(lock, request, now);
 
   if (mode === "try" || mode === "barge-try") return busy("held", lock, waiting, now);
   const known = findWaiter(lock, claim.attempt);
@@ -55,7 +52,15 @@ function decide(
   const waiter = known ?? joinQueue(lock, request, capacity, now);
   waiter.askedAt = now;
   waiter.isSkipped = false;
-  return busy("queued", lock, listQueue(lock).indexOf(waiter) + 1, now);
+  const position = listQueue(lock).indexOf(waiter) + 1;
+  // A skipped waiter that has returned to the front may fit where the waiter behind it does not.
+  if (position === 1 && hasRoom(lock, target.weight, waiter.capacity, now)) return take(lock, request, now);
+  return busy("queued", lock, position, now);
+}
+
+function take(lock: Lock, request: Request, now: number): AcquireReply {
+  leaveQueue(lock, request.claim.attempt);
+  return granted(grant(lock, request, request.terms.ttlMs, now), now);
 }
 
 /** The attempt holds the lock already: by a reservation, or because this request is a repetition. */

@@ -46,7 +46,7 @@ end
 -- "granted" always means the whole TTL from now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
-  -- The request wants more weight than the lease has: that was downgraded, or the attempt id was reused.
+  -- The lease has less weight than requested: ../convert.lua has downgraded it, or the attempt id was reused.
   if waiter.weight > holder.weight then return { 'ended' } end
   -- A holder is normally no longer in the queue. It can be if it barged, or if a second process
   -- uses the same attempt id.
@@ -57,7 +57,7 @@ local function confirm(lock, request, holder)
 end
 
 local function take(lock, waiter)
-  -- A caller that barges may have joined the queue with an earlier request.
+  -- The caller may be in the queue, for example if it barges after an earlier request has joined.
   if lock.record.first then Queue.leave(lock, waiter) end
   return granted(Holders.grant(lock, waiter, waiter.ttl_ms, Holders.next_fence(lock.record)))
 end
@@ -67,8 +67,11 @@ local function wait(lock, request)
   local waiter_count = Queue.length(lock.record)
   if not request.waits then return busy(lock, 'held', waiter_count) end
   if Join.is_full(lock, waiter, request.max_waiters) then return busy(lock, 'full', waiter_count) end
-  lock.caller_position = Join.queue(lock, waiter)
-  return busy(lock, 'queued', lock.caller_position)
+  local position = Join.queue(lock, waiter)
+  -- A skipped waiter that has returned to the front may fit where the waiter behind it does not.
+  if position == 1 and Holders.has_room(lock.record, waiter) then return take(lock, waiter) end
+  lock.caller_position = position
+  return busy(lock, 'queued', position)
 end
 
 local function decide(lock, request)

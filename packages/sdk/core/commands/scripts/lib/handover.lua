@@ -40,7 +40,7 @@ local function reserve(lock, waiter)
   if not Lock.is_caller(lock, waiter) then Notifications.postpone_granted(lock, waiter, fence, lease_ms) end
 end
 
--- During a roll call (roll-call.lua) the first waiter is served only when its own client sends a request.
+-- During a roll call (roll-call.lua) the first waiter is served only when its own client sends an acquire.
 local function must_answer_roll_call(lock, waiter)
   return lock.record.roll_call_since > 0 and not RollCall.is_present(lock, waiter)
 end

@@ -7,7 +7,7 @@ local Lifetimes = {}
 
 -- How long a name is remembered after its last lease, so that late requests get the right answer.
 local MEMORY_MS = 60000
--- How long a name with waiters is kept at least, after each change. Waiters poll more often (pace.ts).
+-- How long a name with waiters is kept at least, counted from the latest change of its record.
 local QUEUE_MS = 120000
 -- The other keys get this much more than they need, so that their TTL is set about once a minute.
 local SLACK_MS = 60000

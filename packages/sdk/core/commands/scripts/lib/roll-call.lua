@@ -46,7 +46,7 @@ function RollCall.remaining_ms(record)
   return math.max(ends_at - Clock.now(), 0)
 end
 
--- The client that sent this request is alive, and so are all its waiters.
+-- If this request is an acquire, its client is alive, and so are all waiters of that client.
 function RollCall.is_present(lock, waiter)
   return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
 end
@@ -72,8 +72,8 @@ local function is_absent(lock, search, waiter)
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel polls often. If a caller that waits behind it has polled first, it is
-    -- probably dead.
+    -- The search stops at the caller. So if the caller is queued, this waiter is ahead of it. Without a
+    -- channel, this waiter should have polled before the caller did, so it is probably dead.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)

@@ -11,6 +11,7 @@ local ENTRY = {
     { 'owner', tostring },
     { 'ttl_ms', tonumber },
     { 'weight', tonumber },
+    -- "exclusive" or "shared": the mode of its lease, which is not the mode of an acquire.
     { 'mode', tostring },
     { 'lock_delay_ms', tonumber },
     -- How long it has to confirm a reservation.

@@ -15,6 +15,8 @@ local Watchers = {}
 local MAX_GUESSES = 4
 -- A waiter up to this position need not be told: it polls within a claim window after the lease has ended.
 local NEAR_FRONT = 10
+-- A live waiter normally confirms its reservation within this share of its claim window.
+local CONFIRM_SHARE = 1 / 4
 
 local function has_outlook_changed(lock)
   local before, after = lock.outlook_before, Lock.outlook(lock.record)
@@ -25,12 +27,12 @@ local function has_outlook_changed(lock)
     or after.roll_call_since ~= before.roll_call_since
 end
 
--- Whether the caller waits behind what looks like the reservation of a dead waiter. The deputy is then
--- chosen again, since the caller's stream may not have been open the first time.
+-- Whether the caller waits behind what looks like the reservation of a dead waiter. The watchers are then
+-- notified again: the caller may have missed a message to be the deputy while its stream was opening.
 local function is_caller_stuck(lock)
   if not lock.caller_position then return false end
   local claim_ms = lock.caller.claim_ms
-  local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms / 4
+  local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms * CONFIRM_SHARE
   -- A confirmed lease would last for longer than a claim window.
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
