@@ -112,6 +112,31 @@ onEveryEngine("a late response", (fixture) => {
     });
   });
 
+  /** A timeout that returns its response, which then looks like one that a step has set. */
+  const racing =
+    (begun: Promise<void>): MiddlewareHandler =>
+    (_, next) =>
+      Promise.race([next(), begun.then(() => new Response(null, { status: 408 }))]);
+
+  it.each(["in front", "behind"])("inside every(), does not free the key with a 408 %s", async (where) => {
+    const [begun, timedOut] = [gate(), gate()];
+    const pay = vi.fn(async (c: Context) => {
+      begun.open();
+      await timedOut.opened;
+      return c.json("paid", 201);
+    });
+    const guard = idempotency({ store: store(), waitMs: 10_000 });
+    // Only the first request times out.
+    const limit: MiddlewareHandler = (c, next) =>
+      c.req.header("x-retry") ? next() : racing(begun.opened)(c, next);
+    const app = createApp("the app", [...(where === "behind" ? [guard, limit] : [limit, guard]), every(pay)]);
+    const headers = byAnn();
+    expect((await app.request("/pay", { method: "POST", headers })).status).toBe(408);
+    timedOut.open();
+    await app.request("/pay", { method: "POST", headers: { ...headers, "x-retry": "1" } });
+    expect(pay).toHaveBeenCalledOnce();
+  });
+
   it("inside every(), where it cannot be seen, keeps the lock", async () => {
     const [timedOut, responded] = [gate(), gate()];
     const name = fixture.name();

@@ -26,7 +26,7 @@ export interface HandlingEnd {
   readonly hasRejected: boolean;
   /** Whether the handler may still be running: a step that may contain both it and a timeout has thrown. */
   readonly mayStillRun: boolean;
-  /** Whether such a step has ended, and its response is not known. Unless that is sent, its body cannot be followed. */
+  /** Whether the handler has returned, and its response is not known. Unless that is sent, its body cannot be followed. */
   readonly isResponseHidden: boolean;
 }
 
@@ -54,7 +54,8 @@ export function startHandling(c: Context, next: Next): Handling {
     try {
       const result = await run(() => follow(given));
       if (step.mounted) noteMountedEnd(c, current, step.mounted, errorBefore);
-      else noteEnd(c, current, result, errorBefore);
+      // After an early answer, `c.res` is not the response of a step that returns none.
+      else if (result || !isAnsweredEarly) noteEnd(c, current, result, errorBefore);
       // A mounted step answers its own errors, so they are not thrown here.
       if (current.thrown) errorsBehind.add(current.thrown.error);
       return result;
@@ -89,7 +90,7 @@ export function startHandling(c: Context, next: Next): Handling {
       isOvertaken: isAnsweredEarly || isLate || isReplaced,
       hasRejected,
       mayStillRun: mayBeCombined && isHttpException(thrown?.error),
-      isResponseHidden: mayBeCombined && !response && !thrown,
+      isResponseHidden: isHandler && !response && !thrown,
     });
   }
 

@@ -39,7 +39,9 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
     run.isLate = c.finalized && !isSameResponse(response, c.res);
     noteResponse(run, response, run.isLate && hasRetryAfter(c));
   } else if (c.finalized && c.error === errorBefore) {
-    noteResponse(run, c.res, false);
+    // A step that is several in one returns nothing. `c.res` may then be a timeout's, which must not free the key.
+    if (run.mayBeCombined) run.response = c.res;
+    else noteResponse(run, c.res, false);
   }
 }
 
