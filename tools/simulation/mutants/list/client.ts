@@ -96,8 +96,9 @@ export const CLIENT: Mistakes = {
       find: "    if (mayBeTemporary(error)) void releaseLater(keeper, lease);\n",
       replace: "",
       primitive: "mutex",
-      faults: ["out-of-memory", "lose-reply"],
-      seed: 228,
+      scene: "busy",
+      faults: ["restart", "out-of-memory"],
+      seed: 232,
     },
   },
   "lease/convert.ts": {
@@ -157,6 +158,10 @@ export const CLIENT: Mistakes = {
       what: "An answer that arrives after the lease has expired counts as a grant.",
       find: "if (msUntil(clock, deadline) <= 0)",
       replace: "if (false)",
+      primitive: "mutex",
+      scene: "busy",
+      faults: ["delay"],
+      seed: 1246,
     },
   },
   "queue/wait.ts": {
@@ -205,7 +210,10 @@ export const CLIENT: Mistakes = {
       what: "After a broken stream, nobody checks for missed wake-ups.",
       find: "+ this.#pauseMs;\n    this.#close();\n    this.#wakeAll();",
       replace: "+ this.#pauseMs;\n    this.#close();",
+      primitive: "mutex",
+      scene: "busy",
       faults: ["cut-stream"],
+      seed: 411,
     },
     "broken-stream-taken-for-open": {
       what: "A broken stream counts as open.",

@@ -46,11 +46,6 @@ export const WAITING: Mistakes = {
         "    record.roll_call_since = 0\n    if record.waiters_behind == 0 or lock.has_new_leftovers then return false end\n    Queue.advance(lock)\n    require('locks.join').queue(lock, waiter)",
       primitive: "rw",
     },
-    "grants-to-cancelled-waits": {
-      what: "With several waiters, a cancelled one is granted the lock.",
-      find: " and not Attempts.has_ended(lock, waiter.attempt)",
-      replace: "",
-    },
     "slow-streams-lose-their-place": {
       what: "A waiter whose stream is not open yet is passed by the next subscribed one.",
       find: "function Handover.promote(lock)\n",
@@ -86,8 +81,9 @@ export const WAITING: Mistakes = {
       find: "  Watchers.notify(lock)\n",
       replace: "",
       primitive: "mutex",
-      faults: ["kill", "freeze"],
-      seed: 64,
+      scene: "crowd",
+      faults: ["kill"],
+      seed: 330,
     },
   },
   "commands/scripts/lib/release.lua": {

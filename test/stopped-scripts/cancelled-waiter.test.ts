@@ -1,0 +1,41 @@
+import { expect, it } from "vitest";
+import { type Simulation, startSimulation } from "../../packages/dev/testing/simulation/index.ts";
+import { Cast, MUTEX, settled } from "./cast.ts";
+
+const QUEUE = "holdfast:{n}:queue";
+/** Enough for a few round trips, and far less than a claim window. */
+const PROMPT_MS = 500;
+
+it("P13 a cancelled waiter gets no reservation, though a stopped script has left its entry in the queue", async () => {
+  const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
+  const cast = new Cast(simulation, MUTEX, "n", true);
+
+  async function play(): Promise<number> {
+    await cast.acquire();
+    cast.queue();
+    await cast.pause(PROMPT_MS);
+    const leaving = new AbortController();
+    cast.acquire(1, { signal: leaving.signal }).catch(() => {});
+    await cast.pause(PROMPT_MS);
+    const [entry = "", ticket = ""] = readQueue(simulation);
+    cast.queue();
+    await cast.pause(PROMPT_MS);
+    leaving.abort();
+    await cast.pause(PROMPT_MS);
+    expect(readQueue(simulation)).not.toContain(entry);
+    // What a script leaves that is stopped right after it has saved the record.
+    simulation.server.command("ZADD", QUEUE, ticket, entry);
+
+    const releasedAtMs = simulation.time.nowMs;
+    await cast.end();
+    return simulation.time.nowMs - releasedAtMs;
+  }
+
+  expect(await settled(simulation, play())).toBeLessThan(PROMPT_MS);
+  expect(cast.wrongs).toEqual([]);
+});
+
+/** The entries behind the first waiter, each followed by its ticket. */
+function readQueue({ server }: Simulation): string[] {
+  return server.command("ZRANGE", QUEUE, "0", "-1", "WITHSCORES") as string[];
+}
