@@ -1,6 +1,6 @@
 import { describe, expect, vi } from "vitest";
 import { type FaultyFetch, faultyFetch, type RecordedRequest } from "../../packages/dev/testing/index.ts";
-import { type Inspection, type Lease, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { type Inspection, type Lease, restStore } from "../../packages/sdk/core/index.ts";
 import { type Client, type ClientOptions, type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 /** How waiters learn that they have been granted the lock. */
@@ -46,13 +46,9 @@ export async function heldName(fixture: Fixture): Promise<{ name: string; holder
   return { name, holder: await fixture.client().locks.acquire(name) };
 }
 
-const watchers = new WeakMap<Fixture, Locks>();
-
 /** The state on the server, read without the clients under test. */
 export function readState(fixture: Fixture, name: string): Promise<Inspection> {
-  const watcher = watchers.get(fixture) ?? fixture.client().locks;
-  watchers.set(fixture, watcher);
-  return watcher.inspect(name);
+  return fixture.client().locks.inspect(name);
 }
 
 export async function untilWaiting(fixture: Fixture, name: string, count: number): Promise<void> {
