@@ -7,9 +7,10 @@
 --                                  (a later script or their TTL does it), and notifying waiters (they poll)
 --
 -- So a stopped script has changed the holders either wholly or not at all, and the client repeats its
--- request. The queue can be half changed, in two ways:
+-- request. The queue can be half changed:
 --
 --   * A stop before the SET can leave a waiter joined or skipped. Its next poll repairs that.
+--   * It can also leave an attempt cancelled that still waits or holds. The repeated request removes it.
 --   * A stop after the SET can leave the entry of a waiter that has left. The repeated request deletes it.
 --     If the entry reaches the front first, handover.lua drops it.
 --

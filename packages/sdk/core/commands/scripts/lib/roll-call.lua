@@ -119,6 +119,7 @@ end
 -- Skips the absent waiters at the front. Returns whether there were any.
 function RollCall.skip_absent(lock)
   local record = lock.record
+  -- Queue.skip may restart the time to answer, so remember when that time began.
   local since = record.roll_call_since
   local absent = find_absent(lock)
   if #absent == 0 then return false end

@@ -56,7 +56,8 @@ local function is_caller_behind_one_client(lock)
   return true
 end
 
--- When the first waiter's time to answer a roll call is over, or else when the lock may be free.
+-- Milliseconds until the deputy should poll. In a roll call, that is the first waiter's remaining time to
+-- answer. Otherwise it is the time until the lock may be free.
 local function deputy_polls_in(lock)
   if lock.record.roll_call_since > 0 and not lock.is_unfinished then
     return RollCall.remaining_ms(lock.record)
