@@ -141,7 +141,7 @@ export const SCRIPTS: Mistakes = {
     },
     "small-ones-pass-the-queue": {
       what: "Requests that fit are granted before a first waiter that does not.",
-      find: "if is_its_turn and Holders",
+      find: "if may_bypass_queue and Holders",
       replace: "if Holders",
       primitive: "rw",
     },

@@ -4,7 +4,7 @@
 -- KEYS   five keys for each attempt (lib/lock.lua)
 -- ARGV   three for each attempt: kind, capacity, queue entry (lib/waiter.lua). Kind and capacity are empty
 --        if the attempt can only have a lease: it is not queued, and no acquire is on the way
--- reply  1 | {"newer", index}
+-- reply  1 | {"newer", index}: the script has ended at this attempt, and cancelled only those before it
 --
 -- One step, because the acquire must not run between the check and the cancellation.
 local Attempts = require('locks.attempts')

@@ -5,7 +5,7 @@
 --        2 owner
 --        then the fence of each name
 -- reply  for each name 1: released, now or by an earlier execution | 0: not held by this owner
---        {"newer", index}
+--        {"newer", index}: the script has ended at this name, and released only those before it
 --
 -- One step, because the owner check, the removal and the next grant must see the same holder.
 local Limits = require('locks.limits')

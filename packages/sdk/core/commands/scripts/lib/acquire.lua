@@ -86,8 +86,9 @@ local function decide(lock, request)
     Holders.break_all(lock)
     record.closed_until = 0
   end
-  local is_its_turn = not record.first or request.barges
-  if is_its_turn and Holders.has_room(record, waiter) then return take(lock, waiter) end
+  -- A first waiter that fits does not get here: Handover.promote has made it a holder.
+  local may_bypass_queue = not record.first or request.barges
+  if may_bypass_queue and Holders.has_room(record, waiter) then return take(lock, waiter) end
   return wait(lock, request)
 end
 

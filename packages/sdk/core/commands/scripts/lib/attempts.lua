@@ -9,6 +9,7 @@ local Attempts = {}
 
 local CANCELLED_MS = 60000
 
+-- This key is not in KEYS. It has the hash tag of the name, so it is in the same slot as those that are.
 local function cancelled_key(lock, attempt)
   return lock.keys.cancelled .. ':' .. attempt
 end

@@ -33,7 +33,8 @@ local function is_caller_stuck(lock)
   if not lock.caller_position then return false end
   local claim_ms = lock.caller.claim_ms
   local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms * CONFIRM_SHARE
-  -- A confirmed lease would last for longer than a claim window.
+  -- A reservation has at most a claim window left. A confirmed lease near its end looks the same, which
+  -- only costs a needless message.
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
 
