@@ -149,8 +149,9 @@ export interface JobHistory {
   /** How long after a scheduled time the job counts as missed. `null` if it has no such setting. */
   readonly missedAfterMs?: number | null;
   readonly lastSucceededAt: number | null;
+  /** When a run last failed. A crashed run counts with its start, once the next run has begun. */
   readonly lastFailedAt?: number | null;
-  /** The error of that failure. */
+  /** The error of that failure. A crash keeps an error since the last success. */
   readonly lastError?: string | null;
   /** Newest first. If all that were asked for are skipped deliveries, the latest run that started follows them. */
   readonly runs: readonly RunRecord[];

@@ -53,7 +53,7 @@ export const jobState = z
 /** Values that are computed from the schedule and the history. */
 const due = {
   state: jobState,
-  error: z.string().nullable().describe("The latest error since the last success."),
+  error: z.string().nullable().describe("The latest error or crash since the last success."),
   nextAt: moment.nullable(),
   overdue: z
     .boolean()

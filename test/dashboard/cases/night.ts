@@ -61,7 +61,7 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
   await job("backup").getByText("no space left on device").waitFor();
   expect(await job("report").textContent()).toMatch(/missed.*nothing has run for 4\d h/);
   expect(await job("report").getByText("succeeded", { exact: true }).count()).toBe(0);
-  expect(await job("import").textContent()).toMatch(/abandoned.*its process ended without a result/);
+  expect(await job("import").textContent()).toMatch(/abandoned.*a run was cut off/);
   await visit.look(`night-jobs-${width}`);
   // The night without deliveries is not empty.
   await visit.goto("#/jobs/report");

@@ -49,6 +49,7 @@ local function withdraw_begun_attempt()
   local state, earlier_attempts = Task.without_latest_attempt(task)
   if job then
     Runs.drop(job, { Runs.id(args) })
+    if job.fence == args.fence then Job.forget_start(job) end
     -- If an earlier attempt has run, lockAtLeastForMs still counts.
     if earlier_attempts == 0 and job.fence == args.fence then Job.end_reservation(job) end
   end

@@ -21,7 +21,10 @@ export interface JobStatus {
    * whose process was killed is `abandoned` once its lock has ended. `null` if nothing is known.
    */
   readonly state: "running" | "succeeded" | "failed" | "abandoned" | "missed" | null;
-  /** The latest error since the last success, also if later runs were missed or abandoned. */
+  /**
+   * The latest error since the last success, also if later runs are running, or were missed or abandoned. A crash alone
+   * is "a run was cut off". So it is `null` exactly if the job has not failed since.
+   */
   readonly error: string | null;
 }
 
@@ -86,11 +89,21 @@ function findMetUntil({ runs, lastSucceededAt }: JobHistory): number | undefined
   return Math.max(...met, Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt));
 }
 
-function findError({ runs, lastSucceededAt, lastFailedAt, lastError }: JobHistory): string | null {
-  // The first release keeps errors in the history only.
-  const failed = runs.find(({ state }) => state === "failed");
-  const failedAt = lastFailedAt ?? failed?.endedAt ?? 0;
-  return failedAt > (lastSucceededAt ?? 0) ? (lastError ?? failed?.error ?? null) : null;
+/** Decides whether the job is failing, for the status, the dashboard, the metrics and the alerts. */
+function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobHistory): string | null {
+  const succeededAt = lastSucceededAt ?? 0;
+  const isRecorded = (lastFailedAt ?? 0) > succeededAt;
+  if (isRecorded && lastError) return lastError;
+  // The record lacks a crash until the next run under the job's lock begins, and all failures of the first release.
+  const ended = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
+  const failures = ended.filter((run, i) => {
+    const at = (run.state === "failed" && run.endedAt) || run.startedAt;
+    // Within one millisecond, the order of the history decides.
+    return run.state !== "succeeded" && (at > succeededAt || (at === succeededAt && i === 0));
+  });
+  if (!isRecorded && failures.length === 0) return null;
+  const silent = failures[0]?.state === "failed" ? "a run failed without an error" : "a run was cut off";
+  return failures.find(({ error }) => error)?.error ?? silent;
 }
 
 function toDate(ms: number | null | undefined): Date | null {

@@ -86,7 +86,7 @@ function reportStart({ step, ask, task }: Delivery): BeginReply {
   if ("job" in ask.task) {
     const keepMs = Math.max(runningKeepMs(ask), listedForMs(ask));
     const startedAt = task.startedAt ?? now;
-    noteStart(step, ask.task.job, ask, keepMs);
+    noteStart(step, ask.task.job, ask, startedAt, keepMs);
     addRun(
       step,
       ask,

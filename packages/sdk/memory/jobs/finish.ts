@@ -79,8 +79,9 @@ function withdraw(step: Step, task: TaskState, ask: FinishAsk): void {
   if (hasBegun) {
     discountAttempt(task);
     dropRun(step, ask.task, runId(ask));
-    // If an earlier attempt has run, lockAtLeastForMs still counts.
     const job = "job" in ask.task ? jobs(step).get(ask.task.job) : undefined;
+    if (job?.fence === ask.fence) job.startedAt = null;
+    // If an earlier attempt has run, lockAtLeastForMs still counts.
     if (task.attempts === 0 && job?.fence === ask.fence) job.start = undefined;
   } else if (task.state === "running") {
     // This lease proves that the one before has ended.

@@ -10,6 +10,8 @@ export interface Job {
   latestAt: number | null;
   /** The fencing token of the latest run under the job's lock. It proves that the leases before it have ended. */
   fence: number;
+  /** When that run started; `null` if it was withdrawn. */
+  startedAt: number | null;
   /** `lockAtLeastForMs`: for a while only one occurrence may start, and only one new occurrence may queue. */
   start: Reservation | undefined;
   arrival: Reservation | undefined;
@@ -49,15 +51,27 @@ export function keepJob(step: Step, name: string, keepMs: number): Job {
 }
 
 /** Notes in a job that one of its occurrences has started. `keepMs`: how long its history is kept. */
-export function noteStart(step: Step, name: string, ask: BeginAsk, keepMs: number): void {
+export function noteStart(step: Step, name: string, ask: BeginAsk, startedAt: number, keepMs: number): void {
   const { schedule: expression, timeZone, missedAfterMs = null, scheduledAt } = ask;
   const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
   if (expression !== null) {
     const since = job.schedule && !hasNewSchedule(job, ask) ? job.schedule.since : step.now;
     job.schedule = { expression, timeZone, missedAfterMs, since, until: step.now + keepMs };
   }
-  if (ask.lock === "job") job.fence = Math.max(job.fence, ask.fence);
+  if (ask.lock === "job" && ask.fence >= job.fence) {
+    if (ask.fence > job.fence) recordCrash(job);
+    Object.assign(job, { fence: ask.fence, startedAt });
+  }
   if (scheduledAt !== null) job.latestAt = Math.max(job.latestAt ?? 0, scheduledAt);
+}
+
+/** The latest run under the job's lock is over. If no run has ended since it started, it has crashed. */
+function recordCrash(job: Job): void {
+  const succeededAt = job.lastSucceededAt ?? 0;
+  const failedAt = job.lastFailedAt ?? 0;
+  if ((job.startedAt ?? 0) <= Math.max(succeededAt, failedAt)) return;
+  job.lastFailedAt = job.startedAt;
+  if (succeededAt > failedAt) job.lastError = null;
 }
 
 /** The scheduled time that was started before this one. Under another schedule, none of the times since was due. */
@@ -77,6 +91,7 @@ function newJob(): Job {
     schedule: undefined,
     latestAt: null,
     fence: 0,
+    startedAt: null,
     start: undefined,
     arrival: undefined,
     lastSucceededAt: null,

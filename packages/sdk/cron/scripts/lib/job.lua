@@ -25,9 +25,12 @@ local JOB_FIELDS = {
   Hash.text('arrival_of', 'arrival_of'),
   -- The fencing token of the latest run under the job's lock.
   Hash.number('fence', 'fence', 0),
+  -- When that run started. Missing if it was withdrawn.
+  Hash.number('started_at', 'started'),
   -- The id of the latest run that started. Skipped deliveries do not push it out of the history.
   Hash.text('latest_run', 'run'),
   Hash.number('succeeded_at', 'success'),
+  -- When a run last failed. A crashed run has no known end, so it counts with its start.
   Hash.number('failed_at', 'failure'),
   Hash.text('error', 'fault'),
   -- Until when the job need not be added to the job list again (update-list.lua).
@@ -53,6 +56,25 @@ end
 
 function Job.end_reservation(job)
   Hash.delete(job.key, JOB_FIELDS, { reserved_until = true, reserved_for = true })
+end
+
+function Job.forget_start(job)
+  Hash.delete(job.key, JOB_FIELDS, { started_at = true })
+end
+
+-- Adds the start of a run under the job's lock to `changes`. A new lease proves that the run before it is
+-- over. If no run has ended since that one started, it has crashed, and only this records it for good: the
+-- history may drop it before anybody looks.
+function Job.add_start(job, changes, attempt)
+  if attempt.fence < job.fence then return end
+  changes.fence = attempt.fence
+  changes.started_at = attempt.started_at
+  local succeeded_at, failed_at = job.succeeded_at or 0, job.failed_at or 0
+  if attempt.fence > job.fence and (job.started_at or 0) > math.max(succeeded_at, failed_at) then
+    changes.failed_at = job.started_at
+    -- An error from before the latest success does not explain this failure.
+    if succeeded_at > failed_at then changes.error = '' end
+  end
 end
 
 -- Call it before `Runs.record_end`. A later script takes the ended run in the history as proof that the

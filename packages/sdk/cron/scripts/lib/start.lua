@@ -100,7 +100,7 @@ local function update_job(args, job, attempt, must_be_listed)
     ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
   end
   if has_new_schedule(args, job) then changes.scheduled_since = now end
-  if args.lock == 'job' and args.fence > job.fence then changes.fence = args.fence end
+  if args.lock == 'job' then Job.add_start(job, changes, attempt) end
   if must_be_listed then changes.listed_until = now + LISTED_FOR_MS end
   if args.scheduled_at and args.scheduled_at > (job.latest_time or 0) then
     changes.latest_time = args.scheduled_at

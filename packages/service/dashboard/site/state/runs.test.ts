@@ -18,7 +18,7 @@ test.each([
   ["an old success", true, [run("succeeded", 10)], "missed", /^nothing has run for 90 s: check/],
   ["a failure", true, [run("failed", 20, full), run("succeeded", 10)], "failed", /^Error: no space left$/],
   ["a skipped delivery after it", false, [run("skipped", 30), run("failed", 20, full)], "failed", /no space/],
-  ["a killed process", false, [run("abandoned", 20)], "abandoned", /^its process ended/],
+  ["a killed process", false, [run("abandoned", 20)], "abandoned", /^a run was cut off/],
   ["a run that is due and succeeded", false, [run("succeeded", 10)], "succeeded", undefined],
 ] as const)("%s: overdue %s", (_, overdue, runs, state, problem) => {
   const job = { overdue, lastSucceededAt: 10, runs };

@@ -56,7 +56,7 @@ export function stateOfJob({
 }
 
 export function isInTrouble(job: Job): boolean {
-  return job.overdue || hasFailed(stateOfJob(job));
+  return job.overdue || hasFailed(stateOfJob(job)) || Boolean(job.error);
 }
 
 /** Returns the problem in words. An error comes first, since missed runs can follow from it. */
@@ -65,8 +65,7 @@ export function describeProblem(job: Job, ago: (at: number) => string): string |
   const { lastSucceededAt, runs = [], error = findLatest(runs)?.error } = job;
   if (error) return error.split("\n")[0];
   const state = stateOfJob(job);
-  if (state !== "missed")
-    return state === "failed" ? "failed without an error" : "its process ended without a result";
+  if (state !== "missed") return state === "failed" ? "a run failed without an error" : "a run was cut off";
   return lastSucceededAt === null
     ? "has never succeeded"
     : `nothing has run for ${ago(lastSucceededAt)}: check the scheduler`;
