@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+import { FOR_A_DAY, MINUTE_MS, type Scene, sleep, startScene } from "./scene.ts";
 
-type Scene = Awaited<ReturnType<typeof startScene>>;
 const SHORT = { ttlMs: 10 * MINUTE_MS, renew: false } as const;
 
 async function addHolders(scene: Scene, name: string, count: number, lease: object = SHORT) {

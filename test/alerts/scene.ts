@@ -1,8 +1,8 @@
 import type { Hono } from "hono";
 import { onTestFinished } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { createCron } from "../../packages/sdk/cron/index.ts";
-import type { Alert } from "../../packages/service/hono/alerts/changes.ts";
+import { type CronRunOptions, createCron } from "../../packages/sdk/cron/index.ts";
+import type { Alert } from "../../packages/service/hono/alerts/alert.ts";
 import { checkAll } from "../../packages/service/hono/alerts/check.ts";
 import {
   type LockServiceOptions,
@@ -14,7 +14,7 @@ import { type Ask, complete, lockApp, OPERATOR } from "../../packages/service/ho
 import { type Fixture, TOKEN } from "../support/fixture.ts";
 
 export const MINUTE_MS = 60_000;
-const WEBHOOK = "https://alerts.example.com/holdfast";
+export const WEBHOOK = "https://alerts.example.com/holdfast";
 const SECRET = "whsec_aG9sZGZhc3QtdGVzdHMtaG9sZGZhc3QtdGVzdHM=";
 
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -92,6 +92,19 @@ export async function startScene(
       cron(tenant).run({ job, occurrence: "first", throwOnFailure: false }, () =>
         Promise.reject(new Error(error)),
       ),
+    /** Starts a run whose process never reaches the database again. Resolves once it has begun. */
+    crash: (options: CronRunOptions) =>
+      new Promise<void>((begun, refused) => {
+        let isDead = false;
+        const fetch: typeof platform = (input, init) =>
+          isDead ? Promise.reject(new Error("killed")) : platform(input, init);
+        const run = createCron({ store: restStore({ ...redis, fetch }), namespace }).run(options, () => {
+          isDead = true;
+          begun();
+          return new Promise<void>(() => {});
+        });
+        run.then(({ outcome }) => refused(new Error(`The run did not begin: ${outcome}.`)), refused);
+      }),
     /** How often the service has sent a command. */
     count: (command: string) => requests.join().toUpperCase().split(`["${command}"`).length - 1,
     /** Lets time pass while a monitor calls once a minute. */
@@ -110,6 +123,8 @@ export async function startScene(
     },
   };
 }
+
+export type Scene = Awaited<ReturnType<typeof startScene>>;
 
 export const FOR_A_DAY = { ttlMs: 86_400_000, renew: false } as const;
 export const inTenant = (tenant: string) => ({ "holdfast-tenant": tenant });

@@ -11,7 +11,7 @@ import { lockApp, SOON, testService } from "../test-service.ts";
 import { findChanges, NOTHING } from "./changes.ts";
 import { checkAll } from "./check.ts";
 import { messageFor } from "./message.ts";
-import type { Check } from "./problems.ts";
+import type { Check } from "./state.ts";
 
 const SECRET = "a-secret-of-the-alert-tests";
 const dashboardUrl = "https://locks.example.com/";
@@ -54,6 +54,7 @@ const alertsTo = (kind: "slack" | "signed"): AlertsOptions => ({
 
 const now = 10_000_000;
 const seen = (more: Partial<Check>): Check => ({
+  startedAt: now,
   now,
   tenant: undefined,
   locks: [],
@@ -116,12 +117,40 @@ test("jobs come first, then long holds, long waits and losses, each with its lin
 test("an alert is over when it is known that its problem is", () => {
   const open = findChanges(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)], jobs: [job] }), options);
   const later = (more: Partial<Check>) =>
-    findChanges(open.reported, seen({ now: now + 60_000, ...more }), options);
+    findChanges(open.reported ?? NOTHING, seen({ now: now + 60_000, ...more }), options);
   expect(later({ complete: { locks: false, jobs: false } })).toMatchObject({ alerts: [], resolved: [] });
-  const { alerts, resolved, reported } = later({});
-  expect([alerts, reported.open]).toEqual([[], []]);
+  const { alerts, resolved, reported } = later({
+    jobs: [{ ...job, overdue: false, error: null, lastSucceededAt: now }],
+  });
+  expect([alerts, reported?.open]).toEqual([[], []]);
   expect(resolved.map(({ id }) => id).sort()).toEqual(open.alerts.map(({ id }) => id).sort());
   expect(resolved[0]?.text).toMatch(/^Resolved: /);
+});
+
+test("a reading that is older than the one behind an alert does not end it", () => {
+  const { reported = NOTHING } = findChanges(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)] }), options);
+  const older = findChanges(reported, seen({ startedAt: now - 500, now: now + 500 }), options);
+  expect(older).toMatchObject({ resolved: [], isPostponed: true });
+  // The clock of the instance that has sent the alert was an hour ahead.
+  expect(findChanges(reported, seen({ startedAt: now - 3_600_000 }), options).resolved).toHaveLength(1);
+});
+
+test("a hold that goes on is not resolved by other settings", () => {
+  const check = seen({ locks: [lockHeld("a", 3_600_000)] });
+  const { reported = NOTHING } = findChanges(NOTHING, check, options);
+  expect(findChanges(reported, check, { ...options, heldMs: 7_200_000 }).resolved).toEqual([]);
+  expect(findChanges(reported, check, { ...options, heldMs: false }).resolved).toMatchObject([
+    { text: expect.stringMatching(/^No longer watched: /) },
+  ]);
+});
+
+test("an alert that an earlier version has stored stays open until its job succeeds", () => {
+  const [alert] = findChanges(NOTHING, seen({ jobs: [job] }), options).alerts;
+  const stored = { ...NOTHING, open: alert ? [{ alert, keys: ["job nightly"] }] : [] };
+  const running = { ...job, state: "running", overdue: false, error: null } as const;
+  expect(findChanges(stored, seen({ jobs: [running] }), options)).toMatchObject({ alerts: [], resolved: [] });
+  const { resolved } = findChanges(stored, seen({ jobs: [{ ...running, lastSucceededAt: now }] }), options);
+  expect(resolved).toMatchObject([{ id: alert?.id }]);
 });
 
 test("a loss is sent once, with a signature, and again if sending failed", async () => {

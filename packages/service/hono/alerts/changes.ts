@@ -1,158 +1,110 @@
 import { isAfter } from "../history/entries.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
-import { type Check, type Finding, findProblems, lossProblem, type Rule } from "./problems.ts";
-
-/** What a webhook gets: one problem, or several of the same kind. */
-export interface Alert {
-  /** The same for as long as the problem lasts, also in its `resolved` message. */
-  readonly id: string;
-  readonly rule: Rule;
-  readonly tenant?: string;
-  /** The name of the lock or the job; for several, of the first. */
-  readonly name: string;
-  /** Only for several: the first of their names. */
-  readonly names?: readonly string[];
-  /** When the problem began, in ms since the epoch. */
-  readonly since: number;
-  readonly text: string;
-  /** The URL of its page in the dashboard. */
-  readonly url: string;
-}
+import { type Alert, alertFor } from "./alert.ts";
+import { type Finding, lossProblem, type Rule } from "./problems.ts";
+import { type Check, findProblems, findStates } from "./state.ts";
 
 /** What a webhook was sent, as it is stored. Later versions may add fields. */
 export interface Reported {
-  /** Alerts that are not over, with the problems that belong to them. */
-  readonly open: readonly {
-    readonly alert: Alert;
-    readonly keys: readonly string[];
-    /** The latest `since` of those problems. Earlier versions did not store it. */
-    readonly begunBy?: number;
-  }[];
+  readonly open: readonly OpenAlert[];
   /** Until when further problems of a kind are collected, after many of them were reported together. */
   readonly quiet: Partial<Record<Rule, number>>;
   /** The id of the latest reported loss. */
   readonly loss: string;
+  /** When the check began that has stored this. */
+  readonly checkedAt: number;
 }
 
-export const NOTHING: Reported = { open: [], quiet: {}, loss: "0-0" };
+/** An alert that is not over, with the problems that belong to it. */
+interface OpenAlert {
+  readonly alert: Alert;
+  readonly keys: readonly string[];
+  /** When each problem began, by its key. Earlier versions stored only the alert's `since`. */
+  readonly since?: Readonly<Record<string, number>>;
+}
+
+export const NOTHING: Reported = { open: [], quiet: {}, loss: "0-0", checkedAt: 0 };
 
 export interface Changes {
   readonly alerts: readonly Alert[];
+  /** An alert about several problems ends with the last of them. */
   readonly resolved: readonly Alert[];
-  /** How many reported problems are over. An alert about several is resolved with the last of them. */
-  readonly endedCount: number;
-  /** To store once the webhook has them. */
-  readonly reported: Reported;
+  /** To store once the webhook has them. `undefined` if what is stored can stay. */
+  readonly reported: Reported | undefined;
+  /** Whether something is left for a later check to send. */
+  readonly isPostponed: boolean;
 }
 
 /** Up to this many problems of a kind are reported one by one. Jobs matter most. */
 const MAX_SINGLE: Readonly<Record<Rule, number>> = { failed: 20, overdue: 20, held: 3, waited: 3, loss: 3 };
 const COLLECTED_MS = 900_000;
 /** Older losses are not reported. */
-export const RECENT_MS = 2 * COLLECTED_MS;
+const RECENT_MS = 2 * COLLECTED_MS;
 const MAX_PROBLEMS = 1000;
-const MAX_NAMES = 20;
-export const MAX_LOSSES = 200;
+/** Open alerts are stored again this often. If they expired, they would be sent again. */
+const RENEW_MS = 86_400_000;
+/** No check takes this long. A stored time that is further ahead comes from a wrong clock, and must not stop alerts. */
+const MAX_CHECK_MS = 60_000;
 
 /** Returns what a webhook does not know yet: new problems, and reported ones that are over. */
-export function findChanges(reported: Reported, seen: Check, options: AlertsOptions): Changes {
-  const { now, tenant } = seen;
-  const known = new Map(
-    reported.open.flatMap(({ keys, begunBy = Infinity }) => keys.map((key) => [key, begunBy] as const)),
-  );
-  const current = findProblems(seen, options, known);
-  const keys = new Set(current.map(({ key }) => key));
-  const losses = (options.losses === false ? [] : seen.losses).filter(
-    ({ id, at }) => isAfter(id, reported.loss) && now - at < RECENT_MS,
-  );
-  const fresh = [...current.filter(({ key }) => !known.has(key)), ...losses.map(lossProblem)];
+export function findChanges(before: Reported, check: Check, options: AlertsOptions): Changes {
+  const ageMs = check.startedAt - before.checkedAt;
+  // Another instance has read later and sent sooner. This older reading would undo that.
+  if (ageMs < 0 && ageMs > -MAX_CHECK_MS)
+    return { alerts: [], resolved: [], reported: undefined, isPostponed: true };
+  const { lasting, resolved, hasEnded } = endAlerts(before.open, check, options);
+  const { opened, quiet, loss, isPostponed } = openAlerts(before, check, options);
+  // A loss is over when it is reported.
+  const open = [...lasting, ...opened.filter(({ alert }) => alert.rule !== "loss")];
+  const mustStore = hasEnded || opened.length > 0 || (open.length > 0 && Math.abs(ageMs) >= RENEW_MS);
+  return {
+    alerts: opened.map(({ alert }) => alert),
+    resolved,
+    reported: mustStore ? { open, quiet, loss, checkedAt: check.startedAt } : undefined,
+    isPostponed,
+  };
+}
 
-  const quiet = { ...reported.quiet };
-  const open: Reported["open"][number][] = [];
-  let { loss } = reported;
+function endAlerts(open: readonly OpenAlert[], check: Check, options: AlertsOptions) {
+  const problems = open.flatMap(({ alert, keys, since }) =>
+    keys.map((key) => ({ key, rule: alert.rule, since: since?.[key] ?? alert.since })),
+  );
+  const states = findStates(problems, check, options);
+  const lasting: OpenAlert[] = [];
+  const resolved: Alert[] = [];
+  for (const one of open) {
+    // A problem that is over leaves its alert, so that it is reported if it comes again.
+    const keys = one.keys.filter((key) => states.get(key) === "open");
+    const how = one.keys.every((key) => states.get(key) === "resolved") ? "Resolved" : "No longer watched";
+    if (keys.length > 0) lasting.push({ ...one, keys });
+    else resolved.push({ ...one.alert, text: `${how}: ${one.alert.text}` });
+  }
+  return { lasting, resolved, hasEnded: [...states.values()].some((state) => state !== "open") };
+}
+
+function openAlerts(before: Reported, check: Check, options: AlertsOptions) {
+  const { now, tenant } = check;
+  const known = new Set(before.open.flatMap(({ keys }) => keys));
+  const losses = (options.losses === false ? [] : check.losses).filter(
+    ({ id, at }) => isAfter(id, before.loss) && now - at < RECENT_MS,
+  );
+  const problems = findProblems(check, options).filter(({ key }) => !known.has(key));
+  const fresh = [...problems, ...losses.map(lossProblem)];
+  const quiet = { ...before.quiet };
+  const groups: Finding[][] = [];
+  let { loss } = before;
   for (const rule of Object.keys(MAX_SINGLE) as Rule[]) {
     const found = fresh.filter((problem) => problem.rule === rule).slice(0, MAX_PROBLEMS);
     if (found.length === 0 || (quiet[rule] ?? 0) > now) continue;
     const isMany = found.length > MAX_SINGLE[rule];
     if (isMany) quiet[rule] = now + COLLECTED_MS;
-    for (const group of isMany ? [found] : found.map((problem) => [problem]))
-      open.push({
-        alert: alertFor(group, tenant, options),
-        keys: group.map(({ key }) => key),
-        begunBy: Math.max(...group.map(({ since }) => since)),
-      });
+    groups.push(...(isMany ? [found] : found.map((problem) => [problem])));
     for (const { id } of rule === "loss" ? losses : []) if (isAfter(id, loss)) loss = id;
   }
-
-  const isRead = (rule: Rule) => seen.complete[rule === "held" || rule === "waited" ? "locks" : "jobs"];
-  // A problem that is over leaves its alert, so that it is reported if it comes again.
-  const earlier = reported.open.map((one) =>
-    isRead(one.alert.rule) ? { ...one, keys: one.keys.filter((key) => keys.has(key)) } : one,
-  );
-  const lasting = earlier.filter((one) => one.keys.length > 0);
-  return {
-    alerts: open.map(({ alert }) => alert),
-    resolved: earlier
-      .filter((one) => one.keys.length === 0)
-      .map(({ alert }) => ({ ...alert, text: `Resolved: ${alert.text}` })),
-    endedCount: known.size - new Set(lasting.flatMap((one) => one.keys)).size,
-    reported: {
-      // A loss is over when it is reported.
-      open: [...lasting, ...open.filter(({ alert }) => alert.rule !== "loss")],
-      quiet,
-      loss,
-    },
-  };
-}
-
-const MANY: Readonly<Record<Rule, string>> = {
-  failed: "jobs have failed",
-  overdue: "jobs are overdue",
-  held: "locks have been held for long",
-  waited: "locks have been waited for long",
-  loss: "leases have expired or were lost, or their locks were broken",
-};
-
-function alertFor(
-  group: readonly Finding[],
-  tenant: string | undefined,
-  { dashboardUrl }: AlertsOptions,
-): Alert {
-  const [first] = group as [Finding];
-  const { key, occurrence, rule, name } = first;
-  const since = Math.min(...group.map((problem) => problem.since));
-  const page = `${dashboardUrl.replace(/\/+$/, "")}/#/${rule === "overdue" || rule === "failed" ? "jobs" : "locks"}`;
-  const query = tenant === undefined ? "" : `?tenant=${tenant}`;
-  const about = {
-    id: [key, tenant ?? "", ...(occurrence === undefined ? [] : [occurrence])].join(" "),
-    rule,
-    ...(tenant !== undefined && { tenant }),
-    name,
-    since,
-  };
-  const url = `${page}${group.length === 1 ? toPath(name) : ""}${query}`;
-  const toLine = (text: string) => toOneLine(tenant === undefined ? text : `[${tenant}] ${text}`);
-  if (group.length === 1) return { ...about, text: toLine(first.text), url };
-  const names = [...new Set(group.map((problem) => problem.name))].slice(0, MAX_NAMES);
-  const shown = names.slice(0, 3).join(", ");
-  const isAll = rule !== "loss" || group.length < MAX_LOSSES;
-  const text = `${group.length}${isAll ? "" : " or more"} ${MANY[rule]}: ${shown}${names.length > 3 ? " and others" : ""}.`;
-  return { ...about, names, text: toLine(text), url };
-}
-
-/** Slack refuses a whole message if one of its links has 3,000 characters. */
-const MAX_PATH_LENGTH = 2000;
-
-/** The link of a name that is too long for that, or has half of a character, leads to the list. */
-function toPath(name: string): string {
-  const path = name.isWellFormed() ? `/${encodeURIComponent(name)}` : "";
-  return path.length > MAX_PATH_LENGTH ? "" : path;
-}
-
-/** Line breaks, other control characters, changes of direction and halves of characters. */
-const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
-
-/** Names, errors and reasons come from users, and must not look like further alerts. */
-function toOneLine(text: string): string {
-  return text.replace(UNPRINTABLE, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  const opened = groups.map((group) => ({
+    alert: alertFor(group, tenant, options),
+    keys: group.map(({ key }) => key),
+    since: Object.fromEntries(group.map(({ key, since }) => [key, since])),
+  }));
+  return { opened, quiet, loss, isPostponed: groups.flat().length < fresh.length };
 }

@@ -6,14 +6,13 @@ import { databaseProblem } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { type AllJobs, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
-import { withOldestHolders } from "../inventory/oldest-holders.ts";
 import type { Scan } from "../inventory/scan.ts";
 import { mayHideOlderHolder } from "../inventory/seen-lock.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
-import { MAX_LOSSES, RECENT_MS } from "./changes.ts";
-import { type Check, HELD_MS, WAITED_MS } from "./problems.ts";
+import { MAX_LOSSES } from "./alert.ts";
 import { latestFailure, type Plan } from "./schedule.ts";
 import { reportTrouble } from "./send.ts";
+import { type Check, HELD_MS, WAITED_MS } from "./state.ts";
 
 /** The longest time between two checks of a tenant with locks in use. Without any, it is twice that. */
 const MAX_PAUSE_MS = 300_000;
@@ -35,9 +34,7 @@ export async function checkTenant(
   const checkedAt = Date.now();
   const report = (error: unknown) => void reportTrouble(context, databaseProblem(error).message);
   const [locks, jobs, history] = await Promise.all([
-    readLocks(context, scan)
-      .then((all) => withOldestHolders(context, all))
-      .catch(report),
+    readLocks(context, scan, "oldest").catch(report),
     readJobs(context, scan, readsAllJobs ? JOBS_PACE.now : JOBS_PACE.alerts).catch(report),
     readsHistory ? readLosses(context).catch(report) : { losses: [], nextAt: before?.historyAt },
   ]);
@@ -48,6 +45,7 @@ export async function checkTenant(
   const complete = { locks: locks?.complete ?? false, jobs: jobs?.complete ?? false };
   const losses = history?.losses ?? [];
   const check = {
+    startedAt: checkedAt,
     now: Date.now(),
     tenant,
     losses,
@@ -88,9 +86,7 @@ async function readLosses(
     latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES),
     readNextExpiry(context),
   ]);
-  // Recent losses may be held back, to be reported together.
-  const hasRecent = losses.some(({ at }) => Date.now() - at < RECENT_MS);
-  return { losses, nextAt: isBehind || hasRecent ? 0 : expiresAt };
+  return { losses, nextAt: isBehind ? 0 : expiresAt };
 }
 
 /** Returns when a hold or a wait becomes too long. One that begins after this check needs the same time to get there. */

@@ -6,7 +6,7 @@ import { isInside } from "../options/addresses.ts";
 import type { AlertsOptions, AlertWebhook } from "../options/alerts.ts";
 import { type Changes, findChanges, NOTHING, type Reported } from "./changes.ts";
 import { messageFor } from "./message.ts";
-import type { Check } from "./problems.ts";
+import type { Check } from "./state.ts";
 
 /** The requests to the database for sending, and for storing the plans. */
 export const SEND_REQUESTS = 4;
@@ -49,7 +49,7 @@ export async function sendChanges(
   return new Set((await Promise.all(left)).flat().map(({ check }) => check.tenant));
 }
 
-/** The first instance that claims a subject sends it. Returns the subjects that were not sent. */
+/** The first instance that claims a subject sends it. Returns the subjects with something left to send. */
 async function sendTo(
   own: TenantContext,
   alerts: AlertsOptions,
@@ -60,16 +60,14 @@ async function sendTo(
   const compare = ({ check }: Subject, text: unknown) =>
     findChanges({ ...NOTHING, ...readStored<Reported>(text) }, check, alerts);
   const stored = await awaitReply(redis.mget<unknown[]>(...subjects.map(({ key }) => key)));
-  const changed: Subject[] = [];
+  const left = new Set<Subject>();
   const chosen: Subject[] = [];
   let count = 0;
   for (const [i, subject] of subjects.entries()) {
     const changes = compare(subject, stored[i]);
-    const added = countChanges(changes);
-    if (added === 0 && changes.endedCount === 0) continue;
-    changed.push(subject);
-    if (count < FULL_MESSAGE) chosen.push(subject);
-    count += added;
+    if (changes.reported || changes.isPostponed) left.add(subject);
+    if (changes.reported && count < FULL_MESSAGE) chosen.push(subject);
+    count += countChanges(changes);
   }
 
   const claims = chosen.map(async (subject) => {
@@ -82,7 +80,7 @@ async function sendTo(
     return claim === null ? [] : [{ subject, ...compare(subject, text) }];
   });
   const claimed = (await Promise.all(claims)).flat();
-  if (claimed.length === 0) return changed;
+  if (claimed.length === 0) return [...left];
 
   const message = {
     alerts: claimed.flatMap((one) => one.alerts),
@@ -97,10 +95,12 @@ async function sendTo(
     reportTrouble(own, `Webhook ${alerts.webhooks.indexOf(webhook) + 1} ${failure}.`);
   const sent = failure === undefined ? claimed : [];
   const done = redis.pipeline();
-  for (const { subject, reported } of sent)
-    done.set(subject.key, JSON.stringify(reported), { px: REPORTED_MS });
+  for (const { subject, reported, isPostponed } of sent) {
+    if (reported) done.set(subject.key, JSON.stringify(reported), { px: REPORTED_MS });
+    if (!isPostponed) left.delete(subject);
+  }
   await awaitReply(done.del(...claimed.map(({ subject }) => `${subject.key}:claim`)).exec());
-  return changed.filter((subject) => !sent.some((one) => one.subject === subject));
+  return [...left];
 }
 
 function countChanges({ alerts, resolved }: Sent): number {

@@ -137,7 +137,7 @@ function summarize(found: FoundJob): SeenJob {
     occurrence: latest?.occurrence ?? null,
     startedAt: latest?.startedAt ?? null,
     lastSucceededAt: lastSucceededAt?.getTime() ?? null,
-    error: error ?? (state === "running" || state === "missed" ? describeCrash(found) : null),
+    error,
     checkAt:
       isRare && !overdue && state !== "running" && dueAt
         ? dueAt + overdueMs + Date.now() - found.now
@@ -145,13 +145,7 @@ function summarize(found: FoundJob): SeenJob {
   };
 }
 
-/** A crash leaves no error. Without one, a job that crashes in each run would look well whenever the next is running. */
-function describeCrash({ runs, lastSucceededAt }: FoundJob): string | null {
-  const crashes = runs.filter(({ state }) => state === "abandoned");
-  return crashes.some(({ startedAt }) => startedAt >= (lastSucceededAt ?? 0)) ? "a run was cut off" : null;
-}
-
-/** A job has failed until it succeeds, also while its next attempt runs or is missed. */
-export function hasFailed({ state, error }: SeenJob): boolean {
-  return state === "failed" || state === "abandoned" || (state !== "succeeded" && error !== null);
+/** A job has failed until it succeeds, whatever its latest run is doing. `jobStatus` decides that. */
+export function hasFailed({ error }: SeenJob): boolean {
+  return error !== null;
 }

@@ -6,8 +6,8 @@ import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
 import { inParts } from "../lists.ts";
+import { addInspections, type ShownHolder } from "./inspections.ts";
 import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
-import { countGoneWaiters } from "./queues.ts";
 import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
 import type { SeenLock } from "./seen-lock.ts";
 
@@ -38,13 +38,13 @@ const FEW_LOCKS = 200;
 export const viewLocks = /* @__PURE__ */ cached(
   async (context) => {
     const scan = await advanceScan(context, SCAN_PACE.viewer, READ_REQUESTS);
-    return { ...(await readLocks(context, scan)), scan };
+    return { ...(await readLocks(context, scan, "ending first")), scan };
   },
   ({ locks }) => (locks.length > FEW_LOCKS ? locks.length * FRESH_PER_LOCK_MS : 0),
 );
 
 /** Reads the locks in use among the names that are known. */
-export async function readLocks(context: TenantContext, scan: Scan): Promise<AllLocks> {
+export async function readLocks(context: TenantContext, scan: Scan, shown: ShownHolder): Promise<AllLocks> {
   const readAt = Date.now();
   const index = scan.exact ? undefined : await readIndex(context);
   const names = [...(index?.keys() ?? scan.exact?.get(context.tenant)?.locks ?? [])];
@@ -59,7 +59,7 @@ export async function readLocks(context: TenantContext, scan: Scan): Promise<All
   const inUse = known.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
   const isPrunable = index !== undefined && readCount === names.length;
   const [locks] = await Promise.all([
-    countGoneWaiters(context, inUse),
+    addInspections(context, inUse, shown),
     // A record stays for a minute after its lock was released. The next reader can prune as well.
     isPrunable && pruneIndex(context, index, new Set(known.map(({ name }) => name))).catch(() => {}),
   ]);

@@ -2,7 +2,6 @@ import { mayName } from "../accounts/rights.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { type AllJobs, hasFailed, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
-import { withOldestHolders } from "../inventory/oldest-holders.ts";
 import { countUncheckedQueues } from "../inventory/queues.ts";
 import type { Scan } from "../inventory/scan.ts";
 import { isLeadership, liveWaiters, mayHideOlderHolder } from "../inventory/seen-lock.ts";
@@ -35,8 +34,8 @@ interface Gauges {
 /** Returns the gauges for the names that the principal may see. What cannot be read is reported as incomplete. */
 export async function readGauges(context: TenantContext, principal: Principal, scan: Scan): Promise<Gauges> {
   const [ofLocks, ofJobs] = await Promise.all([
-    readLocks(context, scan).then(
-      async (locks) => measureLocks(await withOldestHolders(context, locks), principal),
+    readLocks(context, scan, "oldest").then(
+      (locks) => measureLocks(locks, principal),
       () => ({ holdfast_locks_complete: 0 }),
     ),
     readJobs(context, scan, JOBS_PACE.metrics).then(

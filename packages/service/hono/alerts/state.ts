@@ -1,0 +1,113 @@
+import type { LockEventBody } from "../../protocol/index.ts";
+import { hasFailed, type SeenJob } from "../inventory/jobs.ts";
+import { isLeadership, mayHideOlderHolder, type SeenLock } from "../inventory/seen-lock.ts";
+import type { AlertsOptions } from "../options/alerts.ts";
+import {
+  type Finding,
+  heldKey,
+  heldProblem,
+  jobKey,
+  jobProblem,
+  type Rule,
+  waitedKey,
+  waitedProblem,
+} from "./problems.ts";
+
+/**
+ * The only place that decides when an alert opens and ends. Both need evidence; without any, an alert stays as it is.
+ *
+ *          opens                                   is resolved
+ * a job    it is overdue, or has failed or         it has succeeded since, and has no problem now
+ *          crashed since its last success
+ * a hold   the oldest holder has held for heldMs   that holder is gone, and no other has held for so long
+ * a wait   a live waiter has waited for waitedMs   none has waited for half of that, so a slow queue is one alert
+ */
+
+/** What a check has read of a tenant. */
+export interface Check {
+  readonly startedAt: number;
+  readonly now: number;
+  readonly locks: readonly SeenLock[];
+  readonly jobs: readonly SeenJob[];
+  readonly tenant: string | undefined;
+  readonly losses: readonly LockEventBody[];
+  /** Whether all locks and all jobs were read. Otherwise one that was not found may still be there. */
+  readonly complete: { readonly locks: boolean; readonly jobs: boolean };
+}
+
+/** A problem that was reported. */
+export type OpenProblem = Pick<Finding, "key" | "rule" | "since">;
+
+/** `unwatched`: it has not recovered, but its job is gone or its rule is off. */
+export type State = "open" | "resolved" | "unwatched";
+
+export const HELD_MS = 3_600_000;
+export const WAITED_MS = 300_000;
+/** Two readings of the same holder's `since` differ by the latency of the database. */
+const SAME_HOLDER_MS = 1000;
+
+/** Returns the problems that open an alert, unless they have one. */
+export function findProblems({ now, locks, jobs }: Check, options: AlertsOptions): Finding[] {
+  const { heldMs = HELD_MS, waitedMs = WAITED_MS } = options;
+  const found: Finding[] = [];
+  for (const job of jobs) {
+    const rule = findBrokenRule(job, options);
+    if (rule) found.push(jobProblem(rule, job, now));
+  }
+  for (const lock of locks.filter((one) => !isLeadership(one))) {
+    const { holder, waitingSince } = lock;
+    if (heldMs !== false && holder && now - holder.since >= heldMs)
+      found.push(heldProblem(lock, holder.since, now));
+    if (waitedMs !== false && waitingSince !== undefined && now - waitingSince >= waitedMs)
+      found.push(waitedProblem(lock, waitingSince, now));
+  }
+  return found;
+}
+
+function findBrokenRule(job: SeenJob, { failed = true, overdue = true }: AlertsOptions): Rule | undefined {
+  if (overdue && job.overdue) return "overdue";
+  return failed && hasFailed(job) ? "failed" : undefined;
+}
+
+/** Returns the state of each reported problem, by its key. */
+export function findStates(
+  open: readonly OpenProblem[],
+  check: Check,
+  options: AlertsOptions,
+): Map<string, State> {
+  if (open.length === 0) return new Map();
+  const jobs = new Map(check.jobs.map((job) => [jobKey(job), job]));
+  const locks = new Map<string, SeenLock>();
+  for (const lock of check.locks) locks.set(heldKey(lock), lock).set(waitedKey(lock), lock);
+  const findState = (problem: OpenProblem) =>
+    problem.rule === "failed" || problem.rule === "overdue"
+      ? findJobState(problem, jobs.get(problem.key), check, options)
+      : findLockState(problem, locks.get(problem.key), check, options);
+  return new Map(open.map((problem) => [problem.key, findState(problem)]));
+}
+
+function findJobState(
+  { since }: OpenProblem,
+  job: SeenJob | undefined,
+  { complete }: Check,
+  options: AlertsOptions,
+): State {
+  if (!job) return complete.jobs ? "unwatched" : "open";
+  const hasSucceeded = (job.lastSucceededAt ?? 0) > since;
+  return hasSucceeded && !findBrokenRule(job, options) ? "resolved" : "open";
+}
+
+function findLockState(
+  { rule, since }: OpenProblem,
+  lock: SeenLock | undefined,
+  { now, complete }: Check,
+  { heldMs = HELD_MS, waitedMs = WAITED_MS }: AlertsOptions,
+): State {
+  const limitMs = rule === "held" ? heldMs : waitedMs;
+  if (limitMs === false) return "unwatched";
+  if (!lock) return complete.locks ? "resolved" : "open";
+  if (rule === "waited") return now - (lock.waitingSince ?? now) >= limitMs / 2 ? "open" : "resolved";
+  if (mayHideOlderHolder(lock)) return "open";
+  const heldSince = lock.holder?.since ?? Infinity;
+  return heldSince <= since + SAME_HOLDER_MS || now - heldSince >= limitMs ? "open" : "resolved";
+}

@@ -1,0 +1,29 @@
+import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
+import { SHOWN } from "../../../sdk/core/kinds/inspection.ts";
+import { timeLimits } from "../instance/limits.ts";
+import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
+import { chooseSharedLocks, withOldestHolder } from "./oldest-holders.ts";
+import { chooseQueues, withLiveWaiters } from "./queues.ts";
+import type { SeenLock } from "./seen-lock.ts";
+
+/** The holder that stands for a shared lock. The oldest costs an inspection, so only alerts and metrics ask for it. */
+export type ShownHolder = "ending first" | "oldest";
+
+/** Adds what a record does not show, with one inspection for a lock. If that fails, the lock stays as it is. */
+export async function addInspections(
+  context: TenantContext,
+  locks: readonly SeenLock[],
+  shown: ShownHolder,
+): Promise<readonly SeenLock[]> {
+  const inspected = new Set([
+    ...chooseQueues(locks),
+    ...(shown === "oldest" ? chooseSharedLocks(locks) : []),
+  ]);
+  if (inspected.size === 0) return locks;
+  const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
+  async function inspect(lock: SeenLock): Promise<SeenLock> {
+    const reply = await commands.inspect(lock.name, SHOWN, timeLimits());
+    return withLiveWaiters(shown === "oldest" ? withOldestHolder(lock, reply) : lock, reply);
+  }
+  return Promise.all(locks.map((lock) => (inspected.has(lock) ? inspect(lock).catch(() => lock) : lock)));
+}

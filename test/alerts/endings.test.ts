@@ -1,0 +1,67 @@
+import { expect, it } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { MINUTE_MS, sleep, startScene } from "./scene.ts";
+
+const DAY_MS = 86_400_000;
+
+onEveryEngine("an alert about a job", (fixture) => {
+  it("is sent once, although it stays open for more than a month", async () => {
+    const scene = await startScene(fixture);
+    const job = { job: "backup", occurrence: "first", keepForMs: 100 * DAY_MS, throwOnFailure: false };
+    await scene.cron().run(job, () => Promise.reject(new Error("no space left")));
+    for (let day = 0; day < 45; day += 9) {
+      await scene.minutes(1);
+      await sleep(9 * DAY_MS);
+    }
+    expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
+  });
+
+  it("ends without the word Resolved if the job is removed", async () => {
+    const scene = await startScene(fixture);
+    await scene.fail("backup");
+    await scene.minutes(1);
+    await scene.cron().remove("backup");
+    await scene.minutes(16);
+    expect(scene.resolved).toMatchObject([
+      { id: scene.alerts[0]?.id, text: expect.stringMatching(/^No longer watched: The job backup/) },
+    ]);
+  });
+
+  it("stays open if the job has succeeded, but has failed again before it was read", async () => {
+    const scene = await startScene(fixture);
+    await scene.fail("backup");
+    await scene.minutes(1);
+    await scene.cron().run({ job: "backup", occurrence: "second" }, () => {});
+    await scene.fail("backup");
+    await scene.minutes(17);
+    expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
+  });
+
+  it("follows 15 minutes after one about more than 20 jobs, and no later", async () => {
+    const scene = await startScene(fixture);
+    await scene.minutes(4);
+    for (let i = 0; i < 21; i++) await scene.fail(`job-${i}`);
+    await scene.minutes(1);
+    await scene.fail("backup");
+    await scene.minutes(14);
+    expect(scene.alerts).toHaveLength(1);
+    await scene.minutes(2);
+    expect(scene.alerts.slice(1)).toMatchObject([{ name: "backup" }]);
+  });
+
+  it("has a crash that the history has dropped, like the lists of the API and the SDK", async () => {
+    const scene = await startScene(fixture);
+    await scene.crash({ job: "sync", occurrence: "first" });
+    await sleep(MINUTE_MS);
+    await scene.cron().run({ job: "sync", occurrence: "second" }, async () => {
+      for (let i = 0; i < 200; i++)
+        await scene.cron().run({ job: "sync", occurrence: `skip-${i}` }, () => {});
+      await scene.minutes(1);
+      const shown = [{ job: "sync", state: "running", error: "a run was cut off" }];
+      expect((await scene.cron().status()).jobs).toMatchObject(shown);
+      expect((await scene.call("GET", "/v1/jobs")).json.jobs).toMatchObject(shown);
+      expect((await scene.call("GET", "/v1/stuck")).json.jobs.worst).toMatchObject(shown);
+    });
+    expect(scene.alerts).toMatchObject([{ text: expect.stringContaining("(a run was cut off)") }]);
+  });
+});
