@@ -1,0 +1,81 @@
+import { expect, it } from "vitest";
+import { createRandom, type Random } from "../../../packages/dev/testing/simulation/index.ts";
+import type { Alert } from "../../../packages/service/hono/alerts/alert.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+import { MINUTE_MS, type Scene, sleep, startScene, WEBHOOK } from "../scene.ts";
+import { playOverlappingJob, playScheduledJob, playSerialJob } from "./jobs.ts";
+import { playLock } from "./locks.ts";
+import { findFaults, HELD_MS, type Received, type Subject, WAITED_MS } from "./model.ts";
+
+const DAY_MS = 86_400_000;
+const PLAYED_MS = 150 * MINUTE_MS;
+/** For other histories: HOLDFAST_PROPERTY_SEED=7. */
+const FIRST_SEED = 100 * Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
+const SEEDS = Array.from({ length: 6 }, (_, i) => FIRST_SEED + i);
+const LIMIT = { timeout: 240_000 };
+
+type Play = (scene: Scene, draw: (label: string) => Random, until: number) => Promise<Subject | Subject[]>[];
+
+onEveryEngine("alerts say what a person would say who saw", (fixture) => {
+  async function compare(seed: number, play: Play): Promise<void> {
+    const draw = (label: string) => createRandom(seed, label);
+    // Renewals and retries of an earlier seed's killed processes end meanwhile.
+    await sleep(DAY_MS);
+    const scene = await startScene(fixture, {}, { heldMs: HELD_MS, waitedMs: WAITED_MS, losses: false });
+    // At midnight the scheduled job is due, and the times in a fault are those since the start.
+    await sleep(DAY_MS - (Date.now() % DAY_MS));
+    const until = Date.now() + PLAYED_MS;
+    const [subjects, { received, calm }] = await Promise.all([
+      Promise.all(play(scene, draw, until)),
+      monitor(scene, draw("monitor"), until),
+    ]);
+    expect(subjects.flat().flatMap((subject) => findFaults(subject, received, calm).slice(0, 1))).toEqual([]);
+    expect(received.length).toBeGreaterThan(0);
+  }
+
+  it.each(SEEDS)("every run of jobs, with seed %i", LIMIT, (seed) =>
+    compare(seed, (scene, draw, until) => [
+      playSerialJob(scene, "sync", draw("sync"), until),
+      playSerialJob(scene, "import", draw("import"), until),
+      playOverlappingJob(scene, "export", draw("export"), until),
+      playScheduledJob(scene, "backup", draw("backup"), until),
+    ]),
+  );
+
+  it.each(SEEDS)("every hold and wait of locks, with seed %i", LIMIT, (seed) =>
+    compare(seed, (scene, draw, until) =>
+      (["mutex", "semaphore", "readwrite"] as const).map((kind) => playLock(scene, kind, draw(kind), until)),
+    ),
+  );
+});
+
+/** Lets one or several instances check each minute, over a slow network and with a webhook that fails for a while. */
+async function monitor(scene: Scene, random: Random, until: number) {
+  const received: Received[] = [];
+  const calm: number[] = [];
+  let failingMinutes = 0;
+  const send = globalThis.fetch;
+  globalThis.fetch = async (input, init) => {
+    await sleep(random.whole(0, 100));
+    if (String(input) !== WEBHOOK) return send(input, init);
+    if (failingMinutes > 0) return new Response(null, { status: 500 });
+    const { alerts, resolved } = JSON.parse(String(init?.body)).data as Record<string, Alert[]>;
+    for (const alert of [...(resolved ?? []), ...(alerts ?? [])]) {
+      const { id, rule, name, text } = alert;
+      const subject = `${rule === "failed" || rule === "overdue" ? "job" : rule} ${name}`;
+      received.push({ at: Date.now(), subject, id, text, isEnd: resolved?.includes(alert) === true });
+    }
+    return new Response();
+  };
+  const instances = Array.from({ length: random.whole(1, 3) }, () => {
+    const call = scene.startInstance();
+    return random.chance(0.3) ? scene.checkInNewIsolate : () => call("GET", "/healthz");
+  });
+  for (let at = Date.now() + MINUTE_MS / 2; at < until; at += MINUTE_MS) {
+    await sleep(at - Date.now());
+    failingMinutes = random.chance(0.03) ? random.whole(1, 8) : failingMinutes - 1;
+    await Promise.all(instances.map((check) => check()));
+    if (failingMinutes < 0) calm.push(Date.now());
+  }
+  return { received, calm };
+}

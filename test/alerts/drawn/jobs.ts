@@ -1,0 +1,116 @@
+import type { Random } from "../../../packages/dev/testing/simulation/index.ts";
+import type { CronRunOptions } from "../../../packages/sdk/cron/index.ts";
+import { MINUTE_MS, type Scene, sleep } from "../scene.ts";
+import { DELAY_MS, type Subject, type Trouble } from "./model.ts";
+
+const TTL_MS = 4 * MINUTE_MS;
+const EVERY_MS = 10 * MINUTE_MS;
+const OUTCOMES = ["success", "failure", "crash"] as const;
+type Outcome = (typeof OUTCOMES)[number];
+
+/** Runs a job, and keeps what a person sees of it. */
+function watchJob(scene: Scene, job: string) {
+  const successes: number[] = [];
+  const problems: { from: number; delayMs: number; endedBySuccessAfter: number }[] = [];
+  const note = (from: number, delayMs: number, endedBySuccessAfter = from) =>
+    problems.push({ from, delayMs, endedBySuccessAfter });
+  return {
+    note,
+    /** Resolves when the run's lock is free again. `meanwhile` is called while the run has it. */
+    async run(
+      options: Omit<CronRunOptions, "job">,
+      outcome: Outcome,
+      workMs: number,
+      meanwhile = async () => {},
+    ): Promise<void> {
+      const all = { job, ttlMs: TTL_MS, throwOnFailure: false, ...options };
+      const startedAt = Date.now();
+      if (outcome === "crash") {
+        await scene.crash(all);
+        note(startedAt + TTL_MS, DELAY_MS.job, startedAt);
+        await Promise.all([meanwhile(), sleep(TTL_MS + 1000)]);
+        return;
+      }
+      await scene.cron().run(all, async () => {
+        await Promise.all([meanwhile(), sleep(workMs)]);
+        if (outcome === "success") return void successes.push(Date.now());
+        note(Date.now(), DELAY_MS.failure);
+        throw new Error("no space left");
+      });
+    },
+    toSubject(removedAt?: number): Subject {
+      const troubles = problems.map(({ from, delayMs, endedBySuccessAfter }): Trouble => {
+        const to = successes.find((at) => at > endedBySuccessAfter) ?? Infinity;
+        return { from, to, reportedBy: from + delayMs };
+      });
+      const lasting = troubles.filter(({ from, to }) => from < to);
+      return { name: `job ${job}`, troubles: lasting, delayMs: DELAY_MS.job, removedAt };
+    },
+  };
+}
+
+/** Outcomes come in streaks, so that a job keeps crashing, or is well for long enough to be resolved. */
+function drawOutcomes(random: Random): () => Outcome {
+  let outcome = random.pick(OUTCOMES);
+  return () => {
+    if (random.chance(0.3)) outcome = random.pick(["success", ...OUTCOMES] as const);
+    return outcome;
+  };
+}
+
+/** One run after the other, with retries and skipped deliveries. The job may be always running, and may be removed. */
+export async function playSerialJob(scene: Scene, job: string, random: Random, until: number) {
+  const watched = watchJob(scene, job);
+  const nextOutcome = drawOutcomes(random);
+  const isAlwaysRunning = random.chance(0.6);
+  const removeAt = random.chance(0.3) ? until - 40 * MINUTE_MS : Infinity;
+  let occurrences = 0;
+  let floods = random.chance(0.3) ? 1 : 0;
+  let previous: Outcome = "success";
+  while (Date.now() < Math.min(until, removeAt)) {
+    const outcome = nextOutcome();
+    const isRetry = previous !== "success" && random.chance(0.3);
+    if (!isRetry) occurrences++;
+    // A flood pushes the crash out of the history, while the next run lasts longer than its alert may take.
+    const isFlood = previous === "crash" && outcome !== "crash" && floods-- > 0;
+    const skips = isFlood ? 205 : random.pick([0, 0, 0, 13]);
+    const workMs = (isFlood ? 25 : random.pick([0, 2, 7, 25])) * MINUTE_MS;
+    await watched.run({ occurrence: `run-${occurrences}` }, outcome, workMs, async () => {
+      for (let i = 0; i < skips; i++) await scene.cron().run({ job, occurrence: `skipped-${i}` }, () => {});
+    });
+    previous = outcome;
+    if (!isAlwaysRunning) await sleep(random.pick([0, 1, 5, 20]) * MINUTE_MS);
+  }
+  if (removeAt === Infinity) return watched.toSubject();
+  const removedAt = Date.now();
+  await scene.cron().remove(job);
+  return watched.toSubject(removedAt);
+}
+
+/** Runs that overlap, and end in another order than they began. */
+export async function playOverlappingJob(scene: Scene, job: string, random: Random, until: number) {
+  const watched = watchJob(scene, job);
+  const nextOutcome = drawOutcomes(random);
+  const runs: Promise<void>[] = [];
+  while (Date.now() < until - 20 * MINUTE_MS) {
+    const options = { occurrence: `run-${runs.length}`, overlap: "allow" } as const;
+    runs.push(watched.run(options, nextOutcome(), random.between(0, 20) * MINUTE_MS));
+    await sleep(random.between(1, 15) * MINUTE_MS);
+  }
+  await Promise.all(runs);
+  return watched.toSubject();
+}
+
+/** A job whose scheduler stops now and then. It must begin at a scheduled time. */
+export async function playScheduledJob(scene: Scene, job: string, random: Random, until: number) {
+  const watched = watchJob(scene, job);
+  const nextOutcome = drawOutcomes(random);
+  let isStopped = false;
+  for (let at = Date.now(); at <= until + EVERY_MS; at += EVERY_MS) {
+    await sleep(at - Date.now());
+    if (isStopped) watched.note(at + MINUTE_MS, DELAY_MS.job);
+    else await watched.run({ occurrence: new Date(at), schedule: "*/10 * * * *" }, nextOutcome(), 1000);
+    if (random.chance(0.25)) isStopped = !isStopped;
+  }
+  return watched.toSubject();
+}
