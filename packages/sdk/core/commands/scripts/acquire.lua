@@ -15,7 +15,7 @@
 --        {"queued", free in ms, ms since the latest grant, position, now}
 --        {"held", free in ms, ms since the latest grant, waiters, now}: the mode does not wait
 --        {"full", the same}: the queue has its greatest number of waiters
---        {"ended"}: the attempt's lease has ended, or the attempt was cancelled
+--        {"ended"}: the attempt's lease has ended or was downgraded, or the attempt was cancelled
 --        {"kind", kind, capacity, 1} | {"newer", 1}: the name is refused (lib/lock.lua)
 --
 -- One step, because holders, queue, the next fencing token and the grant must belong to the same state.

@@ -4,7 +4,8 @@
 --   first nonce ms                poll in so many milliseconds
 --   first nonce ms deputy         the same for a waiter that is not the first (watchers.lua)
 --
--- Waiters also poll, so a lost message costs time, and at worst a reservation. That waiter then queues again.
+-- Waiters also poll, so a lost message usually only costs time. At worst the waiter misses its reservation,
+-- and its client queues a new attempt.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 

@@ -72,9 +72,9 @@ local function is_absent(lock, search, waiter)
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel cannot be probed, so this is a guess. A queued caller is behind it, since
-    -- the search ends at the caller. Waiters further ahead poll more often. So if this one were alive, it
-    -- would probably have been the caller that found the first waiter overdue.
+    -- A waiter without a channel cannot be probed, so guess. Waiters nearer the front poll more often. If the
+    -- caller is queued, it is behind this waiter, and yet it has polled first. Then this waiter is probably
+    -- dead. If the caller is not queued, assume that this waiter is alive.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
