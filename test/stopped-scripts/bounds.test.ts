@@ -98,6 +98,15 @@ onEveryEngine("when more leases have expired than one script ends", (f) => {
     expect(await pool.tryAcquire()).not.toBeNull();
   });
 
+  it("a repeated acquire does not revive one that it has not reached", async () => {
+    const pool = f.client().locks.semaphore(f.name(), { permits: 1000 });
+    for (let i = 1; i < EXPIRED; i++) await pool.acquire({ ttlMs: 60_000 });
+    await pool.acquire({ ttlMs: 61_000, attemptId: "the-last-to-expire" });
+    for (let i = 0; i < 10; i++) await pool.acquire({ ttlMs: 600_000 });
+    await sleep(70_000);
+    await expect(pool.tryAcquire({ attemptId: "the-last-to-expire" })).rejects.toThrow(/ended/);
+  });
+
   it("a waiter gets a permit at once if all lock-delays are over", async () => {
     const pool = await abandonedPool(1000, 1000);
     await expect(pool.acquire({ waitMs: 500 })).resolves.toBeDefined();

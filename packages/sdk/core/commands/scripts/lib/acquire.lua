@@ -46,6 +46,8 @@ end
 -- "granted" always means the whole TTL from now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
+  -- An expired lease can still be there if more have expired than one script ends (limits.lua).
+  if holder.expires_at <= Clock.now() then return { 'ended' } end
   -- The lease has less weight than requested: ../convert.lua has downgraded it, or the attempt id was reused.
   if waiter.weight > holder.weight then return { 'ended' } end
   -- A holder can still have a queue entry in two cases: it barged, and that script was stopped before it
@@ -86,7 +88,7 @@ local function decide(lock, request)
     Holders.break_all(lock)
     record.closed_until = 0
   end
-  -- A first waiter that fits does not get here: Handover.promote has made it a holder.
+  -- A waiter gets its turn from Handover.promote. This is for callers that need no turn.
   local may_bypass_queue = not record.first or request.barges
   if may_bypass_queue and Holders.has_room(record, waiter) then return take(lock, waiter) end
   return wait(lock, request)

@@ -1,7 +1,7 @@
 -- The last step of a script that may change a lock. (A release without waiters only saves.) A script can be
 -- stopped after any command, and nothing is rolled back. So the order matters:
 --
---   before the SET of the record   only writes that do no harm if the SET never comes
+--   before the SET of the record   only writes that are ignored without the SET, or repaired (see below)
 --   the SET                        the whole change takes effect
 --   after the SET                  only work that may be left out: deleting entries that no longer count
 --                                  (a later script or their TTL does it), and notifying waiters (they poll)
@@ -12,7 +12,7 @@
 --   * A stop before the SET can leave a waiter joined or skipped. Its next poll repairs that.
 --   * It can also leave an attempt cancelled that still waits or holds. The repeated request removes it.
 --   * A stop after the SET can leave the entry of a waiter that has left. The repeated request deletes it.
---     If the entry reaches the front first, handover.lua drops it.
+--     If the entry reaches the front first, it is dropped, or costs one unconfirmed reservation.
 --
 -- When a skipped waiter returns to the front, join.lua saves once more in the middle. Both states are valid.
 local Notifications = require('locks.notifications')

@@ -4,7 +4,7 @@
 local Limits = {
   -- Expired leases that it ends.
   expiries = 250,
-  -- Waiters that it takes from the front of the queue.
+  -- Steps at the front of the queue. Each serves or drops one waiter, or skips a run of absent ones.
   promotions = 12,
   -- Waiters that it reads in one search.
   reads = 200,

@@ -68,7 +68,8 @@ function Lock.from_text(keys, text)
   return {
     keys = keys,
     record = record,
-    -- The record as it is in the database.
+    -- The text that was read, or last saved. For a name without a record it is the blank text, so a blank
+    -- record that stays unchanged is never written.
     saved_text = text,
     -- The set of attempts whose holders were in the record when it was read.
     saved_attempts = collect_attempts(record.holders),

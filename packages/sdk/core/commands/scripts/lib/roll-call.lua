@@ -72,9 +72,10 @@ local function is_absent(lock, search, waiter)
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel cannot be probed, so guess. Waiters nearer the front poll more often. If the
-    -- caller is queued, it is behind this waiter, and yet it has polled first. Then this waiter is probably
-    -- dead. If the caller is not queued, assume that this waiter is alive.
+    -- A waiter without a channel cannot be probed, so guess. The search goes from the front and ends at the
+    -- caller, so a queued caller is behind this waiter. That caller has polled first, although waiters nearer
+    -- the front poll more often. So this waiter is probably dead. If the caller is not queued, there is no
+    -- such sign, and this waiter counts as alive.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
