@@ -19,8 +19,8 @@ local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 
 local NOT_HELD, UNREADABLE = 0, -1
--- A token far in the future would keep the record alive until then (lib/lifetimes.lua). So a minimum token
--- that is more than a day ahead is refused.
+-- A fencing token is also a time (Holders.next_fence). One far in the future would keep the record alive
+-- until then (lib/lifetimes.lua). So a minimum token that is more than a day ahead is refused.
 local MAX_AHEAD_MICROS = 86400000000
 
 local function lease_at(i)

@@ -4,7 +4,8 @@
 --   before the SET of the record   only writes that are ignored without the SET, or repaired (see below)
 --   the SET                        the whole change takes effect
 --   after the SET                  only work that may be left out: deleting entries that no longer count
---                                  (a later script or their TTL does it), and notifying waiters (they poll)
+--                                  (a later script or their TTL does it), and notifying waiters (see
+--                                  notifications.lua for what a lost message costs)
 --
 -- So a stopped script has changed the holders either wholly or not at all, and the client repeats its
 -- request. The queue can be half changed:

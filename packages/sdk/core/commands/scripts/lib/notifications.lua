@@ -24,7 +24,8 @@ function Notifications.publish(channel, message)
   return true
 end
 
--- Locks work without the right to publish, but more slowly. The reply says so, and the client warns.
+-- Locks work without the right to publish, but more slowly. Acquire, release and extend then append "muted"
+-- to their reply, and the client warns.
 function Notifications.mark_if_muted(reply)
   if is_muted then table.insert(reply, 'muted') end
   return reply

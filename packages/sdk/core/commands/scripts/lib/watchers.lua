@@ -13,8 +13,6 @@ local Watchers = {}
 
 -- How many waiters are told in the hope that one of them is alive.
 local MAX_GUESSES = 4
--- A waiter up to this position need not be told: it polls within a claim window after the lease has ended.
-local NEAR_FRONT = 10
 -- A live waiter normally confirms its reservation within this share of its claim window.
 local CONFIRM_SHARE = 1 / 4
 
@@ -37,6 +35,9 @@ local function is_caller_stuck(lock)
   -- only costs a needless message.
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
+
+-- Up to this position, a waiter polls by itself within a claim window after the lease has ended.
+local NEAR_FRONT = 10
 
 -- Whether the caller is far back, and all waiters ahead of it belong to one other client. If that
 -- client also holds the lock and dies, nobody ahead is left to poll, so the caller must watch the lease.
