@@ -169,9 +169,9 @@ function Queue.clean_up(lock)
   if lock.entry_to_delete then redis.call('ZREM', key, lock.entry_to_delete) end
   if lock.has_new_leftovers then delete_leftovers_if_due(lock) end
   if lock.has_skipped then
-    -- Skipped waiters have minus their ticket as score, so the oldest are those nearest to 0.
-    local oldest_ticket = (Clock.now() - SKIPPED_MS) * 1000
-    redis.call('ZREMRANGEBYSCORE', key, Form.digits(-oldest_ticket), -1)
+    -- Forget skipped waiters that joined more than SKIPPED_MS ago. Their scores are from -cutoff_ticket to 0.
+    local cutoff_ticket = (Clock.now() - SKIPPED_MS) * 1000
+    redis.call('ZREMRANGEBYSCORE', key, Form.digits(-cutoff_ticket), '(0')
   end
 end
 

@@ -34,7 +34,7 @@ local STORED = {
   fields = {
     { 'kind', tostring },
     { 'capacity', tonumber },
-    -- A mutex: 1 if it is held. A shared lock: the overflow's weight.
+    -- A mutex: 1 if it is held. A semaphore or read/write lock: the overflow's weight (but see legacy.lua).
     { 'used', tonumber },
     { 'fence', tonumber },
     { 'oldest_fence', tonumber },
@@ -44,7 +44,7 @@ local STORED = {
     { 'owner', tostring },
     { 'attempt', tostring },
     { 'lock_delay_ms', tonumber },
-    -- The metadata of a mutex's holder, or the holders of a shared lock (shared-field.lua), or "-".
+    -- A mutex: the metadata of its holder, or "-". Other kinds: their holders (shared-field.lua).
     { 'details', tostring },
     { 'released', tostring },
     { 'broken', tostring },

@@ -8,7 +8,8 @@ local Save = require('locks.save')
 local Release = {}
 
 -- Whether a lease that is no longer held ended by a release. The record lists only the latest releases. An
--- older lease counts as released if this record granted its token, and does not list it as broken.
+-- older lease counts as released if this record granted its token, and does not list it as broken. That list
+-- is short too, so the answer is wrong for a lease that has dropped out of it (docs/guarantees.md).
 function Release.was_released(record, lease)
   if Recent.has(record.released, lease.attempt) then return true end
   if record.oldest_fence == 0 then return false end

@@ -3,7 +3,7 @@
 -- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so after
 -- one such reservation no further one is made blindly. Instead there is a roll call: the first waiter is
 -- told to poll, and gets the lock when it does. Absent waiters are skipped meanwhile. They get their place
--- back if they poll again while others still wait (join.lua), so a wrong guess costs them one turn.
+-- back if they poll again while others still wait (join.lua), so a wrong guess usually costs them one turn.
 local Clock = require('locks.clock')
 local Limits = require('locks.limits')
 local Notifications = require('locks.notifications')
@@ -67,16 +67,19 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
+-- A waiter without a channel cannot be probed, so this is a guess. The nearer such a waiter is to the front,
+-- the more often it polls. If a waiter behind it has polled sooner, it is probably dead.
+local function seems_dead_without_channel(search)
+  -- The search examines only waiters ahead of the caller: it ends at the first one that is present.
+  return search.is_caller_queued
+end
+
 local function is_absent(lock, search, waiter)
   if RollCall.is_present(lock, waiter) then return false end
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel cannot be probed, so guess. The search goes from the front and ends at the
-    -- caller, so a queued caller is behind this waiter. That caller has polled first, although waiters nearer
-    -- the front poll more often. So this waiter is probably dead. If the caller is not queued, there is no
-    -- such sign, and this waiter counts as alive.
-    if not waiter.channel then return search.is_caller_queued end
+    if not waiter.channel then return seems_dead_without_channel(search) end
   end
   return has_no_subscriber(lock, search, waiter)
 end
