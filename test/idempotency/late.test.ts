@@ -112,6 +112,20 @@ onEveryEngine("a late response", (fixture) => {
     });
   });
 
+  it.each<[string | null, (c: Context) => Response]>([
+    [null, (c) => c.json("paid", 201)],
+    ["/paid", (c) => c.redirect("/paid")],
+  ])("has its own Location if onError has redirected: %s", async (location, respond) => {
+    const timedOut = gate();
+    const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
+    const app = new Hono().onError((_, c) => c.redirect("/sorry"));
+    app.post("/pay", guard, (c) => timedOut.opened.then(() => respond(c)));
+    const request = { method: "POST", headers: byAnn() };
+    expect((await app.request("/pay", request)).headers.get("location")).toBe("/sorry");
+    timedOut.open();
+    expect((await app.request("/pay", request)).headers.get("location")).toBe(location);
+  });
+
   /** A timeout that returns its response, which then looks like one that a step has set. */
   const racing =
     (begun: Promise<void>): MiddlewareHandler =>

@@ -1,7 +1,10 @@
 import type { Context } from "hono";
 
-/** Called with a response before it becomes `c.res`, where Hono adds the headers of the former one. */
-type Listener = (response: Response) => void;
+/**
+ * Called with a response before it becomes `c.res`, where Hono adds the headers of the former one. It may return
+ * another in its place.
+ */
+type Listener = ((response: Response) => void) | ((response: Response) => Response);
 
 const listeners = new WeakMap<Context, Set<Listener>>();
 
@@ -21,8 +24,9 @@ function watchResponses(c: Context): Set<Listener> {
   const prototype: object = Object.getPrototypeOf(c);
   Object.defineProperty(c, "res", {
     get: () => Reflect.get(prototype, "res", c),
-    set(response: Response | undefined) {
-      if (response) for (const listener of [...all].reverse()) listener(response);
+    set(given: Response | undefined) {
+      let response = given;
+      if (response) for (const listener of [...all].reverse()) response = listener(response) ?? response;
       Reflect.set(prototype, "res", response, c);
     },
     configurable: true,

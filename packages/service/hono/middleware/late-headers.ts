@@ -1,5 +1,6 @@
 import type { Context, Next } from "hono";
 import { onResponse, replaceMethod } from "./context-writes.ts";
+import { followStatusCalls, readOwnStatus } from "./late-status.ts";
 
 // After a timeout, the handler shares its context with the response that the caller gets. `c.json()` and its like copy
 // the headers of that response, so the handler's would claim a type, an encoding or a Retry-After that it does not have.
@@ -7,7 +8,7 @@ import { onResponse, replaceMethod } from "./context-writes.ts";
 
 const BUILDERS = ["newResponse", "body", "text", "json", "html"] as const;
 /** Headers that describe one response. Others, such as those of `cors()`, hold for any response to the request. */
-const OF_ONE_RESPONSE = /^(content-.*|transfer-encoding|retry-after|etag|cache-control|link)$/;
+const OF_ONE_RESPONSE = /^(content-.*|transfer-encoding|retry-after|etag|cache-control|link|location)$/;
 
 type Builder = (...args: unknown[]) => Response | Promise<Response>;
 type HeaderArgs = [name: string, value?: string, options?: { readonly append?: boolean }];
@@ -63,6 +64,7 @@ export function separateHeaders(c: Context): Work {
   const work: Work = { isGoingOn: false, early: readHeaders(c), lateCalls: [] };
   works.set(c, work);
   followHeaderCalls(c, work);
+  followStatusCalls(c);
   replaceBuilders(c, work);
   return work;
 }
@@ -83,25 +85,39 @@ function followHeaderCalls(c: Context, work: Work): void {
 
 function replaceBuilders(c: Context, work: Work): void {
   const newResponse = c.newResponse as (body: null) => Response;
-  const builtApart = new WeakSet<object>();
+  /** Each with the status that it would have on the shared context. */
+  const builtApart = new WeakMap<Response, number>();
   for (const name of BUILDERS) {
     const build = c[name] as Builder;
     replaceMethod(c, name, (...args: unknown[]) => {
       if (!(c.finalized && work.isGoingOn)) return build(...args);
-      const response = (createOwnContext(c, newResponse(null), work)[name] as Builder)(...args);
-      builtApart.add(response);
-      return response;
+      const shared = newResponse(null);
+      function note(response: Response): Response {
+        builtApart.set(response, statusIn(args[1]) ?? shared.status);
+        return response;
+      }
+      const built = (createOwnContext(c, shared, work)[name] as Builder)(...args);
+      return built instanceof Promise ? built.then(note) : note(built);
     });
   }
-  // Other middleware may build a response at that time, too. If it replaces `c.res`, Hono adds all headers but this one.
+  // Other middleware may build a response at that time, too. If it replaces `c.res`, it gets back what it has missed:
+  // the status, and the one header that Hono does not add.
   onResponse(c, (response) => {
-    if (!builtApart.has(response) || response.headers.has("content-type") || !c.finalized) return;
+    const status = builtApart.get(response);
+    if (status === undefined || !c.finalized) return response;
     const type = c.res.headers.get("content-type");
-    if (type !== null) response.headers.set("content-type", type);
+    if (type !== null && !response.headers.has("content-type")) response.headers.set("content-type", type);
+    if (status === response.status) return response;
+    return new Response(response.body, { status, headers: new Headers(response.headers) });
   });
 }
 
-/** @param shared - An empty response with the status and the headers of the shared context. */
+/** @param init - The second argument of a builder. */
+function statusIn(init: unknown): number | undefined {
+  return typeof init === "number" ? init : (init as ResponseInit | undefined)?.status;
+}
+
+/** @param shared - An empty response with the headers of the shared context. */
 function createOwnContext(c: Context, shared: Response, { early, lateCalls }: Work): Context {
   const own = new Headers(early);
   for (const args of lateCalls) setHeader(own, ...args);
@@ -111,7 +127,7 @@ function createOwnContext(c: Context, shared: Response, { early, lateCalls }: Wo
   ];
   // The app may have another copy of Hono.
   const context = new (c.constructor as new (request: Request) => Context)(c.req.raw);
-  context.status(shared.status as 200);
+  context.status(readOwnStatus(c) as 200);
   context.res = new Response(null, { headers });
   return context;
 }

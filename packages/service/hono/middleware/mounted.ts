@@ -1,5 +1,6 @@
 import type { Context, Next } from "hono";
 import { copyErrorResponse, onResponse } from "./context-writes.ts";
+import { isErrorUnanswered, isStatusOfError } from "./late-status.ts";
 
 // Hono wraps each step of a mounted app that has its own `onError`. The wrapper answers the step's error, and drops the
 // step's response if the context has one already, as after a timeout. Nothing else refers to that response. So the
@@ -11,6 +12,9 @@ export interface MountedEnd {
   response?: Response;
   /** Whether another response was given before that one. */
   isLate: boolean;
+  /** Whether it responded while `onError` was still answering the error of another step, such as a timeout. */
+  isDuringOtherError?: boolean;
+  hasStatusOfOtherError?: boolean;
   thrown?: { readonly error: unknown };
 }
 
@@ -36,6 +40,8 @@ export async function runMounted(
   function respond(response: Response): void {
     end.isLate = isOvertaken();
     end.response = response;
+    end.isDuringOtherError = !end.thrown && isErrorUnanswered(c);
+    end.hasStatusOfOtherError = !end.thrown && isStatusOfError(c, response.status);
     if (!end.isLate) {
       c.res = response;
       isOwnResponse = true;
@@ -53,6 +59,8 @@ export async function runMounted(
     },
     set(_, key, value) {
       if (key === "error") end.thrown = { error: value };
+      // `c.res = undefined` finalizes the context, which must not look like the response of another step.
+      if (key === "res" && !value && !isOvertaken()) isOwnResponse = true;
       if (key !== "res" || !value) return Reflect.set(c, key, value);
       respond(value);
       return true;

@@ -2,6 +2,7 @@ import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
 import { copyErrorResponse, onResponse } from "./context-writes.ts";
 import { readHeaders } from "./late-headers.ts";
+import { isErrorUnanswered, isStatusOfError } from "./late-status.ts";
 import type { MountedEnd } from "./mounted.ts";
 import type { Step } from "./steps.ts";
 
@@ -37,7 +38,8 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
     const response = result as Response;
     // Hono drops a response if there is one already. The step may have set that one itself.
     run.isLate = c.finalized && !isSameResponse(response, c.res);
-    noteResponse(run, response, run.isLate && hasRetryAfter(c));
+    noteResponse(run, response, (run.isLate || isErrorUnanswered(c)) && hasRetryAfter(c));
+    if (isStatusOfError(c, response.status)) run.failure = undefined;
   } else if (c.finalized && c.error === errorBefore) {
     // A step that is several in one returns nothing. `c.res` may then be a timeout's, which must not free the key.
     if (run.mayBeCombined) run.response = c.res;
@@ -49,7 +51,8 @@ export function noteMountedEnd(c: Context, run: StepRun, end: MountedEnd, errorB
   const { response, isLate, thrown } = end;
   if (response) {
     run.isLate = isLate;
-    noteResponse(run, response, isLate && hasRetryAfter(c));
+    noteResponse(run, response, (isLate || end.isDuringOtherError === true) && hasRetryAfter(c));
+    if (end.hasStatusOfOtherError) run.failure = undefined;
   } else {
     noteEnd(c, run, undefined, errorBefore);
   }

@@ -1,0 +1,130 @@
+import { type Context, type ErrorHandler, type Handler, Hono, type MiddlewareHandler } from "hono";
+import { HTTPException } from "hono/http-exception";
+import { describe, expect, it, vi } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { idempotency } from "../../packages/service/hono/middleware/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { byAnn } from "./app.ts";
+
+// `c.status()` lasts for the request, so the status of a timeout can pass to the handler's response.
+
+const withStatus: ErrorHandler = (error, c) => {
+  c.status(500);
+  if (error instanceof HTTPException) c.status(error.status);
+  return c.json("sorry");
+};
+
+function throwTimeout(): never {
+  throw new HTTPException(408);
+}
+
+function returnTimeout(c: Context): Response {
+  c.status(408);
+  return c.json("sorry");
+}
+
+/** Only the first request times out. */
+function timeoutAt(time: Promise<void>, answer: (c: Context) => Response): MiddlewareHandler {
+  return (c, next) => (c.req.header("x-retry") ? next() : Promise.race([next(), time.then(() => answer(c))]));
+}
+
+onEveryEngine("the status of a timeout", (fixture) => {
+  const createGuard = (limit: { timeoutMs?: number } = {}) =>
+    idempotency({ store: restStore({ url: fixture.gateway.url, token: TOKEN }), waitMs: 10_000, ...limit });
+
+  describe.each(["the app", "a mounted app"])("in %s", (place) => {
+    function createCaller(steps: unknown[], onError = withStatus) {
+      const routes = new Hono().onError(onError).post("/pay", ...(steps as [Handler]));
+      const app = place === "the app" ? routes : new Hono().route("/", routes);
+      const headers = byAnn();
+      async function send(more = {}) {
+        const response = await app.request("/pay", { method: "POST", headers: { ...headers, ...more } });
+        return [response.status, await response.text()];
+      }
+      return { send, retry: () => send({ "x-retry": "1" }) };
+    }
+
+    function createPayment(respond: (c: Context) => Response = (c) => c.json("paid"), earlyStatus?: 402) {
+      const [begun, finish] = [gate(), gate()];
+      const pay = vi.fn(async (c: Context) => {
+        if (earlyStatus) c.status(earlyStatus);
+        begun.open();
+        await finish.opened;
+        return respond(c);
+      });
+      return { pay, begun: begun.opened, finish: finish.open };
+    }
+
+    it.each([
+      ["thrown", "in front", throwTimeout],
+      ["thrown", "behind", throwTimeout],
+      ["returned", "in front", returnTimeout],
+      ["returned", "behind", returnTimeout],
+    ])("does not free the key: a 408 that is %s %s", async (_, where, answer) => {
+      const { pay, begun, finish } = createPayment();
+      const steps = [timeoutAt(begun, answer), createGuard()];
+      const { send, retry } = createCaller([...(where === "behind" ? steps.reverse() : steps), pay]);
+      expect(await send()).toEqual([408, '"sorry"']);
+      finish();
+      expect(await retry()).toEqual([200, '"paid"']);
+      expect(pay).toHaveBeenCalledOnce();
+    });
+
+    it.each([undefined, 402] as const)("is not stored after timeoutMs: c.status(%s)", async (status) => {
+      const { pay, finish } = createPayment(undefined, status);
+      const { send, retry } = createCaller([createGuard({ timeoutMs: 50 }), pay]);
+      expect(await send()).toEqual([504, '"sorry"']);
+      finish();
+      expect(await retry()).toEqual([status ?? 200, '"paid"']);
+    });
+
+    it("is still the late handler's to give", async () => {
+      const { pay, begun, finish } = createPayment(returnTimeout);
+      const { send, retry } = createCaller([timeoutAt(begun, throwTimeout), createGuard(), pay]);
+      await send();
+      finish();
+      await retry();
+      expect(pay).toHaveBeenCalledTimes(2);
+    });
+
+    it("stays with a middleware that rewrites the timeout's body", async () => {
+      const { pay, begun, finish } = createPayment();
+      const wrap: MiddlewareHandler = async (c, next) => {
+        await next();
+        c.res = c.json({ data: await c.res.json() });
+      };
+      const { send, retry } = createCaller([wrap, timeoutAt(begun, throwTimeout), createGuard(), pay]);
+      expect(await send()).toEqual([408, '{"data":"sorry"}']);
+      finish();
+      expect(await retry()).toEqual([200, '{"data":"paid"}']);
+    });
+
+    it.each<[string, (c: Context) => void, (c: Context) => Response]>([
+      ["status", (c) => c.status(408), (c) => c.json("paid")],
+      ["Retry-After", (c) => c.header("retry-after", "1"), (c) => c.json("half paid", 500)],
+    ])("does not free the key while onError is at work: its %s", async (_, prepare, respond) => {
+      const { pay, begun, finish } = createPayment(respond);
+      const passed = gate();
+      const observe: MiddlewareHandler = (_c, next) => next().then(passed.open);
+      const steps = [timeoutAt(begun, throwTimeout), createGuard(), observe, pay];
+      const { send, retry } = createCaller(steps, async (_error, c) => {
+        prepare(c);
+        finish();
+        await passed.opened;
+        return c.json("sorry", 408);
+      });
+      await send();
+      await retry();
+      expect(pay).toHaveBeenCalledOnce();
+    });
+
+    it("is not suspected where a step clears c.res before it sets it", async () => {
+      const refuse: MiddlewareHandler = async (c) => {
+        c.res = undefined;
+        c.res = new Response("no", { status: 403 });
+      };
+      expect(await createCaller([createGuard(), refuse]).send()).toEqual([403, "no"]);
+    });
+  });
+});
