@@ -12,10 +12,16 @@ type Outcome = (typeof OUTCOMES)[number];
 function watchJob(scene: Scene, job: string) {
   const successes: number[] = [];
   const problems: { from: number; delayMs: number; endedBySuccessAfter: number }[] = [];
+  /** The missed times since the latest run. */
+  const missed: typeof problems = [];
   const note = (from: number, delayMs: number, endedBySuccessAfter = from) =>
     problems.push({ from, delayMs, endedBySuccessAfter });
   return {
-    note,
+    noteMissed(at: number): void {
+      const problem = { from: at + MINUTE_MS, delayMs: DELAY_MS.job, endedBySuccessAfter: at };
+      problems.push(problem);
+      missed.push(problem);
+    },
     /** Resolves when the run's lock is free again. `meanwhile` is called while the run has it. */
     async run(
       options: Omit<CronRunOptions, "job">,
@@ -25,6 +31,9 @@ function watchJob(scene: Scene, job: string) {
     ): Promise<void> {
       const all = { job, ttlMs: TTL_MS, throwOnFailure: false, ...options };
       const startedAt = Date.now();
+      // A job that is running is not overdue. Unless it had to be reported before, the outcome of this run decides.
+      for (const problem of missed.splice(0))
+        if (problem.from + problem.delayMs > startedAt) problem.delayMs = Infinity;
       if (outcome === "crash") {
         await scene.crash(all);
         note(startedAt + TTL_MS, DELAY_MS.job, startedAt);
@@ -108,7 +117,7 @@ export async function playScheduledJob(scene: Scene, job: string, random: Random
   let isStopped = false;
   for (let at = Date.now(); at <= until + EVERY_MS; at += EVERY_MS) {
     await sleep(at - Date.now());
-    if (isStopped) watched.note(at + MINUTE_MS, DELAY_MS.job);
+    if (isStopped) watched.noteMissed(at);
     else await watched.run({ occurrence: new Date(at), schedule: "*/10 * * * *" }, nextOutcome(), 1000);
     if (random.chance(0.25)) isStopped = !isStopped;
   }
