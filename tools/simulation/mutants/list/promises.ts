@@ -80,7 +80,7 @@ export const PROMISES: Mistakes = {
       primitive: "rw",
       scene: "shards",
       faults: [],
-      seed: 6,
+      seed: 4,
     },
   },
   "queue/call.ts": {

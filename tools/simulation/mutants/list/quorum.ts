@@ -36,7 +36,7 @@ export const QUORUM: Mistakes = {
       find: "not member or has_restarted(member, run_id)",
       replace: "not member",
       faults: ["failover", "isolate-server"],
-      seed: 29,
+      seed: 23,
     },
   },
   "commands/scripts/membership.lua": {
