@@ -50,9 +50,10 @@ onEveryEngine("an app with two copies of the package", (f) => {
     expect(innermost.fence).toBe(outer.fence);
     expect(await locks.request(name, { within: innermost }, (lease) => lease.owner)).toBe(outer.owner);
     const lock = locks.readWrite(f.name());
-    const writer = await locksOf(other).readWrite("x").write.acquire();
+    const written = f.name();
+    const writer = await locksOf(other).readWrite(written).write.acquire();
     await expect(lock.downgrade(writer)).rejects.toMatchObject({ code: "invalid-argument" });
-    expect((await locks.readWrite("x").downgrade(writer)).mode).toBe("shared");
+    expect((await locks.readWrite(written).downgrade(writer)).mode).toBe("shared");
     expect(await outer.release()).toBe("released");
   });
 
@@ -90,10 +91,10 @@ onEveryEngine("a store from another copy of the package", (fixture) => {
 
   it("omits keys that are no locks from lists", async () => {
     const store = await otherStore();
-    const namespace = "copies";
+    const namespace = fixture.name();
     const locks = core.createLocks({ store, namespace });
     await locks.acquire("a");
-    await fixture.gateway.command("SET", "copies:{b}", "no lock");
+    await fixture.gateway.command("SET", `${namespace}:{b}`, "no lock");
     expect((await locks.list()).locks.map(({ name }) => name)).toEqual(["a"]);
     expect((await survey(store, namespace)).locks.map(({ name }) => name)).toEqual(["a"]);
   });

@@ -3,6 +3,7 @@ import { emitter } from "../packages/sdk/core/events.ts";
 import type { LockEvent } from "../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "./support/fixture.ts";
 import { about } from "./support/keys.ts";
+import { STALL_MS } from "./support/stalls.ts";
 
 const PATIENCE = { timeout: 10_000, interval: 10 };
 
@@ -73,8 +74,8 @@ onEveryEngine("events", (f) => {
     const name = f.name();
     const holder = await f.client().locks.acquire(name);
     const ends: Record<string, (client: Client) => Promise<unknown>> = {
-      timeout: ({ locks }) => locks.acquire(name, { waitMs: 50 }),
-      aborted: ({ locks }) => locks.acquire(name, { signal: AbortSignal.timeout(50) }),
+      timeout: ({ locks }) => locks.acquire(name, { waitMs: 50 + STALL_MS }),
+      aborted: ({ locks }) => locks.acquire(name, { signal: AbortSignal.timeout(50 + STALL_MS) }),
       failed: (client) => {
         // The first answer says that the name is busy. After that, the store refuses the token.
         const when = (_: unknown, index: number) => index > 0;
@@ -115,7 +116,7 @@ onEveryEngine("events", (f) => {
   it("lost has the reason, and is emitted once, whatever happens afterwards", async () => {
     const endings: Record<string, (client: Client, name: string) => Promise<void>> = {
       expired: async ({ locks }, name) => {
-        const lease = await locks.acquire(name, { ttlMs: 300 });
+        const lease = await locks.acquire(name, { ttlMs: 300 + STALL_MS });
         await vi.waitFor(() => expect(lease.signal.aborted).toBe(true), PATIENCE);
         expect(await lease.release()).toBe("expired");
       },
@@ -126,7 +127,10 @@ onEveryEngine("events", (f) => {
         expect(await lease.release()).toBe("lost");
       },
       "max-hold": async ({ locks }, name) => {
-        const lease = await locks.acquire(name, { ttlMs: 400, renew: { maxHoldMs: 500 } });
+        const lease = await locks.acquire(name, {
+          ttlMs: 400 + STALL_MS,
+          renew: { maxHoldMs: 500 + STALL_MS },
+        });
         await vi.waitFor(() => expect(lease.signal.aborted).toBe(true), PATIENCE);
         expect(await lease.release()).toBe("expired");
       },
@@ -163,7 +167,7 @@ onEveryEngine("events", (f) => {
   });
 
   it("unknown is emitted for extend and release, too", async () => {
-    const client = f.client({ timeoutMs: 60 });
+    const client = f.client({ timeoutMs: 60 + STALL_MS });
     const name = f.name();
     const lease = await client.locks.acquire(name, { ttlMs: 5000 });
     f.gateway.faults.inject({ action: "drop-request", times: 8, when: about(name) });
@@ -185,7 +189,7 @@ onEveryEngine("events", (f) => {
     const { locks } = f.client({ onEvent: listener });
     const name = f.name();
     const holder = await locks.acquire(name, { onPlace: listener });
-    const waiting = locks.acquire(name, { waitMs: 100, onPlace: listener });
+    const waiting = locks.acquire(name, { waitMs: 100 + STALL_MS, onPlace: listener });
     await expect(waiting).rejects.toMatchObject({ code: "timeout" });
     expect(await holder.release()).toBe("released");
     await vi.waitFor(() => expect(listener.mock.calls).toContainEqual(["left"]), PATIENCE);

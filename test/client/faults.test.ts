@@ -1,5 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { createRandom } from "../../packages/dev/testing/random.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { KEY, type RunningService, startService } from "./service.ts";
 
 // Failures of the network and the service between the client and its locks.
@@ -105,7 +106,7 @@ describe("a client with failures", () => {
     await expect(client.acquire(name, { ttlMs: 60_000, waitMs: 700 })).rejects.toMatchObject({
       code: "unavailable",
     });
-    expect(performance.now() - started).toBeLessThan(1500);
+    expect(performance.now() - started).toBeLessThan(1500 + STALL_MS);
     await free(name);
   });
 

@@ -5,6 +5,7 @@ import { type Client, type ClientOptions, createClient } from "../../packages/sd
 import { createLocks, type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/hono/index.ts";
 import { serve } from "../support/serve.ts";
+import { ifTryFails } from "../support/tries.ts";
 
 const REDIS_TOKEN = "redis-token";
 export const KEY = "operator-key-for-tests";
@@ -19,7 +20,7 @@ export async function startService(options: Partial<LockServiceOptions> = {}) {
   const redis = { url: gateway.url, token: REDIS_TOKEN };
   const app = lockService({ redis, operatorKey: KEY, history: false, ...options });
   const { url, stop } = await serve(getRequestListener(app.fetch));
-  const made: Client[] = [];
+  const made = new Set<Client>();
   return {
     url,
     gateway,
@@ -41,13 +42,18 @@ export async function startService(options: Partial<LockServiceOptions> = {}) {
           onEvent?.(event);
         },
       });
-      made.push(client);
+      made.add(client);
+      ifTryFails(() => {
+        made.delete(client);
+        // Its faults may still be active, so that it cannot release.
+        client.close().catch(() => {});
+      });
       return { client, events, network };
     },
     /** Returns an unused name. */
     name: () => `client-${++names}`,
     async [Symbol.asyncDispose]() {
-      await Promise.all(made.map((client) => client[Symbol.asyncDispose]()));
+      await Promise.all([...made].map((client) => client[Symbol.asyncDispose]()));
       await stop();
       await gateway.close();
     },

@@ -2,19 +2,23 @@ import { describe, expect, it } from "vitest";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
 import { named } from "../properties/calls.ts";
 import { type Client, type Fixture, onEveryEngine } from "../support/fixture.ts";
+import { STALL_MS } from "../support/stalls.ts";
+
+const WAIT_MS = 100 + STALL_MS;
 
 // However a call fails, its stack trace must name the line that made the call.
 
 type Call = (locks: Locks, name: string) => Promise<unknown>;
 
 const acquires: Record<string, Call> = {
-  acquire: (locks, name) => locks.acquire(name, { waitMs: 100 }),
+  acquire: (locks, name) => locks.acquire(name, { waitMs: WAIT_MS }),
   tryAcquire: (locks, name) => locks.tryAcquire(name),
-  request: (locks, name) => locks.request(name, { waitMs: 100 }, () => {}),
-  acquireAll: (locks, name) => locks.acquireAll([name, `${name}-2`], { waitMs: 100 }),
+  request: (locks, name) => locks.request(name, { waitMs: WAIT_MS }, () => {}),
+  acquireAll: (locks, name) => locks.acquireAll([name, `${name}-2`], { waitMs: WAIT_MS }),
   "semaphore.request": (locks, name) =>
-    locks.semaphore(name, { permits: 2 }).request({ waitMs: 100 }, () => {}),
-  "readWrite.read.request": (locks, name) => locks.readWrite(name).read.request({ waitMs: 100 }, () => {}),
+    locks.semaphore(name, { permits: 2 }).request({ waitMs: WAIT_MS }, () => {}),
+  "readWrite.read.request": (locks, name) =>
+    locks.readWrite(name).read.request({ waitMs: WAIT_MS }, () => {}),
 };
 
 /** Each way in which a call can fail, with its error code. */

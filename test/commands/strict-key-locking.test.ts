@@ -1,5 +1,5 @@
 import { Redis } from "@upstash/redis";
-import { afterAll, beforeAll, describe, expect, it, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, test } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
@@ -7,6 +7,7 @@ import { KEY_LOCKING } from "../../packages/sdk/core/store/index.ts";
 import { upstashStore } from "../../packages/sdk/upstash/index.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
 import { everyPage, listPages } from "../support/pages.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { eventually } from "../waiting/queue.ts";
 
 // A database that holds every script to the keys it names: no script may scan, or look at what it finds.
@@ -19,10 +20,10 @@ const stores: Record<string, (url: string) => Store> = {
 
 describe.each(Object.entries(stores))("strict key locking, over %s", (kind, storeOf) => {
   let gateway: Gateway;
-  beforeAll(async () => {
+  beforeEach(async () => {
     gateway = await startGateway({ port: 0, tokens: token, strictKeyLocking: true });
   });
-  afterAll(() => gateway.close());
+  afterEach(() => gateway.close());
 
   test("names are listed and surveyed, page by page", async () => {
     const store = storeOf(gateway.url);
@@ -105,7 +106,7 @@ onEveryEngine("a database that refuses computed keys", (fixture: Fixture) => {
     const { locks } = fixture.client({ fetch });
     const name = fixture.name();
     const held = await locks.acquire(name);
-    await expect(locks.acquire(name, { waitMs: 200 })).rejects.toMatchObject({ code: "timeout" });
+    await expect(locks.acquire(name, { waitMs: 200 + STALL_MS })).rejects.toMatchObject({ code: "timeout" });
     await eventually(async () => (await fixture.client().locks.inspect(name)).waiting, 0);
     const next = locks.acquire(name, { waitMs: 10_000 });
     await held.release();

@@ -1,18 +1,21 @@
 import { expect, inject, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { cronClient, startRun } from "./client.ts";
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("maxRequests", (f) => {
-  // The limits of a cron trigger on Cloudflare. In real time, a minute is shortened to 400 ms.
-  const minute = () => (inject("time") === "virtual" ? 60_000 : 400);
+  // The limits of a cron trigger on Cloudflare. In real time, a minute is shortened to a second.
+  const minute = () => (inject("time") === "virtual" ? 60_000 : 1000);
   const limits = () => ({ waitMs: 5 * minute(), lockAtMostForMs: 10 * minute(), maxRequests: 30 });
 
   /** A client that has run each script, so that none of its requests loads one. */
   async function warmClient() {
     const client = cronClient(f);
-    await client.cron.run({ job: f.name(), occurrence: "a", ttlMs: 100 }, () => pause(200));
+    const ttlMs = 100 + STALL_MS;
+    await client.cron.run({ job: f.name(), occurrence: "a", ttlMs }, () => pause(2 * ttlMs));
     await client.once(f.name(), () => {});
     client.network.clear();
     return client;
@@ -42,8 +45,13 @@ onEveryEngine("maxRequests", (f) => {
   it("covers a call of once that waits long", async () => {
     const key = f.name();
     const { once, network } = await warmClient();
-    const first = cronClient(f).once(key, () => pause(4.5 * minute()).then(() => "done"));
-    await pause(200);
+    const began = gate();
+    const first = cronClient(f).once(key, async () => {
+      began.open();
+      await pause(4.5 * minute());
+      return "done";
+    });
+    await began.opened;
     expect(await once(key, () => "again", limits())).toEqual({ outcome: "remembered", result: "done" });
     expect(network.requests.length).toBeLessThanOrEqual(30);
     await first;

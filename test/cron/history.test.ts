@@ -2,9 +2,14 @@ import { expect, it, vi } from "vitest";
 import type { JobStatus } from "../../packages/sdk/cron/index.ts";
 import { jobKeys } from "../../packages/sdk/cron/store/keys.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { distantHour, withinOneHour } from "../support/stalls.ts";
 import { allJobs, cronClient, fails, startRun } from "./client.ts";
 
+const DAY_MS = 86_400_000;
+
 onEveryEngine("cron history", (f) => {
+  withinOneHour();
+
   it("lists runs and skipped deliveries with their reasons, newest first", async () => {
     const job = f.name();
     const { cron } = cronClient(f, { host: "first" });
@@ -37,11 +42,12 @@ onEveryEngine("cron history", (f) => {
   it("lists jobs by prefix with their schedules, next times, and whether they are overdue", async () => {
     const prefix = `${f.name()}-`;
     const { cron } = cronClient(f);
-    const daily = { schedule: "0 2 * * *", timeZone: "Europe/Berlin" };
+    const daily = { schedule: `0 ${distantHour()} * * *`, timeZone: "Europe/Berlin" };
     const before = Date.now();
     await cron.run({ job: `${prefix}fine`, ...daily }, () => 1);
     await cron.run({ job: `${prefix}plain`, occurrence: "x" }, () => 1);
-    const late = cron.run({ job: `${prefix}late`, schedule: "0 0 2 1 *" }, fails("down"));
+    const earlierMonth = new Date(before - 100 * DAY_MS).getUTCMonth() + 1;
+    const late = cron.run({ job: `${prefix}late`, schedule: `0 0 2 ${earlierMonth} *` }, fails("down"));
     await expect(late).rejects.toThrow();
     const { jobs } = await allJobs(cron, prefix);
     expect(jobs).toMatchObject([
@@ -97,8 +103,6 @@ onEveryEngine("cron history", (f) => {
   });
 });
 
-const DAY_MS = 86_400_000;
-
 onEveryEngine("the list of jobs", (f) => {
   const run = (job: string) => cronClient(f).cron.run({ job, occurrence: "a", overlap: "allow" }, () => 1);
   /** Runs this many jobs and returns their names. */
@@ -150,13 +154,14 @@ onEveryEngine("the list of jobs", (f) => {
 
 onEveryEngine("a job is remembered", (f) => {
   it.each([
-    ["0 4 1 * *", 120, "a monthly one"],
-    ["0 4 * * 1", 34, "a weekly one"],
-    ["0 4 * * *", 7, "a daily one"],
-    ["0 4 1 1 *", 366, "a yearly one"],
+    ["1 * *", 120, "a monthly one"],
+    ["* * 1", 34, "a weekly one"],
+    ["* * *", 7, "a daily one"],
+    ["1 1 *", 366, "a yearly one"],
   ])(
-    "%s for at least %i days: %s does not run again, and is overdue when it stops",
-    async (schedule, days) => {
+    "0 H %s for at least %i days: %s does not run again, and is overdue when it stops",
+    async (dates, days) => {
+      const schedule = `0 ${distantHour()} ${dates}`;
       const job = f.name();
       const { cron } = cronClient(f);
       const { occurrence } = await cron.run({ job, schedule }, () => 1);

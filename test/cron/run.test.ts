@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { movableClock, onEveryEngine } from "../support/fixture.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { cronClient, fails, startRun } from "./client.ts";
 
 const NIGHT = "2026-11-21T02:00:00Z";
@@ -43,8 +44,11 @@ onEveryEngine("cron.run", (f) => {
         expect(await cron.run({ job, occurrence: NIGHT, ...more }, never)).toMatchObject({ why: "running" });
       const waiting = cron.run({ job, occurrence: NIGHT, whenRunning: "wait" }, never);
       await waits(job);
-      const impatient = cron.run({ job, occurrence: NIGHT, whenRunning: "wait", waitMs: 450 }, never);
-      setTimeout(first.end, 100);
+      const impatient = cron.run(
+        { job, occurrence: NIGHT, whenRunning: "wait", waitMs: 450 + 2 * STALL_MS },
+        never,
+      );
+      setTimeout(first.end, 100 + STALL_MS);
       for (const outcome of [waiting, impatient])
         expect(await outcome).toMatchObject({ outcome: "waited", result: 7, attempt: 1 });
     });
@@ -147,7 +151,7 @@ onEveryEngine("cron.run", (f) => {
       const job = f.name();
       const { cron } = cronClient(f);
       const told = vi.fn();
-      const options = { job, occurrence: NIGHT, ttlMs: 500, lockAtMostForMs: 2000, graceMs: 50 };
+      const options = { job, occurrence: NIGHT, ttlMs: 500 + STALL_MS, lockAtMostForMs: 2000, graceMs: 50 };
       const stuck = cron.run(options, ({ signal }) => {
         signal.addEventListener("abort", () => told(signal.reason));
         return new Promise<never>(() => {});
@@ -175,9 +179,9 @@ onEveryEngine("cron.run", (f) => {
     });
 
     it("also keeps the starts of queued occurrences apart", async () => {
-      const options = { job: f.name(), overlap: "queue", lockAtLeastForMs: 300 } as const;
+      const options = { job: f.name(), overlap: "queue", lockAtLeastForMs: 300 + STALL_MS } as const;
       const { cron } = cronClient(f);
-      const pause = () => new Promise((resolve) => setTimeout(resolve, 500));
+      const pause = () => new Promise((resolve) => setTimeout(resolve, 500 + STALL_MS));
       const long = await startRun(cron, { ...options, occurrence: "long" });
       const began: number[] = [];
       const queued: Promise<unknown>[] = [];

@@ -3,12 +3,14 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { type JobStatus, jobStatus, missedTimes, type RunRecord } from "../../packages/sdk/cron/index.ts";
 import { storeCommands } from "../../packages/sdk/cron/store/store-commands.ts";
 import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { withinOneHour } from "../support/stalls.ts";
 import { cronClient, fails, startRun } from "./client.ts";
 
 const HOUR_MS = 3_600_000;
 const HOURLY = "0 * * * *";
 
 onEveryEngine("the status of a job", (f) => {
+  withinOneHour();
   const statusOf = async (job: string): Promise<JobStatus | undefined> =>
     (await cronClient(f).cron.status({ prefix: job })).jobs[0];
   const hour = (ago: number) => new Date(Math.floor(Date.now() / HOUR_MS - ago) * HOUR_MS);

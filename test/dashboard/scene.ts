@@ -68,6 +68,8 @@ async function startScene(stack: AsyncDisposableStack) {
     async makeKey(...scopes: string[]): Promise<{ key: string }> {
       return (await call("POST", "/v1/keys", { label: scopes.join(" "), scopes })).json;
     },
+    /** Deletes all data. */
+    clear: () => gateway.command("FLUSHALL"),
     overNodes: () => startNodes(gateway.url),
   };
 }
@@ -178,7 +180,9 @@ export const test = base
     onCleanup(() => stack.disposeAsync());
     return startScene(stack);
   })
-  .extend("visit", async ({ scene }, { onCleanup }) => {
+  .extend("visit", async ({ scene, task }, { onCleanup }) => {
+    // Tests use fixed names, which the first try has taken.
+    if (task.result?.retryCount) await scene.clear();
     const page = await scene.context.newPage();
     const { faults, ...visited } = await visit(page);
     onCleanup(async () => {

@@ -1,9 +1,10 @@
 import { text } from "node:stream/consumers";
 import { sign } from "hono/jwt";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { startGateway } from "../../packages/dev/gateway/index.ts";
+import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { lockService, optionsFromVariables } from "../../packages/service/hono/index.ts";
 import { SOON } from "../../packages/service/hono/test-service.ts";
+import { clearBeforeSecondTry } from "../support/second-try.ts";
 import { serve } from "../support/serve.ts";
 import { type RunningWorker, startWorker } from "../support/worker.ts";
 
@@ -13,11 +14,12 @@ const KEY = "operator-key";
 const SECRET = "a secret that is thirty-two bytes or longer";
 const stack = new AsyncDisposableStack();
 const webhook = Promise.withResolvers<string>();
+let gateway: Gateway;
 let basic: Record<string, string>;
 let pair: CryptoKeyPair;
 let worker: RunningWorker;
 beforeAll(async () => {
-  const gateway = await startGateway({ port: 0, tokens: "store-token" });
+  gateway = await startGateway({ port: 0, tokens: "store-token" });
   stack.defer(() => gateway.close());
   basic = {
     UPSTASH_REDIS_REST_URL: gateway.url,
@@ -47,6 +49,7 @@ beforeAll(async () => {
   stack.defer(() => worker.stop());
 });
 afterAll(() => stack.disposeAsync());
+clearBeforeSecondTry(() => gateway);
 
 /** Sends a request to a service with these variables. */
 async function ask(variables: object, path: string, body?: object, more: RequestInit = {}) {

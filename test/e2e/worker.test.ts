@@ -1,6 +1,7 @@
 import { connect, type Socket } from "node:net";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { clearBeforeSecondTry } from "../support/second-try.ts";
 import { type RunningWorker, startWorker } from "../support/worker.ts";
 
 const KEY = "test-api-key";
@@ -20,6 +21,7 @@ afterAll(async () => {
   await worker?.stop();
   await gateway?.close();
 });
+clearBeforeSecondTry(() => gateway);
 
 interface HttpLease {
   owner: string;

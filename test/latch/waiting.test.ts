@@ -5,6 +5,7 @@ import { countingClock } from "../../packages/sdk/core/test-clock.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { recordKey } from "../support/server-view.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { withoutPolls } from "../support/unsent.ts";
 import { eventually, polling } from "../waiting/queue.ts";
 
@@ -12,10 +13,11 @@ onEveryEngine("latch: waiting", (f) => {
   it("times out after waitMs, with the remaining count in the error", async () => {
     const latch = f.client().locks.latch(f.name(), { count: 3 });
     await latch.countDown();
-    const error = await latch.wait({ waitMs: 400 }).catch((error) => error);
+    const waitMs = 400 + STALL_MS;
+    const error = await latch.wait({ waitMs }).catch((error) => error);
     expect(error).toMatchObject({ name: "HoldfastError", code: "timeout" });
     expect(error).not.toBeInstanceOf(LockTimeoutError);
-    expect(error.message).toMatch(/not open after 400 ms: 2 of 3/);
+    expect(error.message).toContain(`not open after ${waitMs} ms: 2 of 3`);
   });
 
   it("polls once with waitMs: 0", async () => {
@@ -28,7 +30,7 @@ onEveryEngine("latch: waiting", (f) => {
   });
 
   it("waits for as long as the client's default", async () => {
-    const latch = f.client({ defaults: { waitMs: 300 } }).locks.latch(f.name(), { count: 1 });
+    const latch = f.client({ defaults: { waitMs: 300 + STALL_MS } }).locks.latch(f.name(), { count: 1 });
     await latch.remaining();
     await expect(latch.wait()).rejects.toMatchObject({ code: "timeout" });
   });

@@ -3,6 +3,7 @@ import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { about } from "../support/keys.ts";
 import { Order } from "../support/order.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { eventually, readState } from "../waiting/queue.ts";
 
 /** Long, so that a name that is free within a test was released and did not expire. */
@@ -24,7 +25,7 @@ onEveryEngine("P4 an unknown outcome", (fixture) => {
       const client = await fixture.warmClient({ timeoutMs: 200 });
       const order = new Order();
       client.network.fail({ action: "hang", afterExecuting, times: ALWAYS });
-      const waitOver = order.after(600 + 100, "waitMs and a little");
+      const waitOver = order.after(600 + 100 + STALL_MS, "waitMs and a little");
       const error = await client.locks.acquire(name, { ttlMs: TTL_MS, waitMs: 600 }).catch((error) => error);
       order.note("rejected");
       expect(error).toBeInstanceOf(HoldfastError);

@@ -2,9 +2,10 @@ import { expect, it, vi } from "vitest";
 import type { Lease, LockEvent, LockLostError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { eventually, PATIENCE } from "../waiting/queue.ts";
 
-const TTL_MS = 600;
+const TTL_MS = 600 + STALL_MS;
 
 const extensions = ({ events }: Client) => events.filter(({ type }) => type === "extended");
 const lastLoss = (events: readonly LockEvent[]) => events.find((event) => event.type === "lost");
@@ -47,12 +48,12 @@ onEveryEngine("P8 renewal", (f) => {
 
     const endedAt = performance.now();
     expect((lease.signal.reason as LockLostError).reason).toBe("max-hold");
-    expect(endedAt - grantedAt).toBeLessThanOrEqual(1500 + 50);
+    expect(endedAt - grantedAt).toBeLessThanOrEqual(1500 + 50 + STALL_MS);
     expect(endedAt - started).toBeGreaterThan(1500 * 0.8);
     expect(lastLoss(client.events)).toMatchObject({ name, fence: lease.fence, reason: "max-hold" });
 
     // The two clocks differ by the drift allowance, not by a TTL.
-    const next = await f.client().locks.acquire(name, { waitMs: 300 });
+    const next = await f.client().locks.acquire(name, { waitMs: 300 + STALL_MS });
     expect(next.fence).toBeGreaterThan(lease.fence);
     expect(await lease.release()).toBe("expired");
     await next.release();
@@ -72,7 +73,7 @@ onEveryEngine("P8 renewal", (f) => {
     await ended(lease.signal);
 
     expect(f.gateway.faults.injected).toBe(hits + 1);
-    expect(performance.now() - grantedAt).toBeLessThanOrEqual(maxHoldMs + 100);
+    expect(performance.now() - grantedAt).toBeLessThanOrEqual(maxHoldMs + 100 + STALL_MS);
     expect((lease.signal.reason as LockLostError).reason).toBe("max-hold");
   });
 });

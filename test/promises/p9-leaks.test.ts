@@ -3,6 +3,7 @@ import { watchListeners } from "../../packages/dev/testing/index.ts";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { eventually, PATIENCE, untilWaiting } from "../waiting/queue.ts";
 
 const TTL_MS = 3000;
@@ -98,7 +99,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
     const clock = countingClock();
     const { locks } = f.client({ clock });
     const forced = f.name();
-    await locks.acquire(f.name(), { ttlMs: 300 });
+    await locks.acquire(f.name(), { ttlMs: 300 + STALL_MS });
     await (await locks.acquire(f.name(), { renew: true })).release();
     const taken = await locks.acquire(forced, { renew: true });
     await locks.forceRelease(forced);

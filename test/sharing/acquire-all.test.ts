@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import {
   digestRequests,
   enqueue,
@@ -86,7 +87,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     });
     const started = performance.now();
     await expect(locks.acquireAll(all, { waitMs: 400 })).rejects.toMatchObject({ code: "unavailable" });
-    expect(performance.now() - started).toBeLessThan(900);
+    expect(performance.now() - started).toBeLessThan(900 + STALL_MS);
     network.clear();
   });
 

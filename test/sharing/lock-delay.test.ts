@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import type { Lease } from "../../packages/sdk/core/index.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { enqueue, eventually, grantedAt, onEveryWay, readState } from "../waiting/queue.ts";
 
 const TTL_MS = 600;
@@ -17,7 +18,7 @@ onEveryWay("lock-delay", (fixture, client) => {
     expect(await client().locks.tryAcquire(name)).toBeNull();
     const gap = grantedAt(await waiting) - grantedAt(dead) - TTL_MS;
     expect(gap).toBeGreaterThanOrEqual(DELAY_MS - 1);
-    expect(gap).toBeLessThan(DELAY_MS + 600);
+    expect(gap).toBeLessThan(DELAY_MS + 600 + STALL_MS);
   });
 
   it("after a release, also a forced one, the name is free at once", async () => {

@@ -1,6 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { enqueue, grantedAt, onEveryWay, readState } from "../waiting/queue.ts";
 
 onEveryEngine("downgrade and upgrade", (fixture) => {
@@ -16,7 +17,7 @@ onEveryEngine("downgrade and upgrade", (fixture) => {
     const name = fixture.name();
     const lock = lockOf(name);
     const [lease, other] = [await lock.read.acquire(), await lockOf(name).read.acquire()];
-    await lockOf(name).read.acquire({ ttlMs: 100 });
+    await lockOf(name).read.acquire({ ttlMs: 100 + STALL_MS });
     await pass(2);
     await expect(lock.upgrade(lease)).rejects.toMatchObject({ code: "refused" });
     await other.release();

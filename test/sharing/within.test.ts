@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { eventually, readState } from "../waiting/queue.ts";
 
 onEveryEngine("re-entry", (fixture) => {
@@ -61,7 +62,7 @@ onEveryEngine("re-entry", (fixture) => {
     await expect(locks.acquire(name, { within: outer })).rejects.toMatchObject({ code: "invalid-argument" });
     expect(sent()).toBe(released);
 
-    const short = await locks.acquire(name, { ttlMs: 60 });
+    const short = await locks.acquire(name, { ttlMs: 60 + STALL_MS });
     await eventually(() => short.signal.aborted, true);
     const expired = sent();
     await expect(locks.acquire(name, { within: short })).rejects.toBeInstanceOf(LockLostError);

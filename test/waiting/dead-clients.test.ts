@@ -3,11 +3,12 @@ import { expect, it, vi } from "vitest";
 import type { Lease } from "../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
 import { serverMicros } from "../support/server-view.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import { enqueue, grantedAt, heldName, killableNetwork, onEveryWay } from "./queue.ts";
 
-const CLAIM_MS = 600;
+const CLAIM_MS = 600 + STALL_MS;
 /** How late a poll may be on a busy machine. One claim window too many would add CLAIM_MS. */
-const SLACK_MS = 500;
+const SLACK_MS = 500 + STALL_MS / 2;
 const PATIENT = { claimMs: CLAIM_MS, waitMs: 60_000 };
 
 const times = <T>(count: number, item: T) => Array.from({ length: count }, () => item);

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
+import { STALL_MS } from "../support/stalls.ts";
 import {
   enqueue,
   eventually,
@@ -11,7 +12,7 @@ import {
   wakeUpAddress,
 } from "./queue.ts";
 
-const CLAIM_MS = 300;
+const CLAIM_MS = 300 + 2 * STALL_MS;
 
 onEveryEngine("P1 forged notifications", (fixture) => {
   const scene = async (options = {}) => {
@@ -62,9 +63,9 @@ onEveryEngine("P1 forged notifications", (fixture) => {
   });
 
   it.each([
-    ["a claim window", (now: number) => `${now} 300`],
+    ["a claim window", (now: number) => `${now} ${CLAIM_MS}`],
     ["300,000 years", (now: number) => `${now} 9999999999999999`],
-    ["a claim window in the year 5138", () => "99999999999999 300"],
+    ["a claim window in the year 5138", () => `99999999999999 ${CLAIM_MS}`],
     ["300,000 years from the year 318857", () => "9999999999999999 9999999999999999"],
   ])("P1 a forged grant of %s for a short lease is trusted for at most its TTL", async (_, times) => {
     const { name, holder, waiting, nonce, publish } = await scene({ ttlMs: CLAIM_MS });
@@ -105,7 +106,7 @@ onEveryEngine("P1 forged notifications", (fixture) => {
     await eventually(() => scriptRequests(waiter.network).length, before + 1);
     expect(settled()).toBe(false);
     const { lastFence } = await readState(fixture, name);
-    await publish(`granted ${nonce} ${lastFence + 1} ${Date.now()} 300 region=eu`);
+    await publish(`granted ${nonce} ${lastFence + 1} ${Date.now()} ${CLAIM_MS} region=eu`);
     expect((await waiting).fence).toBe(lastFence + 1);
     await holder.release();
   });

@@ -19,9 +19,10 @@ onEveryEngine("found by simulation", (fixture) => {
   function missing(lateMs = 0) {
     const { run } = restStore(restOptions(fixture));
     const asked = { times: 0 };
-    const store: typeof run = async (script, ...others) => {
-      const reply = await run(script, ...others);
+    const store: typeof run = async (script, keys, ...others) => {
+      const reply = await run(script, keys, ...others);
       if (!script.name.startsWith("acquire") || ++asked.times > 1) return reply;
+      if (Array.isArray(reply) && reply[0] === "granted") await fixture.gateway.command("DEL", ...keys);
       await sleep(lateMs);
       return ["ended"];
     };

@@ -18,19 +18,24 @@ onEveryEngine("onPlace", (f) => {
 
   it("reports when an aborted wait has left the queue, however late that is", async () => {
     const { name } = await heldName(f);
-    const { locks, network } = f.client();
-    const [taken, left] = [gate(), gate()];
+    const [taken, left, delivered] = [gate(), gate(), gate()];
     const stop = new AbortController();
+    const { locks } = f.client({
+      fetch: async (input, init) => {
+        if (stop.signal.aborted) await delivered.opened;
+        return fetch(input, init);
+      },
+    });
     const waiting = locks.acquire(name, {
       signal: stop.signal,
       onPlace: (place) => (place === "taken" ? taken : left).open(),
     });
     await taken.opened;
-    network.fail({ action: "delay-request", delayMs: 200 });
     const reason = new Error("enough");
     stop.abort(reason);
     await expect(waiting).rejects.toBe(reason);
     expect((await readState(f, name)).waiting).toBe(1);
+    delivered.open();
     await left.opened;
     expect((await readState(f, name)).waiting).toBe(0);
   });

@@ -17,6 +17,7 @@ import { example, lambdaFunction, startApp } from "../../platforms/site.ts";
 import { bundleApp } from "../../support/bundle.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/serve.ts";
+import { distantHour } from "../../support/stalls.ts";
 import { deployedCompatibility } from "../../support/worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 
@@ -119,11 +120,12 @@ describe("a cron job", { timeout: 60_000 }, () => {
   it("of a Next.js route runs once, for requests with the secret", async () => {
     const CRON_SECRET = "0123456789abcdef";
     const app = await startApp("next", "next", ["start", "-H", "127.0.0.1"], { ...env, CRON_SECRET });
+    const hour = distantHour();
     try {
       const get = (authorization?: string) =>
         fetch(`${app.url}/cron/report`, {
           headers: {
-            "x-vercel-cron-schedule": "0 3 * * *",
+            "x-vercel-cron-schedule": `0 ${hour} * * *`,
             ...(authorization !== undefined && { authorization }),
           },
         });
@@ -136,7 +138,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
       expect(bodies.filter(({ outcome }) => outcome === "ran")).toHaveLength(1);
       const again = await get(`Bearer ${CRON_SECRET}`);
       expect(await again.json()).toMatchObject({ outcome: "skipped", why: "succeeded" });
-      expect(reports).toEqual([expect.stringMatching(/T03:00:00\.000Z$/)]);
+      expect(reports).toEqual([expect.stringContaining(`T${String(hour).padStart(2, "0")}:00:00.000Z`)]);
     } finally {
       await app.stop();
     }

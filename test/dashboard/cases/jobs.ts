@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { untilWithinOneHour } from "../../support/stalls.ts";
 import { type Scene, SOON, test } from "../scene.ts";
 
 const HOUR = 3_600_000;
@@ -7,6 +8,7 @@ const HOSTILE = "<img src=x onerror=alert(5)>\u202egnp\n    at nightly (job.ts:1
 // Jobs of `holdfast/cron`, which use the same database as the service.
 
 test("jobs are listed with their outcomes, and each with its runs", async ({ scene, visit, page }) => {
+  await untilWithinOneHour(45_000);
   const release = await history(scene);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await visit.signIn();
@@ -92,9 +94,9 @@ async function history(scene: Scene): Promise<() => Promise<void>> {
   expect(skipped).toMatchObject({ outcome: "skipped", why: "succeeded" });
 
   // A job is due only from the time of its schedule in which it was first seen, so that time must be long past.
-  const late = { job: "jobs:late", schedule: "0 0 1 1 *", throwOnFailure: false };
-  const newYear = new Date(Date.UTC(new Date().getUTCFullYear(), 0, 1));
-  await here.run({ ...late, occurrence: newYear }, () => {
+  const longAgo = new Date(Date.UTC(new Date().getUTCFullYear(), new Date().getUTCMonth() - 3, 1));
+  const late = { job: "jobs:late", schedule: `0 0 1 ${longAgo.getUTCMonth() + 1} *`, throwOnFailure: false };
+  await here.run({ ...late, occurrence: longAgo }, () => {
     throw new Error("its database is gone");
   });
   await here.run({ job: "jobs:<b>b\u202eold</b>", occurrence: "by hand" }, () => {});
