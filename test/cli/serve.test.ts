@@ -9,6 +9,7 @@ import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { TOKEN } from "../support/fixture.ts";
+import { clearBeforeSecondTry } from "../support/second-try.ts";
 import { type CliProcess, commandLine } from "./cli.ts";
 
 // `holdfast serve`: the lock service and its dashboard on Node.
@@ -46,6 +47,8 @@ const call = (url: string, key: string, body?: object) =>
     headers: { authorization: `Bearer ${key}`, "content-type": "application/json" },
     ...(body && { method: "POST", body: JSON.stringify(body) }),
   });
+
+clearBeforeSecondTry(() => gateway);
 
 it("without a database, it uses one in memory, creates a key, starts within two seconds, and leaves no process behind", async () => {
   const service = serve();

@@ -6,6 +6,7 @@ import { createLocks, foundQuorum, restStore } from "../../packages/sdk/core/ind
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { bundleApp } from "../support/bundle.ts";
 import { TOKEN } from "../support/fixture.ts";
+import { clearBeforeSecondTry } from "../support/second-try.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 
@@ -48,6 +49,8 @@ describe("a Worker that keeps its locks between requests", () => {
     const locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });
     return (await locks.inspect(name)).waiters.length;
   };
+
+  clearBeforeSecondTry(() => gateway);
 
   it("gets an error that explains how to acquire locks outside of requests", async () => {
     expect(await ask("early")).toMatch(/not allowed within global scope.*within a handler/);

@@ -40,8 +40,9 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
 
   it("exceed all that any node has known when the others are admitted", async () => {
     const known = Date.now() * 1000 + HOUR_MICROS;
-    await f.nodes[0]?.gateway.command("SET", "known:member", `voting epoch 0 0 ${known} 10 -`);
-    const { locks, networks } = f.client(await newNamespace("known"));
+    const namespace = f.name();
+    await f.nodes[0]?.gateway.command("SET", `${namespace}:member`, `voting epoch 0 0 ${known} 10 -`);
+    const { locks, networks } = f.client(await newNamespace(namespace));
     networks[0]?.fail({ action: "hang", times: Number.POSITIVE_INFINITY });
     expect((await locks.acquire("a")).fence).toBeGreaterThan(known);
   });

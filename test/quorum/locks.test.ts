@@ -147,7 +147,8 @@ onNodes("a quorum", 3, (f) => {
 
   it("inspects, lists and force-releases names, and reports the state of each node", async () => {
     const { locks, store } = f.client();
-    const names = Array.from({ length: 4 }, () => `listed-${f.name()}`);
+    const prefix = `${f.name()}-`;
+    const names = Array.from({ length: 4 }, (_, i) => `${prefix}${i}`);
     for (const name of names) await locks.acquire(name, { metadata: { by: name } });
     const [name = ""] = names;
     const seen = await locks.inspect(name);
@@ -161,7 +162,7 @@ onNodes("a quorum", 3, (f) => {
     expect(seen.nodes?.filter(({ holder }) => holder === seen.holders[0]?.hash).length).toBeGreaterThan(1);
     expect(seen.holders[0]?.expiresAt).toBeGreaterThan(Date.now() + 25_000);
 
-    const listed = (await listPages(locks, { prefix: "listed-", limit: 1000 })).flat();
+    const listed = (await listPages(locks, { prefix, limit: 1000 })).flat();
     expect(listed.map((lock) => lock.name).sort()).toEqual(names.sort());
     expect((await store.health()).map(({ state }) => state)).toEqual(["voting", "voting", "voting"]);
 

@@ -14,8 +14,8 @@ onNodes("nodes with records of a newer version", 3, (f) => {
   it.each([
     ["another format", () => "v2 voting abc 0 0 0 60000 - -"],
     ["another state", (now: string) => now.replace("voting", "leaving")],
-  ])("a node with a membership in %s does not vote, and the record stays unchanged", async (what, change) => {
-    const namespace = `newer-${what.replace(" ", "-")}`;
+  ])("a node with a membership in %s does not vote, and the record stays unchanged", async (_, change) => {
+    const namespace = f.name();
     const key = `${namespace}:member`;
     const { locks, store: quorum, stores } = f.client({ namespace });
     await foundQuorum(stores, { namespace, nodeTimeoutMs: 10_000 });

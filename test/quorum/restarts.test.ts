@@ -18,12 +18,14 @@ const patient = { timeout: 20_000, interval: 50 };
 
 onNodes("a node that lost its data", 3, (f) => {
   it("votes again for a lease that is being renewed, so the lease survives the loss of each node's data in turn", async () => {
-    const { locks, store, networks } = f.client({ maxTtlMs });
+    // The lease must outlast each restart, also on a busy machine.
+    const ttlMs = 3000;
+    const { locks, store, networks } = f.client({ maxTtlMs: ttlMs });
     // The last node always answers after the others have decided.
     networks[2]?.fail({ action: "delay-reply", delayMs: 30, times: Number.POSITIVE_INFINITY });
     const name = f.name();
     const metadata = { host: "a 1" };
-    const lease = await locks.acquire(name, { ttlMs: 1200, renew: true, metadata });
+    const lease = await locks.acquire(name, { ttlMs, renew: true, metadata });
     for (const [i, node] of f.nodes.entries()) {
       await node.restart();
       await vi.waitFor(async () => {
@@ -54,7 +56,7 @@ onNodes("a node that lost its data", 3, (f) => {
   });
 
   it("votes again without foundQuorum, even if all nodes lost their data", async () => {
-    const namespace = "all-new";
+    const namespace = f.name();
     const { locks } = f.client({ namespace, maxTtlMs });
     const started = performance.now();
     await expect(locks.tryAcquire("a", { ttlMs: 1000 })).rejects.toThrow("foundQuorum");

@@ -7,6 +7,7 @@ import { createClient } from "../../packages/sdk/client/index.ts";
 import { createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
 import { lockService } from "../../packages/service/hono/index.ts";
 import { complete, OPERATOR } from "../../packages/service/hono/test-service.ts";
+import { clearBeforeSecondTry } from "../support/second-try.ts";
 
 // A token with exactly the rights in docs/service/README.md. On the real engine, the gateway uses an ACL user with
 // them.
@@ -27,6 +28,7 @@ beforeAll(async () => {
   gateway = await startGateway({ port: 0 });
 });
 afterAll(() => gateway?.close());
+clearBeforeSecondTry(() => gateway);
 afterEach(() => restrict("allkeys", "allchannels", "+@all"));
 
 const restrict = (...rules: string[]) => gateway.command("ACL", "SETUSER", "default", ...rules, ...OWN);

@@ -5,6 +5,7 @@ import { generateSync } from "json-schema-faker";
 import { beforeAll, expect, test } from "vitest";
 import { lockService } from "../../packages/service/hono/index.ts";
 import { OPERATOR, send, testService } from "../../packages/service/hono/test-service.ts";
+import { clearBeforeSecondTry } from "../support/second-try.ts";
 
 // Sends random requests to all routes of the API. Every response must match the API's description.
 
@@ -22,6 +23,7 @@ beforeAll(async () => {
   operations = operationsOf(document);
   ajv.addSchema(document as object, "api");
 });
+clearBeforeSecondTry(() => service.gateway);
 
 const validators = new Map<object, ValidateFunction>();
 

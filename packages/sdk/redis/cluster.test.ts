@@ -1,6 +1,6 @@
 import calculateSlot from "cluster-key-slot";
 import { Redis } from "ioredis";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import {
   type RedisCluster,
   type RedisServer,
@@ -19,6 +19,15 @@ if (realRedis()) {
     cluster = await startRedisCluster({ masters: 3 });
   });
   afterAll(() => cluster?.stop());
+  // The names are fixed, so a second try would find the leases of the first.
+  beforeEach(async ({ task }) => {
+    if (!task.result?.retryCount) return;
+    for (const master of cluster.masters) {
+      const admin = new Redis(master.port);
+      await admin.flushall();
+      admin.disconnect();
+    }
+  });
 }
 
 const masterOf = (name: string) => cluster.masterOf(calculateSlot(`{${name}}`));

@@ -93,6 +93,8 @@ describe.each(Object.entries(stores))("over %s", (_, connect) => {
 
   test("a full server is refused, and works once it has memory again", async () => {
     const store = connect({ port: server.port, ...ADMIN });
+    // A second try would find its attempt cancelled.
+    await admin("FLUSHALL");
     await admin("CONFIG", "SET", "maxmemory", "1");
     expect(await refusal(store)).toMatchObject(says("refused", "out of memory"));
     await admin("CONFIG", "SET", "maxmemory", "0");

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { type RedisCluster, realRedis, startRedisCluster } from "../../dev/testing/node/index.ts";
 import { createLocks } from "../core/index.ts";
 import { clusterStores, testClients } from "./test-clients.ts";
@@ -14,10 +14,13 @@ if (realRedis()) {
 
 const increment = (value: string | null) => String(Number(value) + 1);
 
-describe.each(Object.entries(clusterStores(clients)))("update over %s on a cluster", (kind, make) => {
+describe.each(Object.entries(clusterStores(clients)))("update over %s on a cluster", (_, make) => {
   if (!realRedis()) return;
   const another = async () => createLocks({ store: await make(cluster) });
-  const prefix = kind.replaceAll(/\W/g, "-");
+  let prefix: string;
+  beforeEach(() => {
+    prefix = crypto.randomUUID();
+  });
 
   test("loses no change of keys on any master", async () => {
     const all = await Promise.all([another(), another(), another()]);
