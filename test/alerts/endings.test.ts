@@ -49,6 +49,25 @@ onEveryEngine("an alert about a job", (fixture) => {
     expect(scene.alerts.slice(1)).toMatchObject([{ name: "backup" }]);
   });
 
+  it("has a crash, although an overlapping run that began before it has succeeded", async () => {
+    const scene = await startScene(fixture);
+    const job = { job: "sync", overlap: "allow" } as const;
+    await scene.cron().run({ ...job, occurrence: "first" }, async () => {
+      await sleep(1000);
+      await scene.crash({ ...job, occurrence: "second" });
+      await sleep(1000);
+    });
+    await scene.minutes(17);
+    expect(scene.alerts).toMatchObject([{ text: expect.stringContaining("(a run was cut off)") }]);
+    expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant=""} 1');
+    await scene.cron().run({ ...job, occurrence: "third" }, async () => {
+      await scene.minutes(17);
+      expect(scene.resolved).toEqual([]);
+    });
+    await scene.minutes(17);
+    expect(scene.resolved).toMatchObject([{ text: expect.stringMatching(/^Resolved/) }]);
+  });
+
   it("has a crash that the history has dropped, like the lists of the API and the SDK", async () => {
     const scene = await startScene(fixture);
     await scene.crash({ job: "sync", occurrence: "first" });

@@ -1,7 +1,7 @@
 import type { Random } from "../../../packages/dev/testing/simulation/index.ts";
 import type { CronRunOptions } from "../../../packages/sdk/cron/index.ts";
 import { MINUTE_MS, type Scene, sleep } from "../scene.ts";
-import { DELAY_MS, type Subject, type Trouble } from "./model.ts";
+import { DELAY_MS, type Period, type Subject, type Trouble } from "./model.ts";
 
 const TTL_MS = 4 * MINUTE_MS;
 const EVERY_MS = 10 * MINUTE_MS;
@@ -10,15 +10,16 @@ type Outcome = (typeof OUTCOMES)[number];
 
 /** Runs a job, and keeps what a person sees of it. */
 function watchJob(scene: Scene, job: string) {
-  const successes: number[] = [];
-  const problems: { from: number; delayMs: number; endedBySuccessAfter: number }[] = [];
+  const successes: Period[] = [];
+  const problems: { from: number; delayMs: number; isEndedBy: (success: Period) => boolean }[] = [];
   /** The missed times since the latest run. */
   const missed: typeof problems = [];
-  const note = (from: number, delayMs: number, endedBySuccessAfter = from) =>
-    problems.push({ from, delayMs, endedBySuccessAfter });
+  const endsAfter = (at: number) => (success: Period) => success.to > at;
+  const note = (from: number, delayMs: number, isEndedBy = endsAfter(from)) =>
+    problems.push({ from, delayMs, isEndedBy });
   return {
     noteMissed(at: number): void {
-      const problem = { from: at + MINUTE_MS, delayMs: DELAY_MS.job, endedBySuccessAfter: at };
+      const problem = { from: at + MINUTE_MS, delayMs: DELAY_MS.job, isEndedBy: endsAfter(at) };
       problems.push(problem);
       missed.push(problem);
     },
@@ -36,20 +37,20 @@ function watchJob(scene: Scene, job: string) {
         if (problem.from + problem.delayMs > startedAt) problem.delayMs = Infinity;
       if (outcome === "crash") {
         await scene.crash(all);
-        note(startedAt + TTL_MS, DELAY_MS.job, startedAt);
+        note(startedAt + TTL_MS, DELAY_MS.job, (success) => success.from > startedAt);
         await Promise.all([meanwhile(), sleep(TTL_MS + 1000)]);
         return;
       }
       await scene.cron().run(all, async () => {
         await Promise.all([meanwhile(), sleep(workMs)]);
-        if (outcome === "success") return void successes.push(Date.now());
+        if (outcome === "success") return void successes.push({ from: startedAt, to: Date.now() });
         note(Date.now(), DELAY_MS.failure);
         throw new Error("no space left");
       });
     },
     toSubject(removedAt?: number): Subject {
-      const troubles = problems.map(({ from, delayMs, endedBySuccessAfter }): Trouble => {
-        const to = successes.find((at) => at > endedBySuccessAfter) ?? Infinity;
+      const troubles = problems.map(({ from, delayMs, isEndedBy }): Trouble => {
+        const to = successes.find(isEndedBy)?.to ?? Infinity;
         return { from, to, reportedBy: from + delayMs };
       });
       const lasting = troubles.filter(({ from, to }) => from < to);

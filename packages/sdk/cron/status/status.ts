@@ -97,7 +97,9 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
   // The record lacks a crash until the next run under the job's lock begins, and all failures of the first release.
   const ended = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
   const failures = ended.filter((run, i) => {
-    const at = (run.state === "failed" && run.endedAt) || run.startedAt;
+    // When a run crashed is not known, so only the success of a run that began later is sure to come after that.
+    const hasLaterSuccess = ended.slice(0, i).some(({ state }) => state === "succeeded");
+    const at = run.state !== "failed" && hasLaterSuccess ? run.startedAt : (run.endedAt ?? now);
     // Within one millisecond, the order of the history decides.
     return run.state !== "succeeded" && (at > succeededAt || (at === succeededAt && i === 0));
   });
