@@ -99,6 +99,14 @@ describe("the machine of a Worker", () => {
     expect(seen).toEqual([5000, 15_000]);
   });
 
+  it("fires overdue timers in the order of their times", async () => {
+    const seen: number[] = [];
+    await afterComputing((made, passedMs) => {
+      for (const ms of [5000, 100, 2000]) made.clock.setTimeout(() => seen.push(passedMs()), ms);
+    });
+    expect(seen).toEqual([100, 2000, 5000]);
+  });
+
   it("shows the true time when a message arrives", async () => {
     const seen: number[] = [];
     await afterComputing((made, passedMs) => made.deliver(() => seen.push(passedMs())));

@@ -83,10 +83,24 @@ export function createMachine(
     } else if (state === "frozen") backlog.push({ what, timer });
   }
 
+  /** A Worker fires its timers in the order of their times, also if several are overdue. */
+  function findEarliestTimer(): number {
+    const [[handle]] = [...timers].sort(([, a], [, b]) => a.dueMs - b.dueMs) as [[number, Timer]];
+    return handle;
+  }
+
   function plan(handle: number, dueMs: number, fire: () => void): Timer {
-    const run = () =>
+    const run = (): void =>
       deliver(() => {
-        if (timers.delete(handle)) fire();
+        if (!timers.has(handle)) return;
+        const next = stands ? findEarliestTimer() : handle;
+        const timer = timers.get(next) as Timer;
+        timers.delete(next);
+        if (next !== handle) {
+          timer.planned.cancel();
+          timers.set(handle, { dueMs, fire, planned: time.at(time.nowMs, run) });
+        }
+        timer.fire();
       }, true);
     const jitterMs = random.between(...TIMER_JITTER_MS);
     return {

@@ -21,15 +21,31 @@ it("gives each try twice the time of the one before, up to the store's timeout, 
   expect(limits).toEqual([500, 1000, 1500, 1500]);
 });
 
-it("makes up for a Worker's computation, even if each try moves its clock by no more than a short limit", async () => {
+it("makes up for a Worker's computation, even if its clock gains little with each try", async () => {
   const clock = manualClock();
   let behindMs = 20_000;
   const answer = withRetries(clock, POLICY, 400, { patienceMs: 0 }, async (limitMs) => {
-    behindMs -= limitMs;
-    return behindMs > 0 ? { retry: "timeout", clockWasStale: true } : { answer: "yes" };
+    behindMs -= limitMs + 400;
+    return behindMs > 0 ? { retry: "timeout", clockJumpMs: 400 } : { answer: "yes" };
   });
   await Promise.all([expect(answer).resolves.toBe("yes"), clock.advance(5000)]);
 });
+
+it.each([
+  [[3000, 50, 50], "yes"],
+  [[3000, 5], "unavailable"],
+])(
+  "a try does not count if a Worker's clock jumps after it, even a little: %j",
+  async (jumpsMs, expected) => {
+    const clock = manualClock();
+    const left = [...jumpsMs];
+    const answer = withRetries(clock, { ...POLICY, retries: 0 }, 400, {}, async () => {
+      const clockJumpMs = left.shift();
+      return clockJumpMs === undefined ? { answer: "yes" } : { retry: "timeout", clockJumpMs };
+    }).catch((error) => error.code);
+    await Promise.all([expect(answer).resolves.toBe(expected), clock.advance(5000)]);
+  },
+);
 
 it("retries a busy server for as long as the caller waits, also with minDelayMs: 0", async () => {
   const clock = manualClock();

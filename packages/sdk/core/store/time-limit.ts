@@ -35,8 +35,8 @@ export async function withTimeLimit<T extends object>(
   }
   if (inTime) return inTime;
   const text = `no answer within ${Math.round(limitMs)} ms${unitHint(limitMs)}`;
-  const clockWasStale = isWorkerClock(clock) && (await jumpsAfter(clock, answer, background));
-  return { retry: "timeout", text, ...(clockWasStale && { clockWasStale }) };
+  if (!isWorkerClock(clock)) return { retry: "timeout", text };
+  return { retry: "timeout", text, clockJumpMs: await measureJump(clock, answer, background) };
 }
 
 /**
@@ -50,14 +50,15 @@ function isWorkerClock(clock: Clock): boolean {
 
 /** How long to wait for the end of an aborted request, which a `fetch` may never report. */
 const ABORT_WAIT_MS = 50;
-/** Aborting a request never takes this long. */
-const MIN_JUMP_MS = 250;
 
-/** Whether the clock jumps ahead when the aborted request ends. That is I/O, which brings a stale clock up to date. */
-async function jumpsAfter(clock: Clock, aborted: Promise<unknown>, background?: boolean): Promise<boolean> {
+/** How far the clock jumps ahead when the aborted request ends. That is I/O, which brings a stale clock up to date. */
+async function measureJump(clock: Clock, aborted: Promise<unknown>, background?: boolean): Promise<number> {
   const before = clock.now();
-  const ended = aborted.catch(() => {});
+  const ended = aborted.then(
+    () => true,
+    () => true,
+  );
   // Not on `clock`, whose timers are in doubt.
-  await atMost(systemClock, ABORT_WAIT_MS, ended, undefined, background);
-  return clock.now() - before > MIN_JUMP_MS;
+  const hasEnded = await atMost(systemClock, ABORT_WAIT_MS, ended, undefined, background);
+  return hasEnded ? clock.now() - before : 0;
 }

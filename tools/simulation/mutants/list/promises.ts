@@ -116,8 +116,8 @@ export const PROMISES: Mistakes = {
   "store/time-limit.ts": {
     "stale-clock-believed": {
       what: "After a Worker has computed, each time limit is over at once, and a healthy server did not answer.",
-      find: "isWorkerClock(clock) &&",
-      replace: "false &&",
+      find: "if (!isWorkerClock(clock))",
+      replace: "if (true)",
       primitive: "mutex",
       scene: "serverless",
       faults: ["compute"],
