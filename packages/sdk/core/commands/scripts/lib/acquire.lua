@@ -88,7 +88,8 @@ local function decide(lock, request)
     Holders.break_all(lock)
     record.closed_until = 0
   end
-  -- A waiter gets its turn from Handover.promote. This is for callers that need no turn.
+  -- Waiters are served by Handover.promote. Here the caller takes the lock directly, if nobody waits or it
+  -- barges.
   local may_bypass_queue = not record.first or request.barges
   if may_bypass_queue and Holders.has_room(record, waiter) then return take(lock, waiter) end
   return wait(lock, request)

@@ -16,7 +16,7 @@ local Waiter = require('locks.waiter')
 
 local Queue = {}
 
--- How long after joining a skipped waiter can get its place back.
+-- The entry of a skipped waiter may be deleted so long after it joined.
 local SKIPPED_MS = 3600000
 
 -- The lower bound of the scores behind the first waiter. "(" excludes the bound itself.

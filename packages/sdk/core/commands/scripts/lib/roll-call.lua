@@ -67,19 +67,15 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
--- A waiter without a channel cannot be probed, so this is a guess. The nearer such a waiter is to the front,
--- the more often it polls. If a waiter behind it has polled sooner, it is probably dead.
-local function seems_dead_without_channel(search)
-  -- The search examines only waiters ahead of the caller: it ends at the first one that is present.
-  return search.is_caller_queued
-end
-
 local function is_absent(lock, search, waiter)
   if RollCall.is_present(lock, waiter) then return false end
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    if not waiter.channel then return seems_dead_without_channel(search) end
+    -- A waiter without a channel cannot be probed, so guess. If the caller is queued, this request is a poll
+    -- from behind that waiter: the search never passes the caller, which is present. Waiters nearer the front
+    -- poll more often, so a live one would have polled earlier.
+    if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
 end
@@ -113,8 +109,8 @@ end
 
 -- Whether the waiter that is first after a skip gets its own time to answer. Otherwise the time runs on.
 local function gets_own_time(lock, old_first, new_first)
-  local has_search_ended = not lock.is_unfinished
-  if has_search_ended then return true end
+  local has_found_all_absent = not lock.is_unfinished
+  if has_found_all_absent then return true end
   -- The search stopped at a limit. If both waiters belong to one client, that client has had its time.
   if Waiter.is_same_client(old_first, new_first) then return false end
   -- A waiter with a channel must be told to answer. One without has been polling all the time.
