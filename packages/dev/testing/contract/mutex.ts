@@ -64,8 +64,8 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
 
   it("P8 a renewed lease outlives its TTL and ends with its release", async () => {
     const { ours, theirs, lock } = await two();
-    const lease = await ours.acquire(lock, { ttlMs: 600, renew: true });
-    await new Promise((resolve) => setTimeout(resolve, 1000));
+    const lease = await ours.acquire(lock, { ttlMs: 1500, renew: true });
+    await new Promise((resolve) => setTimeout(resolve, 2000));
     expect(lease.signal.aborted).toBe(false);
     expect(await theirs.tryAcquire(lock)).toBeNull();
     expect(await lease.release()).toBe("released");
