@@ -17,6 +17,8 @@ const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve,
 const LOCK_AT_MOST_MS = 2000;
 const TIMEOUT_MS = 150;
 const STREAM_MS = 300;
+/** Each test takes about ten seconds on an idle machine. */
+const TEST_LIMIT_MS = 180_000;
 
 const answer = fc.record({
   status: fc.constantFrom(200, 201, 202, 303, 400, 401, 404, 408, 409, 429, 500, 503, 504),
@@ -28,12 +30,26 @@ const headersOf = ({ retryAfter }: Answer): Record<string, string> =>
 const responseOf = (given: Answer) =>
   new Response("other", { status: given.status, headers: headersOf(given) });
 const exceptionOf = (given: Answer) => new HTTPException(given.status as 500, { res: responseOf(given) });
-const errorAnswer = answer.filter(({ status }) => status >= 400);
+/** The status stays in the context, where a later response may find it. */
+function respondWithStatus(c: Context, given: Answer): Response {
+  c.status(given.status as 500);
+  if (given.retryAfter) c.header("retry-after", "1");
+  return c.json("other");
+}
+/** Mostly a status that would free the key if it were taken for the handler's. */
+const errorAnswer = fc.oneof(
+  answer.filter(({ status }) => status >= 400),
+  fc.constant({ status: 408, retryAfter: false }),
+);
 
 /** The middleware of others, by what it does. */
 const OTHERS = {
   timeout: (given) => timeout(TIMEOUT_MS, () => exceptionOf(given)),
   "a race": (given) => (_, next) => Promise.race([next(), pause(TIMEOUT_MS).then(() => responseOf(given))]),
+  "a race with c.status": (given) => async (c, next) => {
+    const isTimeUp = await Promise.race([next().then(() => false), pause(TIMEOUT_MS).then(() => true)]);
+    return isTimeUp ? respondWithStatus(c, given) : undefined;
+  },
   validator: () => validator("json", (value) => value) as MiddlewareHandler,
   "slow before": () => (_, next) => pause(100).then(next),
   "slow after": () => (_, next) => next().then(() => pause(100)),
@@ -67,6 +83,9 @@ const handlerRun = fc.record({
   answer,
   how: fc.constantFrom(
     "c.json",
+    "c.json without a status",
+    "c.json without a status",
+    "c.status and c.json",
     "new Response",
     "throws",
     "throws an Error",
@@ -83,6 +102,7 @@ const scene = fc.record({
   shape: fc.constantFrom("plain", "catch-all", "mounted", "combined", "all combined"),
   /** What `onError` makes of errors that have no status. */
   onError: errorAnswer,
+  onErrorSetsStatus: fc.boolean(),
   callerLeaves: fc.boolean(),
   locked: fc.boolean(),
   timeoutMs: fc.constantFrom(undefined, undefined, TIMEOUT_MS),
@@ -95,7 +115,7 @@ type HandlerRun = Scene["runs"][number];
 
 /** What the pages say frees a key. Only the handler knows what it did. */
 function saysNothingWasDone({ answer: { status, retryAfter }, how }: HandlerRun): boolean {
-  if (how === "throws an Error" || status < 400) return false;
+  if (how === "throws an Error" || how === "c.json without a status" || status < 400) return false;
   return retryAfter || [401, 408, 409, 429].includes(status);
 }
 
@@ -108,6 +128,8 @@ function respond(
   if (how === "throws an Error") throw new Error("broken");
   if (how === "new Response") return responseOf(given);
   if (how === "c.json") return c.json({}, given.status as 200, headersOf(given));
+  if (how === "c.json without a status") return c.json({});
+  if (how === "c.status and c.json") return respondWithStatus(c, given);
   const init = { status: given.status as 200, headers: headersOf(given) };
   const createBody = () => new ReadableStream({ start: (body) => work(STREAM_MS).then(() => body.close()) });
   if (how === "streams in new Response") return new Response(createBody(), init);
@@ -125,11 +147,14 @@ function createApp(drawn: Scene, store: Store, handler: Handler, guard: Middlewa
   const lock = lockRoute(crypto.randomUUID(), { store, waitMs: drawn.waitMs, maxHoldMs: 10_000, ...limit });
   const ours = [...(guard ? [guard] : []), ...create(drawn.between), ...(drawn.locked ? [lock] : [])];
   const chain = [...ours, ...create(drawn.after)] as MiddlewareHandler[];
-  const onError = (error: Error) =>
-    error instanceof HTTPException ? error.getResponse() : responseOf(drawn.onError);
+  function onError(error: Error, c: Context): Response {
+    const response = error instanceof HTTPException ? error.getResponse() : responseOf(drawn.onError);
+    if (!drawn.onErrorSetsStatus) return response;
+    return respondWithStatus(c, { status: response.status, retryAfter: response.headers.has("retry-after") });
+  }
   const app = new Hono().onError(onError);
   for (const middleware of create(drawn.before)) app.use(middleware);
-  const routes = drawn.shape === "mounted" ? new Hono().onError((error) => onError(error)) : app;
+  const routes = drawn.shape === "mounted" ? new Hono().onError((error, c) => onError(error, c)) : app;
   const steps = {
     combined: [every(...chain), handler],
     "all combined": [every(...chain, handler as MiddlewareHandler)],
@@ -178,7 +203,9 @@ onEveryEngine("any app", (fixture) => {
     shape !== "all combined" ||
     [...between, ...after].every(({ kind }) => ["timeout", "validator", "audit log"].includes(kind));
 
-  it("has at most one effect for a key, unless its handler said that nothing was done", async () => {
+  it("has at most one effect for a key, unless its handler said that nothing was done", {
+    timeout: TEST_LIMIT_MS,
+  }, async () => {
     let repeated = 0;
     const property = fc.asyncProperty(scene.filter(canBeFollowed), async (drawn) => {
       const { waitMs, timeoutMs } = drawn;
@@ -193,7 +220,7 @@ onEveryEngine("any app", (fixture) => {
     expect(repeated).toBeGreaterThanOrEqual(Math.floor(numRuns / 20));
   });
 
-  it("runs one handler at a time behind lockRoute", async () => {
+  it("runs one handler at a time behind lockRoute", { timeout: TEST_LIMIT_MS }, async () => {
     const property = fc.asyncProperty(scene.filter(canBeFollowed), async (drawn) => {
       const { mostAtOnce } = await play({ ...drawn, locked: true }, store());
       expect(mostAtOnce).toBeLessThanOrEqual(1);

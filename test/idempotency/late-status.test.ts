@@ -79,6 +79,20 @@ onEveryEngine("the status of a timeout", (fixture) => {
       expect(await retry()).toEqual([status ?? 200, '"paid"']);
     });
 
+    it("does not free the key: the 408 of a second timeout, whose response Hono drops", async () => {
+      const { pay, finish } = createPayment();
+      const [secondTimeout, dropped] = [gate(), gate()];
+      const observe: MiddlewareHandler = (_c, next) => next().then(dropped.open);
+      const steps = [createGuard({ timeoutMs: 50 }), observe, timeoutAt(secondTimeout.opened, returnTimeout)];
+      const { send, retry } = createCaller([...steps, pay]);
+      expect(await send()).toEqual([504, '"sorry"']);
+      secondTimeout.open();
+      await dropped.opened;
+      finish();
+      expect(await retry()).toEqual([200, '"paid"']);
+      expect(pay).toHaveBeenCalledOnce();
+    });
+
     it("is still the late handler's to give", async () => {
       const { pay, begun, finish } = createPayment(returnTimeout);
       const { send, retry } = createCaller([timeoutAt(begun, throwTimeout), createGuard(), pay]);

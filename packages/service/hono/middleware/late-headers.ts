@@ -1,6 +1,6 @@
 import type { Context, Next } from "hono";
 import { onResponse, replaceMethod } from "./context-writes.ts";
-import { followStatusCalls, readOwnStatus } from "./late-status.ts";
+import { followStatusCalls, readOwnStatus, useUpStatus } from "./late-status.ts";
 
 // After a timeout, the handler shares its context with the response that the caller gets. `c.json()` and its like copy
 // the headers of that response, so the handler's would claim a type, an encoding or a Retry-After that it does not have.
@@ -94,6 +94,8 @@ function replaceBuilders(c: Context, work: Work): void {
       const shared = newResponse(null);
       function note(response: Response): Response {
         builtApart.set(response, statusIn(args[1]) ?? shared.status);
+        // It may never become `c.res`: Hono drops the response of a second timeout.
+        useUpStatus(c, response);
         return response;
       }
       const built = (createOwnContext(c, shared, work)[name] as Builder)(...args);

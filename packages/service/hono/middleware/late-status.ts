@@ -24,10 +24,13 @@ export function followStatusCalls(c: Context): void {
     noteCall(status);
     setStatus(status);
   });
-  onResponse(c, ({ status }) => {
-    const isUsedUp = (call: StatusCall) => call.isForError || (status >= 400 && call.status === status);
-    openCalls.set(c, openCalls.get(c)?.filter((call) => !isUsedUp(call)) ?? []);
-  });
+  onResponse(c, (response) => useUpStatus(c, response));
+}
+
+/** Keeps the status of a failure from passing to a later response. */
+export function useUpStatus(c: Context, { status }: Response): void {
+  const isUsedUp = (call: StatusCall) => call.isForError || (status >= 400 && call.status === status);
+  openCalls.set(c, openCalls.get(c)?.filter((call) => !isUsedUp(call)) ?? []);
 }
 
 /** The status that a step would get by default if no other response had been given. */
