@@ -165,3 +165,14 @@ it("a job is overdue if its active run is older than a run can last, since it ha
   expect(statusAfter(23)).toMatchObject({ state: "running", overdue: false });
   expect(statusAfter(25)).toMatchObject({ state: "missed", overdue: true });
 });
+
+it("a job whose runs have ids may be twice as late as they were, but a start by hand says nothing about the scheduler", () => {
+  const at = (day: number, minutes: number) => Date.UTC(2026, 10, day, 2, minutes);
+  const withId = { state: "succeeded", startedAt: at(21, 40), scheduledAt: null } as RunRecord;
+  const punctual = { state: "succeeded", startedAt: at(21, 0), scheduledAt: at(21, 0) } as RunRecord;
+  const job = { job: "sync", schedule: "0 2 * * *", timeZone: "UTC", lastSucceededAt: at(21, 41) };
+  const stateAt = (now: number, runs: RunRecord[]) => jobStatus({ ...job, now, runs }).state;
+  expect(stateAt(at(22, 79), [withId])).toBe("succeeded");
+  expect(stateAt(at(22, 81), [withId])).toBe("missed");
+  expect(stateAt(at(22, 2), [withId, punctual])).toBe("missed");
+});

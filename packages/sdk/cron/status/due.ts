@@ -1,6 +1,7 @@
 import { MINUTE_MS } from "../check.ts";
 import type { JobHistory, RunRecord } from "../commands.ts";
 import { MAX_USUAL_DELAY_MS } from "../schedule/occurrence.ts";
+import { parseStored } from "../schedule/schedule.ts";
 
 // The rules that the status, `cron.missed` and `onMissed` share, so that they agree.
 
@@ -15,11 +16,16 @@ export function hasStarted(run: RunRecord): boolean {
 }
 
 /** Returns how long after a scheduled time the job counts as missed: its setting, or what its recent runs show. */
-export function allowedDelayMs({ missedAfterMs, runs }: JobHistory): number {
+export function allowedDelayMs(history: JobHistory): number {
+  const { missedAfterMs, runs } = history;
   if (missedAfterMs) return missedAfterMs;
   const latest = runs.find(hasStarted);
   const recent = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
-  const delaysMs = recent.map(({ scheduledAt, startedAt }) => startedAt - (scheduledAt ?? startedAt));
+  // Beside runs that have a time, one with an id was started by hand, and says nothing about the scheduler.
+  const schedule = recent.every(({ scheduledAt }) => scheduledAt === null) ? parseStored(history) : undefined;
+  const delaysMs = recent.map(
+    (run) => run.startedAt - (run.scheduledAt ?? schedule?.atOrBefore(runTime(run)) ?? run.startedAt),
+  );
   const usualMs = Math.max(0, ...delaysMs.filter((ms) => ms <= MAX_USUAL_DELAY_MS));
   return Math.max(2 * usualMs, MINUTE_MS);
 }
