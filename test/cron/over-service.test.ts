@@ -126,6 +126,33 @@ describe("jobs over the lock service", () => {
     );
   });
 
+  it("a call that waits for once shares a failure that comes just after it has read the record", async () => {
+    const key = service.name();
+    const [began, mayFail] = [gate(), gate()];
+    const failing = cronOf()
+      .once(key, async () => {
+        began.open();
+        await mayFail.opened;
+        throw new RangeError("origin down");
+      })
+      .catch(String);
+    await began.opened;
+    const { client } = service.client();
+    const commands = cronCommands(client);
+    let looks = 0;
+    const look: typeof commands.look = async (ask, options) => {
+      const reply = await commands.look(ask, options);
+      if (++looks === 2) {
+        mayFail.open();
+        await failing;
+      }
+      return reply;
+    };
+    const once = createOnceOver({ commands: { ...commands, look }, locks: client });
+    expect(await once(key, () => "ran", { shareFailure: true }).catch(String)).toBe(await failing);
+    expect(await service.beside.inspect(`once:${key}`)).toMatchObject({ holders: [] });
+  });
+
   it("a result that is too long for a request is not stored, but the success is", async () => {
     const job = service.name();
     const { cron } = cronOf();

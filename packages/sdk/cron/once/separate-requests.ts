@@ -22,14 +22,20 @@ export function startSeparately(context: Context, plan: OncePlan): TryStart {
     return records[0] ?? null;
   }
 
-  async function beginUnder(lease: Lease): Promise<Start> {
-    const reply = await requests.begin(lease, 1, false).catch(async (error: unknown) => {
+  /** The awaited attempt may have failed, and released the lock, just after its record was read. */
+  async function beginUnlessFailed(lease: Lease, awaitedAttempt: number) {
+    const failure = awaitedAttempt > 0 ? findFailure(await readRecord(), awaitedAttempt) : undefined;
+    return failure ?? requests.begin(lease, 1, false);
+  }
+
+  async function beginUnder(lease: Lease, awaitedAttempt: number): Promise<Start> {
+    const reply = await beginUnlessFailed(lease, awaitedAttempt).catch(async (error: unknown) => {
       await leave(lease);
       throw error;
     });
     if (reply.state === "began") return reply;
     await leave(lease);
-    return finalAnswer(reply);
+    return reply.state === "failed" ? reply : finalAnswer(reply);
   }
 
   return async (awaitedAttempt) => {
@@ -37,10 +43,10 @@ export function startSeparately(context: Context, plan: OncePlan): TryStart {
     if (known.state !== "running" && known.state !== "busy") return finalAnswer(known);
     const isRunning = known.state === "running";
     const record = plan.shareFailure ? await readRecord() : null;
-    if (record && awaitedAttempt > 0 && hasFailed(record, awaitedAttempt))
-      return { state: "failed", error: record.error ?? "Error" };
+    const failure = findFailure(record, awaitedAttempt);
+    if (failure) return failure;
     const lease = await locks.acquire(plan.lockName, { ...leaseOptions(plan), waitMs: 0 }).catch(asBusy);
-    if (!(lease instanceof LockTimeoutError)) return beginUnder(lease);
+    if (!(lease instanceof LockTimeoutError)) return beginUnder(lease, awaitedAttempt);
     const attempt = (record?.attempt ?? 0) + (record?.state === "running" ? 0 : 1);
     return { state: "busy", attempt, isRunning, freeInMs: lease.freeInMs, heldForMs: lease.heldForMs };
   };
@@ -52,9 +58,12 @@ function asBusy(error: unknown): LockTimeoutError {
 }
 
 /** A running attempt of `once` keeps the error of the one before it. */
-function hasFailed({ state, attempt, error }: TaskRecord, awaitedAttempt: number): boolean {
-  if (error === null || state === "succeeded") return false;
-  return state === "running" ? attempt > awaitedAttempt : attempt >= awaitedAttempt;
+function findFailure(record: TaskRecord | null, awaitedAttempt: number) {
+  if (!record || awaitedAttempt === 0) return undefined;
+  const { state, attempt, error } = record;
+  if (error === null || state === "succeeded") return undefined;
+  const hasFailed = state === "running" ? attempt > awaitedAttempt : attempt >= awaitedAttempt;
+  return hasFailed ? ({ state: "failed", error } as const) : undefined;
 }
 
 function finalAnswer(refusal: Refusal): Start {
