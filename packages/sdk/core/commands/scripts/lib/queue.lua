@@ -16,7 +16,7 @@ local Waiter = require('locks.waiter')
 
 local Queue = {}
 
--- The entry of a skipped waiter may be deleted so long after it joined.
+-- The age at which a skipped waiter's entry may be deleted, counted from when it joined.
 local SKIPPED_MS = 3600000
 
 -- The lower bound of the scores behind the first waiter. "(" excludes the bound itself.

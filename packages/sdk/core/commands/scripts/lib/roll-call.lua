@@ -72,9 +72,9 @@ local function is_absent(lock, search, waiter)
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel cannot be probed, so guess. If the caller is queued, this request is a poll
-    -- from behind that waiter: the search never passes the caller, which is present. Waiters nearer the front
-    -- poll more often, so a live one would have polled earlier.
+    -- A waiter without a channel cannot be probed. Guess that it is absent if the caller waits behind it.
+    -- (A queued caller always does, since it is present and the search stops there.) Waiters nearer the front
+    -- poll more often, so a live one would have run this search before the caller, and would be first by now.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)

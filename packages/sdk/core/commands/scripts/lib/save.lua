@@ -21,7 +21,7 @@ function Save.record(lock)
   Overflow.clean_up(lock)
 end
 
--- For a change that only removes a holder. No key has to live longer then, which saves reading the clock.
+-- For a change that only removes a holder. That never needs a longer TTL, so the clock is not read.
 function Save.keeping_ttl(lock)
   Overflow.forget_hidden(lock)
   set_record(lock, 'KEEPTTL')
