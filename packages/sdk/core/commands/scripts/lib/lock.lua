@@ -3,7 +3,8 @@
 --
 -- Two replies refuse a name. `index` is its number among the names of the request, from 1.
 --
---   {"kind", kind, capacity, index}   it is in use as another kind of lock; "" and 0 if it is no lock at all
+--   {"kind", kind, capacity, index}   it is another kind of lock, or too small for the weight that is asked
+--                                     for; "" and 0 if it is no lock at all
 --   {"newer", index}                  a later version wrote its record
 local Record = require('locks.record')
 

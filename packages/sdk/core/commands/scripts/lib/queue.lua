@@ -132,7 +132,7 @@ function Queue.skip(lock, waiters)
     table.insert(entries, waiter.entry)
   end
   Queue.add(lock, unpack(entries))
-  -- The count is an estimate, so only Queue.advance, which reads the set, may make it 0.
+  -- The count is an estimate, so it may become 0 only by reading the set, as Queue.advance does.
   local skipped_behind = #waiters - 1
   if record.waiters_behind > 0 then
     record.waiters_behind = math.max(record.waiters_behind - skipped_behind, 1)

@@ -27,7 +27,7 @@ function Release.run(lock, lease)
 
   if lock.record.first then
     -- Somebody waits, so hand the lock over. A repeated request does this too, in case its first execution
-    -- reached a limit.
+    -- left waiters unserved (limits.lua).
     Handover.catch_up(lock)
     Commit.run(lock)
   elseif is_held then

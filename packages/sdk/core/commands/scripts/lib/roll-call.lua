@@ -67,14 +67,15 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
+-- find_absent asks this for one waiter after the other, from the front, and stops at the first "no". So if
+-- the caller is in the queue, no waiter behind it is examined.
 local function is_absent(lock, search, waiter)
   if RollCall.is_present(lock, waiter) then return false end
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel cannot be probed. Guess that it is absent if the caller waits behind it.
-    -- (A queued caller always does, since it is present and the search stops there.) Waiters nearer the front
-    -- poll more often, so a live one would have run this search before the caller, and would be first by now.
+    -- A waiter without a channel cannot be probed, so guess that it is dead if a caller behind it has polled
+    -- earlier. Waiters nearer the front poll more often: a live one would have run this search itself.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
