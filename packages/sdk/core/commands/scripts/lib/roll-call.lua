@@ -74,8 +74,9 @@ local function is_absent(lock, search, waiter)
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel cannot be probed, so guess that it is dead if a caller behind it has polled
-    -- earlier. Waiters nearer the front poll more often: a live one would have run this search itself.
+    -- A waiter without a channel cannot be probed, so guess. If the caller is queued, it is behind this
+    -- waiter (see above), and so polls less often. Were this waiter alive, its own poll would have run this
+    -- search before the caller's did.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
