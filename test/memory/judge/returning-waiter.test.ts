@@ -1,36 +1,80 @@
 import { expect, it } from "vitest";
 import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
 import { type Target, UNQUEUED } from "../../../packages/sdk/core/commands/target.ts";
-import { NAMESPACE, startSides } from "./sides.ts";
+import type { Reply, Store } from "../../../packages/sdk/core/index.ts";
+import { NAMESPACE, type Side, type Sides, startSides } from "./sides.ts";
 
 const CLAIM_MS = 2000;
+const GRANTED = { status: "granted", remainingMs: 60_000 };
+const FIRST_IN_QUEUE = { status: "queued", place: 1 };
 const freshSides = await startSides();
+
+const claim = (attempt: string) => ({ attempt, owner: attempt });
+
+function ask(sides: Sides, store: Store, attempt: string, weight: number) {
+  const target: Target = { name: "pool", kind: "semaphore", capacity: 2, weight, mode: "shared" };
+  const terms = { ...UNQUEUED, ttlMs: 60_000, claimMs: CLAIM_MS, channel: attempt, nonce: attempt };
+  sides.now++;
+  return lockCommands(store, NAMESPACE, undefined).acquire(target, claim(attempt), terms, "wait", 0, {});
+}
+
+/** Leaves one of two permits free, "unheard" skipped, and "heavy" waiting for both. */
+async function skipWaiter(sides: Sides, { store, listen }: Side): Promise<void> {
+  for (const attempt of ["stays", "leaves", "dead", "unheard"]) await ask(sides, store, attempt, 1);
+  await listen("heavy", true);
+  await ask(sides, store, "heavy", 2);
+  await lockCommands(store, NAMESPACE, undefined).release([{ name: "pool", fence: 0 }], claim("leaves"), {});
+  // The reservation of the dead waiter expires, and the one behind it seems dead, too.
+  sides.now += CLAIM_MS;
+  expect(await ask(sides, store, "heavy", 2)).toMatchObject(FIRST_IN_QUEUE);
+}
+
+/** A store whose scripts fail at the command after so many. */
+function stoppingAfter({ call }: Sides, commands: number): Store {
+  const prelude = `
+    local real, left = redis, ${commands}
+    local function counted(send)
+      return function(...)
+        if left == 0 then error('STOPPED') end
+        left = left - 1
+        return send(...)
+      end
+    end
+    local redis = { call = counted(real.call), pcall = counted(real.pcall) }
+  `;
+  return {
+    async run({ source }, keys, args) {
+      const reply = call("EVAL", prelude + source, String(keys.length), ...keys, ...args);
+      if (reply instanceof Error) throw reply;
+      return reply as Reply;
+    },
+  };
+}
 
 it.each(["memory", "server"] as const)(
   "a skipped waiter that returns to the front gets a semaphore that has room for it [%s]",
   async (side) => {
     const sides = freshSides();
-    const commands = lockCommands(sides[side].store, NAMESPACE, undefined);
-    const claim = (attempt: string) => ({ attempt, owner: attempt });
-    function ask(attempt: string, weight: number) {
-      const target: Target = { name: "pool", kind: "semaphore", capacity: 2, weight, mode: "shared" };
-      const terms = { ...UNQUEUED, ttlMs: 60_000, claimMs: CLAIM_MS, channel: attempt, nonce: attempt };
-      sides.now++;
-      return commands.acquire(target, claim(attempt), terms, "wait", 0, {});
-    }
-
-    await ask("stays", 1);
-    await ask("leaves", 1);
-    await ask("dead", 1);
-    await ask("unheard", 1);
-    await sides[side].listen("heavy", true);
-    await ask("heavy", 2);
-    await commands.release([{ name: "pool", fence: 0 }], claim("leaves"), {});
-    // The reservation of the dead waiter expires, and the one behind it seems dead, too.
-    sides.now += CLAIM_MS;
-    expect(await ask("heavy", 2)).toMatchObject({ status: "queued", place: 1 });
-
-    expect(await ask("unheard", 1)).toMatchObject({ status: "granted", remainingMs: 60_000 });
-    expect(await ask("heavy", 2)).toMatchObject({ status: "queued", place: 1 });
+    const { store } = sides[side];
+    await skipWaiter(sides, sides[side]);
+    expect(await ask(sides, store, "unheard", 1)).toMatchObject(GRANTED);
+    expect(await ask(sides, store, "heavy", 2)).toMatchObject(FIRST_IN_QUEUE);
   },
 );
+
+it("P13 it also gets it if its script is stopped at any command, and repeated", async () => {
+  let commands = 0;
+  for (let wasStopped = true; wasStopped; commands++) {
+    const sides = freshSides();
+    const { store } = sides.server;
+    await skipWaiter(sides, sides.server);
+    wasStopped = await ask(sides, stoppingAfter(sides, commands), "unheard", 1).then(
+      () => false,
+      (error: Error) => `${error.message} ${error.cause}`.includes("STOPPED") || Promise.reject(error),
+    );
+    expect(await ask(sides, store, "unheard", 1), `after ${commands} commands`).toMatchObject(GRANTED);
+    expect(await ask(sides, store, "heavy", 2), `after ${commands} commands`).toMatchObject(FIRST_IN_QUEUE);
+    for (const key of sides.call("KEYS", "*") as string[]) expect(sides.call("PTTL", key)).toBeGreaterThan(0);
+  }
+  expect(commands).toBeGreaterThan(10);
+});
