@@ -123,8 +123,7 @@ function take<Taken>(
   fromStore: FromStore<Taken>,
 ): Promise<Taken | Lease> {
   if (options.within === undefined) return takeFromStore(context, target, options, fromStore);
-  options.signal?.throwIfAborted();
-  return nest(context.current.keeper, options.within, target);
+  return nest(context.current.keeper, options.within, target, options.signal);
 }
 
 export function takeFromStore<Taken>(

@@ -17,11 +17,18 @@ const OUTERMOST = Symbol.for("holdfast.outermost");
  * Creates a lease inside a lease of the same name: a view of it, with the same owner, fencing token and deadline.
  * Releasing it ends only this level: the name is released with the outermost lease.
  *
- * @throws LockLostError or HoldfastError `invalid-argument` when `outer` has ended, or does not cover the target.
+ * @throws LockLostError or HoldfastError `invalid-argument` when `outer` has ended, or does not cover the target; the
+ * reason of `signal` if it has aborted.
  */
-export async function nest(keeper: LeaseKeeper, outer: Lease, target: Target): Promise<Lease> {
+export async function nest(
+  keeper: LeaseKeeper,
+  outer: Lease,
+  target: Target,
+  signal: AbortSignal | undefined,
+): Promise<Lease> {
   const lease = outermost(outer);
   checkCovers(lease, target);
+  signal?.throwIfAborted();
   // Nested work begins at once, so it must not begin under an adopted lease that has long ended.
   if (!lease.leaseState.isConfirmed) await lease.extend();
   if (lease.keeper.commands !== keeper.commands) await checkSameLock(keeper, lease, target.name);
