@@ -50,7 +50,7 @@ local function confirm(lock, request, holder)
   if holder.expires_at <= Clock.now() then return { 'ended' } end
   -- The lease has less weight than requested: ../convert.lua has downgraded it, or the attempt id was reused.
   if waiter.weight > holder.weight then return { 'ended' } end
-  -- A holder can still have a queue entry in two cases: it barged, and that script was stopped before it
+  -- A holder can still be waiting in the queue in two cases: it barged, and that script was stopped before it
   -- deleted the entry; or a second process uses the same attempt id.
   local may_be_queued = request.barges or holder.owner ~= waiter.owner
   if may_be_queued and lock.record.first then Queue.leave(lock, waiter) end

@@ -69,8 +69,8 @@ function Lock.from_text(keys, text)
   return {
     keys = keys,
     record = record,
-    -- The text that was read, or last saved. For a name without a record it is the blank text, so a blank
-    -- record that stays unchanged is never written.
+    -- The text that was read, or last saved. For a name without a record it is the blank text, so that
+    -- an extend of such a name, which changes nothing, writes no record.
     saved_text = text,
     -- The set of attempts whose holders were in the record when it was read.
     saved_attempts = collect_attempts(record.holders),
