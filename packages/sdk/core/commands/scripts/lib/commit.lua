@@ -7,8 +7,8 @@
 --                                  (a later script or their TTL does it), and notifying waiters (see
 --                                  notifications.lua for what a lost message costs)
 --
--- So a stopped script has changed the holders either wholly or not at all, and the client repeats its
--- request. The queue can be half changed:
+-- So a stopped script has changed the holders of each name either wholly or not at all, and the client
+-- repeats its request. The queue can be half changed:
 --
 --   * A stop before the SET can leave a waiter joined or skipped. Its next poll repairs that.
 --   * It can also leave an attempt cancelled that still waits or holds. The repeated request removes it.

@@ -47,8 +47,9 @@ end
 
 -- Returns whether the queue has advanced.
 --
--- The roll call is checked before the room, so that it goes on during a lock-delay. Otherwise each dead
--- waiter would get a reservation after the delay, and its expiry would start the next delay.
+-- The order matters: the branch "no room" ends a roll call, so the roll call is checked first. During a
+-- lock-delay there is never room. If that ended the roll call, a dead waiter would get a reservation after
+-- the delay, and its expiry would start the next delay.
 local function serve_first(lock)
   local record, waiter = lock.record, lock.record.first
   if has_timed_out(lock, waiter) then

@@ -74,9 +74,9 @@ local function is_absent(lock, search, waiter)
   if search.is_overdue then
     -- The client of the first waiter has not answered in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel cannot be probed, so guess. If the caller is queued, it is behind this
-    -- waiter (see above), and so polls less often. Were this waiter alive, its own poll would have run this
-    -- search before the caller's did.
+    -- A waiter without a channel cannot be probed. Guess that it is absent if the caller waits behind it.
+    -- Clients poll more often the nearer they are to the front (pace.ts), so a live waiter would have run
+    -- this search before the caller did. A caller outside the queue tells nothing.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
