@@ -44,7 +44,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "test/{released,stopped-scripts}/**/*.test.ts",
       "test/memory/judge/long.test.ts",
       "test/alerts/drawn/*.test.ts",
-      "test/alerts/{blind-spots,endings,full-database,hidden-holders,large-database,reports,repeats}.test.ts",
+      "test/alerts/{blind-spots,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",
       "tools/{quorum-model,simulation}/**/*.test.ts",
     ],
     time: "virtual",

@@ -1,14 +1,18 @@
 import type { RunOptions, Store } from "../../core/index.ts";
 import { TASK_LIMITS } from "../check.ts";
 import type { RunRecord } from "../commands.ts";
-import { createReader, type RunScript } from "./job-histories.ts";
+import { createReader, type InspectsLocks, type RunScript } from "./job-histories.ts";
 import { createJobList } from "./job-list.ts";
 import type { FoundJob } from "./replies.ts";
 
-/** The list of jobs and a way to read them by name, for the lock service, which decides itself when to scan. */
-export function createJobOverview(store: Store, namespace: string) {
+/**
+ * The list of jobs and a way to read them by name, for the lock service, which decides itself when to scan.
+ *
+ * @param locks - The locks of the runs, if they are not in this store.
+ */
+export function createJobOverview(store: Store, namespace: string, locks?: InspectsLocks) {
   const run: RunScript = (script, keys, args, options) => store.run(script, keys, args.map(String), options);
-  const reader = createReader(store, namespace, undefined, run);
+  const reader = createReader(store, namespace, locks, run);
   return {
     list: createJobList(store, namespace, run),
     /** A running job comes with the run before it, which may have crashed. */

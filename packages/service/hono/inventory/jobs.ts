@@ -7,6 +7,7 @@ import type { FoundJob } from "../../../sdk/cron/store/replies.ts";
 import type { StuckBody } from "../../protocol/index.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
+import { findLocksOfRuns } from "../instance/run-locks.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { inParts } from "../lists.ts";
 import { addFoundTenants } from "./found.ts";
@@ -119,7 +120,8 @@ async function readChanged(context: TenantContext, stored: AllJobs, failures: st
 }
 
 async function readByName(context: TenantContext, names: readonly string[]): Promise<SeenJob[]> {
-  const { read } = createJobOverview(context.db.store, context.service.namespaceOf(context));
+  const { db, service } = context;
+  const { read } = createJobOverview(db.store, service.namespaceOf(context), findLocksOfRuns(context));
   return (await read(names, RUNS, timeLimits())).filter(isThere).map(summarize);
 }
 

@@ -3,7 +3,6 @@ import {
   type CronCommands,
   jobStatus,
   missedTimes,
-  reopenTask,
   storeCommands,
   taskLock,
 } from "../../../sdk/cron/index.ts";
@@ -13,6 +12,7 @@ import { checkName, mayName } from "../accounts/rights.ts";
 import type { Handlers, ServiceContext } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
+import { findLocksOfRuns } from "../instance/run-locks.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { noteInUse } from "../locks/usage.ts";
 import { unprocessable } from "../problem.ts";
@@ -91,7 +91,8 @@ export const jobHandlers = {
 } satisfies Partial<Handlers>;
 
 function cronCommands(c: ServiceContext, store: Store = c.var.service.store): CronCommands {
-  return storeCommands(store, c.var.service.namespaceOf(c.var.principal));
+  const { service, principal } = c.var;
+  return storeCommands(store, service.namespaceOf(principal), findLocksOfRuns(tenantContext(c)));
 }
 
 function describeStatus(history: Parameters<typeof jobStatus>[0]) {
@@ -109,11 +110,8 @@ async function reopen(
   task: { readonly job: string; readonly occurrence: string },
   { force = false, reason }: { readonly force?: boolean | undefined; readonly reason?: string | undefined },
 ): Promise<RunManyAgainAnswer["runs"][number]["state"]> {
-  const { service, principal } = c.var;
-  const state = await reopenTask(tenantContext(c).db.store, service.namespaceOf(principal), task, {
-    ...timeLimits(),
-    force,
-  });
+  const commands = cronCommands(c, tenantContext(c).db.store);
+  const state = (await commands.reopen?.({ ...task, force }, timeLimits())) ?? "unknown";
   if (state === "reopened") audit(c, { action: "job-reopened", target: taskLock(task), reason });
   return state;
 }

@@ -1,0 +1,79 @@
+import { expect, it, onTestFinished } from "vitest";
+import { createLocks, foundQuorum, quorumStore, restStore } from "../../packages/sdk/core/index.ts";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { startVirtualGateway } from "../support/virtual/gateway.ts";
+import { sleep, startScene } from "./scene.ts";
+
+/** A service on three nodes, and a client of jobs that keeps its locks on them. */
+async function startOnQuorum(fixture: Fixture) {
+  const nodes = [];
+  for (let i = 0; i < 3; i++) {
+    const node = await startVirtualGateway(TOKEN);
+    onTestFinished(() => node.close());
+    nodes.push({ url: node.url, token: TOKEN });
+  }
+  let isKilled = false;
+  const platform = globalThis.fetch;
+  const fetch: typeof platform = (input, init) =>
+    isKilled ? Promise.reject(new Error("killed")) : platform(input, init);
+  const scene = await startScene(fixture, { nodes });
+  const { namespace } = scene;
+  const stores = nodes.map((node) => restStore({ ...node, fetch }));
+  await foundQuorum(stores, { namespace });
+  const cron = createCron({
+    store: restStore({ url: fixture.gateway.url, token: TOKEN, fetch }),
+    namespace,
+    locks: createLocks({ store: quorumStore(stores), namespace }),
+  });
+  return {
+    scene,
+    /** Resolves once a run has begun that never ends by itself. */
+    begin: (job: string) =>
+      new Promise<void>((begun, refused) => {
+        const run = cron.run({ job, occurrence: "first" }, () => {
+          begun();
+          return new Promise<void>(() => {});
+        });
+        run.then(refused, refused);
+      }),
+    kill() {
+      isKilled = true;
+    },
+  };
+}
+
+onEveryEngine("a job whose lock is on the nodes of a quorum", (fixture) => {
+  it("is running while it holds the lock, and has crashed once the lock has ended", async () => {
+    const { scene, begin, kill } = await startOnQuorum(fixture);
+    onTestFinished(kill);
+    await begin("backup");
+    await sleep(90_000);
+    await scene.minutes(1);
+    const running = { state: "running", error: null };
+    expect(scene.alerts).toEqual([]);
+    expect((await scene.call("GET", "/v1/jobs")).json.jobs).toMatchObject([running]);
+    expect((await scene.call("GET", "/v1/jobs/backup")).json).toMatchObject(running);
+    expect((await scene.call("GET", "/v1/stuck")).json.jobs).toMatchObject({ total: 1, inTrouble: 0 });
+    const runAgain = () => scene.call("POST", "/v1/jobs/backup/again", { body: { occurrence: "first" } });
+    expect((await runAgain()).json).toEqual({ state: "running" });
+
+    kill();
+    await scene.minutes(17);
+    expect(scene.alerts).toMatchObject([{ text: expect.stringContaining("(a run was cut off)") }]);
+    expect((await runAgain()).json).toEqual({ state: "reopened" });
+  });
+
+  it("is read together with the others, in fewer than 50 requests", async () => {
+    const { scene, begin, kill } = await startOnQuorum(fixture);
+    onTestFinished(kill);
+    for (let i = 0; i < 20; i++) await begin(`import-${i}`);
+    await sleep(90_000);
+    for (const path of ["/healthz", "/v1/jobs", "/v1/stuck", "/metrics"]) {
+      const { status, requests } = await scene.call("GET", path);
+      expect(status).toBe(200);
+      expect(requests).toBeLessThan(50);
+    }
+    expect(scene.alerts).toEqual([]);
+  });
+});
