@@ -68,6 +68,26 @@ onEveryEngine("an alert about a job", (fixture) => {
     expect(scene.resolved).toMatchObject([{ text: expect.stringMatching(/^Resolved/) }]);
   });
 
+  it("has a crash behind a running run and skipped deliveries, like the API and the SDK", async () => {
+    const scene = await startScene(fixture);
+    const job = { job: "sync", overlap: "allow", schedule: "* * * * *" } as const;
+    await scene.crash({ ...job, occurrence: "first" });
+    await sleep(2 * MINUTE_MS);
+    await scene.cron().run({ ...job, occurrence: "second" }, async () => {
+      for (let i = 0; i < 13; i++) {
+        await scene.minutes(1);
+        await scene.cron().run({ ...job, occurrence: "second" }, () => {});
+      }
+      const failing = { state: "running", error: "a run was cut off" };
+      expect(scene.alerts).toMatchObject([{ text: expect.stringContaining("(a run was cut off)") }]);
+      expect((await scene.cron().status()).jobs).toMatchObject([failing]);
+      expect((await scene.call("GET", "/v1/jobs")).json.jobs).toMatchObject([failing]);
+      // The deliveries between the listed ones and the crash were not missed.
+      const { json } = await scene.call("GET", "/v1/jobs/sync?limit=3");
+      expect(json).toMatchObject({ ...failing, runs: { length: 3 }, missed: [] });
+    });
+  });
+
   it("has a crash that the history has dropped, like the lists of the API and the SDK", async () => {
     const scene = await startScene(fixture);
     await scene.crash({ job: "sync", occurrence: "first" });

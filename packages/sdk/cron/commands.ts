@@ -153,7 +153,7 @@ export interface JobHistory {
   readonly lastFailedAt?: number | null;
   /** The error of that failure. A crash keeps an error since the last success. */
   readonly lastError?: string | null;
-  /** Newest first. If all that were asked for are skipped deliveries, the latest run that started follows them. */
+  /** Newest first. The latest run that started and the latest that ended follow, if they are not among those asked for. */
   readonly runs: readonly RunRecord[];
 }
 

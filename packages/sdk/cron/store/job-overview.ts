@@ -15,28 +15,27 @@ export function createJobOverview(store: Store, namespace: string, locks?: Inspe
   const reader = createReader(store, namespace, locks, run);
   return {
     list: createJobList(store, namespace, run),
-    /** A running job comes with the run before it, which may have crashed. */
     read: (names: readonly string[], limit: number, options: RunOptions) =>
-      readJobs(reader, names, limit, options, hasEnded),
+      readJobs(reader, names, limit, options),
   };
 }
 
-/** Returns each job with its latest `limit` runs, its latest run that was not skipped, and the latest that `isNeeded`. */
+/** Returns each job with its latest `limit` runs, its latest run that was not skipped, and the latest that has ended. */
 export async function readJobs(
   reader: ReturnType<typeof createReader>,
   names: readonly string[],
   limit: number,
   options: RunOptions,
-  isNeeded = hasBegun,
 ): Promise<FoundJob[]> {
   const latest = await reader.jobs(names, limit, options);
-  // While a long run is busy, many deliveries are skipped. The run still shows how the job is.
-  const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(isNeeded));
+  // While a long run is busy, many deliveries are skipped. The run still shows how the job is, and the one
+  // before it may have crashed.
+  const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(hasEnded));
   const hiddenNames = hidden.map(({ job }) => job);
   const whole = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);
   return latest.map((job) => {
     const all = whole[hidden.indexOf(job)]?.runs ?? [];
-    const wanted = [all.find(hasBegun), all.find(isNeeded)];
+    const wanted = [all.find(hasBegun), all.find(hasEnded)];
     const older = all.filter((run) => wanted.includes(run) && !job.runs.some(({ id }) => id === run.id));
     return { ...job, runs: [...job.runs, ...older] };
   });

@@ -16,13 +16,16 @@ export function look(step: Step, id: Task, withResult: boolean, hasEnded: HasEnd
   return { ...record, state: hasEnded(task) ? "abandoned" : "running", endedAt: null };
 }
 
-/** A job with its latest runs. If all of those are skipped deliveries, the latest run that started follows them. */
+/** A job with its latest runs. The latest run that started and the latest that ended follow, if they are older. */
 export function readHistory(step: Step, name: string, limit: number, hasEnded: HasEnded): JobHistory {
   const job = jobs(step).get(name);
   const schedule = job?.schedule && step.now < job.schedule.until ? job.schedule : undefined;
-  const all = histories(step).get(name)?.runs ?? [];
-  const started = all.find(hasStarted);
-  const runs = all.filter((run, i) => i < limit || run === started);
+  const lines = (histories(step).get(name)?.runs ?? []).map((run) => withTrueState(step, run, hasEnded));
+  const latest = lines.slice(0, limit).flat();
+  const started = lines.flat().filter(hasStarted);
+  const wanted = [started[0], started.find(({ state }) => state !== "running")];
+  const older =
+    latest.length < limit ? [] : started.filter((run) => wanted.includes(run) && !latest.includes(run));
   return {
     now: step.now,
     schedule: schedule?.expression ?? null,
@@ -32,7 +35,7 @@ export function readHistory(step: Step, name: string, limit: number, hasEnded: H
     lastSucceededAt: job?.lastSucceededAt ?? null,
     lastFailedAt: job?.lastFailedAt ?? null,
     lastError: job?.lastError ?? null,
-    runs: copyJson(runs.flatMap((run) => withTrueState(step, run, hasEnded))),
+    runs: copyJson([...latest, ...older]),
   };
 }
 

@@ -50,8 +50,12 @@ export const jobHandlers = {
   job: async (c, { params: { job }, query: { limit } }) => {
     checkName(c, jobPrefix(job));
     const history = await cronCommands(c).history({ job, limit }, timeLimits());
-    const missed = missedTimes(history).map(Number);
     const runs = history.runs.slice(0, limit);
+    // The runs between these and the older ones that the status needs were not read.
+    const listedSince = runs.at(-1)?.scheduledAt ?? runs.at(-1)?.startedAt ?? 0;
+    const missed = missedTimes(history)
+      .map(Number)
+      .filter((at) => at > listedSince);
     return c.json(
       { ...history, ...describeStatus({ job, ...history }), missed, runs } as JobHistoryBody,
       200,
