@@ -1,8 +1,8 @@
 import { type Context, type ErrorHandler, type Handler, Hono, type MiddlewareHandler } from "hono";
 import { HTTPException } from "hono/http-exception";
 import { describe, expect, it, vi } from "vitest";
-import { restStore } from "../../packages/sdk/core/index.ts";
-import { idempotency } from "../../packages/service/hono/middleware/index.ts";
+import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { byAnn } from "./app.ts";
@@ -91,6 +91,69 @@ onEveryEngine("the status of a timeout", (fixture) => {
       finish();
       expect(await retry()).toEqual([200, '"paid"']);
       expect(pay).toHaveBeenCalledOnce();
+    });
+
+    it.each(["in front", "timeoutMs"])(
+      "is not stored if a slow middleware follows the handler: %s",
+      async (by) => {
+        const [handled, logged] = [gate(), gate()];
+        const audit: MiddlewareHandler = (_c, next) =>
+          next()
+            .then(handled.open)
+            .then(() => logged.opened);
+        const limited =
+          by === "in front"
+            ? [timeoutAt(handled.opened, throwTimeout), createGuard()]
+            : [createGuard({ timeoutMs: 50 })];
+        const { send, retry } = createCaller([...limited, audit, (c: Context) => c.json("paid", 201)]);
+        expect(await send()).toEqual([by === "in front" ? 408 : 504, '"sorry"']);
+        logged.open();
+        expect(await retry()).toEqual([201, '"paid"']);
+      },
+    );
+
+    it.each(["in front", "behind"])(
+      "is not stored if the request still waited for lockRoute: %s",
+      async (where) => {
+        const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+        const name = fixture.name();
+        const lease = await createLocks({ store }).acquire(name);
+        const waiting = gate();
+        function chooseName(): string {
+          waiting.open();
+          return name;
+        }
+        const steps = [timeoutAt(waiting.opened, throwTimeout), createGuard()];
+        if (where === "behind") steps.reverse();
+        const pay = vi.fn((c: Context) => c.json("paid"));
+        const { send, retry } = createCaller([
+          ...steps,
+          lockRoute(chooseName, { store, waitMs: 10_000 }),
+          pay,
+        ]);
+        expect(await send()).toEqual([408, '"sorry"']);
+        await lease.release();
+        expect(await retry()).toEqual([200, '"paid"']);
+        expect(pay).toHaveBeenCalledOnce();
+      },
+    );
+
+    it("is not suspected where the handler assigns c.error itself", async () => {
+      const lock = lockRoute(fixture.name(), {
+        store: restStore({ url: fixture.gateway.url, token: TOKEN }),
+      });
+      const { send, retry } = createCaller([
+        createGuard(),
+        lock,
+        (c: Context) => {
+          c.error = new Error("for the log");
+          return c.json("declined", 402);
+        },
+      ]);
+      expect([await send(), await retry()]).toEqual([
+        [402, '"declined"'],
+        [402, '"declined"'],
+      ]);
     });
 
     it("is still the late handler's to give", async () => {

@@ -1,6 +1,14 @@
 import type { Context, Next } from "hono";
 import { withResolvers } from "../context.ts";
-import { beginRun, isHttpException, noteEnd, noteError, noteMountedEnd, noteResponse } from "./step-run.ts";
+import {
+  beginRun,
+  isHttpException,
+  isSameResponse,
+  noteEnd,
+  noteError,
+  noteMountedEnd,
+  noteResponse,
+} from "./step-run.ts";
 import { observeLaterSteps, type Step } from "./steps.ts";
 
 /** The work behind a middleware: the handler, and the middleware in between. */
@@ -35,7 +43,7 @@ export function startHandling(c: Context, next: Next): Handling {
   const ended = withResolvers<HandlingEnd>();
   const answeredEarly = withResolvers();
   /** Any other error in `c.error` is that of a middleware in front, which has replaced the response. */
-  const errorsBehind = new Set<unknown>([c.error]);
+  const errorsBehind = new Set<unknown>([undefined, c.error]);
   /** Steps that run, and calls of `next` that have not settled. */
   let openCalls = 0;
   let isAnsweredEarly = false;
@@ -58,6 +66,8 @@ export function startHandling(c: Context, next: Next): Handling {
       else if (result || !isAnsweredEarly) noteEnd(c, current, result, errorBefore);
       // A mounted step answers its own errors, so they are not thrown here.
       if (current.thrown) errorsBehind.add(current.thrown.error);
+      // No response has been given yet, so none was replaced.
+      if (!c.finalized) errorsBehind.add(c.error);
       return result;
     } catch (error) {
       errorsBehind.add(error);
@@ -78,16 +88,23 @@ export function startHandling(c: Context, next: Next): Handling {
     }
   }
 
+  /** Whether `onError` has answered in place of this response, for a timeout in front. */
+  function isReplaced(response: Response | undefined): boolean {
+    // Hono 5 wraps what is not an Error.
+    if (errorsBehind.has(c.error) || errorsBehind.has(c.error?.cause ?? c.error)) return false;
+    // A step may have assigned `c.error` itself.
+    return c.finalized && !(response && isSameResponse(response, c.res));
+  }
+
   function closeCall(): void {
     openCalls--;
     if (openCalls > 0) return;
     const { response, failure, isHandler, isLate, mayBeCombined, thrown } = innermost;
-    const isReplaced = !errorsBehind.has(c.error) && !errorsBehind.has(c.error?.cause);
     ended.resolve({
       ownResponse: response,
       ownFailure: failure,
       hasHandlerBegun: isHandler,
-      isOvertaken: isAnsweredEarly || isLate || isReplaced,
+      isOvertaken: isAnsweredEarly || isLate || isReplaced(response),
       hasRejected,
       mayStillRun: mayBeCombined && isHttpException(thrown?.error),
       isResponseHidden: isHandler && !response && !thrown,

@@ -94,7 +94,11 @@ export function lockRoute<E extends Env = Env>(
     }
     const release = releaseOnce(c, lease);
     // A timeout in front has answered while this request waited. The caller will try again.
-    if (c.finalized && !wasAnswered) return release();
+    if (c.finalized && !wasAnswered) {
+      await release();
+      // Hono drops this response, but `idempotency` learns from it that nothing was done.
+      return new Response(null, { status: 408 });
+    }
     c.set("lease", lease);
     try {
       await handleUnderLock(c, next, { lease, release, timeoutMs });

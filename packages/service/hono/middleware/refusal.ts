@@ -95,12 +95,16 @@ export function responseToDisconnected({ req }: Context, error: unknown): Respon
 /** Browsers need these headers to show any response to the page. An outer `cors()` sets them. */
 const FOR_BROWSERS = /^(access-control-.*|vary)$/;
 
-/** Its headers would be added to the new response. CORS headers are kept, without a response all are. */
-export function dropAnswer(c: Context): void {
+/**
+ * Its headers would be added to the new response. CORS headers are kept, without a response all are.
+ *
+ * @param stored - Resolves when its body is no longer needed.
+ */
+export function dropAnswer(c: Context, stored: Promise<unknown> = Promise.resolve()): void {
   if (!c.finalized) return;
-  const { body, headers } = c.res;
+  const dropped = c.res;
   c.res = undefined;
   c.finalized = false;
-  for (const [name, value] of headers) if (FOR_BROWSERS.test(name)) c.header(name, value);
-  body?.cancel().catch(() => {});
+  for (const [name, value] of dropped.headers) if (FOR_BROWSERS.test(name)) c.header(name, value);
+  stored.then(() => dropped.body?.cancel()).catch(() => {});
 }

@@ -101,7 +101,7 @@ function describeError(error: unknown, headers = new Headers()): Head {
 }
 
 /** Hono copies a response to add headers, and keeps its body. */
-function isSameResponse(one: Response, other: Response): boolean {
+export function isSameResponse(one: Response, other: Response): boolean {
   return one === other || (one.body !== null && one.body === other.body);
 }
 
