@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { systemClock } from "../../../packages/sdk/core/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import type { Missed } from "../../../packages/sdk/cron/index.ts";
 import { answerFor } from "../../../packages/sdk/cron/platforms/index.ts";
@@ -87,7 +88,7 @@ onEveryEngine("over months", (f) => {
         fails ? { runs: 0, answers: [500] } : { runs: 1, answers: [200, 200] },
       );
       await Promise.all(background.splice(0));
-      if (typeof options.occurrence !== "string") expect(reported).toEqual(skipped);
+      expect(reported).toEqual(skipped);
 
       state = fails ? "failed" : "succeeded";
       if (fails) withoutSuccess.push([latest, "failed"]);
@@ -133,6 +134,17 @@ onEveryEngine("over months", (f) => {
       }),
       { numRuns: 25 },
     );
+  });
+
+  it.each([1, 5, 10])("a schedule of every %i seconds loses no run around a full minute", async (seconds) => {
+    const options = { job: f.name(), schedule: `*/${seconds} * * * * *` };
+    const minute = (Math.ceil(Date.now() / MINUTE_MS) + 1) * MINUTE_MS;
+    for (let step = -6; step <= 1; step++) {
+      const time = minute + step * seconds * 1000;
+      const { cron } = cronClient(f, { clock: { ...systemClock, wall: () => time + seconds * 740 } });
+      const outcome = await cron.run(options, () => {});
+      expect(outcome).toMatchObject({ outcome: "ran", occurrence: new Date(time).toISOString() });
+    }
   });
 
   it("a job that has stopped is missed until it is no longer listed, and reports its pause when it resumes", async () => {

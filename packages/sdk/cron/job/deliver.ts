@@ -5,7 +5,7 @@ import { lookUp } from "../history.ts";
 import { perform } from "../run/perform.ts";
 import type { Attempt, Ending } from "../run/plan.ts";
 import { createStartRequests, mismatchError } from "../run/start.ts";
-import { missedBetween } from "../status/missed.ts";
+import { type Missed, missedBeforeId, missedBetween } from "../status/missed.ts";
 import type { CronRunOptions } from "./options.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
 import { type ParsedRun, parseRun, parseRunBeside } from "./parse-run.ts";
@@ -59,7 +59,7 @@ async function runOccurrence<T>(context: Context, run: ParsedRun, fn: Work<T>): 
   if (known && !(run.force && known.state === "succeeded")) return known;
   const at = run.occurrence.scheduledAt;
   const scheduledAt = at === undefined ? undefined : new Date(at);
-  const onPrevious = (previousAt: number) => reportMissed(context, run, previousAt);
+  const onPrevious = (previousAt: number | null) => reportMissed(context, run, previousAt);
   return perform(context, { ...run.plan, onPrevious }, (attempt) =>
     fn({ ...run.task, scheduledAt, ...attempt }),
   );
@@ -90,13 +90,12 @@ async function knownFromFormerName(
   return { state: "succeeded", now: 0, attempt, endedAt: endedAt ?? 0, result, remembered, waited: false };
 }
 
-function reportMissed(context: Context, run: ParsedRun, previousAt: number): void {
+function reportMissed(context: Context, run: ParsedRun, previousAt: number | null): void {
   const { task, schedule, onMissed } = run;
   const { scheduledAt } = run.occurrence;
-  if (!schedule || !onMissed || scheduledAt === undefined) return;
-  const report = async () => {
-    const missed = await missedBetween(context, task.job, schedule, [previousAt, scheduledAt]);
-    if (missed.length > 0) await onMissed(missed);
-  };
-  context.background(report());
+  if (!schedule || !onMissed) return;
+  const report = async (missed: readonly Missed[]) => missed.length > 0 && onMissed(missed);
+  if (scheduledAt === undefined) context.background(missedBeforeId(context, task, schedule).then(report));
+  else if (previousAt !== null)
+    context.background(missedBetween(context, task.job, schedule, [previousAt, scheduledAt]).then(report));
 }

@@ -29,8 +29,8 @@ export interface Plan {
   readonly maxResultLength: number;
   readonly budget: RequestBudget;
   readonly signal: AbortSignal | undefined;
-  /** Called when an attempt starts, with the latest scheduled time that was started before. */
-  readonly onPrevious?: (previousAt: number) => void;
+  /** Called when an attempt starts, with the latest scheduled time that was started before, if any. */
+  readonly onPrevious?: (previousAt: number | null) => void;
 }
 
 /** The argument of the function. */

@@ -115,7 +115,8 @@ export function occurrenceInOtherZone(
   latest: number,
 ): Occurrence | undefined {
   const minute = Math.floor((nowMs + MIN_DEFAULT_SKEW_MS) / MINUTE_MS) * MINUTE_MS;
-  if (minute <= latest) return undefined;
+  // With seconds in the schedule, a punctual delivery can be just before a minute, and must not take its name.
+  if (minute - latest < MINUTE_MS) return undefined;
   const nearby = timesBetween(schedule, minute - DAY_MS, minute + DAY_MS, MAX_NEARBY_TIMES);
   const wouldBeLost = nearby.some((time, i) => {
     const previous = nearby[i - 1];

@@ -4,9 +4,10 @@ import { checkJob, DAY_MS, TASK_LIMITS } from "../check.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../commands.ts";
 import type { Context } from "../context.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
+import type { JobTask } from "../schedule/former-name.ts";
 import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
 import { inParts } from "../store/job-histories.ts";
-import { allowedDelayMs, runTime, showsSuccess } from "./due.ts";
+import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
 
 /** A scheduled time without a success. */
 export interface Missed {
@@ -71,6 +72,23 @@ export async function missedBetween(
   const times = timesBetween(schedule, previousAt, currentAt - 1, MAX_REPORTED);
   if (times.length === 0) return [];
   const { runs } = await readWholeHistory(context, job);
+  return withoutSuccess(context, job, times, groupByTime(runs, schedule));
+}
+
+/** The same for a run with an id. The store knows no scheduled time for it, so the history shows the pause. */
+export async function missedBeforeId(
+  context: Context,
+  { job, occurrence }: JobTask,
+  schedule: Schedule,
+): Promise<readonly Missed[]> {
+  const { runs, scheduledSince } = await readWholeHistory(context, job);
+  const started = runs.filter(hasStarted);
+  const firstAttempt = started.map((run) => run.occurrence).lastIndexOf(occurrence);
+  const [current, previous] = [started[firstAttempt], started[firstAttempt + 1]];
+  // After a run with a time, this one was started by hand. The next run with a time reports the pause.
+  if (!current || previous?.scheduledAt !== null) return [];
+  const from = Math.max(runTime(previous), scheduledSince ?? 0);
+  const times = timesBetween(schedule, from, (schedule.atOrBefore(runTime(current)) ?? 0) - 1, MAX_REPORTED);
   return withoutSuccess(context, job, times, groupByTime(runs, schedule));
 }
 
