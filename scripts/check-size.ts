@@ -12,7 +12,7 @@ const IMPORTS = {
   '{ Lock } from "holdfast/compat/upstash-lock"': 44_000,
   '{ Redlock } from "holdfast/compat/redlock"': 53_000,
   '{ createClient } from "holdfast/client"': 32_000,
-  '{ createCron } from "holdfast/cron"': 80_000,
+  '{ createCron } from "holdfast/cron"': 82_000,
   '{ createOnce } from "holdfast/cron"': 80_000,
 };
 const MAX_DASHBOARD_BYTES = 80_000;

@@ -147,6 +147,22 @@ onEveryEngine("over months", (f) => {
     }
   });
 
+  it("a schedule with seconds loses no run when it fires in another zone", async () => {
+    const options = { job: f.name(), schedule: "*/10 * 9 * * *" };
+    const from = Math.ceil(Date.now() / DAY_MS) * DAY_MS + 10 * HOUR_MS + 5 * MINUTE_MS;
+    for (let time = from; time <= from + MINUTE_MS; time += 10_000) {
+      expect(await deliverAt(time + 30)).toMatchObject({
+        outcome: "ran",
+        occurrence: new Date(time).toISOString(),
+      });
+      expect(await deliverAt(time + 900)).toMatchObject({ outcome: "skipped", why: "succeeded" });
+    }
+
+    function deliverAt(wallMs: number) {
+      return cronClient(f, { clock: { ...systemClock, wall: () => wallMs } }).cron.run(options, () => {});
+    }
+  });
+
   it("a job that has stopped is missed until it is no longer listed, and reports its pause when it resumes", async () => {
     const job = f.name();
     const { cron } = cronClient(f);

@@ -107,23 +107,31 @@ const MAX_NEARBY_TIMES = 2 * 24 * 60;
  * the scheduled time `latest` would lose a run. Debian's cron, for one, ignores `CRON_TZ`.
  *
  * With `0 9-17 * * *` fired an hour late, the deliveries of 17:00 and of 18:00 would both count for 17:00. So the second
- * is named after its own minute. It has no scheduled time, since the schedule has none for it.
+ * is named after its own time. It has no scheduled time, since the schedule has none for it.
  */
 export function occurrenceInOtherZone(
   schedule: Schedule,
   nowMs: number,
   latest: number,
 ): Occurrence | undefined {
-  const minute = Math.floor((nowMs + MIN_DEFAULT_SKEW_MS) / MINUTE_MS) * MINUTE_MS;
-  // With seconds in the schedule, a punctual delivery can be just before a minute, and must not take its name.
-  if (minute - latest < MINUTE_MS) return undefined;
-  const nearby = timesBetween(schedule, minute - DAY_MS, minute + DAY_MS, MAX_NEARBY_TIMES);
+  const firing = firingInAnyZone(schedule, nowMs, latest);
+  if (firing <= latest) return undefined;
+  const nearby = timesBetween(schedule, firing - DAY_MS, firing + DAY_MS, MAX_NEARBY_TIMES);
   const wouldBeLost = nearby.some((time, i) => {
     const previous = nearby[i - 1];
-    const offsetMs = minute - time;
+    const offsetMs = firing - time;
     // When clocks in the other zone go forward, a punctual firing becomes an hour early, and lands on the previous one.
     if (offsetMs === -HOUR_MS) return true;
     return previous !== undefined && offsetMs % ZONE_STEP_MS === 0 && previous + offsetMs >= latest;
   });
-  return wouldBeLost ? { id: new Date(minute).toISOString(), scheduledAt: undefined } : undefined;
+  return wouldBeLost ? { id: new Date(firing).toISOString(), scheduledAt: undefined } : undefined;
+}
+
+/** The moment for which a delivery at `nowMs` was fired. In every zone it has one of the seconds of the schedule. */
+function firingInAnyZone(schedule: Schedule, nowMs: number, scheduled: number): number {
+  const startOfMinute = (ms: number) => Math.floor(ms / MINUTE_MS) * MINUTE_MS;
+  const minute = startOfMinute(scheduled);
+  const times = timesBetween(schedule, minute - 1, minute + MINUTE_MS - 1, 60);
+  const latestMs = nowMs + Math.min(MIN_DEFAULT_SKEW_MS, MINUTE_MS / times.length / 4);
+  return Math.max(...times.map((time) => time + startOfMinute(latestMs - time)));
 }
