@@ -163,6 +163,62 @@ onEveryEngine("over months", (f) => {
     }
   });
 
+  it.each([
+    { schedule: "0,5 * * * * *", seconds: [0, 5, 60, 65] },
+    { schedule: "0-3 * * * * *", seconds: [0, 1, 2, 3, 60] },
+    { schedule: "0,58 * * * * *", seconds: [0, 58, 60] },
+    { schedule: "0,5 * 3 * * *", seconds: [0, 5, 60, 65] },
+    { schedule: "*/10 * * * * *", skewMs: 0, seconds: [9, 11] },
+    { schedule: "* * * * *", skewMs: 0, seconds: [57, 62] },
+  ])("no firing of $schedule takes the name of the next one", async ({ seconds, ...options }) => {
+    const job = f.name();
+    const midnight = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
+    for (const second of seconds) {
+      const { cron } = cronClient(f, {
+        clock: { ...systemClock, wall: () => midnight + second * 1000 + 30 },
+      });
+      const { outcome, occurrence } = await cron.run({ job, ...options }, () => {});
+      expect(outcome).toBe("ran");
+      expect(Date.parse(occurrence)).toBeLessThanOrEqual(midnight + second * 1000);
+    }
+  });
+
+  it("named times of a schedule with seconds in another zone all run, also just after its hours", async () => {
+    const { cron } = cronClient(f);
+    const options = { job: f.name(), schedule: "*/10 * 23 * * *" };
+    const midnight = Math.floor(Date.now() / DAY_MS) * DAY_MS - DAY_MS;
+    for (let time = midnight - 10_000; time <= midnight + MINUTE_MS; time += 10_000)
+      expect(await cron.run({ ...options, occurrence: new Date(time) }, () => {})).toMatchObject({
+        outcome: "ran",
+        occurrence: new Date(time).toISOString(),
+      });
+  });
+
+  it("onMissed reports each pause once if a run with an id is retried", async () => {
+    const background: Promise<unknown>[] = [];
+    const { cron } = cronClient(f, { waitUntil: (work) => void background.push(work) });
+    const start = Math.ceil(Date.now() / HOUR_MS) * HOUR_MS;
+    const reports: number[][] = [];
+    const onMissed = (missed: readonly Missed[]) =>
+      reports.push(missed.map((one) => (+one.scheduledAt - start) / HOUR_MS));
+    const options = { job: f.name(), schedule: "0 * * * *", onMissed, throwOnFailure: false };
+    const deliveries = [
+      { hours: 0, occurrence: "first", fails: false },
+      { hours: 2, occurrence: "retried", fails: true },
+      { hours: 2.5, occurrence: "retried", fails: true },
+      { hours: 6.5, occurrence: "retried", fails: false },
+      { hours: 7, occurrence: "last", fails: false },
+    ];
+    for (const { hours, occurrence, fails } of deliveries) {
+      await goTo(start + hours * HOUR_MS + 1000);
+      await cron.run({ ...options, occurrence }, () => {
+        if (fails) throw new Error("down");
+      });
+      await Promise.all(background.splice(0));
+    }
+    expect(reports).toEqual([[1], [3, 4, 5]]);
+  });
+
   it("a job that has stopped is missed until it is no longer listed, and reports its pause when it resumes", async () => {
     const job = f.name();
     const { cron } = cronClient(f);

@@ -59,8 +59,9 @@ async function runOccurrence<T>(context: Context, run: ParsedRun, fn: Work<T>): 
   if (known && !(run.force && known.state === "succeeded")) return known;
   const at = run.occurrence.scheduledAt;
   const scheduledAt = at === undefined ? undefined : new Date(at);
-  const onPrevious = (previousAt: number | null) => reportMissed(context, run, previousAt);
-  return perform(context, { ...run.plan, onPrevious }, (attempt) =>
+  const onBegan = (attempt: number, previousAt: number | null) =>
+    reportMissed(context, run, attempt, previousAt);
+  return perform(context, { ...run.plan, onBegan }, (attempt) =>
     fn({ ...run.task, scheduledAt, ...attempt }),
   );
 }
@@ -90,12 +91,13 @@ async function knownFromFormerName(
   return { state: "succeeded", now: 0, attempt, endedAt: endedAt ?? 0, result, remembered, waited: false };
 }
 
-function reportMissed(context: Context, run: ParsedRun, previousAt: number | null): void {
+function reportMissed(context: Context, run: ParsedRun, attempt: number, previousAt: number | null): void {
   const { task, schedule, onMissed } = run;
   const { scheduledAt } = run.occurrence;
   if (!schedule || !onMissed) return;
   const report = async (missed: readonly Missed[]) => missed.length > 0 && onMissed(missed);
-  if (scheduledAt === undefined) context.background(missedBeforeId(context, task, schedule).then(report));
+  if (scheduledAt === undefined)
+    context.background(missedBeforeId(context, task, attempt, schedule).then(report));
   else if (previousAt !== null)
     context.background(missedBetween(context, task.job, schedule, [previousAt, scheduledAt]).then(report));
 }

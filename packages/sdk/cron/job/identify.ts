@@ -46,7 +46,8 @@ export function identify(options: CronRunOptions, wallMs: number): Delivery {
   if (options.force) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
   // A scheduler that is known to be this late has not fired in another zone.
-  const inOtherZone = lateMs > missedAfterMs ? occurrenceInOtherZone(schedule, wallMs, time) : undefined;
+  const inOtherZone =
+    lateMs > missedAfterMs ? occurrenceInOtherZone(schedule, wallMs, time, skewMs) : undefined;
   const fitsNone = inOtherZone !== undefined || lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
   return { occurrence: inOtherZone ?? occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
 }

@@ -133,7 +133,7 @@ async function runUnder<T>(
   const leaseEndsAt = context.clock.now() + plan.ask.lockAtMostForMs;
   const first = await requests.begin(lease, 1, isFinal);
   if (first.state !== "began") return first;
-  plan.onPrevious?.(first.previousAt);
+  plan.onBegan?.(first.attempt, first.previousAt);
   let ending = await runOnce(delivery, first);
   for (let round = 2; round <= Math.min(plan.rounds, plan.budget.rounds); round++) {
     if (ending.state !== "failed" || ending.attemptsLeft === 0) break;

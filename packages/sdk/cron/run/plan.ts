@@ -29,8 +29,8 @@ export interface Plan {
   readonly maxResultLength: number;
   readonly budget: RequestBudget;
   readonly signal: AbortSignal | undefined;
-  /** Called when an attempt starts, with the latest scheduled time that was started before, if any. */
-  readonly onPrevious?: (previousAt: number | null) => void;
+  /** Called when a call starts its first attempt, with the latest scheduled time that was started before, if any. */
+  readonly onBegan?: (attempt: number, previousAt: number | null) => void;
 }
 
 /** The argument of the function. */

@@ -59,7 +59,7 @@ export function occurrenceAt(scheduledAt: number): Occurrence {
  */
 export function matchTime(schedule: Schedule, namedMs: number): number | undefined {
   const latest = schedule.atOrBefore(namedMs);
-  return latest !== undefined && namedMs - latest < MINUTE_MS ? latest : undefined;
+  return latest !== undefined && firingInAnyZone(schedule, namedMs, latest, 0) <= latest ? latest : undefined;
 }
 
 /** Longer delays are not a scheduler's: the run was started by hand, repeated, or fired in another zone. */
@@ -113,8 +113,9 @@ export function occurrenceInOtherZone(
   schedule: Schedule,
   nowMs: number,
   latest: number,
+  skewMs = MIN_DEFAULT_SKEW_MS,
 ): Occurrence | undefined {
-  const firing = firingInAnyZone(schedule, nowMs, latest);
+  const firing = firingInAnyZone(schedule, nowMs, latest, Math.min(skewMs, MIN_DEFAULT_SKEW_MS));
   if (firing <= latest) return undefined;
   const nearby = timesBetween(schedule, firing - DAY_MS, firing + DAY_MS, MAX_NEARBY_TIMES);
   const wouldBeLost = nearby.some((time, i) => {
@@ -127,11 +128,15 @@ export function occurrenceInOtherZone(
   return wouldBeLost ? { id: new Date(firing).toISOString(), scheduledAt: undefined } : undefined;
 }
 
-/** The moment for which a delivery at `nowMs` was fired. In every zone it has one of the seconds of the schedule. */
-function firingInAnyZone(schedule: Schedule, nowMs: number, scheduled: number): number {
+/**
+ * The moment for which a delivery at `nowMs` was fired. In every zone it has one of the seconds of the schedule. It may
+ * be early by no more than in `deriveTime`, or a punctual delivery would take the name of the next one.
+ */
+function firingInAnyZone(schedule: Schedule, nowMs: number, scheduled: number, skewMs: number): number {
   const startOfMinute = (ms: number) => Math.floor(ms / MINUTE_MS) * MINUTE_MS;
   const minute = startOfMinute(scheduled);
   const times = timesBetween(schedule, minute - 1, minute + MINUTE_MS - 1, 60);
-  const latestMs = nowMs + Math.min(MIN_DEFAULT_SKEW_MS, MINUTE_MS / times.length / 4);
-  return Math.max(...times.map((time) => time + startOfMinute(latestMs - time)));
+  const pastMinute = times.map((time) => time + startOfMinute(nowMs - time));
+  const [latest, next] = [Math.max(...pastMinute), Math.min(...pastMinute) + MINUTE_MS];
+  return next - nowMs <= Math.min(skewMs, (next - latest) / 4) ? next : latest;
 }

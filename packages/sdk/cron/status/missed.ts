@@ -79,12 +79,13 @@ export async function missedBetween(
 export async function missedBeforeId(
   context: Context,
   { job, occurrence }: JobTask,
+  attempt: number,
   schedule: Schedule,
 ): Promise<readonly Missed[]> {
   const { runs, scheduledSince } = await readWholeHistory(context, job);
   const started = runs.filter(hasStarted);
-  const firstAttempt = started.map((run) => run.occurrence).lastIndexOf(occurrence);
-  const [current, previous] = [started[firstAttempt], started[firstAttempt + 1]];
+  const index = started.findIndex((run) => run.occurrence === occurrence && run.attempt === attempt);
+  const [current, previous] = [started[index], started[index + 1]];
   // After a run with a time, this one was started by hand. The next run with a time reports the pause.
   if (!current || previous?.scheduledAt !== null) return [];
   const from = Math.max(runTime(previous), scheduledSince ?? 0);
