@@ -3,14 +3,19 @@ import { createLocks, foundQuorum, quorumStore, restStore } from "../../packages
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { startVirtualGateway } from "../support/virtual/gateway.ts";
-import { sleep, startScene } from "./scene.ts";
+import { MINUTE_MS, sleep, startScene } from "./scene.ts";
 
-/** A service on three nodes, and a client of jobs that keeps its locks on them. */
-async function startOnQuorum(fixture: Fixture) {
+/** A service on a quorum, and a client of jobs that keeps its locks on them. */
+async function startOnQuorum(fixture: Fixture, { nodeCount = 3, otherKeys = 0 } = {}) {
   const nodes = [];
-  for (let i = 0; i < 3; i++) {
+  for (let i = 0; i < nodeCount; i++) {
     const node = await startVirtualGateway(TOKEN);
     onTestFinished(() => node.close());
+    for (let from = 0; from < otherKeys; from += 2000)
+      await node.command(
+        "MSET",
+        ...Array.from({ length: 2000 }, (_, n) => [`session:${from + n}`, "x"]).flat(),
+      );
     nodes.push({ url: node.url, token: TOKEN });
   }
   let isKilled = false;
@@ -75,5 +80,22 @@ onEveryEngine("a job whose lock is on the nodes of a quorum", (fixture) => {
       expect(requests).toBeLessThan(50);
     }
     expect(scene.alerts).toEqual([]);
+  });
+
+  it.each([
+    { nodeCount: 3, otherKeys: 80_000 },
+    { nodeCount: 5, otherKeys: 40_000 },
+  ])("leaves a check below 50 requests while it scans $nodeCount large nodes", async (size) => {
+    const { scene, begin, kill } = await startOnQuorum(fixture, size);
+    onTestFinished(kill);
+    await begin("import");
+    await scene.fail("backup");
+    await sleep(90_000);
+    for (let minute = 0; minute < 6; minute++) {
+      expect((await scene.call("GET", "/healthz")).requests).toBeLessThan(50);
+      expect(scene.alerts).toMatchObject([{ name: "backup" }]);
+      await sleep(MINUTE_MS);
+    }
+    expect((await scene.call("GET", "/v1/stuck")).json.locks).toMatchObject({ total: 1, complete: true });
   });
 });

@@ -19,6 +19,8 @@ const KEYS_PER_STEP = 10_000;
 /** A pass may take this many steps before they are paid for. */
 const BURST_STEPS = 100;
 const MAX_MS = 3000;
+/** What each further node of a quorum adds to the requests for reading locks and jobs. */
+const REQUESTS_PER_NODE = 3;
 /** If a request fails after its claim, another one takes the same steps after this time. */
 const CLAIMED_MS = 10_000;
 const TTL_MS = 31 * 86_400_000;
@@ -72,7 +74,10 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
     return describe(stored, pace);
   const keys: string[][] = [];
   const until = Date.now() + MAX_MS;
-  while (isDue() && Date.now() < until && db.hasRequests(reserve)) {
+  const nodeCount = db.lockStores.length;
+  // The first steps leave nothing for the nodes, since a large quorum would then never be scanned.
+  const leftForNodes = () => (keys.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
+  while (isDue() && Date.now() < until && db.hasRequests(reserve + leftForNodes())) {
     const step = await takeStep(context, progress);
     keys.push(step.keys);
     progress = step.progress;
@@ -81,7 +86,7 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
   if (keys.length === 0) return describe(progress, pace);
 
   const found = sortKeys(service, keys.flat());
-  const isSmall = !stored?.current && !progress.current && keys.length <= db.lockStores.length;
+  const isSmall = !stored?.current && !progress.current && keys.length <= nodeCount;
   if (isSmall) {
     if (stored) await awaitReply(db.redis.del(key)).catch(() => {});
     return { ...describe(progress, pace), exact: found };
