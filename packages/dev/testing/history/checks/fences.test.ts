@@ -50,6 +50,20 @@ describe("the check `fences`, by clients", () => {
     expect(verdict("fences", [...asked, ...grants])).toHaveLength(1);
   });
 
+  it("accepts the token of a conversion whose answer came after the lease had ended", () => {
+    const converted = (until: number) =>
+      verdict("fences", [
+        a1.asks(0, { capacity: 10, weight: 10 }),
+        a1.granted(10, until, 1),
+        a1.converting(15, 1),
+        b1.asks(30, { capacity: 10, weight: 10 }),
+        b1.granted(40, 50, 3),
+        a1.converted(60, 2),
+      ]);
+    expect(converted(20)).toEqual([]);
+    expect(converted(90)).toHaveLength(1);
+  });
+
   it("checks each name on its own", () => {
     const names = ["x", "y"];
     const before = [a1.asks(0, { names }), a1.granted(10, 20, 7, 3), b1.asks(30, { names })];

@@ -42,11 +42,13 @@ function byServer({ name, served }: NameHistory, report: Report): void {
 function byClients(named: NameHistory, report: Report): void {
   const { name } = named;
   const tokens = named.granted.flatMap((record) => {
-    const ordered = exemptFrom(named, record) === Number.POSITIVE_INFINITY;
+    const isExempt = exemptFrom(named, record) < Number.POSITIVE_INFINITY;
+    // The answer to a conversion may reach a paused client after its lease has ended, and after later grants.
+    const reliedUntil = Math.max(record.reliance?.to ?? 0, record.granted?.at ?? 0);
     return listFences(record, name).map((token) => ({
       ...token,
       fence: record.granted?.fence ?? token.fence,
-      ordered,
+      ordered: !isExempt && token.at <= reliedUntil,
       capacity: record.capacity,
     }));
   });
