@@ -1,0 +1,77 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import { identify } from "../../../packages/sdk/cron/job/identify.ts";
+
+/** A field of an expression, and the values that it stands for. */
+type Field = readonly [text: string, values: readonly number[]];
+
+const every = (step: number, to: number, from = 0) =>
+  Array.from({ length: Math.ceil((to - from) / step) }, (_, i) => from + i * step);
+
+const SECONDS: readonly Field[] = [
+  ["", [0]],
+  ["*/10", every(10, 60)],
+  ["0,5", [0, 5]],
+  ["0-3", every(1, 4)],
+  ["15,58", [15, 58]],
+];
+const MINUTES: readonly Field[] = [
+  ["*", every(1, 60)],
+  ["*/15", every(15, 60)],
+  ["0", [0]],
+  ["0,1,40", [0, 1, 40]],
+];
+const HOURS: readonly Field[] = [
+  ["*", every(1, 24)],
+  ["9", [9]],
+  ["9-17", every(1, 18, 9)],
+  ["*/6", every(6, 24)],
+];
+const MIDNIGHT = Date.UTC(2030, 0, 10);
+const FIRINGS_IN_A_ROW = 6;
+
+const delivery = fc.record({
+  second: fc.constantFrom(...SECONDS),
+  minute: fc.constantFrom(...MINUTES),
+  hour: fc.constantFrom(...HOURS),
+  /** How much later than UTC the scheduler fires. The call names no zone. */
+  offsetMinutes: fc.constantFrom(0, 0, 60, -60, 300, -330, -345),
+  /** The firings are those around this hour, where schedules begin and end. */
+  aroundHour: fc.constantFrom(0, 8, 9, 10, 12, 17, 18, 19),
+  /** The delays of two machines, as shares of the most that is drawn. */
+  percentLate: fc.tuple(fc.nat(100), fc.nat(100)),
+  skewMs: fc.constantFrom(undefined, 0, 2000),
+  namesItsTime: fc.boolean(),
+});
+
+it("each firing of a schedule has a name of its own, the same on two machines, in whatever zone it fires", () => {
+  fc.assert(
+    fc.property(delivery, ({ second, minute, hour, offsetMinutes, aroundHour, ...drawn }) => {
+      const schedule = `${second[0]} ${minute[0]} ${hour[0]} * * *`.trim();
+      const inADay = hour[1].flatMap((h) =>
+        minute[1].flatMap((m) => second[1].map((s) => h * HOUR_MS + m * MINUTE_MS + s * 1000)),
+      );
+      const firings = every(DAY_MS, 4 * DAY_MS, -4 * DAY_MS).flatMap((day) =>
+        inADay.map((ms) => MIDNIGHT + day + ms + offsetMinutes * MINUTE_MS),
+      );
+      const from =
+        firings.findIndex((time) => time >= MIDNIGHT + aroundHour * HOUR_MS) - FIRINGS_IN_A_ROW / 2;
+      const { skewMs, namesItsTime, percentLate } = drawn;
+
+      const names = firings.slice(from, from + FIRINGS_IN_A_ROW).map((time, i) => {
+        const untilNextMs = (firings[from + i + 1] ?? Number.POSITIVE_INFINITY) - time;
+        const maxLateMs = Math.min(untilNextMs / 2, 500);
+        const options = { job: "job", schedule, ...(skewMs !== undefined && { skewMs }) };
+        const named = namesItsTime ? { ...options, occurrence: new Date(time) } : options;
+        const [one, other] = percentLate.map(
+          (percent) => identify(named, time + Math.round((maxLateMs * percent) / 100)).occurrence.id,
+        );
+        expect(other, `${schedule} at ${new Date(time).toISOString()}`).toBe(one);
+        return one;
+      });
+      expect(names, schedule).toEqual([...new Set(names)]);
+    }),
+    { numRuns: 400 },
+  );
+});
