@@ -85,6 +85,27 @@ onEveryEngine("a late response", (fixture) => {
       expect(await describeResponse(retried)).toEqual(await describeResponse(plain));
     });
 
+    it.each(["in front", "between"])("is stored through a lockRoute, with a timeout %s", async (where) => {
+      const [begun, timedOut] = [gate(), gate()];
+      const pay = vi.fn(async (c: Context) => {
+        begun.open();
+        await timedOut.opened;
+        return c.json("paid", 201);
+      });
+      const timeUp = () => begun.opened.then(() => Promise.reject(new HTTPException(504)));
+      const limit: MiddlewareHandler = (c, next) =>
+        c.req.header("x-retry") ? next() : Promise.race([next(), timeUp()]);
+      const guard = idempotency({ store: store(), waitMs: 10_000 });
+      const lock = lockRoute(fixture.name(), { store: store() });
+      const app = createApp(place, [...(where === "between" ? [guard, limit] : [limit, guard]), lock, pay]);
+      const headers = byAnn();
+      expect((await app.request("/pay", { method: "POST", headers })).status).toBe(504);
+      timedOut.open();
+      const retried = await app.request("/pay", { method: "POST", headers: { ...headers, "x-retry": "1" } });
+      expect([retried.status, await retried.json()]).toEqual([201, "paid"]);
+      expect(pay).toHaveBeenCalledOnce();
+    });
+
     it.each<[string, (c: Context, body: ReadableStream) => Response]>([
       ["new Response()", (_, body) => new Response(body)],
       ["c.body()", (c, body) => c.body(body)],

@@ -144,11 +144,12 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     void releaseAfterUnsent();
     throw error;
   });
-  if (!end) {
+  // The caller has its response. An `idempotency` in front takes its copy only after this middleware has returned.
+  if (!end || end.isOvertaken) {
     void releaseAfterUnsent();
     return returned;
   }
-  if (end.isOvertaken || end.hasRejected || end.mayStillRun) {
+  if (end.hasRejected || end.mayStillRun) {
     await briefly(releaseAfterUnsent());
     return returned;
   }
