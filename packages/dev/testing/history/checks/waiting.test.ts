@@ -103,6 +103,13 @@ describe("the check `places`", () => {
     expect(check({}, taken, fault(115, "order"), late)).toEqual([]);
   });
 
+  it("counts from the second join if a late copy of the request came after the entry was dropped", () => {
+    const held = [b1.holds(900, 1)];
+    const rejoined = [server(10, held, ["a1"]), server(150, held), server(200, held, ["a1"])];
+    expect(check({}, ...rejoined, server(290, [a1.holds(310, 2)]))).toEqual([]);
+    expect(check({}, ...rejoined, server(320, [a1.holds(340, 2)]))).toHaveLength(1);
+  });
+
   it("reports a queue entry behind more than maxWaiters", () => {
     const third = server(10, [], ["c1", "d1", "a1"]);
     expect(check({ maxWaiters: 3 }, third)).toEqual([]);

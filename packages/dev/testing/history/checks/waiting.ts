@@ -2,7 +2,7 @@ import { type Check, perName, type Report } from "../check.ts";
 import type { Operation, ServerState, ServerWaiter } from "../events.ts";
 import type { NameHistory } from "../history.ts";
 import { findFence } from "../operation-record.ts";
-import { encodeKey, freeFrom } from "../served.ts";
+import { encodeKey, freeFrom, type Serve } from "../served.ts";
 
 /** A grant to a waiter lasts one claim window until it is claimed, so that a dead waiter delays others no longer. */
 export const claims: Check = perName(({ history, name, served, states }, measures, report) => {
@@ -92,9 +92,19 @@ export const places: Check = perName((name, measures, report) => {
     // After `remembered` later grants, the server treats a duplicate of an old request as a new one.
     const [first] = served.of(serve.op);
     if (first && served.endedIn(first.to, serve.from) > remembered) continue;
+    if (hasRejoined(name, serve, at, serve.from - waitMs * LONGEST - toleranceMs)) continue;
     report`${serve.from}: ${{ op: serve.op }} was granted ${{ name: name.name }} at ${{ at: serve.from }} though it had joined the queue at ${{ at }} for at most ${waitMs}`;
   }
 });
+
+/** Whether its expired entry was dropped, and a late copy of its request has joined again after `since`. */
+function hasRejoined({ states }: NameHistory, serve: Serve, joinedAt: number, since: number): boolean {
+  const isWaiting = ({ queue, aside = [] }: ServerState) =>
+    [...queue, ...aside].some((waiter) => encodeKey(waiter) === encodeKey(serve));
+  const between = states.filter(({ at }) => at >= joinedAt && at < serve.from);
+  const rejoined = between[between.map(isWaiting).lastIndexOf(false) + 1];
+  return rejoined !== undefined && rejoined.at >= since;
+}
 
 /** When each waiter joined the queue. */
 function joinTimes({ history, name, states }: NameHistory, report: Report): Map<string, number> {
