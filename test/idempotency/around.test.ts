@@ -242,6 +242,17 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, (await send()).status, runs.count]).toEqual([503, 503, 2]);
   });
 
+  it("a handler that sets Retry-After for its 202 and then fails by accident keeps the key", async () => {
+    const { runs, send } = payments(
+      (guard) => [guard],
+      (c) => {
+        c.header("retry-after", "5");
+        throw new TypeError("Do not know how to serialize a BigInt");
+      },
+    );
+    expect([(await send()).status, (await send()).status, runs.count]).toEqual([500, 500, 1]);
+  });
+
   it("a handler may both set c.res and return the response", async () => {
     const { send } = payments(
       (guard) => [cors(), guard],

@@ -2,6 +2,7 @@ import { brotliCompressSync } from "node:zlib";
 import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
 import { every } from "hono/combine";
 import { HTTPException } from "hono/http-exception";
+import { stream, streamText } from "hono/streaming";
 import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
@@ -145,6 +146,28 @@ onEveryEngine("a late response", (fixture) => {
     expect((await app.request("/pay", request)).headers.get("location")).toBe("/sorry");
     timedOut.open();
     expect((await app.request("/pay", request)).headers.get("location")).toBe(location);
+  });
+
+  it.each([
+    ["streamText", streamText],
+    ["stream", stream],
+  ])("is not called completed if nobody reads it to its end: %s", async (_, respond) => {
+    const timedOut = gate();
+    const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
+    async function handler(c: Context): Promise<Response> {
+      await timedOut.opened;
+      return respond(c, async (body) => {
+        for (let part = 0; part < 10; part++) await body.write("x".repeat(40_000));
+      });
+    }
+    const app = createApp("the app", [guard, handler]);
+    const request = { method: "POST", headers: byAnn() };
+    expect((await app.request("/pay", request)).status).toBe(504);
+    timedOut.open();
+    expect(await (await app.request("/pay", request)).json()).toMatchObject({
+      code: "answer-not-kept",
+      detail: expect.stringContaining("may or may not have taken effect"),
+    });
   });
 
   /** A timeout that returns its response, which then looks like one that a step has set. */

@@ -62,7 +62,9 @@ async function readOwnResponse(end: HandlingEnd, parts: StoredParts): Promise<St
   // If a middleware has thrown, it may have meant to withhold the handler's response.
   if (end.ownResponse === undefined || !end.isOvertaken) return INTERRUPTED;
   try {
-    return (await readResponse(end.ownResponse.clone(), parts)).stored;
+    const { stored } = await readResponse(end.ownResponse.clone(), parts);
+    // No caller reads the rest of this body, so the work that writes it may never end.
+    return "notKept" in stored ? INTERRUPTED : stored;
   } catch {
     return INTERRUPTED;
   }

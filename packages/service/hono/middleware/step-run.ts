@@ -93,9 +93,13 @@ function noteFailure(run: StepRun, { status, headers }: Head, mayInherit: boolea
   if (mayInherit || run.inheritsRetryAfter) run.failure?.headers.delete("retry-after");
 }
 
-/** Only an `HTTPException` has a status of its own. Any other error counts as a 500. */
+/**
+ * Only an `HTTPException` is a response of the step's own. Any other error counts as a bare 500: a Retry-After that was
+ * set before it may have been meant for a 202.
+ */
 function describeError(error: unknown, headers = new Headers()): Head {
-  const response: Partial<Head> = isHttpException(error) ? error.getResponse() : {};
+  if (!isHttpException(error)) return { status: 500, headers: new Headers() };
+  const response: Partial<Head> = error.getResponse();
   for (const [name, value] of response.headers ?? []) headers.set(name, value);
   return { status: response.status ?? 500, headers };
 }
