@@ -177,7 +177,19 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     }
   });
 
-  it("gets a long response or a stream once; repetitions learn that the request was completed", async () => {
+  it("is not called completed while its stream goes on", async () => {
+    const { opened, open } = gate();
+    const app = appOver(fixture, { work: (c) => streamSSE(c, () => opened) });
+    const first = await app.send();
+    expect(await (await app.send()).json()).toMatchObject({
+      code: "answer-not-kept",
+      detail: expect.stringContaining("not known whether the stream was completed"),
+    });
+    open();
+    await first.text();
+  });
+
+  it("gets a long response or a stream once; repetitions learn that it was not stored", async () => {
     const long = randomBytes(70_000);
     const { opened, open } = gate();
     const works = [

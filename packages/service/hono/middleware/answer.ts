@@ -66,11 +66,6 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
   return { base64: btoa(binary) };
 }
 
-const WHY_NOT_KEPT: ReadonlyMap<string, string> = new Map([
-  ["streamed", "was streamed"],
-  ["too-large", "was too large to store"],
-]);
-
 /** Stored if the handler has begun, but its response is not known. Earlier versions return this status. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
@@ -89,7 +84,14 @@ export function replay(kept: StoredResponse): Response {
         "The first request with this key was interrupted, so it may or may not have taken effect. It is not repeated. " +
           "Check whether it took effect, and use a new key if not.",
       );
-    const why = WHY_NOT_KEPT.get(kept.notKept) ?? "was not stored";
+    // This is stored when the stream begins.
+    if (kept.notKept === "streamed")
+      throw new Refusal(
+        "answer-not-kept",
+        `The request with this key got a stream with status ${kept.status}, which cannot be repeated. ` +
+          "It is not known whether the stream was completed. Check whether the request took effect.",
+      );
+    const why = kept.notKept === "too-large" ? "was too large to store" : "was not stored";
     const withStatus = kept.status > 0 ? ` with status ${kept.status}` : "";
     throw new Refusal(
       "answer-not-kept",
