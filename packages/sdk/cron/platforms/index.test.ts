@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { identify } from "../job/identify.ts";
 import { fromCloudflare, fromDeno, fromEventBridge, fromQStash, fromVercel } from "./index.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -50,6 +51,24 @@ describe("fromVercel", () => {
     expect(() => fromVercel({ name: "report", executionId: "1", scheduledAt: "soon" })).toThrow(
       /scheduled time/,
     );
+  });
+
+  it.each([
+    // This machine's clock is two seconds behind.
+    ["*/30 * * * *", "12:29:58", "12:30"],
+    ["0,30 * * * *", "12:29:58", "12:30"],
+    ["5-55/10 * * * *", "12:14:58", "12:15"],
+    ["*/45 * * * *", "12:44:58", "12:45"],
+    ["0,30 9-17 * * *", "08:59:58", "09:00"],
+    // Vercel starts at the end of the minute.
+    ["0,30 * * * *", "12:30:58", "12:30"],
+    ["* * * * *", "12:30:58", "12:30"],
+    ["0,1 * * * *", "12:00:58", "12:00"],
+    ["*/59 * * * *", "12:59:58", "12:59"],
+  ])("counts an older cron job %s that starts at %s for %s", (expression, startsAt, time) => {
+    const options = { ...fromVercel(request({ "x-vercel-cron-schedule": expression })), job: "report" };
+    const { occurrence } = identify(options, Date.parse(`2026-11-16T${startsAt}Z`));
+    expect(occurrence.id).toBe(`2026-11-16T${time}:00.000Z`);
   });
 });
 

@@ -1,6 +1,7 @@
 import { invalid } from "../../core/errors.ts";
 import { HOUR_MS, MINUTE_MS } from "../check.ts";
 import type { CronRunOptions } from "../job/options.ts";
+import { parseStored, timesBetween } from "../schedule/schedule.ts";
 
 /** The argument of `handleSchedule` in `@vercel/schedules`, and the content of a schedule's queue message. */
 export interface VercelRun {
@@ -22,8 +23,6 @@ const SCHEDULES_DELAY_MS = 16 * MINUTE_MS;
 /** On the free plan, which allows one run a day, the older cron jobs start at any time within their hour. */
 const DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
 const AT_MOST_DAILY = /^(\d+) +\d+ /;
-/** One minute of the hour, or steps of 2 to 39 minutes. */
-const MINUTES_APART = /^(\d+|\*\/([2-9]|[1-3]\d)) /;
 
 /**
  * Identifies the run of a Vercel schedule by its name and scheduled time, which does not include the start delay. The
@@ -72,5 +71,14 @@ function fromCronJob(firedBy: string): Known {
     return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
   // The others start at any second of their minute. If the next minute may be due too, the last seconds must not
   // count for it: such starts are common, and clocks that are behind are not.
-  return { ...known, missedAfterMs: 2 * MINUTE_MS, ...(!MINUTES_APART.test(firedBy) && { skewMs: 0 }) };
+  return { ...known, missedAfterMs: 2 * MINUTE_MS, ...(hasAdjacentMinutes(firedBy) && { skewMs: 0 }) };
+}
+
+function hasAdjacentMinutes(expression: string): boolean {
+  const [minutes] = expression.split(" ");
+  const hourly = parseStored({ schedule: `${minutes} * * * *`, timeZone: null });
+  // `cron.run` refuses an invalid expression.
+  if (!hourly) return false;
+  const times = timesBetween(hourly, 0, HOUR_MS + MINUTE_MS, Number.POSITIVE_INFINITY);
+  return times.some((time) => times.includes(time + MINUTE_MS));
 }
