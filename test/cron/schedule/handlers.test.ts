@@ -171,6 +171,23 @@ onEveryEngine("one call", (f) => {
       expect(fn).toHaveBeenCalledTimes(2);
     });
 
+    it.each([
+      [FULL, 55],
+      ["0 6,18 * * *", 14],
+    ])("after a request by hand, a start of %s may still be %i minutes late", async (schedule, minutes) => {
+      const [job, six] = [f.name(), tomorrowAtSix()];
+      const route = vercelCron(job, () => {}, { schedule });
+      const state = async () => (await cronClient(f).cron.status({ prefix: job })).jobs[0]?.state;
+      await goTo(six);
+      await route(vercelRequest(schedule));
+      await goTo(six + 20 * HOUR_MS);
+      await route(vercelRequest());
+      await goTo(six + DAY_MS + minutes * MINUTE_MS);
+      expect(await state()).toBe("succeeded");
+      await work(10 * MINUTE_MS);
+      expect(await state()).toBe("missed");
+    });
+
     it("runs a daily job that the free plan starts in its hour, but before its minute", async () => {
       const [six, ran] = [tomorrowAtSix(), [] as unknown[]];
       const route = vercelCron(f.name(), ({ scheduledAt }) => void ran.push(scheduledAt?.getTime()));

@@ -3,7 +3,7 @@ import { MINUTE_MS } from "../check.ts";
 import { answerFor } from "./answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
 import { carriesSecret, digest } from "./secret.ts";
-import { fromVercel } from "./vercel.ts";
+import { findLongestDelayMs, fromVercel } from "./vercel.ts";
 
 const VERCEL = {
   maker: "vercelCron",
@@ -38,7 +38,7 @@ export function vercelCron(
     const expression = request.headers.get("x-vercel-schedule-expression");
     const fired = { ...(expression && { firedBy: expression }), ...fromVercel(request) };
     const isByHand = fired.occurrence === undefined && fired.firedBy === undefined;
-    const run = { ...fired, ...(isByHand && { occurrence: occurrenceByHand() }), job: nameJob(job, env) };
+    const run = { ...fired, ...(isByHand && startByHand(options)), job: nameJob(job, env) };
     const firing = { client: { host: "vercel" }, run, trigger: await nameTrigger(request, fired.job) };
     const outcome = await handle(firing, (attempt) => fn(attempt, request));
     // The answer does not contain the error.
@@ -71,9 +71,13 @@ async function nameTrigger(request: Request, scheduleName: string | undefined): 
   return hex.join("").slice(0, MAX_TRIGGER_LENGTH);
 }
 
-/** Named after its minute, so that a repeated request does not run twice. */
-function occurrenceByHand(): string {
-  return `by hand ${new Date().toISOString().slice(0, "2026-11-21T02:00".length)}Z`;
+function startByHand({ schedule }: CronHandlerOptions) {
+  return {
+    // Named after its minute, so that a repeated request does not run twice.
+    occurrence: `by hand ${new Date().toISOString().slice(0, "2026-11-21T02:00".length)}Z`,
+    // A run with a schedule replaces the job's setting. Without one, a start that is late as usual would be `missed`.
+    missedAfterMs: findLongestDelayMs(schedule),
+  };
 }
 
 /** Previews run schedules too. With production's database and the same name, they would take its runs. */

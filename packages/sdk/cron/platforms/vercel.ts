@@ -46,6 +46,11 @@ export function fromVercel(run: { readonly headers: Headers } | VercelRun): Know
   return firedBy ? fromCronJob(firedBy) : {};
 }
 
+/** How late Vercel may start a job with this expression, whichever of its schedulers fires it. */
+export function findLongestDelayMs(expression = ""): number {
+  return AT_MOST_DAILY.test(expression) ? DAILY_DELAY_MS : SCHEDULES_DELAY_MS;
+}
+
 function readSchedule(headers: Headers): VercelRun | undefined {
   const header = (what: string) => headers.get(`x-vercel-schedule-${what}`);
   const [name, scheduledAt, namespace] = [header("name"), header("scheduled-at"), header("namespace")];
