@@ -78,6 +78,17 @@ onEveryEngine("one call", (f) => {
       expect(fired.sort()).toEqual([SMALL, FULL]);
     });
 
+    it("runs the second of two triggers, though the time of the first was run again by hand", async () => {
+      const [job, at] = [f.name(), tomorrowAtSix()];
+      await goTo(at);
+      const fn = vi.fn();
+      const scheduled = cloudflareCron(job, fn);
+      await scheduled(trigger(FULL, at), variables(), ctx);
+      await cronClient(f).cron.run({ job, occurrence: new Date(at), force: true }, () => {});
+      for (const cron of [SMALL, FULL]) await scheduled(trigger(cron, at), variables(), ctx);
+      expect(fn.mock.calls.map(([run]) => run.firedBy)).toEqual([FULL, SMALL]);
+    });
+
     it("tries three times, and then rejects with the error", async () => {
       const fn = vi.fn(fails("down"));
       await expect(cloudflareCron(f.name(), fn)(trigger(""), variables(), ctx)).rejects.toThrow("down");

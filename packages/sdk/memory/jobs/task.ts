@@ -95,7 +95,8 @@ export function startAttempt(
   task.lock = ask.lock;
   task.startedAt = now;
   task.deadline = now + ask.lockAtMostForMs;
-  task.fingerprint = ask.fingerprint;
+  // A start by hand names no trigger, and the occurrence stays that of the trigger that took it.
+  if ("once" in task.id || ask.fingerprint !== "") task.fingerprint = ask.fingerprint;
 }
 
 /** The latest attempt never ran, so it does not count. The task keeps its id, so that its delayed requests are stale. */
