@@ -21,6 +21,11 @@ describe("the check `outages`", () => {
     expect(check(outage(20_000, { names: ["y"] }))).toHaveLength(1);
   });
 
+  it("ignores a lease that ends while its release waits for an answer", () => {
+    const events = [...granted, a1.releasing(3000), outage(3000), a1.lost(9900)];
+    expect(verdict("outages", events, { recoveryMs: 1200 })).toEqual([]);
+  });
+
   it("excuses it by a fault that is no outage", () => {
     expect(check(fault(3000, "client", { client: "a", until: 4000 }))).toEqual([]);
   });

@@ -10,6 +10,8 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
     const { op, invoked, granted, lost } = record;
     const { ttlMs = 0, lastsMs = ttlMs } = invoked;
     if (!granted || !lost || lastsMs <= ttlMs || ttlMs < recoveryMs) continue;
+    // Its own release may have ended it on the server. An update's lease runs on until that is answered.
+    if (record.releasing && record.releasing.at <= lost.at) continue;
     const calmFrom = lost.at - recoveryMs;
     if (calmFrom < granted.at || lost.at >= invoked.at + lastsMs * SHORTEST - recoveryMs) continue;
     const during = faults.during(record, invoked.at, lost.at).filter(({ only }) => only !== "notifications");
