@@ -33,6 +33,12 @@ describe("the check `claims`", () => {
     expect(check(letIn, longer, server(65, []))).toEqual([]);
   });
 
+  it("accepts a renewed lease that the server granted a second time after it had lost data", () => {
+    const held = a1.granted(20, 169, 1);
+    expect(check(held, fault(30, "exclusion"), letIn, longer)).toEqual([]);
+    expect(check(held, letIn, longer)).toHaveLength(1);
+  });
+
   it("uses the claim window of the operation, and ignores those that are unfair or did not wait", () => {
     const claimed = (more: Partial<Invoked>, ...events: HistoryEvent[]) =>
       verdict("claims", [a1.asks(0, more), ...events], { claimMs: 20 });

@@ -13,7 +13,9 @@ export const claims: Check = perName(({ history, name, served, states }, measure
     // An unfair request can acquire a free name ahead of the queue, even if it is queued itself.
     if (!serve.fromQueue || !record?.fair || claimMs === undefined) continue;
     if (serve.begunIn.requestedBy?.includes(op)) continue;
-    if (history.faults.exclusion.overlap(from, serve.to)) continue;
+    // After a loss of data, the server may grant the name again to a client that has it, and renews it.
+    const knownSince = Math.min(record.granted?.at ?? from, from);
+    if (history.faults.exclusion.overlap(knownSince, serve.to)) continue;
     const limit = from + claimMs + measures.toleranceMs;
     // No grant event is recorded for one name of several, or if the client does not know what it got.
     const claimed =
