@@ -30,7 +30,9 @@ describe("an error that no test handles", () => {
 
   it("fails the test during which it happens", () => {
     const { status, output } = runSample("ignores a rejection");
-    expect(output).toMatch(/FAIL .*ignores a rejection.*\s+Error: unhandledRejection: Error: early rejection/);
+    expect(output).toMatch(
+      /FAIL .*ignores a rejection.*\s+Error: unhandledRejection: Error: early rejection/,
+    );
     expect(status).toBe(1);
   });
 });

@@ -78,7 +78,7 @@ function Start.write_attempt(call)
   attempt.previous_time = task.previous_time or find_previous_time(args, job)
   if job then
     attempt.error = ''
-    -- A start by hand names no trigger. Without the stored one, another trigger would take this run for its own.
+    -- A start by hand names no trigger. Keep the stored one, or another would take this run for its own.
     if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
     -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
     -- the other order, another occurrence could start too early.
