@@ -102,7 +102,7 @@ export async function release(
   { random, record }: Pick<Caller, "random" | "record">,
   { op, held }: Pick<Holding, "op" | "held">,
 ): Promise<void> {
-  record.note({ type: "releasing", op });
+  record.releasing(op);
   const again = random.chance(0.1) ? held.release().catch(() => {}) : undefined;
   record.note({ type: "released", op, outcome: (await unlessFaulty(held.release())) ?? "unknown" });
   await again;

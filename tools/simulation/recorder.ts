@@ -105,6 +105,11 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
         write({ type: "converted", at: nowMs(), op, fences: fencesOf(op, lease) });
         leases.set(keyOf(lease.name, lease.fence), { op, lease });
       },
+      /** The holder starts to release. */
+      releasing(op: Operation): void {
+        const clockLagMs = machine.lagMs / machine.rate;
+        write({ type: "releasing", at: nowMs(), op, ...(clockLagMs > 0 && { clockLagMs }) });
+      },
       /** Records anything else, which needs only the time. */
       note: (event: WithoutTime<HistoryEvent>) => write({ ...event, at: nowMs() }),
       report,

@@ -38,8 +38,13 @@ export function watchServer(
   const last = new Map<string, string>();
   const reported = new Set<string>();
 
-  /** `replies`: those to `readingsOf(key)`. `args`: those of the script that ran before. */
-  function look(key: string, replies: readonly ServerReply[], args: readonly string[] = []): void {
+  /** `replies`: those to `readingsOf(key)`. `args` and `byDuplicate` describe the script that ran before. */
+  function look(
+    key: string,
+    replies: readonly ServerReply[],
+    args: readonly string[] = [],
+    byDuplicate = false,
+  ): void {
     const [text, queue, holders] = replies as [string | null, string[], string[]];
     const stored = readName({ record: text ?? undefined, queue, holders });
     const [record = 0, ofQueue = 0, ofHolders = 0, expiries = 0] = replies.slice(3) as number[];
@@ -56,7 +61,11 @@ export function watchServer(
     last.set(key, contents);
     const isOwn = ({ attempt }: ServerHolder) => args.some((arg) => arg.startsWith(`${attempt} `));
     const requestedBy = stored.holders.filter(isOwn).map(({ op }) => op);
-    write({ ...asState(nameOf(key), stored, time.nowMs, server.wallMs()), requestedBy });
+    write({
+      ...asState(nameOf(key), stored, time.nowMs, server.wallMs()),
+      requestedBy,
+      ...(byDuplicate && { byDuplicate }),
+    });
   }
 
   /** Only the script that cancels has three arguments for each name, of which the last is a queue entry. */
@@ -79,11 +88,12 @@ export function watchServer(
     rest.slice(0, Number(count)).filter((key) => key.startsWith(prefix) && key.endsWith("}"));
 
   server.onCommand(
-    (command, reply, seen) => {
+    (command, reply, seen, isDuplicate) => {
       const keys = recordsOf(command);
       if (keys.length > MAX_NAMES_IN_A_SCRIPT) report("limits", `a script got ${keys.length} names`);
       const args = command.slice(3 + Number(command[2] ?? 0));
-      for (const [i, key] of keys.entries()) look(key, seen.slice(i * READINGS, (i + 1) * READINGS), args);
+      for (const [i, key] of keys.entries())
+        look(key, seen.slice(i * READINGS, (i + 1) * READINGS), args, isDuplicate);
       if (!(reply instanceof Error)) noteCancellations(keys, args);
     },
     (command) => recordsOf(command).flatMap(readingsOf),

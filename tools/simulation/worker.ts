@@ -72,7 +72,7 @@ async function operation(
       const release = caller.random.pick(["await", "background"] as const);
       await choice.request?.({ ...options, release }, async (held) => {
         await hold(caller, begin(held));
-        record.note({ type: "releasing", op });
+        record.releasing(op);
       });
       // The result of this release is not known.
       return record.note({ type: "released", op, outcome: "unknown" });

@@ -13,6 +13,7 @@ export type LeaseMode = "exclusive" | "shared";
 
 /**
  * The result of `release()`: the lease was held until now (`released`), had already expired (`expired`), or had been
- * force-released or stolen (`lost`).
+ * force-released or stolen (`lost`). An expiry that neither the holder's clocks nor the server have noticed counts as
+ * `released`: no other client can have taken the lease's place.
  */
 export type ReleaseOutcome = "released" | "expired" | "lost";

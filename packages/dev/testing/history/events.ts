@@ -76,8 +76,8 @@ export interface Granted extends OfOperation<"granted"> {
 /** The call ended without a lease. `failed`: it holds nothing. `unknown`: the client cannot tell. */
 export interface Ended extends OfOperation<"failed" | "unknown"> {
   /**
-   * True if the server refused, so that the client has nothing to undo. If the network repeats the request later, its
-   * effect may remain until it expires. Default false.
+   * True if the server refused, so that the client has nothing to undo. If the network repeats the request, its effect
+   * may remain until it expires. Default false.
    */
   readonly turnedAway?: boolean;
   /** True if the error says that the server did not answer. Default false. */
@@ -126,7 +126,10 @@ export interface Handed extends OfOperation<"handed"> {
 export type Lost = OfOperation<"lost">;
 
 /** The holder starts to release, and no longer relies on the lease. */
-export type Releasing = OfOperation<"releasing">;
+export interface Releasing extends OfOperation<"releasing"> {
+  /** For how long all clocks of the holder have been standing, as on a Worker that has had no I/O. Default: 0. */
+  readonly clockLagMs?: number;
+}
 
 /** The release was answered. */
 export interface Released extends OfOperation<"released"> {
@@ -164,6 +167,8 @@ export interface ServerState {
   readonly aside?: readonly ServerWaiter[];
   /** The operations whose request has led to this state. Default: unknown. */
   readonly requestedBy?: readonly Operation[];
+  /** True if that request was a duplicate that the network made, of which its client knows nothing. Default false. */
+  readonly byDuplicate?: boolean;
   /** The lock cannot be acquired before this time. Default: it can. */
   readonly closedUntil?: number;
 }

@@ -121,8 +121,11 @@ function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: n
       endReliance(record, event);
       break;
     case "lost":
+      record.lost ??= event;
+      endReliance(record, event);
+      break;
     case "releasing":
-      record[event.type] ??= event;
+      record.releasing ??= event;
       endReliance(record, event);
       break;
     case "released":

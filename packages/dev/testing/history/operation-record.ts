@@ -11,6 +11,7 @@ import type {
   Operation,
   Refused,
   Released,
+  Releasing,
 } from "./events.ts";
 
 type Request = Pick<Invoked, "op" | "client" | "names" | "capacity" | "weight" | "fair" | "waits">;
@@ -35,7 +36,7 @@ export interface OperationRecord extends Required<Request> {
   ended?: Noted<Ended>;
   handed?: Noted<Handed>;
   lost?: Noted;
-  releasing?: Noted;
+  releasing?: Noted<Releasing>;
   released?: Noted<Released>;
   readonly extending: Extending[];
   readonly conversions: Conversion[];
@@ -73,7 +74,7 @@ function fenceIn({ names }: OperationRecord, name: string, told?: Granted | Conv
 export interface Token extends Noted {
   readonly op: Operation;
   readonly fence: number;
-  /** The index of the client's request. */
+  /** The index of the client's earliest request for which it may have been issued. */
   readonly askedIndex: number;
   readonly weight: number;
 }
@@ -81,10 +82,15 @@ export interface Token extends Noted {
 /** All fencing tokens that the client got for a name, from the grant and from conversions. */
 export function listFences(record: OperationRecord, name: string): Token[] {
   const grant = { asked: record.invoked, converted: record.granted, weight: record.weight };
+  // A conversion without an answer may have been executed. A later one to the same weight then gets its token.
+  const firstAsked = new Map<number, number>();
   return [grant, ...record.conversions].flatMap(({ asked, converted: told, weight }) => {
+    const askedIndex = firstAsked.get(weight) ?? asked.index;
+    if (told) firstAsked.clear();
+    else firstAsked.set(weight, askedIndex);
     const fence = fenceIn(record, name, told);
     if (!told || fence === undefined) return [];
-    return [{ op: record.op, fence, at: told.at, index: told.index, askedIndex: asked.index, weight }];
+    return [{ op: record.op, fence, at: told.at, index: told.index, askedIndex, weight }];
   });
 }
 

@@ -69,11 +69,15 @@ export interface ServerClock {
   readonly rate: number;
 }
 
-/** @param seen the replies to the commands of the listener's `look`. */
+/**
+ * @param seen the replies to the commands of the listener's `look`.
+ * @param isDuplicate whether the network has delivered this request before. A client's retry is a new request.
+ */
 export type CommandListener = (
   args: readonly string[],
   reply: ServerReply,
   seen: readonly ServerReply[],
+  isDuplicate?: boolean,
 ) => void;
 
 /** Returns commands to run right after a client's command, before anything else. */
@@ -109,6 +113,7 @@ export async function startServer(
   facts ??= readServerFacts(engine);
   const executor = new Executor(engine, await facts, { faults: true, strictKeyLocking: false });
   const watchers: { readonly listener: CommandListener; readonly look: Look }[] = [];
+  const delivered = new WeakSet<ReadRequest>();
   let upAgainAt = 0;
   let fullUntil = 0;
   let pausedUntil = 0;
@@ -121,11 +126,11 @@ export async function startServer(
   }[] = [];
 
   /** Tells the listeners of a command, with the state right after it. */
-  function tell(args: readonly string[], reply: Reply): void {
+  function tell(args: readonly string[], reply: Reply, isDuplicate = false): void {
     const looks = watchers.map(({ look }) => look(args));
     const seen = main.calls(looks.flat());
     for (const [i, { listener }] of watchers.entries())
-      listener(args, plainValue(reply) as ServerReply, seen.splice(0, looks[i]?.length));
+      listener(args, plainValue(reply) as ServerReply, seen.splice(0, looks[i]?.length), isDuplicate);
   }
 
   /** In bytes; 0 means no limit. */
@@ -172,7 +177,10 @@ export async function startServer(
 
   const server: SimulatedServer = {
     carryOut,
-    async execute({ url, method, body, resend }, inScripts) {
+    async execute(request, inScripts) {
+      const { url, method, body, resend } = request;
+      const isDuplicate = delivered.has(request);
+      delivered.add(request);
       time.entered();
       if (time.nowMs < upAgainAt) return undefined;
       const find = withStops(inScripts);
@@ -184,7 +192,7 @@ export async function startServer(
         else
           for (const command of commands) {
             const [reply = null] = await executor.run([command], "full", find);
-            tell(command.args.map(String), reply);
+            tell(command.args.map(String), reply, isDuplicate);
             outcome.push(reply);
           }
         const encoding = new Headers(resend.headers).get("upstash-encoding") === "base64" ? "base64" : "utf8";

@@ -120,6 +120,26 @@ describe("the fence of a converted lease", () => {
     expect(check("fences", ...same.filter(({ type }) => type !== "server"))).toEqual([]);
   });
 
+  it("may be that of an earlier request for the same weight that got no answer", () => {
+    const writes = [a1.asks(0, writer), a1.granted(10, 800, 2)];
+    const reads = [b1.asks(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
+    const unanswered = [a1.converting(20, 1), ...reads, a1.converting(50, ALL), a1.converting(60, 1)];
+    expect(check("fences", ...writes, ...unanswered, a1.converted(70, 3))).toEqual([]);
+
+    const older = ['the lock gave op a1 (client a) fence 3 of "x" after fence 5 to op b1 (client b)'];
+    expect(check("fences", ...writes, ...reads, a1.converting(60, 1), a1.converted(70, 3))).toEqual(older);
+    // A writer's token must be above those of all readers, whenever it was requested.
+    const upgrades = [a1.converting(20, ALL), ...reads, a1.converting(60, ALL), a1.converted(70, 3)];
+    expect(check("fences", a1.asks(0, reader), a1.granted(10, 800, 2), ...upgrades)).toEqual(older);
+  });
+
+  it("is not that of a request from before the latest answer", () => {
+    const answered = [a1.converting(12, 1), a1.converting(14, ALL), a1.converted(16, 3)];
+    const reads = [b1.asks(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
+    const events = [a1.asks(0, writer), a1.granted(10, 800, 2), ...answered, ...reads];
+    expect(check("fences", ...events, a1.converting(60, 1), a1.converted(70, 4))).toHaveLength(1);
+  });
+
   it("applies to writes with the lease's new weight", () => {
     expect(check("effects", ...upgrade, a1.writes(40, 2), b1.writes(41, 1))).toHaveLength(1);
     expect(check("effects", ...downgrade, b1.writes(40, 3), a1.writes(41, 2))).toEqual([]);

@@ -132,6 +132,16 @@ describe("the check `loss`", () => {
       ]);
     });
 
+    it("accepts a successful release only if the holder's clocks stood and the server still stored the lease", () => {
+      const release = (clockLagMs: number, ...states: HistoryEvent[]) =>
+        check(frozen, ...states, { ...a1.releasing(501), clockLagMs }, server(505, []), a1.released(510));
+      const stored = server(60, [a1.holds(110, 1)]);
+      expect(release(420, stored)).toEqual([]);
+      expect(release(380, stored), "its clocks showed the loss").toHaveLength(1);
+      expect(release(420, stored, server(200, [b1.holds(300, 2)])), "another holder").toHaveLength(1);
+      expect(release(420), "without server states").toHaveLength(1);
+    });
+
     it("requires a timely notice if the client was running again, with its clock", () => {
       const early = fault(50, "client", { client: "a", until: 80 });
       expect(check(early, a1.lost(130))).toHaveLength(1);

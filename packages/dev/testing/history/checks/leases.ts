@@ -1,6 +1,7 @@
 import { type Check, perName, timeWords } from "../check.ts";
-import { exemptFrom } from "../history.ts";
-import { bounded, listFences } from "../operation-record.ts";
+import type { Releasing } from "../events.ts";
+import { exemptFrom, type History } from "../history.ts";
+import { bounded, listFences, type OperationRecord } from "../operation-record.ts";
 import type { Serve } from "../served.ts";
 import { listStretches, type Stretch } from "./conversions.ts";
 
@@ -93,7 +94,7 @@ export const lasting: Check = (history, { promptMs, aftermathMs = 0 }, report) =
 
 /**
  * A holder learns of a loss by the time until which it may rely on the lease. A client that was frozen learns of it
- * before any extension. After a loss, a release never reports success.
+ * before any extension. After a loss, a release reports no success, unless nothing could show the loss.
  */
 export const loss: Check = (history, { toleranceMs }, report) => {
   for (const record of history.operations.values()) {
@@ -104,7 +105,8 @@ export const loss: Check = (history, { toleranceMs }, report) => {
     const found = (at: number, what: string) =>
       report`${at}: ${{ op }} could rely on its lease until ${{ at: reliance.to }}, and ${what}`;
 
-    if (releasing && releasing.at > due && released?.outcome === "released")
+    const isLate = releasing && releasing.at > due && !isLossHidden(history, record, releasing, due);
+    if (isLate && released?.outcome === "released")
       found(released.at, "its release reported success after that");
     const wasFrozen =
       history.faults.down(client).overlap(reliance.to, due) ||
@@ -119,3 +121,21 @@ export const loss: Check = (history, { toleranceMs }, report) => {
       );
   }
 };
+
+/**
+ * Whether the holder's clocks stood at a time before `due` when it released, and the server still stored the lease. No
+ * other client can have taken its place then.
+ */
+function isLossHidden(
+  history: History,
+  { op, names }: OperationRecord,
+  { at, clockLagMs = 0 }: Releasing,
+  due: number,
+): boolean {
+  const isStored = (name: string) =>
+    history.names
+      .get(name)
+      ?.stateAt(at)
+      ?.holders.some((holder) => holder.op === op);
+  return at - clockLagMs <= due && names.every(isStored);
+}

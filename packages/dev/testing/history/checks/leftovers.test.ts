@@ -68,6 +68,15 @@ describe("the check `leftovers`, if the history contains all faults", () => {
     expect(prompt(server(20, [], ["a1"]), away, repeated)).toHaveLength(1);
   });
 
+  it("ignores what a duplicate did while the refusal was on its way, but not what the client's request did", () => {
+    const away = { ...a1.failed(100), turnedAway: true };
+    const repeated = server(50, [a1.holds(1500, 1)], [], { byDuplicate: true });
+    expect(prompt(repeated, server(60, [a1.holds(1500, 1)], ["b1"]), away)).toEqual([]);
+    expect(prompt(held, away)).toHaveLength(1);
+    expect(prompt(server(20, [], ["a1"]), repeated, away), "it was queued before").toHaveLength(1);
+    expect(prompt(repeated, a1.unknown(100)), "it was not refused").toHaveLength(1);
+  });
+
   it("reports a released lease", () => {
     const letGo = (outcome: "released" | "unknown", goneAt: number) => {
       const ends = [a1.granted(30, 1400, 1), a1.releasing(90), a1.released(100, outcome)];

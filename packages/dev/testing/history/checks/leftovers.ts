@@ -24,7 +24,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
       const endedAt = Math.min(gone.at, ...served.of(op).map(({ to }) => to));
       const { remembered = Number.POSITIVE_INFINITY } = measures;
       if (record.released && served.endedIn(endedAt, at) >= remembered) return;
-      if (record.ended?.turnedAway && !presentAt(states, op, record.ended.at)) return;
+      if (record.ended?.turnedAway && !isOwnDoing(states, op, record.ended.at)) return;
       reported.add(op);
       report`${Math.max(at, gone.by)}: ${{ op }} ${gone.how} at ${{ at: gone.at }}, and ${what} ${{ name }} until ${{ at: until }}`;
     };
@@ -68,10 +68,16 @@ function findDue(history: History, record: OperationRecord, measures: Measures):
   return { at: released.at, how, by };
 }
 
-/** Whether the server had a lease or queue entry of an operation at that time. */
-function presentAt(states: readonly ServerState[], op: Operation, moment: number): boolean {
-  const state = states.filter(({ at }) => at <= moment).at(-1);
-  return state !== undefined && [...state.holders, ...state.queue].some((one) => one.op === op);
+/**
+ * Whether the server had a lease or queue entry of an operation when its call ended, and from a request that its client
+ * knows of. A duplicate may be executed while the refusal is still on its way.
+ */
+function isOwnDoing(states: readonly ServerState[], op: Operation, endedAt: number): boolean {
+  const earlier = states.filter(({ at }) => at <= endedAt);
+  const lacksIt = ({ holders, queue, aside = [] }: ServerState) =>
+    [...holders, ...queue, ...aside].every((one) => one.op !== op);
+  const first = earlier[earlier.findLastIndex(lacksIt) + 1];
+  return first !== undefined && !first.byDuplicate;
 }
 
 function goneBy(
