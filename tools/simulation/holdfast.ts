@@ -9,7 +9,7 @@ import { createUpdates } from "./updates.ts";
 /** The code under test: the sources, or a mutant. */
 export type Code = Pick<
   typeof core,
-  "createGuard" | "createLocks" | "foundQuorum" | "quorumStore" | "restStore"
+  "createGuard" | "createLocks" | "foundQuorum" | "quorumStore" | "restStore" | "systemClock"
 > &
   Pick<typeof cron, "createCron" | "createOnce">;
 

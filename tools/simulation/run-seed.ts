@@ -64,8 +64,16 @@ const REMEMBERED = 16;
 const AFTERMATH_MS = 20_000;
 const MAX_EVENTS = 300_000;
 
-export function runSeed(sdk: Code, options: RunOptions): Promise<RunResult> {
-  return runSubject(holdfast(sdk), options);
+export async function runSeed(sdk: Code, options: RunOptions): Promise<RunResult> {
+  // On a Worker, the SDK waits for the end of an aborted request with a real timer. The simulated network always reports
+  // that end, but on a busy machine the timer could fire first and change the run.
+  const { setTimeout } = sdk.systemClock;
+  sdk.systemClock.setTimeout = () => undefined;
+  try {
+    return await runSubject(holdfast(sdk), options);
+  } finally {
+    sdk.systemClock.setTimeout = setTimeout;
+  }
 }
 
 /** The same for any lock under test. */

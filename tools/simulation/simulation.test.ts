@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { checkHistory, linearizable } from "../../packages/dev/testing/history/index.ts";
 import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
 import { PRIMITIVE_NAMES } from "./primitives.ts";
@@ -19,6 +19,19 @@ describe("a seed", () => {
       expect(await run(4)).not.toEqual({ ...first, seed: 4 });
     },
   );
+
+  it("sets no real timer, also for a Worker whose clock has stood still", async () => {
+    const setTimeout = vi.spyOn(globalThis, "setTimeout");
+    onTestFinished(() => setTimeout.mockRestore());
+    const run = await runKind(CODE, {
+      seed: 8,
+      primitive: "mutex",
+      scene: "serverless",
+      faults: ["compute"],
+    });
+    expect(run.injected).not.toEqual([]);
+    expect(setTimeout).not.toHaveBeenCalled();
+  });
 
   it.each(PRIMITIVE_NAMES)(
     "without faults: %s serves all waiters in order",

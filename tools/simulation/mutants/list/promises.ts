@@ -88,7 +88,10 @@ export const PROMISES: Mistakes = {
       what: "A Worker whose clock jumps in the middle of a wait waits for the whole waitMs again.",
       find: "if (!this.#busy) this.started",
       replace: "this.started",
-      seed: 1526,
+      primitive: "mutex",
+      scene: "serverless",
+      faults: ["freeze", "compute"],
+      seed: 88,
     },
   },
   "queue/poll-plan.ts": {

@@ -28,6 +28,33 @@ describe("the check `liveness`", () => {
   });
 });
 
+describe("the check `liveness`, if the history contains all faults", () => {
+  const check = (...events: HistoryEvent[]) =>
+    verdict("liveness", [a1.asks(0, { waitMs: 1000 }), ...events], { promptMs: 50, aftermathMs: 100 });
+  const frozen = (at: number, until: number) => fault(at, "client", { client: "a", until });
+
+  it("reports a call that waits for longer than waitMs", () => {
+    expect(check(a1.failed(1100))).toEqual([]);
+    expect(check(a1.failed(1200))).toEqual([
+      "op a1 (client a) was invoked at 0 to wait for at most 1000, and ended only at 1200",
+    ]);
+    expect(check(a1.granted(1200, 2000))).toHaveLength(1);
+    expect(check(fault(500, "nothing", { only: "notifications" }), a1.failed(1200))).toHaveLength(1);
+  });
+
+  it("counts the time in which the client was frozen after its first answer", () => {
+    expect(check(frozen(300, 800), a1.failed(1800))).toHaveLength(1);
+    expect(check(frozen(300, 1500), a1.failed(1800))).toHaveLength(1);
+    expect(check(frozen(300, 1780), a1.failed(1800))).toEqual([]);
+    expect(check(frozen(20, 800), a1.failed(1800))).toEqual([]);
+  });
+
+  it("accepts a late end if a request or the client's timers were held up", () => {
+    expect(check(fault(900, "nothing", { client: "a", only: "requests" }), a1.failed(1200))).toEqual([]);
+    expect(check({ ...frozen(300, 800), clockStopped: true }, a1.failed(1500))).toEqual([]);
+  });
+});
+
 describe("the check `stalls`, after the last fault", () => {
   const check = (...events: HistoryEvent[]) =>
     verdict("stalls", [a1.asks(0), b1.asks(0), ...events, end(1000)], { idleMs: 50 });

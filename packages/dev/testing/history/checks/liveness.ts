@@ -1,9 +1,15 @@
 import { type Check, perName, timeWords } from "../check.ts";
-import type { Operation } from "../events.ts";
+import type { Fault, Operation } from "../events.ts";
 import { freeFrom } from "../served.ts";
 
-/** After the last fault, no client waits forever: each call ends, unless its client is dead. */
-export const liveness: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, report) => {
+/** No client waits forever, or for longer than it wanted to. */
+export const liveness: Check = (history, measures, report) => {
+  endless(history, measures, report);
+  overdue(history, measures, report);
+};
+
+/** After the last fault, each call ends, unless its client is dead. */
+const endless: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, report) => {
   const { quietAt, operations, faults, end, lastAt } = history;
   if (quietAt === undefined) return;
   for (const { op, client, invoked, granted, ended } of operations.values()) {
@@ -15,6 +21,34 @@ export const liveness: Check = (history, { livenessMs = Number.POSITIVE_INFINITY
     report`${by}: ${{ op }} was invoked at ${{ at: invoked.at }} and ${still}, though there was no fault from ${{ at: quietAt }} on`;
   }
 };
+
+/** The client's clock may be slower by this factor. */
+const LONGEST = 1.02;
+
+/**
+ * If its requests are answered, a wait for one name ends after `waitMs`, or as soon as its frozen client runs again. It
+ * may count from its first answer, since a Worker cannot know the time before that.
+ */
+const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
+  if (promptMs === undefined) return;
+  for (const record of operations.values()) {
+    const { op, client, names, invoked, granted, ended } = record;
+    const endedAt = (granted ?? ended)?.at;
+    if (invoked.waitMs === undefined || endedAt === undefined || names.length > 1) continue;
+    const answeredBy = invoked.at + promptMs;
+    const down = faults.down(client);
+    const due = answeredBy + invoked.waitMs * LONGEST;
+    if (endedAt <= due + promptMs || down.overlap(endedAt - promptMs, endedAt)) continue;
+    if (down.beginIn(invoked.at, answeredBy)) continue;
+    if (!faults.during(record, invoked.at - aftermathMs, endedAt).every(leavesWaitsAlone)) continue;
+    report`${endedAt}: ${{ op }} was invoked at ${{ at: invoked.at }} to wait for at most ${invoked.waitMs}, and ended only at ${{ at: endedAt }}`;
+  }
+};
+
+/** Whether requests are answered and timers fire on time, once the client runs. */
+function leavesWaitsAlone({ breaks, only, clockStopped }: Fault): boolean {
+  return only === "notifications" || (breaks === "client" && !clockStopped);
+}
 
 /**
  * After the last fault, a name is not free for longer than `idleMs` while the first waiter could have it. If the
