@@ -13,12 +13,14 @@ export const CLIENT: Mistakes = {
       find: "return Math.max(clock.now() - from.now, wallTime(clock) - from.wall);",
       replace: "return clock.now() - from.now;",
       faults: ["suspend"],
+      seed: 7,
     },
     "wall-clock-only": {
       what: "Only the wall clock counts, which can be set back.",
       find: "return Math.max(clock.now() - from.now, wallTime(clock) - from.wall);",
       replace: "return wallTime(clock) - from.wall;",
       faults: ["step-clock"],
+      seed: 7,
     },
   },
   "store/rest-store.ts": {
@@ -191,6 +193,7 @@ export const CLIENT: Mistakes = {
       find: "wakeUps.open && !wasListening && this.#call.pollsLeft() > 0",
       replace: "false",
       faults: [],
+      seed: 15,
     },
   },
   "queue/server-clock.ts": {

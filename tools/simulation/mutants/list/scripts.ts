@@ -92,7 +92,7 @@ export const SCRIPTS: Mistakes = {
       find: "  for _ = 1, count do\n    local holder = table.remove(record.holders, 1)",
       replace: "  for i = 1, count do\n    local holder = record.holders[i]",
       primitive: "rw",
-      seed: 5,
+      seed: 9,
     },
   },
   "commands/scripts/lib/record.lua": {
@@ -174,6 +174,7 @@ export const SCRIPTS: Mistakes = {
       what: "An extension takes over a mutex that another client holds by now.",
       find: "Holders.find_own(lock, lease.attempt, lease.owner)",
       replace: "Holders.find(lock, lease.attempt) or lock.record.holders[1]",
+      seed: 8,
     },
   },
   "commands/scripts/convert.lua": {
@@ -200,7 +201,6 @@ export const SCRIPTS: Mistakes = {
       find: "  if holder.fence ~= fence then return { 'lost' } end\n",
       replace: "",
       primitive: "rw",
-      seed: 50,
     },
     "downgrade-with-a-gap": {
       what: "A writer becomes a reader by releasing and queueing again, behind all waiters.",
