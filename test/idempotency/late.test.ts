@@ -151,13 +151,14 @@ onEveryEngine("a late response", (fixture) => {
   it.each([
     ["streamText", streamText],
     ["stream", stream],
-  ])("is not called completed if nobody reads it to its end: %s", async (_, respond) => {
+  ])("is written to its end, though it cannot be stored: %s", async (_, respond) => {
     const timedOut = gate();
     const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
+    let parts = 0;
     async function handler(c: Context): Promise<Response> {
       await timedOut.opened;
       return respond(c, async (body) => {
-        for (let part = 0; part < 10; part++) await body.write("x".repeat(40_000));
+        for (; parts < 10; parts++) await body.write("x".repeat(40_000));
       });
     }
     const app = createApp("the app", [guard, handler]);
@@ -168,7 +169,34 @@ onEveryEngine("a late response", (fixture) => {
       code: "answer-not-kept",
       detail: expect.stringContaining("may or may not have taken effect"),
     });
+    expect(parts).toBe(10);
   });
+
+  it.each(["in front", "behind"])(
+    "keeps the lock until its stream ends, with idempotency %s",
+    async (where) => {
+      const [timedOut, written, finish] = [gate(), gate(), gate()];
+      const name = fixture.name();
+      const steps = [idempotency({ store: store(), timeoutMs: 50 }), lockRoute(name, { store: store() })];
+      async function handler(c: Context): Promise<Response> {
+        await timedOut.opened;
+        return streamText(c, async (body) => {
+          for (let part = 0; part < 10; part++) await body.write("word");
+          written.open();
+          await finish.opened;
+        });
+      }
+      const app = createApp("the app", [...(where === "behind" ? steps.reverse() : steps), handler]);
+      const other = createApp("the app", [lockRoute(name, { store: store(), waitMs: 200 }), fail]);
+      const sendToOther = async () => (await other.request("/pay", { method: "POST" })).status;
+      expect((await app.request("/pay", { method: "POST", headers: byAnn() })).status).toBe(504);
+      timedOut.open();
+      await written.opened;
+      expect(await sendToOther()).toBe(409);
+      finish.open();
+      await vi.waitFor(async () => expect(await sendToOther()).toBe(500), PATIENCE);
+    },
+  );
 
   /** A timeout that returns its response, which then looks like one that a step has set. */
   const racing =

@@ -10,9 +10,14 @@ type Body = ReadableStream<Bytes>;
 /** A body that is always ready would otherwise starve all timers, also those of the lease. */
 const CHUNKS_BETWEEN_PAUSES = 64;
 
-/** Reads a body to its end, unless it has a reader. Cancels it when the lock is lost. Never rejects. */
+/** Both middlewares may wait for the end of one body, which can have only one reader. */
+const discarding = new WeakMap<Body, Promise<void>>();
+
+/** Reads a body to its end, unless it has another reader. Cancels it when the lock is lost. Never rejects. */
 export async function discardBody(body: Body | null | undefined, lost: AbortSignal): Promise<void> {
-  if (body && !body.locked) await discardRest(body.getReader(), lost);
+  if (!body) return;
+  if (!body.locked) discarding.set(body, discardRest(body.getReader(), lost));
+  await discarding.get(body);
 }
 
 async function discardRest(reader: ReadableStreamDefaultReader<Bytes>, lost: AbortSignal): Promise<void> {

@@ -8,8 +8,8 @@ import { isStream, readUpTo } from "../bodies.ts";
 import { waitUntilOf, withResolvers } from "../context.ts";
 import { discardBody, endingWith } from "./body-end.ts";
 import { briefly, clientFor, type DefaultStoreOptions, type StoreOptions } from "./connection.ts";
-import { type Handling, startHandling } from "./handler.ts";
-import { realContext } from "./mounted.ts";
+import { type Handling, startHandling } from "./follow/handling.ts";
+import { realContext } from "./follow/mounted.ts";
 import { dropAnswer, refusalFor, responseToDisconnected } from "./refusal.ts";
 import { checkTimeout, withTimeout } from "./time-limit.ts";
 

@@ -1,6 +1,7 @@
 import type { Context } from "hono";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "./answer.ts";
-import type { HandlingEnd } from "./handler.ts";
+import { discardBody } from "./body-end.ts";
+import type { HandlingEnd } from "./follow/handling.ts";
 import { Refusal } from "./refusal.ts";
 
 // Decides what an Idempotency-Key remembers of a request. Once the handler has begun, only the handler's own response
@@ -23,10 +24,15 @@ export function repeatsAfterCutOff({ remember }: StoreRules): boolean {
 }
 
 /** Never rejects: an error inside `once` would free the key. */
-export async function chooseWhatToStore(c: Context, end: HandlingEnd, rules: StoreRules): Promise<Verdict> {
+export async function chooseWhatToStore(
+  c: Context,
+  end: HandlingEnd,
+  rules: StoreRules,
+  lost: AbortSignal,
+): Promise<Verdict> {
   const isSent = !end.isOvertaken && !end.hasRejected;
   if (wasNothingDone(end, rules) && !(isSent && c.res.status < 400)) return { stored: undefined };
-  if (!isSent) return { stored: await readOwnResponse(end, rules) };
+  if (!isSent) return { stored: await readOwnResponse(end, rules, lost) };
   // `lockRoute` has discarded the handler's response, or no step has given one.
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
   try {
@@ -58,13 +64,21 @@ function asksToForget(remember: StoreRules["remember"], response: Response): boo
 }
 
 /** For a caller that got another response. A retry gets the handler's. */
-async function readOwnResponse(end: HandlingEnd, parts: StoredParts): Promise<StoredResponse> {
+async function readOwnResponse(
+  end: HandlingEnd,
+  parts: StoredParts,
+  lost: AbortSignal,
+): Promise<StoredResponse> {
+  const { ownResponse, isOvertaken } = end;
   // If a middleware has thrown, it may have meant to withhold the handler's response.
-  if (end.ownResponse === undefined || !end.isOvertaken) return INTERRUPTED;
+  if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
-    const { stored } = await readResponse(end.ownResponse.clone(), parts);
-    // No caller reads the rest of this body, so the work that writes it may never end.
-    return "notKept" in stored ? INTERRUPTED : stored;
+    const { stored, unread } = await readResponse(ownResponse.clone(), parts);
+    if (!("notKept" in stored)) return stored;
+    unread.body?.cancel().catch(() => {});
+    // No caller reads this body, and the work that writes it would stall.
+    await discardBody(ownResponse.body, lost);
+    return INTERRUPTED;
   } catch {
     return INTERRUPTED;
   }

@@ -1,5 +1,5 @@
 import type { Context, Next } from "hono";
-import { invalid } from "../../../sdk/core/errors.ts";
+import { invalid } from "../../../../sdk/core/errors.ts";
 import { runWithOwnHeaders, separateHeaders } from "./late-headers.ts";
 import { type MountedEnd, runMounted } from "./mounted.ts";
 

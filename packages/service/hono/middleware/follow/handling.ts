@@ -1,5 +1,5 @@
 import type { Context, Next } from "hono";
-import { withResolvers } from "../context.ts";
+import { withResolvers } from "../../context.ts";
 import {
   beginRun,
   isHttpException,
@@ -10,6 +10,10 @@ import {
   noteResponse,
 } from "./step-run.ts";
 import { observeLaterSteps, type Step } from "./steps.ts";
+
+// Follows the work behind `idempotency` or `lockRoute` to its end, and finds the handler's own response.
+//
+// Read on in this order: steps.ts, step-run.ts. The other files matter only once a timeout has answered.
 
 /** The work behind a middleware: the handler, and the middleware in between. */
 export interface Handling {
