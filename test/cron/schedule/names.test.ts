@@ -42,6 +42,7 @@ const delivery = fc.record({
   /** The delays of two machines, as shares of the most that is drawn. */
   percentLate: fc.tuple(fc.nat(100), fc.nat(100)),
   skewMs: fc.constantFrom(undefined, 0, 2000),
+  missedAfterMs: fc.constantFrom(undefined, 12 * MINUTE_MS, 2 * HOUR_MS),
   namesItsTime: fc.boolean(),
 });
 
@@ -57,12 +58,17 @@ it("each firing of a schedule has a name of its own, the same on two machines, i
       );
       const from =
         firings.findIndex((time) => time >= MIDNIGHT + aroundHour * HOUR_MS) - FIRINGS_IN_A_ROW / 2;
-      const { skewMs, namesItsTime, percentLate } = drawn;
+      const { skewMs, missedAfterMs, namesItsTime, percentLate } = drawn;
 
       const names = firings.slice(from, from + FIRINGS_IN_A_ROW).map((time, i) => {
         const untilNextMs = (firings[from + i + 1] ?? Number.POSITIVE_INFINITY) - time;
         const maxLateMs = Math.min(untilNextMs / 2, 500);
-        const options = { job: "job", schedule, ...(skewMs !== undefined && { skewMs }) };
+        const options = {
+          job: "job",
+          schedule,
+          ...(skewMs !== undefined && { skewMs }),
+          ...(missedAfterMs && { missedAfterMs }),
+        };
         const named = namesItsTime ? { ...options, occurrence: new Date(time) } : options;
         const [one, other] = percentLate.map(
           (percent) => identify(named, time + Math.round((maxLateMs * percent) / 100)).occurrence.id,

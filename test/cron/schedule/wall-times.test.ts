@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveTime } from "../../../packages/sdk/cron/schedule/occurrence.ts";
+import { deriveTime } from "../../../packages/sdk/cron/schedule/derive-time.ts";
 import { parseSchedule } from "../../../packages/sdk/cron/schedule/schedule.ts";
 
 const DAY_MS = 86_400_000;

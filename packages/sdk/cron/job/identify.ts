@@ -1,16 +1,9 @@
 import { checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { DAY_MS } from "../check.ts";
-import {
-  deriveTime,
-  MAX_DEFAULT_SKEW_MS,
-  MAX_USUAL_DELAY_MS,
-  matchTime,
-  namedOccurrence,
-  type Occurrence,
-  occurrenceAt,
-  occurrenceInOtherZone,
-} from "../schedule/occurrence.ts";
+import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_USUAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
+import { namedOccurrence, type Occurrence, occurrenceAt } from "../schedule/occurrence.ts";
+import { occurrenceInOtherZone } from "../schedule/other-zone.ts";
 import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
 import type { CronRunOptions } from "./options.ts";
 
@@ -45,9 +38,7 @@ export function identify(options: CronRunOptions, wallMs: number): Delivery {
   // A forced start is made by hand, and is not expected to fit.
   if (options.force) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
-  // A scheduler that is known to be this late has not fired in another zone.
-  const inOtherZone =
-    lateMs > missedAfterMs ? occurrenceInOtherZone(schedule, wallMs, time, skewMs) : undefined;
+  const inOtherZone = occurrenceInOtherZone(schedule, wallMs, time, skewMs);
   const fitsNone = inOtherZone !== undefined || lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
   return { occurrence: inOtherZone ?? occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
 }

@@ -98,8 +98,8 @@ export function translateCron(field: Field, text: string): string {
 /** Returns a range such as `22-2` or `FRI-MON` as a list, and `undefined` for anything else. */
 function listIfWrapping(field: Field, part: string): string | undefined {
   const [, from = "", to = "", step = 1] = PART.exec(part.toUpperCase()) ?? [];
-  // Croner reads SUN as 7 at the end of a range.
-  if (to === "SUN") return undefined;
+  // Croner reads SUN as 7 at the end of a range, and as 0 at its start.
+  if (to === "SUN") return from === "SUN" ? "SUN" : undefined;
   const [min, max] = field === WEEKDAY ? [0, 6] : LIMITS[field];
   const read = (text: string) =>
     field === WEEKDAY && DAYS.includes(text) ? DAYS.indexOf(text) : readValue(field, text);

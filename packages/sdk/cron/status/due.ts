@@ -1,6 +1,6 @@
 import { MINUTE_MS } from "../check.ts";
 import type { JobHistory, RunRecord } from "../commands.ts";
-import { MAX_USUAL_DELAY_MS } from "../schedule/occurrence.ts";
+import { MAX_USUAL_DELAY_MS } from "../schedule/derive-time.ts";
 import { parseStored } from "../schedule/schedule.ts";
 
 // The rules that the status, `cron.missed` and `onMissed` share, so that they agree.
