@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
+import { DAY_MS } from "../../packages/sdk/cron/check.ts";
 import { reopenTask } from "../../packages/sdk/cron/index.ts";
 import { finishScript } from "../../packages/sdk/cron/scripts.generated.ts";
+import { taskKeys } from "../../packages/sdk/cron/store/keys.ts";
 import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { cronClient, FINISH, fails, startRun } from "./client.ts";
 
@@ -23,6 +25,15 @@ onEveryEngine("running an occurrence again", (f) => {
     const { cron } = cronClient(f);
     await cron.run(options, fails("down"));
     expect(await cron.run({ ...options, force: true }, () => 1)).toMatchObject({ outcome: "ran" });
+  });
+
+  it("a start by hand that does not know the schedule leaves the occurrence remembered for as long", async () => {
+    const task = { job: f.name(), occurrence: new Date("2026-11-01T00:00:00Z") };
+    const { cron } = cronClient(f);
+    await cron.run({ ...task, schedule: "0 0 1 * *" }, () => "bad data");
+    await cron.run({ ...task, force: true }, () => "good");
+    const [key = ""] = taskKeys("holdfast", { ...task, occurrence: task.occurrence.toISOString() });
+    expect(await f.gateway.command("PTTL", key)).toBeGreaterThan(150 * DAY_MS);
   });
 
   it("force does not run one beside itself", async () => {
@@ -76,7 +87,8 @@ onEveryEngine("running an occurrence again", (f) => {
     killed.crash();
     await expect.poll(() => reopen(task), { timeout: 20_000, interval: 500 }).toBe("reopened");
     const { cron } = cronClient(f);
-    expect(await cron.run(options, () => 1)).toMatchObject({ outcome: "ran", attempt: 1 });
+    const outcome = await cron.run(options, ({ interrupted }) => ({ interrupted }));
+    expect(outcome).toMatchObject({ outcome: "ran", attempt: 1, result: { interrupted: true } });
     expect((await cron.history(task.job)).map(({ state }) => state)).toEqual(["succeeded", "abandoned"]);
   });
 });

@@ -1,6 +1,12 @@
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { type JobStatus, jobStatus, missedTimes, type RunRecord } from "../../packages/sdk/cron/index.ts";
+import {
+  type CronRunOptions,
+  type JobStatus,
+  jobStatus,
+  missedTimes,
+  type RunRecord,
+} from "../../packages/sdk/cron/index.ts";
 import { storeCommands } from "../../packages/sdk/cron/store/store-commands.ts";
 import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { withinOneHour } from "../support/stalls.ts";
@@ -145,6 +151,40 @@ onEveryEngine("the status of a job", (f) => {
     const key = `holdfast:{cron:${job}}:job`;
     await f.gateway.command("HSET", key, "kept_until", String(Date.now() - 1));
     expect(await statusOf(job)).toMatchObject({ schedule: null, overdue: false });
+  });
+
+  it.each([
+    ["has stopped", 3, { state: "missed", overdueSince: expect.any(Date) }],
+    ["works", 0, { state: "succeeded", overdueSince: null }],
+  ])("is not changed by many runs for earlier times if the scheduler %s", async (_, hoursAgo, expected) => {
+    const options = { job: f.name(), schedule: HOURLY };
+    const { cron } = cronClient(f);
+    await cron.run({ ...options, occurrence: hour(hoursAgo) }, () => 1);
+    for (let ago = 20; ago > 5; ago--) await cron.run({ ...options, occurrence: hour(ago) }, () => 1);
+    const history = await historyOf(options.job);
+    const now = hour(0).getTime() + HOUR_MS - 1;
+    expect(jobStatus({ ...history, job: options.job, missedAfterMs: 1000, now })).toMatchObject(expected);
+  });
+
+  it("keeps missedAfterMs after a run without it, but not for another schedule", async () => {
+    const job = f.name();
+    const { cron } = cronClient(f);
+    async function settingAfter(options: Partial<CronRunOptions>) {
+      await cron.run({ job, schedule: HOURLY, force: true, ...options }, () => 1);
+      return (await historyOf(job)).missedAfterMs;
+    }
+    expect(await settingAfter({ missedAfterMs: 5000 })).toBe(5000);
+    expect(await settingAfter({})).toBe(5000);
+    expect(await settingAfter({ missedAfterMs: 2000 })).toBe(2000);
+    expect(await settingAfter({ schedule: "0 0 * * *" })).toBe(null);
+  });
+
+  it("is overdue since its own time if the first run starts early and fails", async () => {
+    const [job, occurrence] = [f.name(), hour(-1)];
+    const options = { job, occurrence, schedule: HOURLY, skewMs: HOUR_MS, throwOnFailure: false };
+    await cronClient(f).cron.run(options, fails("down"));
+    const status = jobStatus({ ...(await historyOf(job)), job, now: occurrence.getTime() + HOUR_MS / 2 });
+    expect(status).toMatchObject({ state: "failed", overdueSince: occurrence });
   });
 });
 

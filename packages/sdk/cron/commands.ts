@@ -35,7 +35,7 @@ export interface BeginAsk {
   readonly scheduledAt: number | null;
   readonly schedule: string | null;
   readonly timeZone: string | null;
-  /** Stored with the schedule. Missing: the job has no such setting. */
+  /** Stored with the schedule. Missing: the job keeps its setting, unless the schedule is new. */
   readonly missedAfterMs?: number;
   readonly host: string | null;
   readonly metadata: Json | null;
@@ -149,6 +149,8 @@ export interface JobHistory {
   /** How long after a scheduled time the job counts as missed. `null` if it has no such setting. */
   readonly missedAfterMs?: number | null;
   readonly lastSucceededAt: number | null;
+  /** The latest scheduled time that has a success. A run with an id counts with its start. `null` if unknown. */
+  readonly succeededUntil?: number | null;
   /** When a run last failed. A crashed run counts with its start, once the next run has begun. */
   readonly lastFailedAt?: number | null;
   /** The error of that failure. A crash keeps an error since the last success. */

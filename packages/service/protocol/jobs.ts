@@ -35,6 +35,12 @@ const known = {
     .optional()
     .describe("How long after a scheduled time the job counts as missed; null if it has no such setting."),
   lastSucceededAt: moment.nullable(),
+  succeededUntil: moment
+    .nullable()
+    .optional()
+    .describe(
+      "The latest scheduled time that has a success, or the start of such a run with an id; null if unknown.",
+    ),
   lastFailedAt: moment.nullable().optional(),
   lastError: z.string().nullable().optional().describe("The error of that failure."),
 };

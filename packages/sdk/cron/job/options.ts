@@ -34,8 +34,8 @@ export interface CronRunOptions extends CommonOptions {
   readonly skewMs?: number;
   /**
    * How long after a scheduled time the job counts as missed: the usual delay of its scheduler. 1,000 to 86,400,000 ms.
-   * Default: a minute, or twice the delay of its recent runs if they start later. If it is set, a delivery within this
-   * time always counts for the latest scheduled time, even if it was fired in another zone.
+   * Default: a minute, or twice the delay of its recent runs if they start later. The job keeps it until a run passes
+   * another value or another schedule.
    */
   readonly missedAfterMs?: number;
   /**

@@ -75,7 +75,7 @@ function startByHand({ schedule }: CronHandlerOptions) {
   return {
     // Named after its minute, so that a repeated request does not run twice.
     occurrence: `by hand ${new Date().toISOString().slice(0, "2026-11-21T02:00".length)}Z`,
-    // A run with a schedule replaces the job's setting. Without one, a start that is late as usual would be `missed`.
+    // If this is the job's first run, the next one would otherwise be `missed` for being as late as usual.
     missedAfterMs: findLongestDelayMs(schedule),
   };
 }

@@ -27,7 +27,8 @@ const AT_MOST_DAILY = /^(\d+) +\d+ /;
 /**
  * Identifies the run of a Vercel schedule by its name and scheduled time, which does not include the start delay. The
  * history shows the execution's id. Older cron jobs send only the expression that fired, so also pass `job`. A request
- * by hand sends nothing, so also pass `schedule` or `occurrence` for it.
+ * by hand sends nothing, so also pass `schedule` or `occurrence` for it. Schedules that fire together need separate
+ * jobs, or `vercelCron`.
  *
  * @param run - The request, or the argument of `handleSchedule`.
  * @throws HoldfastError `invalid-argument` for a schedule without a name or a time.

@@ -50,7 +50,7 @@ local args = {
   occurrence = ARGV[17],
   -- How long the job is listed after this run, at least.
   job_keep_ms = tonumber(ARGV[18]),
-  -- 0 if the job has no such setting.
+  -- 0 if the call has no such setting.
   missed_after_ms = tonumber(ARGV[19]),
 }
 

@@ -79,13 +79,13 @@ local function record_in_task()
     result_types = args.result_types,
     result_stored = args.result_stored,
     error = args.error,
-    keep_ms = args.keep_ms,
+    keep_ms = math.max(args.keep_ms, task.longest_keep_ms),
   })
 end
 
 local function record_in_job(ended_at)
   if args.state == 'succeeded' then
-    Job.record_success(job, ended_at, args.keep_ms)
+    Job.record_success(job, task, ended_at, args.keep_ms)
   else
     Job.record_failure(job, ended_at, args.error, args.keep_ms)
   end

@@ -4,7 +4,8 @@
 -- ARGV  1 the number of runs for each job
 -- reply {now, job, ...}, where a job is
 --       {schedule, time zone, succeeded_at, scheduled_since, scheduled_until, failed_at, error,
---       missed_after_ms (all as in lib/job.lua), then for each run its id and its line (lib/runs.lua)}
+--       missed_after_ms, succeeded_until (all as in lib/job.lua), then for each run its id and its line
+--       (lib/runs.lua)}
 --       | {"newer"}: the job's record has a later version's format
 --
 -- One step, since a run could be dropped between two.
@@ -26,6 +27,7 @@ local function describe_job(job)
     job.failed_at or '',
     job.error or '',
     job.missed_after_ms,
+    job.succeeded_until or '',
   }
   local ids, lines = Runs.read_latest(job, run_count)
   for i = #ids, 1, -1 do

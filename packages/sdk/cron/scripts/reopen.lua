@@ -8,6 +8,7 @@
 -- One step, since an attempt could start between two. The record stays, so that delayed requests are still
 -- refused.
 local Clock = require('locks.clock')
+local Form = require('locks.form')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
 local Task = require('jobs.task')
@@ -26,6 +27,7 @@ if task.state == 'running' then
   Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = now })
 end
 local reopened = { state = 'idle', attempts = 0, result = '', result_types = '' }
+reopened.interrupted = Form.flag(Task.was_interrupted(task))
 -- A later round makes a repeated report of that success stale, so that it cannot close the task again.
 -- An attempt that has not succeeded keeps its round: it may still report a success.
 if task.state == 'succeeded' then reopened.round = task.round + 1 end

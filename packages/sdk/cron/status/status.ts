@@ -82,11 +82,11 @@ function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | und
 }
 
 /** Returns the moment up to which successes have met the schedule, if there was one. */
-function findMetUntil({ runs, lastSucceededAt }: JobHistory): number | undefined {
+function findMetUntil({ runs, lastSucceededAt, succeededUntil }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
-  const met = runs.filter(showsSuccess).map(runTime);
-  // Of what happened before the oldest of these runs, only the time of the latest success is known.
-  return Math.max(...met, Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt));
+  // Earlier versions record only when a run succeeded, not for which time. Their listed runs know both.
+  const recorded = succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
+  return Math.max(recorded, ...runs.filter(showsSuccess).map(runTime));
 }
 
 /** Decides whether the job is failing, for the status, the dashboard, the metrics and the alerts. */

@@ -135,7 +135,9 @@ export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob
   const now = whole(at);
   if (rows.length !== jobs.length) throw garbage();
   return jobs.map((job, i) => {
-    const [cron, zone, success, since, keptUntil, failure, fault, missedAfter, ...pairs] = list(rows[i]);
+    const [cron, zone, success, since, keptUntil, failure, fault, missedAfter, until, ...pairs] = list(
+      rows[i],
+    );
     const unknown = cron === "newer" && zone === undefined;
     const isScheduled = !unknown && now < (maybeWhole(keptUntil) ?? Number.POSITIVE_INFINITY);
     const runs: RunRecord[] = [];
@@ -152,6 +154,7 @@ export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob
       scheduledSince: isScheduled ? maybeWhole(since) : null,
       missedAfterMs: (isScheduled && maybeWhole(missedAfter)) || null,
       lastSucceededAt: maybeWhole(success),
+      succeededUntil: maybeWhole(until),
       lastFailedAt: maybeWhole(failure),
       lastError: maybeText(fault),
       runs,

@@ -75,6 +75,8 @@ function start({ step, ask, task, job }: Delivery): void {
   if ("once" in ask.task) return;
 
   task.error = null;
+  task.countsFor = ask.scheduledAt ?? now;
+  task.longestKeepMs = Math.max(task.longestKeepMs, ask.keepForMs);
   const reservation = { occurrence: ask.task.occurrence, until: now + ask.lockAtLeastForMs };
   if (reservation.until > Math.max(job?.start?.until ?? 0, now))
     keepJob(step, ask.task.job, runningKeepMs(ask)).start = reservation;

@@ -27,7 +27,7 @@ export function finish(step: Step, ask: FinishAsk): FinishReply {
   }
   if (verdict === "new") {
     recordEnding(step, task, { ...ask, state: ask.state }, now);
-    recordInJob(step, { ...ask, state: ask.state });
+    recordInJob(step, { ...ask, state: ask.state }, task.countsFor ?? now);
   }
   notifyWaiters(step, ask.task);
   return { state: "recorded", now: task.endedAt ?? now };
@@ -64,12 +64,16 @@ export function recordEnding(step: Step, task: TaskState, ending: Ending, endedA
   saveTask(step, task, ending.keepForMs);
 }
 
-function recordInJob(step: Step, ask: FinishAsk & Ending): void {
+function recordInJob(step: Step, ask: FinishAsk & Ending, countsFor: number): void {
   const { task, state, host, metadata, error } = ask;
   if ("once" in task) return;
   const job = keepJob(step, task.job, ask.keepForMs);
-  if (state === "succeeded") job.lastSucceededAt = step.now;
-  else Object.assign(job, { lastFailedAt: step.now, lastError: error });
+  if (state === "succeeded") {
+    job.lastSucceededAt = step.now;
+    job.succeededUntil = Math.max(job.succeededUntil ?? 0, countsFor);
+  } else {
+    Object.assign(job, { lastFailedAt: step.now, lastError: error });
+  }
   endRun(step, task, runId(ask), { state, endedAt: step.now, host, metadata, error });
 }
 

@@ -16,6 +16,8 @@ export interface Job {
   start: Reservation | undefined;
   arrival: Reservation | undefined;
   lastSucceededAt: number | null;
+  /** The latest time that a success counts for. */
+  succeededUntil: number | null;
   lastFailedAt: number | null;
   lastError: string | null;
   keptUntil: number;
@@ -52,10 +54,13 @@ export function keepJob(step: Step, name: string, keepMs: number): Job {
 
 /** Notes in a job that one of its occurrences has started. `keepMs`: how long its history is kept. */
 export function noteStart(step: Step, name: string, ask: BeginAsk, startedAt: number, keepMs: number): void {
-  const { schedule: expression, timeZone, missedAfterMs = null, scheduledAt } = ask;
+  const { schedule: expression, timeZone, scheduledAt } = ask;
   const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
   if (expression !== null) {
-    const since = job.schedule && !hasNewSchedule(job, ask) ? job.schedule.since : step.now;
+    const known = hasNewSchedule(job, ask) ? undefined : job.schedule;
+    // The first run may start before its time.
+    const since = known?.since ?? Math.max(step.now, scheduledAt ?? 0);
+    const missedAfterMs = ask.missedAfterMs ?? known?.missedAfterMs ?? null;
     job.schedule = { expression, timeZone, missedAfterMs, since, until: step.now + keepMs };
   }
   if (ask.lock === "job" && ask.fence >= job.fence) {
@@ -95,6 +100,7 @@ function newJob(): Job {
     start: undefined,
     arrival: undefined,
     lastSucceededAt: null,
+    succeededUntil: null,
     lastFailedAt: null,
     lastError: null,
     keptUntil: 0,

@@ -33,6 +33,7 @@ export function readHistory(step: Step, name: string, limit: number, hasEnded: H
     scheduledSince: schedule?.since ?? null,
     missedAfterMs: schedule?.missedAfterMs ?? null,
     lastSucceededAt: job?.lastSucceededAt ?? null,
+    succeededUntil: job?.succeededUntil ?? null,
     lastFailedAt: job?.lastFailedAt ?? null,
     lastError: job?.lastError ?? null,
     runs: copyJson([...latest, ...older]),

@@ -15,6 +15,7 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
   }
   // With a later round, a repeated report of that success is stale. Any other attempt may still report one.
   if (task.state === "succeeded") task.latest = { ...task.latest, round: task.latest.round + 1 };
+  task.wasInterrupted ||= task.state === "running" || task.state === "abandoned";
   Object.assign(task, { state: "idle", attempts: 0, result: null });
   return "reopened";
 }

@@ -32,6 +32,10 @@ export interface TaskState {
   deadline: number;
   /** The scheduled time of the job that was started before this task; `undefined` until this one starts. */
   previousAt: number | null | undefined;
+  /** For a job: the scheduled time, or else when the latest attempt started. */
+  countsFor: number | null;
+  /** For a job: the longest `keepForMs` of its attempts. A start by hand may not know the job's. */
+  longestKeepMs: number;
   /** Whether an attempt before the latest one was cut off, so that its effects are unknown. */
   wasInterrupted: boolean;
   fingerprint: string;
@@ -50,7 +54,7 @@ export function findTask(step: Step, id: Task): TaskState | undefined {
 }
 
 export function saveTask(step: Step, task: TaskState, keepMs: number): void {
-  task.keptUntil = step.now + keepMs;
+  task.keptUntil = step.now + Math.max(keepMs, task.longestKeepMs);
   tasks(step).set(taskKey(task.id), task);
 }
 
@@ -133,6 +137,8 @@ export function newTask(id: Task): TaskState {
     endedAt: null,
     deadline: 0,
     previousAt: undefined,
+    countsFor: null,
+    longestKeepMs: 0,
     wasInterrupted: false,
     fingerprint: "",
     result: null,

@@ -30,6 +30,8 @@ local JOB_FIELDS = {
   -- The id of the latest run that started. Skipped deliveries do not push it out of the history.
   Hash.text('latest_run', 'run'),
   Hash.number('succeeded_at', 'success'),
+  -- The latest `counts_for` of a task that has succeeded. The latest success may be that of an earlier time.
+  Hash.number('succeeded_until', 'met'),
   -- When a run last failed. A crashed run has no known end, so it counts with its start.
   Hash.number('failed_at', 'failure'),
   Hash.text('error', 'fault'),
@@ -79,8 +81,13 @@ end
 
 -- Call it before `Runs.record_end`. A later script takes the ended run in the history as proof that the
 -- job has been updated, too (refuse.lua).
-function Job.record_success(job, at, ttl_ms)
-  if job and at > (job.succeeded_at or 0) then Job.write(job, { succeeded_at = at }, ttl_ms) end
+function Job.record_success(job, task, at, ttl_ms)
+  if not job then return end
+  local changes = {}
+  if at > (job.succeeded_at or 0) then changes.succeeded_at = at end
+  local counts_for = task.counts_for or at
+  if counts_for > (job.succeeded_until or 0) then changes.succeeded_until = counts_for end
+  if next(changes) then Job.write(job, changes, ttl_ms) end
 end
 
 -- The job keeps the error, so that it is known after the history has dropped the run.

@@ -31,7 +31,7 @@ function Refuse.as_succeeded(call)
   local task, job = call.task, call.job
   -- The script that recorded the success may have been stopped before it updated the job.
   if Runs.find_outdated(job, Runs.id(task), 'succeeded') then
-    Job.record_success(job, task.ended_at, call.args.keep_ms)
+    Job.record_success(job, task, task.ended_at, call.args.keep_ms)
     Runs.record_end(job, Runs.id(task), { state = 'succeeded', ended_at = task.ended_at })
   end
   record_skip(call, 'succeeded')

@@ -78,13 +78,15 @@ function Start.write_attempt(call)
   attempt.previous_time = task.previous_time or find_previous_time(args, job)
   if job then
     attempt.error = ''
+    attempt.counts_for = args.scheduled_at or attempt.started_at
+    attempt.longest_keep_ms = math.max(task.longest_keep_ms, args.keep_ms)
     -- A start by hand names no trigger. Keep the stored one, or another would take this run for its own.
     if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
     -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
     -- the other order, another occurrence could start too early.
     reserve_job(args, job)
   end
-  Task.set_ttl(task, task_ttl_ms(args))
+  Task.set_ttl(task, math.max(task_ttl_ms(args), task.longest_keep_ms))
   Task.write(task, attempt)
   return attempt
 end
@@ -96,12 +98,17 @@ local function update_job(args, job, attempt, must_be_listed)
   if args.schedule ~= '' then
     changes.schedule = args.schedule
     changes.time_zone = args.time_zone
-    changes.missed_after_ms = args.missed_after_ms
+    -- A start by hand does not know how late the scheduler is, so it leaves that setting.
+    if args.missed_after_ms > 0 then changes.missed_after_ms = args.missed_after_ms end
     -- The schedule counts for as long as the history lasts. Without it, a stopped job would look healthy.
     changes.scheduled_until = now + ttl_ms + Ttl.SPARE_MS
     ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
   end
-  if has_new_schedule(args, job) then changes.scheduled_since = now end
+  if has_new_schedule(args, job) then
+    -- The first run may start before its time.
+    changes.scheduled_since = math.max(now, args.scheduled_at or 0)
+    changes.missed_after_ms = args.missed_after_ms
+  end
   if args.lock == 'job' then Job.add_start(job, changes, attempt) end
   if must_be_listed then changes.listed_until = now + LISTED_FOR_MS end
   if args.scheduled_at and args.scheduled_at > (job.latest_time or 0) then

@@ -36,6 +36,10 @@ local TASK_FIELDS = {
   Hash.text('lock', 'lock'),
   -- The latest scheduled time of the job that was started before this task, or "".
   Hash.text('previous_time', 'before'),
+  -- For a job: the scheduled time, or else when the latest attempt started.
+  Hash.number('counts_for', 'due'),
+  -- For a job: the longest keepForMs of its attempts. A start by hand may not know the job's.
+  Hash.number('longest_keep_ms', 'keep', 0),
   -- 1 if an attempt before the latest one was cut off.
   Hash.number('interrupted', 'interrupted', 0),
   Hash.text('fingerprint', 'print'),
