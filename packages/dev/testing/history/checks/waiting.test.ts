@@ -116,6 +116,13 @@ describe("the check `places`", () => {
     expect(check({}, ...rejoined, server(320, [a1.holds(340, 2)]))).toHaveLength(1);
   });
 
+  it("tells a second join from the first if the server executes everything at once after a pause", () => {
+    const held = [b1.holds(900, 1)];
+    const [joined, grant] = [server(10, held, ["a1"]), server(300, [a1.holds(320, 2)])];
+    expect(check({}, joined, server(300, held), server(300, held, ["a1"]), grant)).toEqual([]);
+    expect(check({}, joined, server(300, held, ["a1", "c1"]), grant)).toHaveLength(1);
+  });
+
   it("reports a queue entry behind more than maxWaiters", () => {
     const third = server(10, [], ["c1", "d1", "a1"]);
     expect(check({ maxWaiters: 3 }, third)).toEqual([]);

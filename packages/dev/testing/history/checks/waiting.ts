@@ -94,17 +94,18 @@ export const places: Check = perName((name, measures, report) => {
     // After `remembered` later grants, the server treats a duplicate of an old request as a new one.
     const [first] = served.of(serve.op);
     if (first && served.endedIn(first.to, serve.from) > remembered) continue;
-    if (hasRejoined(name, serve, at, serve.from - waitMs * LONGEST - toleranceMs)) continue;
+    if (hasRejoined(name, serve, serve.from - waitMs * LONGEST - toleranceMs)) continue;
     report`${serve.from}: ${{ op: serve.op }} was granted ${{ name: name.name }} at ${{ at: serve.from }} though it had joined the queue at ${{ at }} for at most ${waitMs}`;
   }
 });
 
 /** Whether its expired entry was dropped, and a late copy of its request has joined again after `since`. */
-function hasRejoined({ states }: NameHistory, serve: Serve, joinedAt: number, since: number): boolean {
+function hasRejoined({ states }: NameHistory, serve: Serve, since: number): boolean {
   const isWaiting = ({ queue, aside = [] }: ServerState) =>
     [...queue, ...aside].some((waiter) => encodeKey(waiter) === encodeKey(serve));
-  const between = states.filter(({ at }) => at >= joinedAt && at < serve.from);
-  const rejoined = between[between.map(isWaiting).lastIndexOf(false) + 1];
+  // By their order, since a server that was frozen executes many requests at the same time.
+  const earlier = states.slice(0, states.indexOf(serve.begunIn));
+  const rejoined = earlier[earlier.findLastIndex((state) => !isWaiting(state)) + 1];
   return rejoined !== undefined && rejoined.at >= since;
 }
 
