@@ -2,11 +2,11 @@ import fc from "fast-check";
 import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
 import { every } from "hono/combine";
 import { HTTPException } from "hono/http-exception";
-import { streamText } from "hono/streaming";
+import { stream, streamText } from "hono/streaming";
 import { timeout } from "hono/timeout";
 import { validator } from "hono/validator";
 import { expect, inject, it } from "vitest";
-import { restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { byAnn } from "./app.ts";
@@ -16,7 +16,6 @@ import { byAnn } from "./app.ts";
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 const LOCK_AT_MOST_MS = 2000;
 const TIMEOUT_MS = 150;
-const STREAM_MS = 300;
 /** Each test takes about ten seconds on an idle machine. */
 const TEST_LIMIT_MS = 180_000;
 
@@ -92,8 +91,10 @@ const handlerRun = fc.record({
     "streams",
     "streams in new Response",
     "streams in c.body",
+    "streams much, with stream()",
   ),
   durationMs: fc.constantFrom(0, 0, 100, 400, 400, 3500),
+  streamMs: fc.constantFrom(300, 3000),
 });
 const scene = fc.record({
   before: others,
@@ -105,6 +106,8 @@ const scene = fc.record({
   onErrorSetsStatus: fc.boolean(),
   callerLeaves: fc.boolean(),
   locked: fc.boolean(),
+  lockComesFirst: fc.boolean(),
+  lockTimeoutMs: fc.constantFrom(undefined, undefined, TIMEOUT_MS),
   timeoutMs: fc.constantFrom(undefined, undefined, TIMEOUT_MS),
   waitMs: fc.constantFrom(0, 1000),
   runs: fc.array(handlerRun, { minLength: 5, maxLength: 5 }),
@@ -121,7 +124,7 @@ function saysNothingWasDone({ answer: { status, retryAfter }, how }: HandlerRun)
 
 function respond(
   c: Context,
-  { answer: given, how }: HandlerRun,
+  { answer: given, how, streamMs }: HandlerRun,
   work: (ms: number) => Promise<void>,
 ): Response {
   if (how === "throws") throw exceptionOf(given);
@@ -131,21 +134,33 @@ function respond(
   if (how === "c.json without a status") return c.json({});
   if (how === "c.status and c.json") return respondWithStatus(c, given);
   const init = { status: given.status as 200, headers: headersOf(given) };
-  const createBody = () => new ReadableStream({ start: (body) => work(STREAM_MS).then(() => body.close()) });
+  const createBody = () => new ReadableStream({ start: (body) => work(streamMs).then(() => body.close()) });
   if (how === "streams in new Response") return new Response(createBody(), init);
   if (how === "streams in c.body") return c.body(createBody(), init);
   c.status(given.status as 200);
   if (given.retryAfter) c.header("retry-after", "1");
-  return streamText(c, async (stream) => {
-    await Promise.all([stream.write("streamed"), work(STREAM_MS)]);
+  if (how === "streams")
+    return streamText(c, async (body) => void (await Promise.all([body.write("streamed"), work(streamMs)])));
+  // More than is collected, and only after a timeout may have answered.
+  return stream(c, async (body) => {
+    await work(streamMs);
+    for (let part = 0; part < 4; part++) await body.write("x".repeat(40_000));
+    await work(100);
   });
 }
 
-function createApp(drawn: Scene, store: Store, handler: Handler, guard: MiddlewareHandler | undefined): Hono {
+function createApp(
+  drawn: Scene,
+  store: Store,
+  name: string,
+  handler: Handler,
+  guard: MiddlewareHandler | undefined,
+): Hono {
   const create = (list: Scene["before"]) => list.map(({ kind, answer }) => OTHERS[kind](answer));
-  const limit = drawn.timeoutMs === undefined ? {} : { timeoutMs: drawn.timeoutMs };
-  const lock = lockRoute(crypto.randomUUID(), { store, waitMs: drawn.waitMs, maxHoldMs: 10_000, ...limit });
+  const limit = drawn.lockTimeoutMs === undefined ? {} : { timeoutMs: drawn.lockTimeoutMs };
+  const lock = lockRoute(name, { store, waitMs: drawn.waitMs, maxHoldMs: 10_000, ...limit });
   const ours = [...(guard ? [guard] : []), ...create(drawn.between), ...(drawn.locked ? [lock] : [])];
+  if (drawn.lockComesFirst) ours.reverse();
   const chain = [...ours, ...create(drawn.after)] as MiddlewareHandler[];
   function onError(error: Error, c: Context): Response {
     const response = error instanceof HTTPException ? error.getResponse() : responseOf(drawn.onError);
@@ -179,7 +194,8 @@ async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler) {
     await work(run.durationMs);
     return respond(c, run, work);
   };
-  const app = createApp(drawn, store, handler, guard);
+  const name = crypto.randomUUID();
+  const app = createApp(drawn, store, name, handler, guard);
   const request = { method: "POST", headers: byAnn(), body: "{}" };
   const receive = (response: Response) =>
     (drawn.callerLeaves ? response.body?.cancel() : response.text())?.catch(() => {});
@@ -191,7 +207,7 @@ async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler) {
   await Promise.all(sent);
   do await pause(300);
   while (seen.running > 0);
-  return seen;
+  return { ...seen, name };
 }
 
 onEveryEngine("any app", (fixture) => {
@@ -203,15 +219,39 @@ onEveryEngine("any app", (fixture) => {
     shape !== "all combined" ||
     [...between, ...after].every(({ kind }) => ["timeout", "validator", "audit log"].includes(kind));
 
+  /** Nor can a late stream be seen there, if a timeout in front has returned its response in place of throwing. */
+  const hidesLateStream = ({ shape, before }: Scene) =>
+    shape === "all combined" && before.some(({ kind }) => kind.startsWith("a race"));
+
+  /** In other apps the lock may last for `maxHoldMs`: a middleware in front of ours can drop a stream unread. */
+  function showsEveryEnd({ shape, before, between, after }: Scene): boolean {
+    const mayDrop = ["replaces the response", "throws after", "slow after"];
+    return (
+      !shape.includes("combined") &&
+      [...before, ...between].every(({ kind }) => !mayDrop.includes(kind)) &&
+      [...before, ...between, ...after].every(({ kind }) => !kind.startsWith("a race"))
+    );
+  }
+
+  function createGuard(
+    { waitMs, timeoutMs }: Scene,
+    scope: () => string,
+    lockAtMostForMs = LOCK_AT_MOST_MS,
+  ): MiddlewareHandler {
+    const limits = { waitMs, lockAtMostForMs, ...(timeoutMs && { timeoutMs }) };
+    return idempotency({ store: store(), scope, ...limits }) as MiddlewareHandler;
+  }
+
   it("has at most one effect for a key, unless its handler said that nothing was done", {
     timeout: TEST_LIMIT_MS,
   }, async () => {
     let repeated = 0;
     const property = fc.asyncProperty(scene.filter(canBeFollowed), async (drawn) => {
-      const { waitMs, timeoutMs } = drawn;
-      const limits = { waitMs, lockAtMostForMs: LOCK_AT_MOST_MS, ...(timeoutMs && { timeoutMs }) };
-      const guard = idempotency({ store: store(), scope: () => "ann", ...limits }) as MiddlewareHandler;
-      const { runs, effects } = await play(drawn, store(), guard);
+      const { runs, effects } = await play(
+        drawn,
+        store(),
+        createGuard(drawn, () => "ann"),
+      );
       expect(effects).toBeLessThanOrEqual(1);
       if (runs > 1) repeated++;
     });
@@ -221,9 +261,24 @@ onEveryEngine("any app", (fixture) => {
   });
 
   it("runs one handler at a time behind lockRoute", { timeout: TEST_LIMIT_MS }, async () => {
-    const property = fc.asyncProperty(scene.filter(canBeFollowed), async (drawn) => {
-      const { mostAtOnce } = await play({ ...drawn, locked: true }, store());
+    const scenes = scene.filter((drawn) => canBeFollowed(drawn) && !hidesLateStream(drawn));
+    const property = fc.asyncProperty(scenes, fc.boolean(), async (drawn, hasKeys) => {
+      // Each request is another caller's, so that only the lock keeps them apart.
+      const guard = hasKeys ? createGuard(drawn, () => crypto.randomUUID()) : undefined;
+      const { mostAtOnce } = await play({ ...drawn, locked: true }, store(), guard);
       expect(mostAtOnce).toBeLessThanOrEqual(1);
+    });
+    await fc.assert(property, { numRuns });
+  });
+
+  it("frees the lock when the work has ended", { timeout: TEST_LIMIT_MS }, async () => {
+    const scenes = scene.filter(showsEveryEnd);
+    const property = fc.asyncProperty(scenes, fc.boolean(), async (drawn, hasKeys) => {
+      // A stream that is cancelled at this limit has no end that can be seen.
+      const guard = hasKeys ? createGuard(drawn, () => crypto.randomUUID(), 60_000) : undefined;
+      const { name } = await play({ ...drawn, locked: true }, store(), guard);
+      const lease = await createLocks({ store: store() }).acquire(name, { waitMs: 2000 });
+      await lease.release();
     });
     await fc.assert(property, { numRuns });
   });

@@ -198,6 +198,64 @@ onEveryEngine("a late response", (fixture) => {
     },
   );
 
+  describe("in a stream", () => {
+    /** Whether a request to another route finds the lock held for a while. */
+    async function isHeld(name: string): Promise<boolean> {
+      const other = createApp("the app", [lockRoute(name, { store: store(), waitMs: 200 }), fail]);
+      return (await other.request("/pay", { method: "POST" })).status === 409;
+    }
+
+    it("keeps the lock when idempotency's own limit cancels it", async () => {
+      const [timedOut, aborted] = [gate(), gate()];
+      const name = fixture.name();
+      async function handler(c: Context): Promise<Response> {
+        await timedOut.opened;
+        return streamText(c, (body) => new Promise(() => body.onAbort(aborted.open)));
+      }
+      const guard = idempotency({ store: store(), lockAtMostForMs: 2000 });
+      const lock = lockRoute(name, { store: store(), timeoutMs: 50, maxHoldMs: 20_000 });
+      const app = createApp("the app", [guard, lock, handler]);
+      expect((await app.request("/pay", { method: "POST", headers: byAnn() })).status).toBe(504);
+      timedOut.open();
+      await aborted.opened;
+      expect(await isHeld(name)).toBe(true);
+    });
+
+    it.each(["idempotency", "lockRoute", "a timeout in front", "a timeout in front of lockRoute alone"])(
+      "is written to its end under the lock if it was being collected at the 504 of %s",
+      async (by) => {
+        const [begun, timedOut, written, finish] = [gate(), gate(), gate(), gate()];
+        const name = fixture.name();
+        const limitOf = (middleware: string) => (by === middleware ? { timeoutMs: 1000 } : {});
+        const timeUp = () => begun.opened.then(() => Promise.reject(new HTTPException(504)));
+        const limit: MiddlewareHandler = (_, next) => Promise.race([next(), timeUp()]);
+        const handler = (c: Context) =>
+          stream(c, async (body) => {
+            await body.write("first");
+            await body.write("second");
+            begun.open();
+            await timedOut.opened;
+            for (let part = 0; part < 10; part++) await body.write("x".repeat(40_000));
+            written.open();
+            await finish.opened;
+          });
+        const app = createApp("the app", [
+          ...(by.includes("in front") ? [limit] : []),
+          lockRoute(name, { store: store(), ...limitOf("lockRoute") }),
+          ...(by.includes("alone") ? [] : [idempotency({ store: store(), ...limitOf("idempotency") })]),
+          handler,
+        ]);
+        expect((await app.request("/pay", { method: "POST", headers: byAnn() })).status).toBe(504);
+        expect(await isHeld(name)).toBe(true);
+        timedOut.open();
+        await written.opened;
+        expect(await isHeld(name)).toBe(true);
+        finish.open();
+        await vi.waitFor(async () => expect(await isHeld(name)).toBe(false), PATIENCE);
+      },
+    );
+  });
+
   /** A timeout that returns its response, which then looks like one that a step has set. */
   const racing =
     (begun: Promise<void>): MiddlewareHandler =>

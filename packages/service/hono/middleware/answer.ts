@@ -1,4 +1,5 @@
 import { isStream, readUpTo } from "../bodies.ts";
+import { watchEnd } from "./body-end.ts";
 import { Refusal } from "./refusal.ts";
 
 /**
@@ -39,7 +40,7 @@ export async function readResponse(
 ): Promise<{ readonly stored: StoredResponse; readonly unread: Response }> {
   const { status } = response;
   if (isStream(response)) return { stored: { status, notKept: "streamed" }, unread: response };
-  const body = await readUpTo(response.body, maxAnswerBytes);
+  const body = await readUpTo(response.body && watchEnd(response.body), maxAnswerBytes);
   const tooLarge = { status, notKept: "too-large" } as const;
   if ("longer" in body) return { stored: tooLarge, unread: new Response(body.longer, response) };
   // 204 and similar responses must have no body, not even an empty one.

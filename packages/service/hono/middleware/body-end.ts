@@ -1,5 +1,6 @@
 import { sleep, systemClock } from "../../../sdk/core/clock.ts";
 import type { Bytes } from "../bodies.ts";
+import { withResolvers } from "../context.ts";
 import { briefly } from "./connection.ts";
 
 // The work that writes a response has ended when the body has. Cancelling the body would hide that end: the callbacks
@@ -10,14 +11,48 @@ type Body = ReadableStream<Bytes>;
 /** A body that is always ready would otherwise starve all timers, also those of the lease. */
 const CHUNKS_BETWEEN_PAUSES = 64;
 
-/** Both middlewares may wait for the end of one body, which can have only one reader. */
-const discarding = new WeakMap<Body, Promise<void>>();
+/** `cancelled`: the work may go on. `unknown`: others have taken the body. */
+export type BodyEnd = "ended" | "cancelled" | "unknown";
 
-/** Reads a body to its end, unless it has another reader. Cancels it when the lock is lost. Never rejects. */
-export async function discardBody(body: Body | null | undefined, lost: AbortSignal): Promise<void> {
-  if (!body) return;
-  if (!body.locked) discarding.set(body, discardRest(body.getReader(), lost));
-  await discarding.get(body);
+/** A body has one reader, but both middlewares may wait for its end. */
+const ends = new WeakMap<Body, Promise<BodyEnd>>();
+
+/** Returns the same body, to be read in its place. `discardBody` then knows of its end. */
+export function watchEnd(body: Body): Body {
+  const reader = body.getReader();
+  const end = withResolvers<BodyEnd>();
+  ends.set(body, end.promise);
+  let isCancelled = false;
+  return new ReadableStream({
+    async pull(controller) {
+      const { done, value } = await reader.read().catch((error: unknown) => {
+        end.resolve("ended");
+        throw error;
+      });
+      if (isCancelled) return;
+      if (!done) return controller.enqueue(value);
+      end.resolve("ended");
+      controller.close();
+    },
+    cancel(reason) {
+      isCancelled = true;
+      end.resolve("cancelled");
+      return reader.cancel(reason);
+    },
+  });
+}
+
+/** Whether a body has a reader, or has been read or cancelled. */
+export function isTaken({ body, bodyUsed }: Response): boolean {
+  return bodyUsed || body?.locked === true;
+}
+
+/** Waits for the end of a body, and reads it unless it is taken. Cancels it when `lost` aborts. Never rejects. */
+export async function discardBody(response: Response | undefined, lost: AbortSignal): Promise<BodyEnd> {
+  if (!response?.body) return "ended";
+  const { body } = response;
+  if (!isTaken(response)) await discardRest(watchEnd(body).getReader(), lost);
+  return ends.get(body) ?? "unknown";
 }
 
 async function discardRest(reader: ReadableStreamDefaultReader<Bytes>, lost: AbortSignal): Promise<void> {

@@ -166,7 +166,7 @@ async function awaitResponse(
   try {
     await withTimeout(timeoutMs, Promise.race([handling.answeredEarly, verdict, lost]));
   } catch (error) {
-    dropAnswer(c, verdict);
+    dropAnswer(c);
     throw error;
   }
   const known = await Promise.race([handling.answeredEarly, verdict]);

@@ -6,7 +6,7 @@ import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";
 import { isStream, readUpTo } from "../bodies.ts";
 import { waitUntilOf, withResolvers } from "../context.ts";
-import { discardBody, endingWith } from "./body-end.ts";
+import { discardBody, endingWith, isTaken, watchEnd } from "./body-end.ts";
 import { briefly, clientFor, type DefaultStoreOptions, type StoreOptions } from "./connection.ts";
 import { type Handling, startHandling } from "./follow/handling.ts";
 import { realContext } from "./follow/mounted.ts";
@@ -104,7 +104,9 @@ export function lockRoute<E extends Env = Env>(
       await handleUnderLock(c, next, { lease, release, timeoutMs });
     } catch (error) {
       if (!(error instanceof LockLostError && error === lease.signal.reason)) throw error;
-      dropAnswer(c);
+      dropAnswer(c)
+        ?.body?.cancel()
+        .catch(() => {});
       throw refusalFor(error, "held");
     }
   };
@@ -126,19 +128,19 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     throw error;
   }
   const { answeredEarly, ended, returned } = handling;
-  /** A middleware may have replaced a response whose body is still being written. */
-  async function releaseAfterBody(): Promise<void> {
-    const { ownResponse } = await ended;
-    await discardBody(ownResponse?.body, lease.signal);
-    await release();
-  }
+  // Work whose end cannot be seen keeps the lock for `maxHoldMs`.
   async function releaseAfterUnsent(): Promise<void> {
-    const { mayStillRun, isResponseHidden } = await ended;
-    // Work whose end cannot be seen keeps the lock for `maxHoldMs`.
+    const { mayStillRun, isResponseHidden, ownResponse } = await ended;
     if (mayStillRun || isResponseHidden) return;
     // `idempotency` may want to store the handler's response. It takes its copy first.
     await sleep(systemClock, 0);
-    await releaseAfterBody();
+    if ((await discardBody(ownResponse, lease.signal)) === "ended") await release();
+  }
+  /** A middleware may have replaced a response whose body is still being written. */
+  async function releaseAfterSent(): Promise<void> {
+    const { ownResponse } = await ended;
+    // If it has taken that body, it has made the one of it that has now ended.
+    if ((await discardBody(ownResponse, lease.signal)) !== "cancelled") await release();
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
     void releaseAfterUnsent();
@@ -149,13 +151,14 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     void releaseAfterUnsent();
     return returned;
   }
-  if (end.hasRejected || end.mayStillRun) {
+  // If a timeout in front returns after the handler, Hono sends the handler's response at once.
+  if (end.hasRejected || end.mayStillRun || isTaken(c.res)) {
     await briefly(releaseAfterUnsent());
     return returned;
   }
   try {
     lease.signal.throwIfAborted();
-    await holdUntilSent(c, lease, () => briefly(releaseAfterBody()));
+    await holdUntilSent(c, lease, () => briefly(releaseAfterSent()));
   } catch (error) {
     await release();
     throw error;
@@ -194,12 +197,15 @@ async function holdUntilSent(c: Context, lease: Lease, release: () => Promise<vo
   if (response.body === null) return release();
   const body = isStream(response)
     ? { longer: response.body }
-    : await readUpTo(response.body, COLLECTED_BYTES);
+    : await readUpTo(watchEnd(response.body), COLLECTED_BYTES);
   if ("whole" in body) {
     // The work that writes the body may have taken its time.
     lease.signal.throwIfAborted();
     await release();
     c.res = new Response(body.whole, response);
+  } else if (c.res !== response) {
+    // A timeout has answered while the body was collected.
+    await endingWith(body.longer, release, lease.signal).cancel();
   } else if (c.req.method === "HEAD") {
     // Hono drops the body without reading it.
     await endingWith(body.longer, release, lease.signal).cancel();

@@ -96,15 +96,14 @@ export function responseToDisconnected({ req }: Context, error: unknown): Respon
 const FOR_BROWSERS = /^(access-control-.*|vary)$/;
 
 /**
- * Its headers would be added to the new response. CORS headers are kept, without a response all are.
- *
- * @param stored - Resolves when its body is no longer needed.
+ * Removes the response from the context and returns it, since its headers would be added to the next one. CORS headers
+ * are kept, and without a response all are.
  */
-export function dropAnswer(c: Context, stored: Promise<unknown> = Promise.resolve()): void {
-  if (!c.finalized) return;
+export function dropAnswer(c: Context): Response | undefined {
+  if (!c.finalized) return undefined;
   const dropped = c.res;
   c.res = undefined;
   c.finalized = false;
   for (const [name, value] of dropped.headers) if (FOR_BROWSERS.test(name)) c.header(name, value);
-  stored.then(() => dropped.body?.cancel()).catch(() => {});
+  return dropped;
 }

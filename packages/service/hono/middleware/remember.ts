@@ -38,8 +38,9 @@ export async function chooseWhatToStore(
   try {
     const response = c.res;
     const { stored, unread } = await readResponse(response, rules);
-    // A timeout may have answered while the body was read.
-    if (c.res === response && unread !== response) c.res = unread;
+    // A timeout has answered while the body was read.
+    if (c.res !== response) return { stored: await finishUnsent(stored, unread, lost) };
+    if (unread !== response) c.res = unread;
     return { stored };
   } catch (bodyError) {
     return { stored: INTERRUPTED, bodyError };
@@ -74,12 +75,21 @@ async function readOwnResponse(
   if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
     const { stored, unread } = await readResponse(ownResponse.clone(), parts);
-    if (!("notKept" in stored)) return stored;
+    // Otherwise this copy would buffer all that is read of the original.
     unread.body?.cancel().catch(() => {});
-    // No caller reads this body, and the work that writes it would stall.
-    await discardBody(ownResponse.body, lost);
-    return INTERRUPTED;
+    return await finishUnsent(stored, ownResponse, lost);
   } catch {
     return INTERRUPTED;
   }
+}
+
+/** No caller reads the rest of a body that is not stored, so the work that writes it would stall. */
+async function finishUnsent(
+  stored: StoredResponse,
+  response: Response,
+  lost: AbortSignal,
+): Promise<StoredResponse> {
+  if (!("notKept" in stored)) return stored;
+  await discardBody(response, lost);
+  return INTERRUPTED;
 }

@@ -1,4 +1,5 @@
 import type { Context } from "hono";
+import { isTaken } from "../body-end.ts";
 
 /**
  * Called with a response before it becomes `c.res`, where Hono adds the headers of the former one. It may return
@@ -37,7 +38,7 @@ function watchResponses(c: Context): Set<Listener> {
 
 /** Copies the response to a late error. Hono makes it `c.res`, so it may still be sent in place of the timeout's. */
 export function copyErrorResponse(response: Response): Response {
-  if (response.bodyUsed || response.body?.locked) return response;
+  if (isTaken(response)) return response;
   const copy = response.clone();
   // Cancelling a cloned body waits until the other one has been read, and the copy may never be.
   copy

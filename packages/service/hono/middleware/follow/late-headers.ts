@@ -1,4 +1,5 @@
 import type { Context, Next } from "hono";
+import { isTaken } from "../body-end.ts";
 import { onResponse, replaceMethod } from "./context-writes.ts";
 import { followStatusCalls, readOwnStatus, useUpStatus } from "./late-status.ts";
 
@@ -76,7 +77,7 @@ function followHeaderCalls(c: Context, work: Work): void {
     if (isLate) work.lateCalls.push(args);
     else setHeader(work.early, ...args);
     // `c.header()` copies `c.res`, which throws while that is sent, and up to Hono 4.13.0 also afterwards.
-    if (c.finalized && (c.res.bodyUsed || c.res.body?.locked)) setHeader(c.res.headers, ...args);
+    if (c.finalized && isTaken(c.res)) setHeader(c.res.headers, ...args);
     else header(...args);
   });
   // A middleware that replaces the response, as to compress it, sets its headers before that or right after.
