@@ -166,7 +166,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(jobStatus({ ...history, job: options.job, missedAfterMs: 1000, now })).toMatchObject(expected);
   });
 
-  it("keeps missedAfterMs after a run without it, but not for another schedule", async () => {
+  it("keeps missedAfterMs until a run passes another value", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     async function settingAfter(options: Partial<CronRunOptions>) {
@@ -176,7 +176,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(await settingAfter({ missedAfterMs: 5000 })).toBe(5000);
     expect(await settingAfter({})).toBe(5000);
     expect(await settingAfter({ missedAfterMs: 2000 })).toBe(2000);
-    expect(await settingAfter({ schedule: "0 0 * * *" })).toBe(null);
+    expect(await settingAfter({ schedule: "@hourly" })).toBe(2000);
   });
 
   it("is overdue since its own time if the first run starts early and fails", async () => {

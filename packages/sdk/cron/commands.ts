@@ -35,7 +35,7 @@ export interface BeginAsk {
   readonly scheduledAt: number | null;
   readonly schedule: string | null;
   readonly timeZone: string | null;
-  /** Stored with the schedule. Missing: the job keeps its setting, unless the schedule is new. */
+  /** Stored with the schedule. Missing: the job keeps its setting. */
   readonly missedAfterMs?: number;
   readonly host: string | null;
   readonly metadata: Json | null;

@@ -219,6 +219,21 @@ onEveryEngine("over months", (f) => {
     expect(reports).toEqual([[1], [3, 4, 5]]);
   });
 
+  it("one run from a machine whose date is ahead does not hide that the scheduler stops", async () => {
+    const start = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
+    const reported = Promise.withResolvers<readonly Missed[]>();
+    const options = { job: f.name(), schedule: "0 0 * * *", onMissed: reported.resolve };
+    const { cron } = cronClient(f);
+    await goTo(start);
+    const ahead = cronClient(f, { clock: { ...systemClock, wall: () => Date.now() + 365 * DAY_MS } });
+    await ahead.cron.run(options, () => {});
+    await goTo(start + 2 * DAY_MS + HOUR_MS);
+    const { jobs } = await cron.status({ prefix: options.job });
+    expect(jobs).toMatchObject([{ state: "missed", overdueSince: new Date(start + DAY_MS) }]);
+    await cron.run(options, () => {});
+    expect(await reported.promise).toMatchObject([{ scheduledAt: new Date(start + DAY_MS) }]);
+  });
+
   it("a job that has stopped is missed until it is no longer listed, and reports its pause when it resumes", async () => {
     const job = f.name();
     const { cron } = cronClient(f);

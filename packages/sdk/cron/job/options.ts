@@ -35,7 +35,7 @@ export interface CronRunOptions extends CommonOptions {
   /**
    * How long after a scheduled time the job counts as missed: the usual delay of its scheduler. 1,000 to 86,400,000 ms.
    * Default: a minute, or twice the delay of its recent runs if they start later. The job keeps it until a run passes
-   * another value or another schedule.
+   * another value.
    */
   readonly missedAfterMs?: number;
   /**

@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../check.ts";
+import { HOUR_MS, MINUTE_MS } from "../check.ts";
 import type { JobHistory, RunRecord } from "../commands.ts";
 import { MAX_USUAL_DELAY_MS } from "../schedule/derive-time.ts";
 import { parseStored } from "../schedule/schedule.ts";
@@ -10,6 +10,9 @@ export const RECENT_RUNS = 12;
 
 /** How far the scheduler's clock may be ahead of the server's. */
 const SKEW_MS = 5000;
+
+/** Schedulers start a run at most this early. A later time comes from a machine with a wrong date. */
+export const MAX_EARLY_MS = HOUR_MS;
 
 export function hasStarted(run: RunRecord): boolean {
   return run.state !== "skipped";

@@ -1,7 +1,7 @@
 import { DAY_MS } from "../check.ts";
 import type { JobHistory, RunRecord } from "../commands.ts";
 import { parseStored, type Schedule } from "../schedule/schedule.ts";
-import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
+import { allowedDelayMs, hasStarted, MAX_EARLY_MS, runTime, showsSuccess } from "./due.ts";
 
 /** The status of a job. Times are the server's. */
 export interface JobStatus {
@@ -53,8 +53,12 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
 
 /** The latest run may be a repetition of an earlier time. */
 function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["state"] {
-  const run = runs.find((one) => hasStarted(one) && runTime(one) >= dueAt);
+  const run = runs.find((one) => hasStarted(one) && runTime(one) >= dueAt && isCredible(one, now));
   return run ? readState(run, now) : "missed";
+}
+
+function isCredible(run: RunRecord, now: number): boolean {
+  return runTime(run) <= now + MAX_EARLY_MS;
 }
 
 function readState({ state, startedAt }: RunRecord, now: number): JobStatus["state"] {
@@ -82,11 +86,12 @@ function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | und
 }
 
 /** Returns the moment up to which successes have met the schedule, if there was one. */
-function findMetUntil({ runs, lastSucceededAt, succeededUntil }: JobHistory): number | undefined {
+function findMetUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
   // Earlier versions record only when a run succeeded, not for which time. Their listed runs know both.
   const recorded = succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
-  return Math.max(recorded, ...runs.filter(showsSuccess).map(runTime));
+  const listed = runs.filter((run) => showsSuccess(run) && isCredible(run, now));
+  return Math.max(recorded, ...listed.map(runTime));
 }
 
 /** Decides whether the job is failing, for the status, the dashboard, the metrics and the alerts. */

@@ -2,7 +2,7 @@ import type { BeginAsk, BeginReply } from "../../cron/commands.ts";
 import { listedForMs } from "../../cron/schedule/retention.ts";
 import type { Step } from "../database.ts";
 import { addRun, endRun } from "./history.ts";
-import { findPreviousTime, jobs, keepJob, noteStart, type Reservation } from "./job.ts";
+import { credibleTime, findPreviousTime, jobs, keepJob, noteStart, type Reservation } from "./job.ts";
 import {
   type Delivery,
   refuseAsBusy,
@@ -75,7 +75,7 @@ function start({ step, ask, task, job }: Delivery): void {
   if ("once" in ask.task) return;
 
   task.error = null;
-  task.countsFor = ask.scheduledAt ?? now;
+  task.countsFor = credibleTime(step, ask) ?? now;
   task.longestKeepMs = Math.max(task.longestKeepMs, ask.keepForMs);
   const reservation = { occurrence: ask.task.occurrence, until: now + ask.lockAtLeastForMs };
   if (reservation.until > Math.max(job?.start?.until ?? 0, now))

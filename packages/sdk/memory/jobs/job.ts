@@ -1,4 +1,5 @@
 import type { BeginAsk } from "../../cron/commands.ts";
+import { MAX_EARLY_MS } from "../../cron/status/due.ts";
 import { openTable, type Step } from "../database.ts";
 import type { Table } from "../table.ts";
 
@@ -52,15 +53,21 @@ export function keepJob(step: Step, name: string, keepMs: number): Job {
   return job;
 }
 
+/** The scheduled time as a job takes it. One from a machine with a wrong date would hide every missed run until then. */
+export function credibleTime({ now }: Step, { scheduledAt }: BeginAsk): number | null {
+  return scheduledAt === null ? null : Math.min(scheduledAt, now + MAX_EARLY_MS);
+}
+
 /** Notes in a job that one of its occurrences has started. `keepMs`: how long its history is kept. */
 export function noteStart(step: Step, name: string, ask: BeginAsk, startedAt: number, keepMs: number): void {
-  const { schedule: expression, timeZone, scheduledAt } = ask;
+  const { schedule: expression, timeZone } = ask;
+  const scheduledAt = credibleTime(step, ask);
   const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
   if (expression !== null) {
-    const known = hasNewSchedule(job, ask) ? undefined : job.schedule;
     // The first run may start before its time.
-    const since = known?.since ?? Math.max(step.now, scheduledAt ?? 0);
-    const missedAfterMs = ask.missedAfterMs ?? known?.missedAfterMs ?? null;
+    const since =
+      job.schedule && !hasNewSchedule(job, ask) ? job.schedule.since : Math.max(step.now, scheduledAt ?? 0);
+    const missedAfterMs = ask.missedAfterMs ?? job.schedule?.missedAfterMs ?? null;
     job.schedule = { expression, timeZone, missedAfterMs, since, until: step.now + keepMs };
   }
   if (ask.lock === "job" && ask.fence >= job.fence) {

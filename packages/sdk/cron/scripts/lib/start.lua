@@ -15,6 +15,15 @@ local LISTED_FOR_MS = 1800000
 -- that were missed. 400 days.
 local SCHEDULED_JOB_TTL_MS = 34560000000
 
+-- Schedulers start a run at most this early. An hour.
+local MAX_EARLY_MS = 3600000
+
+-- The scheduled time as the job's record takes it, or nil for an id. These times only increase, so one from a
+-- machine with a wrong date would hide every missed run until then.
+local function credible_time(args)
+  return args.scheduled_at and math.min(args.scheduled_at, Clock.now() + MAX_EARLY_MS)
+end
+
 local function task_ttl_ms(args)
   return Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
 end
@@ -78,7 +87,7 @@ function Start.write_attempt(call)
   attempt.previous_time = task.previous_time or find_previous_time(args, job)
   if job then
     attempt.error = ''
-    attempt.counts_for = args.scheduled_at or attempt.started_at
+    attempt.counts_for = credible_time(args) or attempt.started_at
     attempt.longest_keep_ms = math.max(task.longest_keep_ms, args.keep_ms)
     -- A start by hand names no trigger. Keep the stored one, or another would take this run for its own.
     if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
@@ -93,6 +102,7 @@ end
 
 local function update_job(args, job, attempt, must_be_listed)
   local now = Clock.now()
+  local time = credible_time(args)
   local changes = { latest_run = Runs.id(attempt) }
   local ttl_ms = history_ttl_ms(args)
   if args.schedule ~= '' then
@@ -104,16 +114,11 @@ local function update_job(args, job, attempt, must_be_listed)
     changes.scheduled_until = now + ttl_ms + Ttl.SPARE_MS
     ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
   end
-  if has_new_schedule(args, job) then
-    -- The first run may start before its time.
-    changes.scheduled_since = math.max(now, args.scheduled_at or 0)
-    changes.missed_after_ms = args.missed_after_ms
-  end
+  -- The first run may start before its time.
+  if has_new_schedule(args, job) then changes.scheduled_since = math.max(now, time or 0) end
   if args.lock == 'job' then Job.add_start(job, changes, attempt) end
   if must_be_listed then changes.listed_until = now + LISTED_FOR_MS end
-  if args.scheduled_at and args.scheduled_at > (job.latest_time or 0) then
-    changes.latest_time = args.scheduled_at
-  end
+  if time and time > (job.latest_time or 0) then changes.latest_time = time end
   Job.write(job, changes, ttl_ms)
 end
 
