@@ -113,8 +113,8 @@ const missing = (file: string) => () => (existsSync(file) ? undefined : `npm has
 /** Scenarios whose clients read environment variables. Holdfast itself needs only network access. */
 const READS_VARIABLES = [upstash, ...tcpScenarios].map(({ name }) => name);
 
-const denoFile = binary("deno/deno");
-const bunFile = binary("bun/bin/bun.exe");
+export const denoFile = binary("deno/deno");
+export const bunFile = binary("bun/bin/bun.exe");
 
 export const deno: Column = {
   name: "Deno",

@@ -29,6 +29,8 @@ function watchResponses(c: Context): Set<Listener> {
       let response = given;
       if (response) for (const listener of [...all].reverse()) response = listener(response) ?? response;
       Reflect.set(prototype, "res", response, c);
+      // @hono/node-server builds a response only when it is first read, and that throws once it has been sent.
+      if (response) void c.res.body;
     },
     configurable: true,
   });

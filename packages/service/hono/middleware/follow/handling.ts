@@ -63,8 +63,18 @@ export function startHandling(c: Context, next: Next): Handling {
     innermost = current;
     const errorBefore = c.error;
     openCalls++;
+    async function runStep(): Promise<unknown> {
+      try {
+        return await run(() => follow(given));
+      } catch (error) {
+        errorsBehind.add(error);
+        noteError(c, current, error);
+        throw error;
+      }
+    }
     try {
-      const result = await run(() => follow(given));
+      // An error below is not the step's. Its end then stays unknown.
+      const result = await runStep();
       if (step.mounted) noteMountedEnd(c, current, step.mounted, errorBefore);
       // After an early answer, `c.res` is not the response of a step that returns none.
       else if (result || !isAnsweredEarly) noteEnd(c, current, result, errorBefore);
@@ -73,10 +83,6 @@ export function startHandling(c: Context, next: Next): Handling {
       // No response has been given yet, so none was replaced.
       if (!c.finalized) errorsBehind.add(c.error);
       return result;
-    } catch (error) {
-      errorsBehind.add(error);
-      noteError(c, current, error);
-      throw error;
     } finally {
       closeCall();
     }

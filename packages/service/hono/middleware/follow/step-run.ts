@@ -99,7 +99,10 @@ function noteFailure(run: StepRun, { status, headers }: Head, mayInherit: boolea
  */
 function describeError(error: unknown, headers = new Headers()): Head {
   if (!isHttpException(error)) return { status: 500, headers: new Headers() };
-  const response: Partial<Head> = error.getResponse();
+  // `getResponse()` throws if `onError` has already used the body of `res`.
+  const response: Partial<Head> = error.res
+    ? { status: error.status, headers: error.res.headers }
+    : error.getResponse();
   for (const [name, value] of response.headers ?? []) headers.set(name, value);
   return { status: response.status ?? 500, headers };
 }

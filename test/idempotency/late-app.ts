@@ -1,0 +1,65 @@
+import { type Context, Hono, type MiddlewareHandler } from "hono";
+import { HTTPException } from "hono/http-exception";
+import { stream, streamText } from "hono/streaming";
+import { timeout } from "hono/timeout";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+
+// An app for any runtime, whose handlers end after their caller has got a 504. Each server has a `Response` of its own,
+// and treats one that it has sent in its own way. The test names its servers in headers.
+
+const TIMEOUT_MS = 100;
+const store = (c: Context) =>
+  restStore({ url: c.req.header("x-gateway") ?? "", token: c.req.header("x-token") ?? "" });
+
+/** Tells the test that the handler has come this far, and waits until it may go on. */
+async function reach(c: Context, point: string): Promise<void> {
+  await (await fetch(`${c.req.header("x-points")}/${point}`)).text();
+}
+
+const ENDINGS: Readonly<Record<string, (c: Context) => Response>> = {
+  json: (c) => c.json("paid", 201),
+  redirect: (c) => c.redirect("/paid", 303),
+  refusal: (c) => c.text("not now", 429),
+  exception() {
+    throw new HTTPException(402, { res: new Response("declined") });
+  },
+  error() {
+    throw new Error("broken");
+  },
+  stream: (c) => writeSlowly(c, stream),
+  streamText: (c) => writeSlowly(c, streamText),
+};
+
+function writeSlowly(c: Context, respond: typeof stream): Response {
+  return respond(c, async (body) => {
+    for (let part = 0; part < 10; part++) await body.write("x".repeat(40_000));
+    await reach(c, "written");
+  });
+}
+
+async function handler(c: Context): Promise<Response> {
+  const ending = ENDINGS[c.req.header("x-ending") ?? ""];
+  if (!ending) return c.text("ran");
+  await reach(c, "begun");
+  return ending(c);
+}
+
+function createRoutes(): Hono {
+  const keyed = { store, scope: () => "ann", waitMs: 20_000 };
+  const name = (c: Context) => c.req.header("idempotency-key") ?? "";
+  const limits: Record<string, MiddlewareHandler[]> = {
+    "/key/timeoutMs": [idempotency({ ...keyed, timeoutMs: TIMEOUT_MS })],
+    "/key/timeout": [idempotency(keyed), timeout(TIMEOUT_MS)],
+    "/lock/timeoutMs": [lockRoute(name, { store, timeoutMs: TIMEOUT_MS })],
+    "/lock/timeout": [lockRoute(name, { store }), timeout(TIMEOUT_MS)],
+  };
+  const routes = new Hono().onError((error, c) =>
+    error instanceof HTTPException ? error.getResponse() : c.text(error.message, 500),
+  );
+  for (const [path, steps] of Object.entries(limits))
+    routes.post(path, ...(steps as [MiddlewareHandler]), handler);
+  return routes;
+}
+
+export default createRoutes().route("/mounted", createRoutes());
