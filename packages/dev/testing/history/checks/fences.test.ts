@@ -64,6 +64,13 @@ describe("the check `fences`, by clients", () => {
     expect(converted(90)).toHaveLength(1);
   });
 
+  it("orders a grant that came after its lease had ended only by what was known before the call", () => {
+    const other = [b1.asks(0), b1.granted(30, 35, 2)];
+    expect(verdict("fences", [a1.asks(0), ...other, a1.granted(40, 20, 1)])).toEqual([]);
+    expect(verdict("fences", [a1.asks(0), ...other, a1.granted(40, 41, 1)])).toHaveLength(1);
+    expect(verdict("fences", [...other, a1.asks(32), a1.granted(40, 34, 1)])).toHaveLength(1);
+  });
+
   it("checks each name on its own", () => {
     const names = ["x", "y"];
     const before = [a1.asks(0, { names }), a1.granted(10, 20, 7, 3), b1.asks(30, { names })];

@@ -43,11 +43,14 @@ function byClients(named: NameHistory, report: Report): void {
   const { name } = named;
   const tokens = named.granted.flatMap((record) => {
     const isExempt = exemptFrom(named, record) < Number.POSITIVE_INFINITY;
-    // The answer to a conversion may reach a paused client after its lease has ended, and after later grants.
-    const reliedUntil = Math.max(record.reliance?.to ?? 0, record.granted?.at ?? 0);
+    // A token may reach a paused client after its lease has ended, and after later grants: that of a conversion, or
+    // that of a grant while the client's clocks still stand.
+    const { granted, reliance } = record;
+    const cameInTime = granted && reliance && granted.until >= granted.at;
+    const reliedUntil = cameInTime ? reliance.to : Number.NEGATIVE_INFINITY;
     return listFences(record, name).map((token) => ({
       ...token,
-      fence: record.granted?.fence ?? token.fence,
+      fence: granted?.fence ?? token.fence,
       ordered: !isExempt && token.at <= reliedUntil,
       capacity: record.capacity,
     }));
