@@ -4,6 +4,8 @@ import { EXIT, Failure } from "./failure.ts";
 
 /** The name of one of our settings, before any comment or value of its line. */
 const SETTING = /^[^#=]*?\b((?:HOLDFAST|UPSTASH_REDIS_REST|KV_REST_API)_[A-Z_]+)\b/i;
+/** One that follows another on its line, as a shell allows. The parser takes it for a part of that one's value. */
+const SECOND_SETTING = /^[^#]*=[^#]*[\s;]((?:HOLDFAST|UPSTASH_REDIS_REST|KV_REST_API)_[A-Z_]+)=/i;
 
 /**
  * Reads the variables of a `--connection` file. Node's own parser drops the line after an indented comment.
@@ -24,11 +26,11 @@ export function readConnectionFile(file: string): Record<string, string> {
   }
   const variables = parse(text);
   for (const [i, line] of text.split("\n").entries()) {
-    const name = SETTING.exec(line)?.[1]?.toUpperCase();
+    const name = (SECOND_SETTING.exec(line) ?? SETTING.exec(line))?.[1]?.toUpperCase();
     if (name !== undefined && !isUnderstood(line, name, variables))
       throw new Failure(
         EXIT.config,
-        `--connection: line ${i + 1} of ${JSON.stringify(file)} is invalid. Write it as ${name}=…, and close all quotes.`,
+        `--connection: line ${i + 1} of ${JSON.stringify(file)} is invalid. Write it as ${name}=… on a line of its own, and close all quotes.`,
       );
   }
   return variables;

@@ -77,6 +77,7 @@ it.each([
   ["a line of a batch file", `set ${URL}=${url}\n`, /line 1 of .* Write it as UPSTASH_REDIS_REST_URL=…/],
   ["a line of PowerShell", `\n$env:${TOKEN} = "s3cret"\n`, /line 2 of .* UPSTASH_REDIS_REST_TOKEN=…/],
   ["an unclosed quote", `${URL}="${url}\n${TOKEN}="s3cret\n`, /line 1 of /],
+  ["two settings on one line", `${LINES}A=1 HOLDFAST_NAMESPACE=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
   ["a namespace without =", `${LINES}HOLDFAST_NAMESPACE shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
   ["a namespace inside an open quote", `${LINES}NOTE="a\nHOLDFAST_NAMESPACE=shop\nB=b"\n`, /line 5 of /],
   [

@@ -156,7 +156,10 @@ describe("jobs over the lock service", () => {
   it("a result that is too long for a request is not stored, but the success is", async () => {
     const job = service.name();
     const { cron } = cronOf();
-    await cron.run({ job, occurrence: AT, maxResultLength: 100_000 }, () => "é".repeat(20_000));
+    const outcome = await cron.run({ job, occurrence: AT, maxResultLength: 100_000 }, () =>
+      "é".repeat(20_000),
+    );
+    expect(outcome).toMatchObject({ outcome: "ran", recorded: true, remembered: false });
     expect(await cron.look(job, AT)).toMatchObject({ state: "succeeded", remembered: false, result: null });
   });
 

@@ -1,4 +1,6 @@
+import { getRequestListener } from "@hono/node-server";
 import { type Context, type ExecutionContext, Hono, type MiddlewareHandler } from "hono";
+import { onTestFinished } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore, type Store } from "../../packages/sdk/core/index.ts";
 import {
@@ -8,6 +10,7 @@ import {
 } from "../../packages/service/hono/middleware/index.ts";
 import { type Fixture, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
+import { type Serving, serve } from "../support/serve.ts";
 
 /** What a handler does with an accepted request. */
 type Work = (c: Context, run: IdempotentRun | undefined) => Response | Promise<Response>;
@@ -82,6 +85,16 @@ export function appOver(
       return hono.request(`http://app${path}`, init, {}, context);
     },
   };
+}
+
+/** @hono/node-server replaces the global `Request` and `Response`, which later tests must not inherit. */
+export function serveApp(
+  app: Hono,
+  options: { readonly overrideGlobalObjects?: boolean } = {},
+): Promise<Serving> {
+  const before = { Request: { value: Request }, Response: { value: Response } };
+  onTestFinished(() => void Object.defineProperties(globalThis, before));
+  return serve(getRequestListener(app.fetch, options));
 }
 
 /** The headers of a request by Ann, with a new key unless one is given. */

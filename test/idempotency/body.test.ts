@@ -1,4 +1,3 @@
-import { getRequestListener } from "@hono/node-server";
 import { type Handler, Hono, type MiddlewareHandler } from "hono";
 import { HTTPException } from "hono/http-exception";
 import { validator } from "hono/validator";
@@ -6,8 +5,7 @@ import { describe, expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/service/hono/middleware/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { serve } from "../support/serve.ts";
-import { byAnn } from "./app.ts";
+import { byAnn, serveApp } from "./app.ts";
 
 /** Runs the handler for each request. */
 const guard = idempotency({
@@ -39,7 +37,7 @@ it.each([
       guard,
       async (c) => c.json(await c.req.json()),
     );
-    await using server = await serve(getRequestListener(app.fetch, options));
+    await using server = await serveApp(app, options);
     const request = { method: "POST", headers: byAnn(), body: '{"a":1}' };
     for (const path of ["json", "raw", "validated"]) {
       const answer = await fetch(`${server.url}/${path}`, request);

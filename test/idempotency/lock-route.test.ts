@@ -9,7 +9,7 @@ import {
 } from "../../packages/service/hono/middleware/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
-import { told } from "./app.ts";
+import { serveApp, told } from "./app.ts";
 
 onRealEngine("a route under a lock", (fixture) => {
   const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });
@@ -198,6 +198,17 @@ onRealEngine("a route under a lock", (fixture) => {
     const id = fixture.name();
     for (let i = 0; i < 2; i++) expect((await post(id)).status).toBe(500);
     expect(await locks().inspect(`invoice:${id}`)).toMatchObject({ held: false });
+  });
+
+  it("releases the lock after a response that @hono/node-server cannot build", async () => {
+    const { app } = appWith((c) => c.body("", 204 as 200));
+    app.onError((_, c) => c.text("invalid", 500));
+    await using server = await serveApp(app);
+    const id = fixture.name();
+    expect((await fetch(`${server.url}/invoices/${id}`, { method: "POST" })).status).toBe(500);
+    await expect
+      .poll(async () => (await locks().inspect(`invoice:${id}`)).held, { timeout: 5000 })
+      .toBe(false);
   });
 
   it("returns 503 if the lock was lost while the handler ran, whatever its response", async () => {

@@ -37,7 +37,7 @@ export async function supervise(
   signals: Signals,
   lost: string,
 ): Promise<number> {
-  // A lease that was granted to a waiter is short until its first renewal.
+  // An earlier lock service grants a waiter a short lease, until its first renewal.
   if (held.lease.remainingMs() <= 2 * graceMs) await held.lease.extend();
   signals.waiting.throwIfAborted();
   const guard = startGuard(graceMs, command.env);
@@ -97,7 +97,7 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
       child.send("SIGKILL");
       signalAll(child, "SIGKILL", "all");
     }, graceMs);
-    printMessage("the lock is lost or cannot be renewed; stopping the command.");
+    printMessage("the lock is lost, cannot be renewed, or is near its time limit; stopping the command.");
     signalAll(child, "SIGTERM", "all");
   };
   // Each renewal extends the lease, so check the remaining time again.

@@ -1,4 +1,4 @@
-import { hasCode, invalid } from "../../core/errors.ts";
+import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
 import type {
   BeginAsk,
   BeginReply,
@@ -43,11 +43,15 @@ export function cronCommands(client: Client): CronCommands {
         throw error;
       });
     },
-    finish(ask, options) {
+    async finish(ask, options) {
       const send = (body: FinishAsk) =>
         transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISHED));
       const { resultTypes, ...plain } = ask;
-      if (!fits(ask)) return send({ ...plain, result: null, remembered: false });
+      // The caller then reports the success without its result.
+      if (ask.result !== null && !fits(ask))
+        throw new HoldfastError("refused", "the result is too large for a request to the lock service.", {
+          reason: "too-large",
+        });
       return send(ask).catch((error: unknown) => {
         // An earlier service refuses `resultTypes`. The success matters more: without it, the work is done again.
         if (resultTypes !== undefined && hasCode(error, "invalid-argument")) return send(plain);

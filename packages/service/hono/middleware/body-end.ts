@@ -49,10 +49,19 @@ export function isTaken({ body, bodyUsed }: Response): boolean {
 
 /** Waits for the end of a body, and reads it unless it is taken. Cancels it when `lost` aborts. Never rejects. */
 export async function discardBody(response: Response | undefined, lost: AbortSignal): Promise<BodyEnd> {
-  if (!response?.body) return "ended";
-  const { body } = response;
+  const body = response && findBody(response);
+  if (!response || !body) return "ended";
   if (!isTaken(response)) await discardRest(watchEnd(body).getReader(), lost);
   return ends.get(body) ?? "unknown";
+}
+
+/** @hono/node-server refuses an invalid response, such as a 204 with a body, only when that is read. */
+function findBody(response: Response): Body | null {
+  try {
+    return response.body;
+  } catch {
+    return null;
+  }
 }
 
 async function discardRest(reader: ReadableStreamDefaultReader<Bytes>, lost: AbortSignal): Promise<void> {
