@@ -1,6 +1,7 @@
 import { guardSignal } from "../core/abort.ts";
 import { atMost } from "../core/clock.ts";
 import { type Lease, systemClock } from "../core/index.ts";
+import { beginWork } from "../core/lease/begin-work.ts";
 import { keepAlive } from "../core/lease/held-lease.ts";
 import type { RequestArguments } from "./arguments.ts";
 import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
@@ -60,7 +61,8 @@ export function holdLock(
   };
   contender.onStolen();
 
-  invoke(callback, new GrantedLock({ name, mode, fence, signal: lost.signal })).then(
+  const begin = (lock: Lock | null) => beginWork(lease, () => callback(lock));
+  invoke(begin, new GrantedLock({ name, mode, fence, signal: lost.signal })).then(
     (value) => end(() => settle.resolve(value)),
     (error) => end(() => settle.reject(error)),
   );

@@ -1,4 +1,5 @@
 import { invalid, restoreAbortReason } from "../errors.ts";
+import { beginWork } from "../lease/begin-work.ts";
 import { keepAlive, leave } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { outermost } from "../lease/nested.ts";
@@ -45,7 +46,9 @@ export async function runUnder<T>(
   // Keep a Node process alive: `fn` may wait for `lease.signal` alone.
   const letExit = keepAlive(outermost(lease));
   try {
-    return await fn(lease);
+    // Also for a nested lease, which is not extended.
+    outermost(lease).checkHeld();
+    return await beginWork(lease, () => fn(lease));
   } catch (error) {
     throw restoreAbortReason(error, lease.signal);
   } finally {

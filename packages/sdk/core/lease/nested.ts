@@ -33,6 +33,7 @@ export async function nest(
   if (!lease.leaseState.isConfirmed) await lease.extend();
   if (lease.keeper.commands !== keeper.commands) await checkSameLock(keeper, lease, target.name);
   checkCovers(lease, target);
+  signal?.throwIfAborted();
   return createView(lease, target);
 }
 

@@ -41,3 +41,6 @@ export function toLeaseJSON(terms: LeaseTerms, expiresAt: number): LeaseJSON {
     ttlMs,
   };
 }
+
+/** A lease with at least this share of its TTL counts as a whole one. */
+export const WHOLE_SHARE = 0.9;

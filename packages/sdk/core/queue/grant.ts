@@ -2,6 +2,7 @@ import { type Deadline, elapsedMs, type Instant, msUntil, reliableMs } from "../
 import type { Claim } from "../commands/target.ts";
 import { HoldfastError, MissedLeaseError, overTooSoon } from "../errors.ts";
 import { combineAnswers, type ExtendContext, extendNames } from "../lease/extend.ts";
+import { WHOLE_SHARE } from "../lease/terms.ts";
 import type { RunOptions } from "../store/store.ts";
 
 /** A lease that the store holds for its whole TTL, less the time on the way. */
@@ -11,8 +12,6 @@ export interface Grant {
   readonly deadline: Deadline;
 }
 
-/** A lease with at least this share of its TTL counts as a whole one. */
-export const WHOLE_SHARE = 0.9;
 /** A reply that took longer than this was held up. */
 const MAX_USUAL_REPLY_MS = 1000;
 

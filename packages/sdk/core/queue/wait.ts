@@ -1,9 +1,10 @@
 import { atMost, elapsedMs, type Instant, instant, msUntil } from "../clock.ts";
 import { hasCode, MissedLeaseError, UnacknowledgedError } from "../errors.ts";
+import { WHOLE_SHARE } from "../lease/terms.ts";
 import type { Attempt } from "./attempt.ts";
 import type { BusyAnswer, Call } from "./call.ts";
 import type { WaitContext } from "./context.ts";
-import { type Grant, WHOLE_SHARE } from "./grant.ts";
+import type { Grant } from "./grant.ts";
 import type { Inbox } from "./inbox.ts";
 import { unanswered, unheardMs } from "./pace.ts";
 import { PollPlan } from "./poll-plan.ts";

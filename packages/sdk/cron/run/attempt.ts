@@ -1,6 +1,7 @@
 import { abortedBy, guardSignal } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError, type Lease } from "../../core/index.ts";
+import { beginWork } from "../../core/lease/begin-work.ts";
 import { keepAlive } from "../../core/lease/held-lease.ts";
 import { TASK_LIMITS } from "../check.ts";
 import type { Context } from "../context.ts";
@@ -15,6 +16,8 @@ export interface StartedAttempt {
   readonly attempt: number;
   readonly interrupted: boolean;
   readonly finish: Finish;
+  /** Whether an earlier attempt had this lease. It is then not extended first, which `maxRequests` does not allow for. */
+  readonly isRetry?: boolean;
 }
 
 /** Returns what to store of a result, and for how long if that is not the plan's time. Never throws. */
@@ -88,7 +91,7 @@ export async function runAttempt<T>(
 async function callFunction<T>(
   clock: Clock,
   plan: Plan,
-  { lease, attempt, interrupted }: StartedAttempt,
+  { lease, attempt, interrupted, isRetry }: StartedAttempt,
   startedAt: Date,
   fn: (run: Attempt) => T | Promise<T>,
 ): Promise<T | ThrownSuccess> {
@@ -107,7 +110,8 @@ async function callFunction<T>(
     remainingMs: () => lease.remainingMs(),
   };
   try {
-    return await unlessOverdue(clock, lease.signal, plan.graceMs, async () => fn(run));
+    const work = async () => (isRetry ? fn(run) : beginWork(lease, () => fn(run)));
+    return await unlessOverdue(clock, lease.signal, plan.graceMs, work);
   } catch (error) {
     const success = asThrownSuccess(error);
     if (success) return success;

@@ -3,6 +3,7 @@ import { checkKnown, checkMs } from "../../../sdk/core/check.ts";
 import { sleep, systemClock } from "../../../sdk/core/clock.ts";
 import { invalid } from "../../../sdk/core/errors.ts";
 import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
+import { beginWork } from "../../../sdk/core/lease/begin-work.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";
 import { isStream, readUpTo } from "../bodies.ts";
 import { waitUntilOf, withResolvers } from "../context.ts";
@@ -122,10 +123,10 @@ interface Hold {
 async function handleUnderLock(c: Context, next: Next, { lease, release, timeoutMs }: Hold): Promise<void> {
   let handling: Handling;
   try {
-    handling = startHandling(c, next);
+    handling = await beginWork(lease, () => startHandling(c, next));
   } catch (error) {
     await release();
-    throw error;
+    throw refusalFor(error, "held");
   }
   const { answeredEarly, ended, returned } = handling;
   // Work whose end cannot be seen keeps the lock for `maxHoldMs`.

@@ -1,5 +1,6 @@
 import { abortWith, guardSignal } from "../../abort.ts";
 import type { Locks } from "../../create-locks.ts";
+import { beginWork } from "../../lease/begin-work.ts";
 import { keepAlive, leave } from "../../lease/held-lease.ts";
 import type { Lease } from "../../lease/lease.ts";
 import type { LockSource } from "../shared.ts";
@@ -46,6 +47,13 @@ export class Holding {
     return () => {
       for (const end of ends) end();
     };
+  }
+
+  /** Calls `work` if the lock is still held. Of several servers none is asked first, since that one may be down. */
+  begin<T>(work: () => T | Promise<T>): T | Promise<T> {
+    this.signal.throwIfAborted();
+    const [lease] = this.#leases.values();
+    return lease && this.#quorum === 1 ? beginWork(lease, work) : work();
   }
 
   /** The owner token on one of the servers. */

@@ -122,7 +122,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     const lock = await this.#acquire(resources, duration, settings, true);
     const letExit = lock.holding.stay();
     try {
-      return await routine(lock.holding.signal);
+      return await lock.holding.begin(() => routine(lock.holding.signal));
     } finally {
       letExit();
       await lock.holding.discard();

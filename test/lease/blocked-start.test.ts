@@ -1,0 +1,77 @@
+import { Hono } from "hono";
+import { describe, expect, it } from "vitest";
+import { type Clock, createLocks, type Lease } from "../../packages/sdk/core/index.ts";
+import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
+import { memoryStore } from "../../packages/sdk/memory/index.ts";
+import { lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { movableClock } from "../support/fixture.ts";
+
+// Grants that arrive together start their work one after the other. Here each blocks the thread for a part of the TTL.
+
+const TTL_MS = 30_000;
+const NAMES = ["a", "b", "c", "d", "e", "f"];
+
+type Run = (name: string, work: (lease: Lease) => void) => Promise<unknown>;
+
+/** The memory store answers all requests of one moment together. */
+const createOptions = (clock: Clock) => ({ clock, store: memoryStore({ clock }) });
+
+const CALLS: Record<string, (clock: Clock) => Run> = {
+  request(clock) {
+    const locks = createLocks(createOptions(clock));
+    return (name, work) => locks.request(name, { ttlMs: TTL_MS }, work);
+  },
+  update(clock) {
+    const locks = createLocks(createOptions(clock));
+    return (name, work) => locks.update(name, (_, lease) => void work(lease), { ttlMs: TTL_MS });
+  },
+  "a job"(clock) {
+    const cron = createCron(createOptions(clock));
+    return (job, work) => cron.run({ job, occurrence: "1", ttlMs: TTL_MS }, ({ lease }) => work(lease));
+  },
+  once(clock) {
+    const once = createOnce(createOptions(clock));
+    return (key, work) => once(key, ({ lease }) => work(lease), { ttlMs: TTL_MS });
+  },
+  lockRoute(clock) {
+    const lock = lockRoute((c) => c.req.path, { locks: createLocks(createOptions(clock)), ttlMs: TTL_MS });
+    return async (name, work) => {
+      const app = new Hono().get("*", lock, (c) => c.json(work(c.var.lease) ?? null));
+      const response = await app.request(`/${name}`);
+      if (!response.ok) throw await response.json();
+    };
+  },
+};
+
+describe.each(Object.entries(CALLS))(
+  "P14 the work of %s, after other work has blocked the thread",
+  (_, createRun) => {
+    function start(blocksMs: number) {
+      const clock = movableClock();
+      const run = createRun(clock);
+      const remainingMs: number[] = [];
+      const outcomes = Promise.allSettled(
+        NAMES.map((name) =>
+          run(name, (lease) => {
+            remainingMs.push(lease.remainingMs());
+            clock.freeze(blocksMs);
+          }),
+        ),
+      );
+      return { remainingMs, outcomes };
+    }
+
+    it("begins with a whole lease", async () => {
+      const { remainingMs, outcomes } = start(0.4 * TTL_MS);
+      await outcomes;
+      expect(remainingMs).toHaveLength(NAMES.length);
+      expect(Math.min(...remainingMs)).toBeGreaterThan(0.85 * TTL_MS);
+    });
+
+    it("does not begin if its lease has ended", async () => {
+      const { remainingMs, outcomes } = start(2 * TTL_MS);
+      expect((await outcomes).at(-1)).toMatchObject({ status: "rejected", reason: { code: "lost" } });
+      expect(remainingMs).toHaveLength(1);
+    });
+  },
+);
