@@ -29,7 +29,7 @@ export const QUORUM: Mistakes = {
       find: "recovered_at = Clock.now() + recovery_ms,",
       replace: "recovered_at = Clock.now(),",
       faults: ["lose-data", "isolate-server"],
-      seed: 18,
+      seed: 16,
     },
     "restart-unnoticed": {
       what: "A node that came back with an old copy of its data goes on as if it had all of it.",
