@@ -4,7 +4,7 @@ import { type Clock, createLocks, type Lease } from "../../packages/sdk/core/ind
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../packages/sdk/memory/index.ts";
 import { lockRoute } from "../../packages/service/hono/middleware/index.ts";
-import { movableClock } from "../support/fixture.ts";
+import { movableClock, onEveryEngine } from "../support/fixture.ts";
 
 // Grants that arrive together start their work one after the other. Here each blocks the thread for a part of the TTL.
 
@@ -75,3 +75,37 @@ describe.each(Object.entries(CALLS))(
     });
   },
 );
+
+it("P14 a job whose lease has ended before its function began keeps its attempt", async () => {
+  const clock = movableClock();
+  const background: Promise<unknown>[] = [];
+  const cron = createCron({ ...createOptions(clock), waitUntil: (work) => void background.push(work) });
+  const run = (job: string, blocksMs: number) =>
+    cron.run({ job, occurrence: "1", ttlMs: TTL_MS, attempts: 1 }, () => clock.freeze(blocksMs));
+  const [, blocked] = await Promise.allSettled([run("a", 2 * TTL_MS), run("b", 0)]);
+  expect(blocked).toMatchObject({ status: "rejected", reason: { code: "lost" } });
+  await Promise.all(background);
+  expect(await run("b", 0)).toMatchObject({ outcome: "ran", attempt: 1 });
+});
+
+it("P14 a key of once whose lease has ended before its function began does not count as cut off", async () => {
+  const clock = movableClock();
+  const background: Promise<unknown>[] = [];
+  const once = createOnce({ ...createOptions(clock), waitUntil: (work) => void background.push(work) });
+  const options = { ttlMs: TTL_MS };
+  await Promise.allSettled([
+    once("a", () => clock.freeze(2 * TTL_MS), options),
+    once("b", () => "ran", options),
+  ]);
+  await Promise.all(background);
+  expect(await once("b", ({ interrupted }) => interrupted)).toMatchObject({ outcome: "ran", result: false });
+});
+
+onEveryEngine("P14 on a slow network", (fixture) => {
+  it("work begins although no extension gives a whole lease", async () => {
+    const { locks, network } = fixture.client({ timeoutMs: 5000 });
+    network.fail({ action: "delay-reply", delayMs: 1200, times: Number.POSITIVE_INFINITY });
+    expect(await locks.request(fixture.name(), { ttlMs: 10_000 }, () => "ran")).toBe("ran");
+    network.clear();
+  });
+});

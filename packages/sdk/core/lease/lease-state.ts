@@ -40,7 +40,6 @@ export class LeaseState {
   readonly #endListeners: (() => void)[] = [];
   #terms: LeaseTerms;
   #deadline: Deadline;
-  #repliedAt: Instant;
   #isConfirmed: boolean;
   #end: LossReason | "released" | undefined;
   #latestOperation: Promise<unknown> = Promise.resolve();
@@ -50,7 +49,6 @@ export class LeaseState {
     this.#emit = emit;
     this.#origin = origin;
     this.#since = instant(clock);
-    this.#repliedAt = this.#since;
     this.#terms = terms;
     this.#deadline = deadline;
     this.#isConfirmed = origin === "granted";
@@ -120,11 +118,6 @@ export class LeaseState {
     return elapsedMs(this.#clock, this.#since);
   }
 
-  /** The time since the reply that granted or last extended it. */
-  sinceReplyMs(): number {
-    return elapsedMs(this.#clock, this.#repliedAt);
-  }
-
   /** Shortens an extension that would outlast `maxHoldMs`. */
   allowedTtlMs(ttlMs: number): number {
     if (!this.maxHold) return ttlMs;
@@ -149,7 +142,6 @@ export class LeaseState {
     }
     const deadline = { from: sentAt, ms: reliableMs(remainingMs) };
     if (!this.#isConfirmed || msUntil(this.#clock, deadline) > this.leftMs()) this.#deadline = deadline;
-    this.#repliedAt = instant(this.#clock);
     this.#isConfirmed = true;
     this.#timer.set();
   }

@@ -44,3 +44,9 @@ export function toLeaseJSON(terms: LeaseTerms, expiresAt: number): LeaseJSON {
 
 /** A lease with at least this share of its TTL counts as a whole one. */
 export const WHOLE_SHARE = 0.9;
+const MAX_USUAL_REPLY_MS = 1000;
+
+/** How much of a lease may pass on its way to the caller. One that has lost more was held up. */
+export function usualDelayMs(ttlMs: number): number {
+  return Math.max(ttlMs * (1 - WHOLE_SHARE), MAX_USUAL_REPLY_MS);
+}

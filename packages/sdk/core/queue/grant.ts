@@ -2,7 +2,7 @@ import { type Deadline, elapsedMs, type Instant, msUntil, reliableMs } from "../
 import type { Claim } from "../commands/target.ts";
 import { HoldfastError, MissedLeaseError, overTooSoon } from "../errors.ts";
 import { combineAnswers, type ExtendContext, extendNames } from "../lease/extend.ts";
-import { WHOLE_SHARE } from "../lease/terms.ts";
+import { usualDelayMs, WHOLE_SHARE } from "../lease/terms.ts";
 import type { RunOptions } from "../store/store.ts";
 
 /** A lease that the store holds for its whole TTL, less the time on the way. */
@@ -11,9 +11,6 @@ export interface Grant {
   readonly owner: string;
   readonly deadline: Deadline;
 }
-
-/** A reply that took longer than this was held up. */
-const MAX_USUAL_REPLY_MS = 1000;
 
 interface GrantReply {
   readonly names: readonly string[];
@@ -41,7 +38,7 @@ export async function secureDeadline(
   const { names, claim, ttlMs } = reply;
   const [name = ""] = names;
   let { sentAt, remainingMs } = reply;
-  const wasHeldUp = elapsedMs(clock, sentAt) > Math.max(ttlMs * (1 - WHOLE_SHARE), MAX_USUAL_REPLY_MS);
+  const wasHeldUp = elapsedMs(clock, sentAt) > usualDelayMs(ttlMs);
   if (wasHeldUp || remainingMs < ttlMs * WHOLE_SHARE) {
     const rows = names.map((name) => ({ name, ...claim, ttlMs }));
     const answer = combineAnswers(await extendNames(context, rows, run));

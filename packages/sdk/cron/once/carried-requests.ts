@@ -25,8 +25,8 @@ export function startWithLock(
     const began = instant(clock);
     const finishAlone = finishCommand(context, plan, lease.fence, 1);
     return (record, options) => {
-      // The lease is lost, or the function has released it.
-      if (lease.remainingMs() === 0) return finishAlone(record, options);
+      // The function never ran, the lease is lost, or the function has released it.
+      if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishAlone(record, options);
       const endedAt = beganAt + Math.round(elapsedMs(clock, began));
       const ask = { task, keepForMs, attempt, endedAt, ...record };
       return releaseWith(lease, (...release) => commands.finishAndRelease(ask, ...release));

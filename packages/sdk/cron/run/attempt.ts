@@ -6,7 +6,7 @@ import { keepAlive } from "../../core/lease/held-lease.ts";
 import { TASK_LIMITS } from "../check.ts";
 import type { Context } from "../context.ts";
 import type { Attempt, AttemptEnding, Plan } from "./plan.ts";
-import { type EndRecord, type Finish, NO_RESULT, recordEnd } from "./record.ts";
+import { type EndRecord, type Finish, NO_RESULT, recordEnd, WITHDRAWN, withdraw } from "./record.ts";
 import type { StoredResult } from "./result.ts";
 import { asThrownSuccess, type ThrownSuccess } from "./thrown-success.ts";
 
@@ -25,8 +25,29 @@ export type StoreResult<T> = (result: T | ThrownSuccess) => StoredResult & { rea
 
 const TOO_LARGE: StoredResult = { json: null, refusal: "it is too large for the database" };
 
-/** Runs the function once, and records how it ended. */
+/** Runs the function once, and records how it ended. If it cannot begin, the attempt does not count. */
 export async function runAttempt<T>(
+  context: Context,
+  plan: Plan,
+  started: StartedAttempt,
+  fn: (run: Attempt) => T | Promise<T>,
+  storeResult: StoreResult<T>,
+): Promise<AttemptEnding<T | ThrownSuccess>> {
+  let hasBegun = false;
+  function begin() {
+    plan.signal?.throwIfAborted();
+    hasBegun = true;
+    return runAndRecord(context, plan, started, fn, storeResult);
+  }
+  try {
+    return await (started.isRetry ? begin() : beginWork(started.lease, begin));
+  } catch (error) {
+    if (!hasBegun) withdraw(context, (options) => started.finish(WITHDRAWN, options));
+    throw error;
+  }
+}
+
+async function runAndRecord<T>(
   context: Context,
   plan: Plan,
   started: StartedAttempt,
@@ -91,7 +112,7 @@ export async function runAttempt<T>(
 async function callFunction<T>(
   clock: Clock,
   plan: Plan,
-  { lease, attempt, interrupted, isRetry }: StartedAttempt,
+  { lease, attempt, interrupted }: StartedAttempt,
   startedAt: Date,
   fn: (run: Attempt) => T | Promise<T>,
 ): Promise<T | ThrownSuccess> {
@@ -110,8 +131,7 @@ async function callFunction<T>(
     remainingMs: () => lease.remainingMs(),
   };
   try {
-    const work = async () => (isRetry ? fn(run) : beginWork(lease, () => fn(run)));
-    return await unlessOverdue(clock, lease.signal, plan.graceMs, work);
+    return await unlessOverdue(clock, lease.signal, plan.graceMs, async () => fn(run));
   } catch (error) {
     const success = asThrownSuccess(error);
     if (success) return success;
