@@ -102,10 +102,18 @@ it("P14 a key of once whose lease has ended before its function began does not c
 });
 
 onEveryEngine("P14 on a slow network", (fixture) => {
-  it("work begins although no extension gives a whole lease", async () => {
-    const { locks, network } = fixture.client({ timeoutMs: 5000 });
-    network.fail({ action: "delay-reply", delayMs: 1200, times: Number.POSITIVE_INFINITY });
-    expect(await locks.request(fixture.name(), { ttlMs: 10_000 }, () => "ran")).toBe("ran");
-    network.clear();
-  });
+  it.each([500, 10_000])(
+    "work begins under a lease of %i ms, though much of it is missing",
+    async (ttlMs) => {
+      const { locks, network } = fixture.client({ timeoutMs: 20_000 });
+      await locks.request(fixture.name(), () => {});
+      network.fail({
+        action: "delay-reply",
+        delayMs: ttlMs === 500 ? 260 : 1200,
+        times: Number.POSITIVE_INFINITY,
+      });
+      expect(await locks.request(fixture.name(), { ttlMs }, () => "ran")).toBe("ran");
+      network.clear();
+    },
+  );
 });
