@@ -1,10 +1,11 @@
 import { Hono } from "hono";
 import { describe, expect, it } from "vitest";
 import { type Clock, createLocks, type Lease } from "../../packages/sdk/core/index.ts";
-import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
+import { createCron, createCronOver, createOnce, storeCommands } from "../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../packages/sdk/memory/index.ts";
 import { lockRoute } from "../../packages/service/hono/middleware/index.ts";
 import { movableClock, onEveryEngine } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
 
 // Grants that arrive together start their work one after the other. Here each blocks the thread for a part of the TTL.
 
@@ -86,6 +87,33 @@ it("P14 a job whose lease has ended before its function began keeps its attempt"
   expect(blocked).toMatchObject({ status: "rejected", reason: { code: "lost" } });
   await Promise.all(background);
   expect(await run("b", 0)).toMatchObject({ outcome: "ran", attempt: 1 });
+});
+
+it("P14 the retry of a job does not begin if another one has blocked the thread past its lease", async () => {
+  const clock = movableClock();
+  const store = memoryStore({ clock });
+  const commands = storeCommands(store);
+  const [bothAsked, retried] = [gate(), [] as string[]];
+  let retries = 0;
+  /** The replies to the retries arrive together. */
+  async function begin(...request: Parameters<typeof commands.begin>) {
+    const reply = await commands.begin(...request);
+    if (request[0].round === 1) return reply;
+    if (++retries === 2) bothAsked.open();
+    return bothAsked.opened.then(() => reply);
+  }
+  const cron = createCronOver(
+    { commands: { ...commands, begin }, locks: createLocks({ store, clock }) },
+    { clock },
+  );
+  const run = (job: string) =>
+    cron.run({ job, occurrence: "1", ttlMs: TTL_MS, backoff: { firstMs: 1 } }, ({ attempt }) => {
+      if (attempt === 1) throw new Error("down");
+      retried.push(job);
+      clock.freeze(2 * TTL_MS);
+    });
+  await Promise.allSettled([run("a"), run("b")]);
+  expect(retried).toHaveLength(1);
 });
 
 it("P14 a key of once whose lease has ended before its function began does not count as cut off", async () => {

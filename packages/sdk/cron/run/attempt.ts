@@ -16,8 +16,6 @@ export interface StartedAttempt {
   readonly attempt: number;
   readonly interrupted: boolean;
   readonly finish: Finish;
-  /** Whether an earlier attempt had this lease. It is then not extended first, which `maxRequests` does not allow for. */
-  readonly isRetry?: boolean;
 }
 
 /** Returns what to store of a result, and for how long if that is not the plan's time. Never throws. */
@@ -40,7 +38,7 @@ export async function runAttempt<T>(
     return runAndRecord(context, plan, started, fn, storeResult);
   }
   try {
-    return await (started.isRetry ? begin() : beginWork(started.lease, begin));
+    return await beginWork(started.lease, begin);
   } catch (error) {
     if (!hasBegun) withdraw(context, (options) => started.finish(WITHDRAWN, options));
     throw error;

@@ -56,7 +56,7 @@ export function createStartRequests(context: Context, plan: Plan): StartRequests
         signal?.throwIfAborted();
         lease.signal.throwIfAborted();
         const { attempt, previousAt, interrupted = false } = reply;
-        return { state: "began", lease, attempt, previousAt, interrupted, finish, isRetry: round > 1 };
+        return { state: "began", lease, attempt, previousAt, interrupted, finish };
       } catch (error) {
         // The store may have started the attempt all the same. It would count, although the function never ran.
         withdraw(context, (options) => finish(WITHDRAWN, options));
