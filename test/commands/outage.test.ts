@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type HoldfastError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { HoldfastError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { cronClient } from "../cron/client.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 const ALWAYS = Number.POSITIVE_INFINITY;
@@ -48,6 +49,31 @@ onEveryEngine("an outage is easy to handle", (fixture) => {
       expect(error.message).toContain(JSON.stringify(name));
       expect(error.stack).toContain(error.message);
     });
+  });
+
+  it.each([503, 401])("after HTTP %i, the errors of jobs and of once name their locks", async (status) => {
+    const { cron, once, network } = cronClient(fixture);
+    await cron.run({ job: fixture.name(), occurrence: "1" }, () => {});
+    network.fail({ action: "status", status, times: ALWAYS });
+    const names = Array.from({ length: 40 }, fixture.name);
+    const errors = await Promise.all([
+      ...names.map((job, i) => failure(cron.run({ job, occurrence: "1", force: i % 2 === 0 }, () => {}))),
+      ...names.map((key) => failure(once(key, () => {}))),
+      failure(once.forget("order")),
+    ]);
+    network.clear();
+    const locks = [...names.map((job) => `cron:${job}`), ...names.map((key) => `once:${key}`), "once:order"];
+    expect(errors.map(({ lock }) => lock)).toEqual(locks);
+    expect(errors[0]?.message).toContain(JSON.stringify(locks[0]));
+  });
+
+  it("the error of a job's function stays as it is", async () => {
+    const own = new HoldfastError("unavailable", "another store did not answer.");
+    const call = cronClient(fixture).cron.run({ job: fixture.name(), occurrence: "1" }, () =>
+      Promise.reject(own),
+    );
+    expect(await failure(call)).toBe(own);
+    expect([own.lock, own.message]).toEqual([undefined, "another store did not answer."]);
   });
 
   it("calls that shared a request each name their own lock", async () => {

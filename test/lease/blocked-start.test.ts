@@ -112,8 +112,9 @@ it("P14 the retry of a job does not begin if another one has blocked the thread 
       retried.push(job);
       clock.freeze(2 * TTL_MS);
     });
-  await Promise.allSettled([run("a"), run("b")]);
+  const outcomes = await Promise.allSettled([run("a"), run("b")]);
   expect(retried).toHaveLength(1);
+  expect(outcomes).toContainEqual({ status: "rejected", reason: new Error("down") });
 });
 
 it("P14 a key of once whose lease has ended before its function began does not count as cut off", async () => {

@@ -2,6 +2,7 @@ import { invalid } from "../../core/errors.ts";
 import { HoldfastError } from "../../core/index.ts";
 import type { Context } from "../context.ts";
 import { lookUp } from "../history.ts";
+import { withNamedErrors } from "../run/name-errors.ts";
 import { perform } from "../run/perform.ts";
 import type { Attempt, Ending } from "../run/plan.ts";
 import { createStartRequests, mismatchError } from "../run/start.ts";
@@ -35,16 +36,17 @@ export async function deliver<T>(
   if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
   const wallMs = context.clock.wall();
   let run = parseRun(options, wallMs, trigger);
+  const runNamed = () => withNamedErrors(run.plan, fn, (work) => runOccurrence(context, run, work));
   let ending: Ending<T>;
   try {
-    ending = await runOccurrence(context, run, fn);
+    ending = await runNamed();
   } catch (error) {
     // What has fired is the occurrence's fingerprint. Errors of the function are endings, not thrown.
     const isTaken =
       run.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
     if (!isTaken) throw error;
     run = parseRunBeside(options, run, wallMs);
-    ending = await runOccurrence(context, run, fn);
+    ending = await runNamed();
   }
   const { task } = run;
   const outcome = { ...task, ...toOutcome(ending, run, wallMs) };

@@ -1,6 +1,6 @@
 import { carriesWork } from "../../core/client/work.ts";
 import { randomToken } from "../../core/commands/target.ts";
-import { invalid } from "../../core/errors.ts";
+import { invalid, withLock } from "../../core/errors.ts";
 import {
   backendContext,
   type Context,
@@ -9,6 +9,8 @@ import {
   type CronOptions,
   storeContext,
 } from "../context.ts";
+import { withNamedErrors } from "../run/name-errors.ts";
+import { taskLock } from "../store/keys.ts";
 import { onceCommands } from "../store/once-commands.ts";
 import { callOnce } from "./call.ts";
 import { startWithLock } from "./carried-requests.ts";
@@ -58,13 +60,17 @@ function onceOver(context: Context): Once {
   const once: OnceCall = async (key, fn, options = {}) => {
     if (typeof fn !== "function") throw invalid("once needs a function: once(key, fn).");
     const plan = parseOnce(key, options);
-    return callOnce(context, plan, createTryStart(plan), createWait(plan), fn);
+    return withNamedErrors(plan, fn, (work) =>
+      callOnce(context, plan, createTryStart(plan), createWait(plan), work),
+    );
   };
 
   async function forget(key: string): Promise<boolean> {
     const ask = { once: checkKey(key), id: randomToken(clock) };
     if (!commands.forget) throw invalid("once.forget needs a backend whose commands include forget.");
-    return commands.forget(ask, {});
+    return commands
+      .forget(ask, {})
+      .catch((error: unknown) => Promise.reject(withLock(error, [taskLock(ask)])));
   }
 
   return Object.assign(once, { forget });

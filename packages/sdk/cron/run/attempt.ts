@@ -23,13 +23,21 @@ export type StoreResult<T> = (result: T | ThrownSuccess) => StoredResult & { rea
 
 const TOO_LARGE: StoredResult = { json: null, refusal: "it is too large for the database" };
 
-/** Runs the function once, and records how it ended. If it cannot begin, the attempt does not count. */
+export type Failure = Extract<AttemptEnding<never>, { state: "failed" }>;
+
+/**
+ * Runs the function once, and records how it ended. If it cannot begin, the attempt does not count.
+ *
+ * @param previous - The failure that this attempt retries. It is returned then, since an error of the store would say
+ * that the function has never run.
+ */
 export async function runAttempt<T>(
   context: Context,
   plan: Plan,
   started: StartedAttempt,
   fn: (run: Attempt) => T | Promise<T>,
   storeResult: StoreResult<T>,
+  previous?: Failure,
 ): Promise<AttemptEnding<T | ThrownSuccess>> {
   let hasBegun = false;
   function begin() {
@@ -40,7 +48,9 @@ export async function runAttempt<T>(
   try {
     return await beginWork(started.lease, begin);
   } catch (error) {
-    if (!hasBegun) withdraw(context, (options) => started.finish(WITHDRAWN, options));
+    if (hasBegun) throw error;
+    withdraw(context, (options) => started.finish(WITHDRAWN, options));
+    if (previous) return previous;
     throw error;
   }
 }

@@ -4,7 +4,7 @@ import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
 import type { Context } from "../context.ts";
-import { runAttempt } from "./attempt.ts";
+import { type Failure, runAttempt } from "./attempt.ts";
 import type { Attempt, AttemptEnding, Ending, Plan } from "./plan.ts";
 import { encodeResult } from "./result.ts";
 import {
@@ -142,15 +142,19 @@ async function runUnder<T>(
     const next = await requests.begin(lease, round, isFinal).catch(() => undefined);
     if (next === undefined) break;
     if (next.state !== "began") return next;
-    ending = await runOnce(delivery, next);
+    ending = await runOnce(delivery, next, ending);
   }
   return ending;
 }
 
-async function runOnce<T>({ context, plan, fn }: Delivery<T>, began: Began): Promise<AttemptEnding<T>> {
-  const ending = await runAttempt(context, plan, began, fn, (result) =>
-    encodeResult(result instanceof ThrownSuccess ? undefined : result, plan.maxResultLength),
-  );
+async function runOnce<T>(
+  { context, plan, fn }: Delivery<T>,
+  began: Began,
+  previous?: Failure,
+): Promise<AttemptEnding<T>> {
+  const storeResult = (result: unknown) =>
+    encodeResult(result instanceof ThrownSuccess ? undefined : result, plan.maxResultLength);
+  const ending = await runAttempt(context, plan, began, fn, storeResult, previous);
   if (ending.state === "failed") return ending;
   const { result } = ending;
   if (result instanceof ThrownSuccess) throw result.thrown;

@@ -82,7 +82,7 @@ export const MAX_STALE_LEASES = 3;
 export function mismatchError({ lockName }: Plan): HoldfastError {
   return new HoldfastError(
     "kind-mismatch",
-    `${lockName} was used with another fingerprint, for a different request.`,
+    `lock ${JSON.stringify(lockName)} was used with another fingerprint, for a different request.`,
   );
 }
 
