@@ -26,7 +26,7 @@ const MAX_BLOCKS = 1000;
 export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Promise<T> {
   // A nested lease ends with the outer one.
   if (!isHeldLease(lease)) return work();
-  lease.checkHeld();
+  lease.leaseState.checkHeld();
   if (wasHeldUp(lease)) return lease.extend().then(() => beginWork(lease, work));
   const { clock } = lease.keeper;
   const began = instant(clock);
