@@ -38,6 +38,7 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
     const keyOf = (lockName: string, fence: number) => `${lockName} ${fence}`;
     /** The expiry according to the lease itself. No lease can know for how long its clock has been standing. */
     const untilOf = (lease: Held) => nowMs() + (lease.remainingMs() - machine.lagMs) / machine.rate;
+    const describeLag = () => machine.lagMs > 0 && { clockLagMs: machine.lagMs / machine.rate };
     const handed = new Set<Operation>();
 
     /** In the order of the requested names; empty for a lock without fencing tokens. */
@@ -63,7 +64,7 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
         known.set(op, until);
         const fences = fencesOf(op, lease);
         const one = fences.length > 1 && { fence: lease.fence };
-        write({ type: "granted", at: nowMs(), op, fences, ...one, until });
+        write({ type: "granted", at: nowMs(), op, fences, ...one, until, ...describeLag() });
         const key = keyOf(lease.name, lease.fence);
         leases.set(key, { op, lease });
         const { signal } = lease;
@@ -107,8 +108,7 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
       },
       /** The holder starts to release. */
       releasing(op: Operation): void {
-        const clockLagMs = machine.lagMs / machine.rate;
-        write({ type: "releasing", at: nowMs(), op, ...(clockLagMs > 0 && { clockLagMs }) });
+        write({ type: "releasing", at: nowMs(), op, ...describeLag() });
       },
       /** Records anything else, which needs only the time. */
       note: (event: WithoutTime<HistoryEvent>) => write({ ...event, at: nowMs() }),

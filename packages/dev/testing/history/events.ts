@@ -71,6 +71,8 @@ export interface Granted extends OfOperation<"granted"> {
   readonly fence?: number;
   /** The time until which the holder may rely on the lease. */
   readonly until: number;
+  /** For how long all clocks of the holder have been standing, as on a Worker that has had no I/O. Default: 0. */
+  readonly clockLagMs?: number;
 }
 
 /** The call ended without a lease. `failed`: it holds nothing. `unknown`: the client cannot tell. */

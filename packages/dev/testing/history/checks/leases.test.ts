@@ -49,6 +49,12 @@ describe("the check `answers`", () => {
     expect(check(a1.granted(10, 11), a1.lost(11))).toEqual([]);
   });
 
+  it("accepts it only if the holder's clocks stood at a time before that end", () => {
+    const lagging = (clockLagMs: number) => check({ ...a1.granted(100, 40), clockLagMs }, a1.lost(100));
+    expect(lagging(70)).toEqual([]);
+    expect(lagging(60)).toHaveLength(1);
+  });
+
   it("reports a loss if the client's own release ended the lease, and nothing else did", () => {
     const held = [server(5, [a1.holds(100, 1)]), a1.granted(10, 90, 1)];
     const [letGo, gone, answer] = [a1.releasing(20), server(25, []), a1.released(30, "lost")];

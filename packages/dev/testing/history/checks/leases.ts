@@ -1,5 +1,5 @@
 import { type Check, perName, timeWords } from "../check.ts";
-import type { Releasing } from "../events.ts";
+import type { Granted, Releasing } from "../events.ts";
 import { exemptFrom, type History } from "../history.ts";
 import { bounded, listFences, type OperationRecord } from "../operation-record.ts";
 import type { Serve } from "../served.ts";
@@ -44,10 +44,15 @@ function gapIn(
   return { at: covered, text };
 }
 
-/** A granted lease has time left, and one that ended by its own release is not reported as lost. */
+/** Whether the holder's clocks stood at a time before the end of the lease. */
+function isEndHidden({ at, until, clockLagMs }: Granted): boolean {
+  return clockLagMs !== undefined && at - clockLagMs < until;
+}
+
+/** A granted lease has time left by its holder's clocks, and one that ended by its own release is not reported as lost. */
 export const answers: Check = (history, _, report) => {
   for (const { op, granted, lost, reliance } of history.operations.values())
-    if (granted && lost?.at === granted.at && reliance && reliance.to <= granted.at)
+    if (granted && lost?.at === granted.at && reliance && reliance.to <= granted.at && !isEndHidden(granted))
       report`${granted.at}: ${{ op }} got a lease at ${{ at: granted.at }} that had already ended`;
 
   for (const { name, served } of history.names.values())

@@ -123,6 +123,13 @@ describe("the check `places`", () => {
     expect(check({}, joined, server(300, held, ["a1", "c1"]), grant)).toHaveLength(1);
   });
 
+  it("accepts a grant to the call's own late request, but not one that another request has made", () => {
+    const waited = [server(10, [b1.holds(200, 1)], ["a1"]), a1.failed(100)];
+    const grantBy = (op: string) => server(300, [a1.holds(320, 2)], [], { requestedBy: [op] });
+    expect(check({}, ...waited, grantBy("a1"))).toEqual([]);
+    expect(check({}, ...waited, grantBy("b1"))).toHaveLength(1);
+  });
+
   it("reports a queue entry behind more than maxWaiters", () => {
     const third = server(10, [], ["c1", "d1", "a1"]);
     expect(check({ maxWaiters: 3 }, third)).toEqual([]);

@@ -94,10 +94,20 @@ export const places: Check = perName((name, measures, report) => {
     // After `remembered` later grants, the server treats a duplicate of an old request as a new one.
     const [first] = served.of(serve.op);
     if (first && served.endedIn(first.to, serve.from) > remembered) continue;
-    if (hasRejoined(name, serve, serve.from - waitMs * LONGEST - toleranceMs)) continue;
+    if (
+      isByOwnLateRequest(name, serve) ||
+      hasRejoined(name, serve, serve.from - waitMs * LONGEST - toleranceMs)
+    )
+      continue;
     report`${serve.from}: ${{ op: serve.op }} was granted ${{ name: name.name }} at ${{ at: serve.from }} though it had joined the queue at ${{ at }} for at most ${waitMs}`;
   }
 });
+
+/** Whether a request that the call had sent while it waited arrived after its end, and took the lock. */
+function isByOwnLateRequest({ history }: NameHistory, { op, from, begunIn }: Serve): boolean {
+  const endedAt = history.operations.get(op)?.ended?.at ?? Number.POSITIVE_INFINITY;
+  return endedAt <= from && begunIn.requestedBy?.includes(op) === true;
+}
 
 /** Whether its expired entry was dropped, and a late copy of its request has joined again after `since`. */
 function hasRejoined({ states }: NameHistory, serve: Serve, since: number): boolean {
