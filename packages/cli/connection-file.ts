@@ -2,10 +2,11 @@ import { readFileSync } from "node:fs";
 import { parse } from "dotenv";
 import { EXIT, Failure } from "./failure.ts";
 
+const NAME = "(?:HOLDFAST|UPSTASH_REDIS_REST|KV_REST_API)_[A-Z_]+";
 /** The name of one of our settings, before any comment or value of its line. */
-const SETTING = /^[^#=]*?\b((?:HOLDFAST|UPSTASH_REDIS_REST|KV_REST_API)_[A-Z_]+)\b/i;
+const SETTING = new RegExp(String.raw`^[^#=]*?\b(${NAME})\b`, "i");
 /** One that follows another on its line, as a shell allows. The parser takes it for a part of that one's value. */
-const SECOND_SETTING = /^[^#]*=[^#]*[\s;]((?:HOLDFAST|UPSTASH_REDIS_REST|KV_REST_API)_[A-Z_]+)=/i;
+const SECOND_SETTING = new RegExp(String.raw`^[^#]*=[^#]*[\s;](${NAME})=`, "i");
 
 /**
  * Reads the variables of a `--connection` file. Node's own parser drops the line after an indented comment.

@@ -140,7 +140,7 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
   /** A middleware may have replaced a response whose body is still being written. */
   async function releaseAfterSent(): Promise<void> {
     const { ownResponse } = await ended;
-    // If it has taken that body, it has made the one of it that has now ended.
+    // A middleware that has taken the handler's body has passed it on in the one that was sent.
     if ((await discardBody(ownResponse, lease.signal)) !== "cancelled") await release();
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
@@ -204,14 +204,16 @@ async function holdUntilSent(c: Context, lease: Lease, release: () => Promise<vo
     lease.signal.throwIfAborted();
     await release();
     c.res = new Response(body.whole, response);
-  } else if (c.res !== response) {
-    // A timeout has answered while the body was collected.
-    await endingWith(body.longer, release, lease.signal).cancel();
-  } else if (c.req.method === "HEAD") {
+    return;
+  }
+  const rest = endingWith(body.longer, release, lease.signal);
+  // A timeout has answered while the body was collected.
+  if (c.res !== response) return rest.cancel();
+  if (c.req.method === "HEAD") {
     // Hono drops the body without reading it.
-    await endingWith(body.longer, release, lease.signal).cancel();
+    await rest.cancel();
     c.res = new Response(null, response);
   } else {
-    c.res = new Response(endingWith(body.longer, release, lease.signal), response);
+    c.res = new Response(rest, response);
   }
 }
