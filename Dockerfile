@@ -1,4 +1,4 @@
-# The lock service with its dashboard (docs/service/README.md):
+# The lock service with its dashboard (docs/guides/service/README.md):
 #   docker build -t holdfast .
 #   docker run -p 8787:8787 -e HOLDFAST_API_KEY -e UPSTASH_REDIS_REST_URL -e UPSTASH_REDIS_REST_TOKEN holdfast
 FROM node:24-slim AS build

@@ -7,12 +7,13 @@ import { upstashStore } from "../packages/sdk/upstash/index.ts";
 import { cronClient } from "./cron/client.ts";
 import { onRealEngine, TOKEN } from "./support/fixture.ts";
 
-// A token with exactly the rights listed in docs/stores.md. On the engine, it belongs to the user of the gateway.
+// A token with exactly the rights listed in docs/guides/stores.md. On the engine, it belongs to the user of the gateway.
 
 const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
-const documented = /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(read("docs/stores.md"))?.[1]?.split(" ") ?? [];
+const documented =
+  /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(read("docs/guides/stores.md"))?.[1]?.split(" ") ?? [];
 /** What jobs need besides. */
-const ofJobs = /^(\+hsetnx .+)$/m.exec(read("docs/cron.md"))?.[1]?.split(" ") ?? [];
+const ofJobs = /^(\+hsetnx .+)$/m.exec(read("docs/guides/cron.md"))?.[1]?.split(" ") ?? [];
 /** Commands that only the gateway and this test need. */
 const OWN = ["+acl", "+command", "+info"];
 const EVERYTHING = ["allkeys", "allchannels", "+@all"];

@@ -20,7 +20,7 @@ import { commandLine } from "./cli.ts";
 /** Empty variables count as not set. */
 const NOTHING = { UPSTASH_REDIS_REST_URL: "", UPSTASH_REDIS_REST_TOKEN: "" };
 const cli = commandLine();
-const stores = readFileSync(new URL("../../docs/stores.md", import.meta.url), "utf8");
+const stores = readFileSync(new URL("../../docs/guides/stores.md", import.meta.url), "utf8");
 const [, documented = ""] = /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(stores) ?? [];
 
 type Way = { readonly redis: string } | { readonly rest: string; readonly token?: string };

@@ -1,4 +1,4 @@
-/** Improvements over @upstash/lock 0.2.1, which docs/migrating/upstash-lock.md lists. */
+/** Improvements over @upstash/lock 0.2.1, which docs/guides/migrating/upstash-lock.md lists. */
 
 import { Redis } from "@upstash/redis";
 import { expect, it, vi } from "vitest";

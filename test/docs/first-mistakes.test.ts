@@ -3,9 +3,9 @@ import { expect, it, vi } from "vitest";
 import { createLocks, type RestStoreOptions, restStore } from "../../packages/sdk/core/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
-// The usual mistakes of beginners. docs/errors.md must explain the exact error texts.
+// The usual mistakes of beginners. docs/reference/errors.md must explain the exact error texts.
 
-const page = await readFile(new URL("../../docs/errors.md", import.meta.url), "utf8");
+const page = await readFile(new URL("../../docs/reference/errors.md", import.meta.url), "utf8");
 const [, section = ""] = /^## The first minutes\n([\s\S]*?)^## /m.exec(page) ?? [];
 const documented = [...section.matchAll(/^\| `(.+?)` \|/gm)].map(([, text = ""]) => text);
 
@@ -51,7 +51,7 @@ onRealEngine("mistakes of beginners", (f) => {
     expect(error.message).not.toMatch(/secret|of-another-database/);
   });
 
-  it("docs/errors.md explains no other text", () => {
+  it("docs/reference/errors.md explains no other text", () => {
     expect(documented).toHaveLength(Object.keys(mistakes).length);
   });
 });

@@ -42,8 +42,8 @@ it.each(pages)("every link in %s leads to an existing file and heading", async (
   expect(broken).toEqual([]);
 });
 
-it("docs/locks.md has a row for every option", () => {
-  const text = readFileSync(join(ROOT, "docs/locks.md"), "utf8");
+it("docs/guides/locks.md has a row for every option", () => {
+  const text = readFileSync(join(ROOT, "docs/guides/locks.md"), "utf8");
   const missing = Object.keys(OPTIONS).filter((option) => !text.includes(`\n| \`${option}\` |`));
   expect(missing).toEqual([]);
 });
@@ -74,10 +74,10 @@ it("every changeset names only published packages, since a release fails for oth
   expect(named.filter(({ name }) => !published.includes(name ?? ""))).toEqual([]);
 });
 
-const platforms = globSync("docs/{platforms,cron}/*.md", { cwd: ROOT });
+const platforms = globSync("docs/{start/platforms,guides/cron}/*.md", { cwd: ROOT });
 const excerpts = platforms.flatMap((page) => blocksOf("file", page, read(page)));
 
-describe("docs/platforms and docs/cron", () => {
+describe("docs/start/platforms and docs/guides/cron", () => {
   it.each(excerpts)("show the current code of $note in $document", ({ note, code }) => {
     const source = read(note);
     const atAnyDepth = Array.from({ length: 9 }, (_, depth) => code.replace(/^(?=.)/gm, "  ".repeat(depth)));

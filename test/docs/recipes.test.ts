@@ -3,9 +3,9 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// The recipes of docs/recipes.md, as printed, under virtual time. Those for Workers are in worker-recipes.test.ts.
+// The recipes of docs/guides/recipes.md, as printed, under virtual time. Those for Workers are in worker-recipes.test.ts.
 
-const { path } = modulesOf(["docs/recipes.md"]);
+const { path } = modulesOf(["docs/guides/recipes.md"]);
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const LAMBDA_EXAMPLE = join(import.meta.dirname, "../../examples/aws-lambda/src/handler.ts");
 const HOUR_MS = 3_600_000;

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { beforeAll, expect, it } from "vitest";
 import { type PublicApi, readPublicApi } from "./public-api.ts";
 
-// docs/reference.md against the exported names. A comment `<!-- of: Type … -->` says whose members follow.
+// docs/reference/README.md against the exported names. A comment `<!-- of: Type … -->` says whose members follow.
 
 /** Types that describe what others have defined: platforms, Redis clients, other locks, Node's `EventEmitter`. */
 const FOREIGN = [
@@ -14,7 +14,7 @@ const FOREIGN = [
   "ErrorEmitter",
 ];
 
-const page = readFileSync(new URL("../../docs/reference.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../docs/reference/README.md", import.meta.url), "utf8");
 const [shared = "", ...parts] = page.split("<!-- of: ");
 const sections = parts.map((text) => ({ types: text.slice(0, text.indexOf(" -->")).split(" "), text }));
 

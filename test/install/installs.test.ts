@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { beforeAll, expect, it } from "vitest";
 import { lockProgram, serveProgram, usePackage } from "./projects.ts";
 
-// Each installation method in docs/install.md.
+// Each installation method in docs/start/install.md.
 
 const { shelf, file, newProject } = usePackage();
 const repository = () => `${shelf().folder}/repository`;

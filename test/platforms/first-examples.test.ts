@@ -13,7 +13,7 @@ import { example } from "./site.ts";
 // The example at the top of each platform's page, as printed, in its runtime.
 
 const TOKEN = "test-token";
-const { blocks, path, write } = modulesOf(globSync("docs/platforms/*.md"));
+const { blocks, path, write } = modulesOf(globSync("docs/start/platforms/*.md"));
 // The built package, and Express.
 symlinkSync(join(example("node-servers"), "node_modules"), path("node_modules"));
 

@@ -6,7 +6,7 @@ import { serve } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
 import { type App, example, lambdaFunction, type Payments, startApp, startPayments } from "./site.ts";
 
-// The built apps of examples/, each on its platform, as docs/platforms/ shows them.
+// The built apps of examples/, each on its platform, as docs/start/platforms/ shows them.
 
 const TOKEN = "test-token";
 

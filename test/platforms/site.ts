@@ -29,7 +29,7 @@ const FILES: Record<string, [file: string, type: string]> = {
   "/editor.js": ["editor.js", "text/javascript"],
 };
 
-/** The server of a page that uses locks. `docs/platforms/browser-tab.md` shows how it signs tokens. */
+/** The server of a page that uses locks. `docs/start/platforms/browser-tab.md` shows how it signs tokens. */
 export function startSite({ folder, serviceUrl, secret }: SiteOptions): Promise<Serving> {
   return serve(async (request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://site");

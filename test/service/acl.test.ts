@@ -9,7 +9,7 @@ import { lockService } from "../../packages/service/hono/index.ts";
 import { complete, OPERATOR } from "../../packages/service/hono/test-service.ts";
 import { clearBeforeSecondTry } from "../support/second-try.ts";
 
-// A token with exactly the rights in docs/service/README.md. On the real engine, the gateway uses an ACL user with
+// A token with exactly the rights in docs/guides/service/README.md. On the real engine, the gateway uses an ACL user with
 // them.
 
 const rulesIn = (page: string) =>
@@ -18,8 +18,10 @@ const rulesIn = (page: string) =>
     ?.split(" ") ?? [];
 const documented = rulesIn("service/README.md");
 /** The rights that locks and jobs need are tested in their own files. */
-const ofJobs = /^(\+hsetnx .+)$/m.exec(readFileSync(new URL("../../docs/cron.md", import.meta.url), "utf8"));
-const tested = [...rulesIn("stores.md"), ...(ofJobs?.[1]?.split(" ") ?? [])];
+const ofJobs = /^(\+hsetnx .+)$/m.exec(
+  readFileSync(new URL("../../docs/guides/cron.md", import.meta.url), "utf8"),
+);
+const tested = [...rulesIn("guides/stores.md"), ...(ofJobs?.[1]?.split(" ") ?? [])];
 /** Commands that only the gateway and this test use. */
 const OWN = ["+acl", "+command", "+info"];
 

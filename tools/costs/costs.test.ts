@@ -10,7 +10,7 @@ import { measureMonths } from "./months.ts";
 /** A wait that is held open may take a command more or less, depending on timers. */
 const TOLERANCE = 0.1;
 
-test("docs/service/costs.md has the figures of npm run tool -- costs", async () => {
+test("docs/guides/service/costs.md has the figures of npm run tool -- costs", async () => {
   const documented = await readTable("Locks");
   const measured = await measureCosts();
   expect(documented.map(({ what }) => what)).toEqual(measured.map(({ what }) => what));
@@ -22,7 +22,7 @@ test("docs/service/costs.md has the figures of npm run tool -- costs", async () 
   }
 }, 60_000);
 
-test("a service that is left on costs what docs/service/costs.md says", async () => {
+test("a service that is left on costs what docs/guides/service/costs.md says", async () => {
   const documented = await readTable("Left on");
   const measured = await measureMonths();
   expect(documented.map(({ what }) => what)).toEqual(measured.map(({ what }) => what));
@@ -36,7 +36,7 @@ test("a service that is left on costs what docs/service/costs.md says", async ()
 
 /** Returns the rows of the table below a heading. */
 async function readTable(heading: string): Promise<Cost[]> {
-  const page = await readFile(new URL("../../docs/service/costs.md", import.meta.url), "utf8");
+  const page = await readFile(new URL("../../docs/guides/service/costs.md", import.meta.url), "utf8");
   const section = page.split("\n## ").find((part) => part.startsWith(heading)) ?? "";
   return section.split("\n").flatMap((line) => {
     const [, what, requests, billed] = line.split("|").map((cell) => cell.trim());
@@ -48,7 +48,7 @@ async function readTable(heading: string): Promise<Cost[]> {
 
 const USD_PER_COMMAND = 0.2 / 100_000;
 
-describe("the costs of one lock in docs/which-lock.md", () => {
+describe("the costs of one lock in docs/concepts/which-lock.md", () => {
   let network: Network;
   beforeAll(async () => {
     network = await startNetwork("redis-server");
@@ -71,7 +71,7 @@ describe("the costs of one lock in docs/which-lock.md", () => {
     await lockOnce();
     const { billedCommands: billed } = await network.call("meter");
     const row = `| ${billed} | $${(billed * USD_PER_COMMAND * 1_000_000).toFixed(2)} |`;
-    const page = await readFile(new URL("../../docs/which-lock.md", import.meta.url), "utf8");
+    const page = await readFile(new URL("../../docs/concepts/which-lock.md", import.meta.url), "utf8");
     expect(page.split("\n").find((line) => line.startsWith(`| ${name} `))).toContain(row);
   });
 });

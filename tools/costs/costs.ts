@@ -5,7 +5,7 @@ import type { CreatedKey, LeaseAnswer } from "../../packages/service/protocol/in
 import { markdownTable } from "../support/markdown.ts";
 import { type Month, measureMonths } from "./months.ts";
 
-// `npm run tool -- costs`: prints the tables of docs/service/costs.md.
+// `npm run tool -- costs`: prints the tables of docs/guides/service/costs.md.
 
 /** The database's cost of 1,000 repetitions. */
 export interface Cost {
@@ -93,7 +93,7 @@ function connect(options: LockServiceOptions, token: string) {
 }
 
 interface Scenario {
-  /** Its name in docs/service/costs.md. */
+  /** Its name in docs/guides/service/costs.md. */
   readonly what: string;
   readonly options: Partial<LockServiceOptions>;
   /** The rights of the API key. Default: the operator's key. */

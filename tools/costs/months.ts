@@ -13,7 +13,7 @@ export interface Month {
 }
 
 interface Scenario {
-  /** Its name in docs/service/costs.md. */
+  /** Its name in docs/guides/service/costs.md. */
   readonly what: string;
   readonly otherKeys: number;
   readonly locks?: number;

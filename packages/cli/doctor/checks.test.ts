@@ -162,7 +162,7 @@ it("an unexpected error of one check does not stop the others", async () => {
 });
 
 it("all documented commands for locks are checked", () => {
-  const docs = readFileSync(new URL("../../../docs/stores.md", import.meta.url), "utf8");
+  const docs = readFileSync(new URL("../../../docs/guides/stores.md", import.meta.url), "utf8");
   const [, rules = ""] = /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(docs) ?? [];
   const listed = [...rules.matchAll(/\+(\w+)/g)].map(([, name = ""]) => name.toUpperCase());
   // Other checks cover these commands.

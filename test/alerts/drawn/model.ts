@@ -1,6 +1,6 @@
 import { MINUTE_MS } from "../scene.ts";
 
-// What a person who saw every run, hold and wait expects of alerts, after docs/service/operations.md. It shares no code
+// What a person who saw every run, hold and wait expects of alerts, after docs/guides/service/operations.md. It shares no code
 // with the service.
 
 export const HELD_MS = 20 * MINUTE_MS;

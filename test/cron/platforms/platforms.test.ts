@@ -21,7 +21,7 @@ import { distantHour } from "../../support/stalls.ts";
 import { deployedCompatibility } from "../../support/worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 
-// The cron jobs of examples/, each on its platform, as shown in docs/cron/.
+// The cron jobs of examples/, each on its platform, as shown in docs/guides/cron/.
 
 describe("a cron job", { timeout: 60_000 }, () => {
   const stack = new AsyncDisposableStack();

@@ -167,7 +167,7 @@ export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutco
 function missingRight(line: string): string {
   const [, name, kind = "command"] =
     /(?:permissions|can't).*?(?: '(.*)')? (command|key|channel)/.exec(line) ?? [];
-  return `the token or user has no right to ${(kind === "command" && name) || `a ${kind}`}; use one with full access, or the ACL of docs/stores.md`;
+  return `the token or user has no right to ${(kind === "command" && name) || `a ${kind}`}; use one with full access, or the ACL of docs/guides/stores.md`;
 }
 
 /**

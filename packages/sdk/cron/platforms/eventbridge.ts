@@ -2,7 +2,7 @@ import { invalid } from "../../core/errors.ts";
 
 /**
  * An event of an EventBridge rule, or the input of an EventBridge Scheduler schedule (see
- * docs/cron/aws-eventbridge.md).
+ * docs/guides/cron/aws-eventbridge.md).
  */
 export interface ScheduledEvent {
   readonly time: string;

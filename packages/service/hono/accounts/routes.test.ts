@@ -7,9 +7,9 @@ import { type CreateKeyRequest, routes, scopeOf } from "../../protocol/index.ts"
 import { SCOPES } from "../../protocol/plain.ts";
 import { type Caller, callerOf, OPERATOR, type TestOptions, testService } from "../test-service.ts";
 
-// Walks every route with every kind of limited key. The table in docs/service/accounts.md says what to expect.
+// Walks every route with every kind of limited key. The table in docs/guides/service/accounts.md says what to expect.
 
-const page = readFileSync(new URL("../../../../docs/service/accounts.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../../docs/guides/service/accounts.md", import.meta.url), "utf8");
 const TABLE = [
   ...page.matchAll(/^\| (`(?:GET|POST|DELETE) .+) \| (\S+) \| (checked|filtered|–) \|$/gm),
 ].flatMap(([, listed = "", scope = "", names]) =>

@@ -85,7 +85,7 @@ function readExposition(text: string): Map<string, number> {
 /** Grafana's dashboard and Prometheus' rules use only metrics that /metrics has. */
 
 const file = (name: string) =>
-  readFileSync(new URL(`../../../../docs/service/monitoring/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../../docs/guides/service/monitoring/${name}`, import.meta.url), "utf8");
 
 interface Dashboard {
   readonly panels: readonly { readonly targets: readonly { readonly expr: string }[] }[];
