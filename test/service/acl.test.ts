@@ -16,7 +16,7 @@ const rulesIn = (page: string) =>
   /^ACL SETUSER \w+ on >TOKEN (.+)$/m
     .exec(readFileSync(new URL(`../../docs/${page}`, import.meta.url), "utf8"))?.[1]
     ?.split(" ") ?? [];
-const documented = rulesIn("service/README.md");
+const documented = rulesIn("guides/service/README.md");
 /** The rights that locks and jobs need are tested in their own files. */
 const ofJobs = /^(\+hsetnx .+)$/m.exec(
   readFileSync(new URL("../../docs/guides/cron.md", import.meta.url), "utf8"),
