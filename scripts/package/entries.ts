@@ -13,6 +13,7 @@ export const ENTRIES: Readonly<Record<string, string>> = {
   "./redis/ioredis": "sdk/redis/ioredis/index.ts",
   "./redis/node-redis": "sdk/redis/node-redis/index.ts",
   "./web-locks": "sdk/web-locks/index.ts",
+  "./once": "sdk/cron/once/index.ts",
   "./cron": "sdk/cron/index.ts",
   "./cron/platforms": "sdk/cron/platforms/index.ts",
   "./client": "sdk/client/index.ts",
