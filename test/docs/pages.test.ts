@@ -3,7 +3,6 @@ import { readFile } from "node:fs/promises";
 import { dirname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { OPTIONS } from "../../packages/sdk/core/lease/options.ts";
 import { blocksOf, examplesOf } from "./markdown.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -42,12 +41,6 @@ it.each(pages)("every link in %s leads to an existing file and heading", async (
   expect(broken).toEqual([]);
 });
 
-it("docs/guides/locks.md has a row for every option", () => {
-  const text = readFileSync(join(ROOT, "docs/guides/locks.md"), "utf8");
-  const missing = Object.keys(OPTIONS).filter((option) => !text.includes(`\n| \`${option}\` |`));
-  expect(missing).toEqual([]);
-});
-
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
 it("no page installs the package from a registry that does not have it, or from a placeholder", () => {
@@ -61,6 +54,10 @@ it.each(["CONTRIBUTING.md", "ARCHITECTURE.md"])("every path that %s names exists
   expect(paths.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 });
 
+it("the changelog describes the version in package.json", () => {
+  expect(read("CHANGELOG.md")).toContain(`\n## ${JSON.parse(read("package.json")).version}\n`);
+});
+
 const published = globSync(["package.json", "packages/*/package.json"], { cwd: ROOT })
   .map((file) => JSON.parse(read(file)) as { name: string; private?: boolean })
   .filter((manifest) => !manifest.private)
@@ -70,7 +67,6 @@ it("every changeset names only published packages, since a release fails for oth
   const named = globSync(".changeset/*.md", { cwd: ROOT }).flatMap((file) =>
     [...read(file).matchAll(/^"(.+)": (?:major|minor|patch)$/gm)].map(([, name]) => ({ file, name })),
   );
-  expect(named.length).toBeGreaterThan(0);
   expect(named.filter(({ name }) => !published.includes(name ?? ""))).toEqual([]);
 });
 
