@@ -60,6 +60,7 @@ export type FetchFault = FaultTarget &
       }
   );
 
+/** What a fault does to a request. */
 export type FaultAction = FetchFault["action"];
 
 /** Sends a request and resolves with its answer. */

@@ -12,7 +12,9 @@ export interface Random {
   magnitude(from: number, to: number): number;
   /** An integer, both ends included. */
   whole(from: number, to: number): number;
+  /** Returns one element of the list. */
   pick<T>(list: readonly T[]): T;
+  /** Returns this many random bytes. */
   bytes(length: number): Uint8Array;
 }
 

@@ -1,6 +1,8 @@
 import TinyQueue from "tinyqueue";
 
+/** An event that will happen at a simulated time. */
 export interface Planned {
+  /** Keeps the event from happening. */
   cancel(): void;
 }
 

@@ -12,6 +12,7 @@ export interface Clock {
   wall(): number;
   /** Runs `fn` once after `ms` milliseconds (0 to 2,147,483,647). */
   setTimeout(fn: () => void, ms: number): unknown;
+  /** Cancels the timer for which `setTimeout` returned this handle. */
   clearTimeout(handle: unknown): void;
   /** Unguessable bytes, for owner tokens. */
   randomBytes(length: number): Uint8Array;

@@ -25,7 +25,11 @@ export function decodeName(encoded: string): string {
   );
 }
 
-/** @throws HoldfastError `invalid-argument` unless `name` is a string of 1 to 512 UTF-16 units. */
+/**
+ * Checks the name of a lock.
+ *
+ * @throws HoldfastError `invalid-argument` unless `name` is a string of 1 to 512 UTF-16 units.
+ */
 export function checkName(name: unknown): asserts name is string {
   if (typeof name !== "string") throw invalid(`a lock name must be a string, not ${describe(name)}.`);
   if (name.length === 0) throw invalid("a lock name must not be empty.");
@@ -33,6 +37,7 @@ export function checkName(name: unknown): asserts name is string {
     throw invalid(`a lock name has at most ${MAX_NAME_LENGTH} UTF-16 units; this one has ${name.length}.`);
 }
 
+/** Throws `invalid-argument` unless the namespace is 1 to 64 of the characters A-Z a-z 0-9 _ . : - */
 export function checkNamespace(namespace: unknown): asserts namespace is string {
   if (typeof namespace !== "string" || !/^[\w.:-]{1,64}$/.test(namespace))
     throw invalid("namespace must be 1 to 64 of the characters A-Z a-z 0-9 _ . : -");

@@ -49,6 +49,7 @@ export interface BeginAsk {
   readonly ends: { readonly running: boolean; readonly busy: boolean };
 }
 
+/** The store's reply to a request to begin an attempt. */
 export type BeginReply = { readonly now: number } & (
   | {
       readonly state: "began";
@@ -99,6 +100,7 @@ export interface FinishAsk {
   readonly metadata: Json | null;
 }
 
+/** The store's reply to the end of an attempt. */
 export interface FinishReply {
   /** `stale`: a later attempt has started, and nothing was written. */
   readonly state: "recorded" | "stale";
@@ -140,6 +142,7 @@ export interface RunRecord {
   readonly error: string | null;
 }
 
+/** What the store remembers of a job and its latest runs. */
 export interface JobHistory {
   readonly now: number;
   readonly schedule: string | null;
@@ -159,6 +162,7 @@ export interface JobHistory {
   readonly runs: readonly RunRecord[];
 }
 
+/** One page of the jobs that the store knows. */
 export interface JobPage {
   readonly jobs: readonly (JobHistory & { readonly job: string })[];
   /** "0" after the last page. */
@@ -176,13 +180,16 @@ export interface ForgetAsk {
 
 /** Commands on the state of jobs and tasks. */
 export interface CronCommands {
+  /** Begins an attempt at a task, or says why none may begin. */
   begin(ask: BeginAsk, options: RunOptions): Promise<BeginReply>;
+  /** Records how an attempt has ended. */
   finish(ask: FinishAsk, options: RunOptions): Promise<FinishReply>;
   /** Returns the record of each task, `null` for unknown ones. All tasks must belong to one job. */
   look(
     ask: { readonly tasks: readonly Task[]; readonly results: boolean },
     options: RunOptions,
   ): Promise<{ readonly now: number; readonly records: readonly (TaskRecord | null)[] }>;
+  /** Returns the latest runs of a job. */
   history(ask: { readonly job: string; readonly limit: number }, options: RunOptions): Promise<JobHistory>;
   /** Returns the known jobs with their latest runs. */
   jobs(

@@ -41,6 +41,7 @@ export interface CronBackend {
   readonly locks: Locks;
 }
 
+/** The options that every client for jobs has, whatever carries its commands. */
 export interface CronClientOptions {
   /** This client's name in the history: 1 to 128 UTF-16 units. Default: none. */
   readonly host?: string;
@@ -52,6 +53,7 @@ export interface CronClientOptions {
   readonly clock?: Clock;
 }
 
+/** The options of `createCron` and `createOnce`. */
 export interface CronOptions extends CronClientOptions, StoreOption {
   /** Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default `holdfast`. */
   readonly namespace?: string;

@@ -15,6 +15,7 @@ import { lockCommands } from "./lock-commands.ts";
 import { names } from "./names.ts";
 import { runScript, stepRunner } from "./run.ts";
 
+/** The options of `memoryStore`. */
 export interface MemoryStoreOptions {
   /** The store's time is this clock's `wall()`. Pass the same clock to the store's clients. Default: `Date.now()`. */
   readonly clock?: Clock;

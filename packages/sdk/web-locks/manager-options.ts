@@ -3,6 +3,7 @@ import type { AcquireOptions, Locks, TryAcquireOptions } from "../core/index.ts"
 /** The functions of {@link Locks} that a lock manager needs. */
 export type LocksBelow = Pick<Locks, "list" | "readWrite">;
 
+/** The options of `createLockManager`. */
 export interface LockManagerOptions {
   /**
    * How long the locks of a crashed holder stay held. After a steal on another machine, the former holder learns of its

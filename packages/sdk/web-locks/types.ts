@@ -18,6 +18,7 @@ export interface Lock {
   readonly signal: AbortSignal;
 }
 
+/** The options of a lock manager's `request`, as in browsers. */
 export interface LockOptions {
   /** Default `exclusive`. */
   readonly mode?: LockMode | undefined;
@@ -42,6 +43,7 @@ export interface LockInfo {
   clientId: string;
 }
 
+/** The held locks and the waiting requests that `query` returns. */
 export interface LockManagerSnapshot {
   held: LockInfo[];
   /** Requests for the same name are in the order in which they will be granted. */

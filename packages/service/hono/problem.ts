@@ -6,6 +6,7 @@ import {
   type Scope,
 } from "../protocol/index.ts";
 
+/** What an error response has besides its code and its text. */
 export interface ProblemExtras {
   readonly headers?: Readonly<Record<string, string>>;
   /** Further members of the body (RFC 9457 §3.2). */
@@ -31,6 +32,7 @@ export class Problem extends Error {
     return PROBLEMS[this.code].status;
   }
 
+  /** Returns the error as an HTTP response. */
   toResponse(): Response {
     const { code, message: detail, extras } = this;
     const { status, title } = PROBLEMS[code];

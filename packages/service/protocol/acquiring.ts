@@ -59,6 +59,7 @@ const terms = {
     .describe("How long the name stays closed after this lease expires without a release."),
 };
 
+/** The schema of a request for a lock. */
 export const acquireBody = z
   .strictObject({
     kind: z.enum(["mutex", "read", "write", "semaphore"]).default("mutex"),
@@ -93,6 +94,7 @@ export const acquireBody = z
   )
   .openapi("Acquire", { example: { ttlMs: 60_000, waitMs: 5000, metadata: { job: "nightly" } } });
 
+/** The schema of a request for several names at once. */
 export const acquireAllBody = z
   .strictObject({
     names: z

@@ -1,6 +1,7 @@
 // Types that appear in the declarations of other packages. They are written out, so that those declarations do not
 // depend on the schema library. Each schema is checked against its type.
 
+/** The `code` of an error response. */
 export type ProblemCode = keyof typeof PROBLEMS;
 
 /** An invalid value. */
@@ -45,6 +46,7 @@ export interface ProblemBody extends WaitFields {
 
 /** The rights of a key or a JWT: to acquire and release locks, to inspect them, to break them and manage keys. */
 export const SCOPES = ["locks:acquire", "locks:read", "locks:admin"] as const;
+/** A right that a key or a token can have. */
 export type Scope = (typeof SCOPES)[number];
 
 export const EVENT_TYPES = [

@@ -24,13 +24,16 @@ const text = z
     `must have at most ${LIMITS.nameLength.max} UTF-16 units`,
   );
 
+/** The schema of a lock's name. */
 export const lockName = text
   .min(1)
   .refine((name) => !/\p{Surrogate}/u.test(name), "must be well-formed Unicode")
   .openapi({ description: "The lock's name: 1 to 512 UTF-16 units.", example: "invoice:42" });
 
+/** The schema of a prefix that selects names. */
 export const prefix = text.describe("The prefix of the names.");
 
+/** The schema of an owner token or the id of an attempt. */
 export const token = z
   .string()
   .regex(TOKEN_PATTERN, "must be 8 to 128 of the characters A-Z a-z 0-9 _ . : -")

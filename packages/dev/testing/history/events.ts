@@ -175,6 +175,7 @@ export interface ServerState {
   readonly closedUntil?: number;
 }
 
+/** A holder of a lock, as the server has recorded it. */
 export interface ServerHolder {
   readonly op: Operation;
   /** Distinguishes the attempts of an operation, if the server stores them. */
@@ -185,6 +186,7 @@ export interface ServerHolder {
   readonly until: number;
 }
 
+/** A waiter for a lock, as the server has recorded it. */
 export interface ServerWaiter {
   readonly op: Operation;
   /**

@@ -49,12 +49,18 @@ export const PLATFORM_FAULTS = {
 } as const;
 
 export type PlatformFault = keyof typeof PLATFORM_FAULTS;
+/** The name of a fault in `SCRIPT_FAULTS`. */
 export type ScriptFault = keyof typeof SCRIPT_FAULTS;
+/** The name of a fault in `NETWORK_FAULTS`. */
 export type NetworkFault = keyof typeof NETWORK_FAULTS;
+/** The name of a fault in `DISASTERS`. */
 export type Disaster = keyof typeof DISASTERS;
+/** The name of a fault in `NODE_FAULTS`. */
 export type NodeFault = keyof typeof NODE_FAULTS;
+/** The name of a fault that a simulation can cause. */
 export type FaultKind = NetworkFault | Disaster | NodeFault | ScriptFault | PlatformFault;
 
+/** The names of all faults that a simulation can cause. */
 export const FAULT_KINDS: readonly FaultKind[] = Object.keys({
   ...NETWORK_FAULTS,
   ...DISASTERS,

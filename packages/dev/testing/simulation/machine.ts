@@ -25,6 +25,7 @@ export interface Machine {
   freeze(ms: number, clockStops: boolean): void;
   /** Stops the machine for `ms`. The caller then continues before any timer or message. */
   block(ms: number): Promise<void>;
+  /** Lets a machine that was stopped run again. */
   thaw(): void;
   /** Stops the machine for good. */
   kill(): void;

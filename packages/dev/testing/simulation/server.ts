@@ -70,6 +70,8 @@ export interface ServerClock {
 }
 
 /**
+ * Receives each command that the simulated server has executed, with its reply.
+ *
  * @param seen the replies to the commands of the listener's `look`.
  * @param isDuplicate whether the network has delivered this request before. A client's retry is a new request.
  */
@@ -83,6 +85,7 @@ export type CommandListener = (
 /** Returns commands to run right after a client's command, before anything else. */
 export type Look = (args: readonly string[]) => readonly (readonly string[])[];
 
+/** An HTTP response of the simulated server. */
 export interface ServerAnswer {
   readonly status: number;
   readonly body: string;

@@ -9,6 +9,7 @@ import { createPause, type Platform } from "./platforms.ts";
 import { type SimulatedServer, startServer } from "./server.ts";
 import { createVirtualTime, type VirtualTime } from "./virtual-time.ts";
 
+/** The options of `startSimulation`. */
 export interface SimulationOptions {
   /** Determines all random choices. An integer. */
   readonly seed: number;
@@ -29,6 +30,7 @@ export interface SimulationOptions {
  * from the clients'.
  */
 export interface NodesOptions {
+  /** The number of servers. */
   readonly count: number;
   /** For how long a restarted server counts as broken, in milliseconds. At most a minority may be broken. */
   readonly mendMs: number;
@@ -43,6 +45,7 @@ export interface SimulatedClient {
   /** The URLs of all servers. */
   readonly urls: readonly string[];
   readonly clock: Clock;
+  /** Sends requests over the simulated network. */
   readonly fetch: typeof globalThis.fetch;
   readonly machine: Machine;
   readonly platform: Platform;
@@ -60,6 +63,8 @@ export interface Simulation {
   /** Calls the listener when a fault begins. */
   onFault(listener: (fault: InjectedFault) => void): void;
   /**
+   * Adds a client on a machine of its own.
+   *
    * @param options `near`: whether the client is in the server's data centre, with round trips of 0.1 to 3 ms instead of
    * 2 to 60. Default false. `platform`: where it runs. Default `server`.
    */

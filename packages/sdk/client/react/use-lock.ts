@@ -17,6 +17,7 @@ import { type LockState, runLock, WAITING } from "./run-lock.ts";
 
 const LocksContext: Context<Locks | undefined> = /* @__PURE__ */ createContext<Locks | undefined>(undefined);
 
+/** The props of `LocksProvider`. */
 export interface LocksProviderProps {
   /** Created once with `createClient`, outside of components. The provider does not close it. */
   readonly client: Locks;
@@ -50,6 +51,7 @@ export interface UseLockOptions
   readonly enabled?: boolean;
 }
 
+/** What `useLock` returns: the state of the lock, and functions that change it. */
 export type UseLock = LockState & {
   /** Releases the lock, or leaves the queue. It stays idle until `retry()` or another name. */
   release(): Promise<void>;

@@ -34,6 +34,7 @@ export interface ClientOptions {
   readonly clock?: Clock;
 }
 
+/** The options of `createLocks` and `createMutexes`. */
 export interface LocksOptions extends ClientOptions, StoreOption {
   /** Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default `holdfast`. */
   readonly namespace?: string;

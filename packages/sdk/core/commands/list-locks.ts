@@ -19,6 +19,7 @@ import { scriptCaller } from "./script-caller.ts";
 import { listLocksScript } from "./scripts.generated.ts";
 import { createSlotLookup, perSlot } from "./slots.ts";
 
+/** The options of `listLocks`. */
 export interface ListLocksOptions {
   /** Only names with this prefix. Default: all. */
   readonly prefix?: string;
@@ -30,6 +31,7 @@ export interface ListLocksOptions {
   readonly signal?: AbortSignal;
 }
 
+/** One page of the locks that `listLocks` has found. */
 export interface ListedPage {
   readonly locks: readonly ListedLock[];
   /** For the next page; `undefined` after the last one. A page may be empty without being the last. */

@@ -24,6 +24,7 @@ export interface NameQuery {
   readonly limit: number;
 }
 
+/** One page of the names of locks. */
 export interface NamePage {
   readonly names: readonly string[];
   /** The state of each name, if it came with the page. */
@@ -41,6 +42,7 @@ export interface LockCommands extends LeaseCommands {
     terms: AttemptTerms,
     options: RunOptions,
   ): Promise<AcquireAllReply>;
+  /** Changes a lease of a read/write lock from writing to reading, or the other way. */
   convert(
     name: string,
     claim: Claim,

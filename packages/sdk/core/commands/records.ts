@@ -25,6 +25,7 @@ export interface RecordedLock {
   readonly holder: RecordedHolder | undefined;
 }
 
+/** A holder as the record of its lock stores it. */
 export interface RecordedHolder {
   /** A secret: hash it before you show it. */
   readonly attempt: string;
@@ -44,6 +45,7 @@ export interface ListedLock extends Omit<RecordedLock, "waitingSince" | "holder"
   readonly holder: ListedHolder | undefined;
 }
 
+/** A holder in a list of locks, without its secret. */
 export interface ListedHolder extends Omit<RecordedHolder, "attempt" | "fence"> {
   /** SHA-1 of the attempt, in hex. */
   readonly hash: string;

@@ -20,6 +20,7 @@ export interface Unqueued {
   readonly unsettled?: boolean;
 }
 
+/** The store's reply to an attempt to take a lock. */
 export type AcquireReply =
   | {
       readonly status: "granted";
@@ -36,6 +37,7 @@ export type AcquireReply =
     } & Unqueued)
   | { readonly status: "ended" };
 
+/** The store's reply to an attempt to take several names at once. */
 export type AcquireAllReply =
   | {
       readonly status: "granted";
@@ -51,6 +53,7 @@ export type AcquireAllReply =
   | { readonly status: "apart" }
   | { readonly status: "ended" };
 
+/** The store's reply to an upgrade or a downgrade. */
 export type ConvertReply =
   | { readonly status: "converted"; readonly fence: number; readonly remainingMs: number }
   | { readonly status: "refused" | "lost" };
@@ -67,6 +70,7 @@ export interface HolderReply {
   readonly renewedAt?: number | undefined;
 }
 
+/** A waiter in the store's reply to an inspection. */
 export interface WaiterReply {
   readonly hash: string;
   readonly since: number;

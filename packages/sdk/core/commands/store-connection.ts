@@ -7,6 +7,7 @@ import { checkStore, subscribeTo } from "./connection.ts";
 import type { LockCommands } from "./lock-commands.ts";
 import { lockCommands } from "./lock-scripts.ts";
 
+/** The options of `storeConnection`. */
 export interface StoreConnectionOptions {
   /** Receives an event for each retry. */
   readonly onEvent?: EventListener;

@@ -14,6 +14,7 @@ export interface RestEndpoint {
 
 /** A client of `@upstash/redis`, identified by its shape. Only its URL and token are used. */
 export interface UpstashRedisClient {
+  /** The client's method of this name. */
   pipeline(): unknown;
   readonly evalsha: unknown;
 }

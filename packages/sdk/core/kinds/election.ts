@@ -11,6 +11,7 @@ import { acquire } from "../queue/acquire.ts";
 import type { Json, ReleaseOutcome } from "../values.ts";
 import { type Holder, inspection } from "./inspection.ts";
 
+/** The options of an election's `campaign`. */
 export interface CampaignOptions {
   /** Cancels the candidacy; the call rejects with the signal's reason. No effect once elected. */
   readonly signal?: AbortSignal;
@@ -53,6 +54,7 @@ export interface Leadership extends AsyncDisposable {
 /** Public information about the leader. Times are by the local clock, in milliseconds since the epoch. */
 export type Leader = Pick<Holder, "hash" | "metadata" | "fence" | "since" | "expiresAt">;
 
+/** The options of an election's `observe`. */
 export interface ObserveOptions {
   /** Ends the iteration, which rejects with the signal's reason. */
   readonly signal?: AbortSignal;

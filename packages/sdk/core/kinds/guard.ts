@@ -7,6 +7,7 @@ import { DAY_MS } from "../limits.ts";
 import { checkKeepsValues } from "../store/adapters.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
 
+/** The options of `createGuard`. */
 export interface GuardOptions extends StoreOption {
   /**
    * How long a key's greatest fencing token is remembered after the last write. A holder that was paused for longer is
@@ -17,6 +18,7 @@ export interface GuardOptions extends StoreOption {
   readonly clock?: Clock;
 }
 
+/** The options of a guard's `delete`, which all its writes share. */
 export interface GuardedDeleteOptions {
   /**
    * The fencing token of your lease (`lease.fence`), a safe integer from 1. You can pass the lease itself as options.
@@ -26,6 +28,7 @@ export interface GuardedDeleteOptions {
   readonly signal?: AbortSignal;
 }
 
+/** The options of a guard's `set`. */
 export interface GuardedSetOptions extends GuardedDeleteOptions {
   /** TTL of the value. 1 to 31,536,000,000 ms (365 days). Default: until it is deleted. */
   readonly ttlMs?: number;

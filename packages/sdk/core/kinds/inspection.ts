@@ -87,6 +87,7 @@ export function inspection(name: string, reply: InspectReply, wallMs: number): I
 /** The most holders, and the most waiters, in an inspection. */
 export const SHOWN = 100;
 
+/** The options of `locks.list`. */
 export interface ListOptions {
   /** Only names with this prefix. Default: all. */
   readonly prefix?: string;
@@ -96,6 +97,7 @@ export interface ListOptions {
   readonly limit?: number;
 }
 
+/** One page of the locks that `locks.list` has found. */
 export interface LockPage {
   readonly locks: readonly Inspection[];
   /** For the next page; `undefined` after the last one. A page may be empty without being the last. */

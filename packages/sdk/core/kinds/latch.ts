@@ -10,6 +10,7 @@ import { msUntilLastPoll } from "../queue/poll-plan.ts";
 import { POLL } from "../queue/wake-up.ts";
 import type { WakeUps } from "../queue/wake-ups.ts";
 
+/** The options of `locks.latch`. */
 export interface LatchOptions {
   /** The number to count down from. All callers must pass the same. 1 to 100,000. */
   readonly count: number;
@@ -21,6 +22,7 @@ export interface LatchOptions {
   readonly keepMs?: number;
 }
 
+/** The options of a latch's `countDown`. */
 export interface CountDownOptions {
   /**
    * Identifies what is counted, so that a job that is delivered twice counts once. 8 to 128 of the characters A-Z a-z
@@ -31,6 +33,7 @@ export interface CountDownOptions {
   readonly signal?: AbortSignal;
 }
 
+/** The options of a latch's `wait`. */
 export interface LatchWaitOptions {
   /**
    * How long to wait, network time included. 0 or less checks once. At most 2,147,483,647, or `Infinity`. Default

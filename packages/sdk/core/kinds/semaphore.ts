@@ -5,6 +5,7 @@ import { randomToken, type Target } from "../commands/target.ts";
 import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
 import { MAX_PERMITS } from "../limits.ts";
 
+/** The option that the calls of a semaphore have in addition to those of a mutex. */
 export interface Weight {
   /** How many permits to take. 1 to `permits`; default 1. */
   readonly weight?: number;

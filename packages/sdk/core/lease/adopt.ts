@@ -10,6 +10,7 @@ import type { Lease, LeaseJSON } from "./lease.ts";
 import { checkTtl, parseMaxHoldMs, type Renewal } from "./options.ts";
 import type { LeaseTerms } from "./terms.ts";
 
+/** The options of `locks.adopt`. */
 export interface AdoptOptions {
   /** Extends the lease in the background, beginning at once; `true` does so for at most 24 hours. Default false. */
   readonly renew?: Renewal;

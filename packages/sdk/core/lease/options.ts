@@ -16,6 +16,7 @@ import type { Lease } from "./lease.ts";
 /** Whether to renew the lease: never, until it is released, or for at most `maxHoldMs`. */
 export type Renewal = boolean | { readonly maxHoldMs: number };
 
+/** The options of `tryAcquire`. The calls that wait have them too. */
 export interface TryAcquireOptions {
   /** How long the lease lasts unless it is extended. 10 to 86,400,000 ms (24 h); default 30,000. */
   readonly ttlMs?: number;
@@ -47,6 +48,7 @@ export interface TryAcquireOptions {
   readonly within?: Lease;
 }
 
+/** The options of `acquire`, which waits for a lock. */
 export interface AcquireOptions extends TryAcquireOptions {
   /**
    * How long to wait for the lock, network time included. 0 or less tries once, so it can be the time left until a
@@ -88,6 +90,7 @@ export interface AcquireOptions extends TryAcquireOptions {
 
 export type ReleaseMode = "await" | "background";
 
+/** The options of `request`, which runs a function while it holds a lock. */
 export interface RequestOptions extends AcquireOptions {
   /**
    * `background` answers as soon as the function has, and releases afterwards, under `waitUntil`. That saves a round

@@ -9,6 +9,7 @@ import { askAll } from "./round.ts";
  */
 export type NodeState = "voting" | "barred" | "silent" | "refused";
 
+/** The state of one database of a quorum, as `health` reports it. */
 export interface NodeHealth {
   /** Its label. */
   readonly node: string;

@@ -10,6 +10,7 @@ import { createQuorum, createQuorumClient } from "./quorum.ts";
 import { scan } from "./scan.ts";
 import { callScript } from "./script-calls.ts";
 
+/** The options of a quorum's `health`. */
 export interface HealthOptions {
   /** Cancels the request, which rejects with the signal's reason. */
   readonly signal?: AbortSignal;

@@ -31,7 +31,11 @@ export function checkUrl(text: string, variable: string): string {
   return url.href;
 }
 
-/** @throws HoldfastError `invalid-argument` for a URL that would send the token unencrypted over the internet. */
+/**
+ * Refuses a URL of Upstash that begins with `http:`.
+ *
+ * @throws HoldfastError `invalid-argument` for a URL that would send the token unencrypted over the internet.
+ */
 export function checkEncrypted(maker: string, url: string): void {
   if (/^http:/i.test(url) && UPSTASH.test(`${url}/`))
     throw invalid(`${maker}: url must begin with https://, since http:// sends the token unencrypted.`);

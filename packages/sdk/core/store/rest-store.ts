@@ -20,6 +20,7 @@ import type { Store } from "./store.ts";
 import { traitsOf } from "./traits.ts";
 import { findCredentials, notConfigured, UPSTASH_VARIABLES } from "./variables.ts";
 
+/** The options of `restStore`. */
 export interface RestStoreOptions extends StoreTiming {
   /**
    * The database's REST URL. Default, if neither `url` nor `token` is named: the variable `UPSTASH_REDIS_REST_URL`, or

@@ -3,6 +3,7 @@ import type { Clock } from "../clock.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Subscribe } from "./store.ts";
 
+/** What a transport's `listen` calls to report on its subscription. */
 export interface ListenEvents {
   /** Call this when the server has confirmed the subscription, so that no message is missed from now on. */
   ready(): void;

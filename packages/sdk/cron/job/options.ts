@@ -4,6 +4,7 @@ import type { Backoff } from "../run/plan.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
 import type { Missed } from "../status/missed.ts";
 
+/** The options of `cron.run`: which occurrence of which job to run, and within which limits. */
 export interface CronRunOptions extends CommonOptions {
   /** The job's name: 1 to 256 UTF-16 units. All callers of a job should use the same options. */
   readonly job: string;

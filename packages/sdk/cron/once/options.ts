@@ -4,6 +4,7 @@ import { COMMON, type CommonOptions, parsePlan } from "../run/options.ts";
 import type { Attempt, Plan } from "../run/plan.ts";
 import type { ThrownAnswer } from "../run/thrown-success.ts";
 
+/** The options of one call of `once`. */
 export interface OnceOptions<T = unknown> extends CommonOptions {
   /**
    * How long to remember the result. A later call runs again. 1,000 to 31,622,400,000 ms (366 days); default
@@ -33,6 +34,7 @@ export interface OnceOptions<T = unknown> extends CommonOptions {
 /** The argument of the function. */
 export type OnceRun = Attempt;
 
+/** What a call of `once` returns: the result, and how the call came by it. */
 export type OnceOutcome<T> = {
   /** The same for every call: a copy of what the function returned. */
   readonly result: T;

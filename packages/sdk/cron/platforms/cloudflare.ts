@@ -34,6 +34,7 @@ export function fromCloudflare({ scheduledTime, cron }: CloudflareTrigger): Pick
 
 /** The part of a Worker's `ctx` that a job needs. */
 export interface CloudflareContext {
+  /** Keeps the Worker alive until the work has ended. */
   waitUntil(work: Promise<unknown>): void;
 }
 

@@ -5,12 +5,14 @@ import type { Context } from "../context.ts";
 import { RECENT_RUNS } from "./due.ts";
 import { type JobStatus, jobStatus } from "./status.ts";
 
+/** One page of the jobs that `cron.status` has found. */
 export interface StatusPage {
   readonly jobs: readonly JobStatus[];
   /** For the next page; `null` after the last one. */
   readonly cursor: string | null;
 }
 
+/** The options of `cron.status`. */
 export interface StatusOptions {
   /** Only jobs with this prefix. Default: all. */
   readonly prefix?: string;

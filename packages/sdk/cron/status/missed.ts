@@ -17,7 +17,9 @@ export interface Missed {
   readonly state: "never" | "failed" | "abandoned";
 }
 
+/** The options of `cron.missed`. */
 export interface MissedOptions {
+  /** The cron expression whose times should each have had a successful run. */
   readonly schedule: string;
   /** Default UTC. */
   readonly timeZone?: string;

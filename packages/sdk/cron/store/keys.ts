@@ -7,6 +7,7 @@ export function jobLock(job: string): string {
   return `cron:${job}`;
 }
 
+/** Returns the name of the lock that is held while this occurrence of a job, or this key of `once`, runs. */
 export function taskLock(task: Task): string {
   return "once" in task ? `once:${task.once}` : `cron:${task.job}@${task.occurrence}`;
 }

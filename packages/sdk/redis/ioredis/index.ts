@@ -10,7 +10,9 @@ import { tcpStore } from "../store/tcp-store.ts";
  */
 export interface IoredisClient {
   readonly status: string;
+  /** The client's method of this name, which makes a function that sends one command. */
   createBuiltinCommand(name: string): object;
+  /** The client's method of this name, which opens another connection. */
   duplicate(): unknown;
 }
 

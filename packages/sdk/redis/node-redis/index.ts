@@ -10,6 +10,7 @@ import { tcpStore } from "../store/tcp-store.ts";
  */
 export interface NodeRedisClient {
   readonly isOpen: boolean;
+  /** The client's method of this name, which sends one command. */
   // biome-ignore lint/suspicious/noExplicitAny: the first parameters differ between kinds of clients.
   sendCommand(...args: any[]): Promise<unknown>;
 }

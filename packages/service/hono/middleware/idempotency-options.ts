@@ -63,8 +63,11 @@ export type IdempotencyOptions<E extends Env = Env> = Settings<E> &
   (
     | StoreOptions<E>
     | DefaultStoreOptions
-    /** An existing `once` of `holdfast/cron` instead of a store. */
-    | { readonly once: (c: Context<E>) => OnceCall; readonly store?: undefined }
+    | {
+        /** An existing `once` of `holdfast/cron` instead of a store. */
+        readonly once: (c: Context<E>) => OnceCall;
+        readonly store?: undefined;
+      }
   );
 
 /** The options, with their defaults. */

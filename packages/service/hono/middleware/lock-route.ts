@@ -30,6 +30,7 @@ interface Settings {
 
 /** The part of `Locks` that the middleware uses. */
 export interface RouteLocks {
+  /** Waits for the lock and returns its lease, like `locks.acquire`. */
   acquire(name: string, options: AcquireOptions): Promise<Lease>;
 }
 
@@ -38,8 +39,11 @@ export type LockRouteOptions<E extends Env = Env> = Settings &
   (
     | StoreOptions<E>
     | DefaultStoreOptions
-    /** Existing locks instead of a store, such as those of the lock service. */
-    | { readonly locks: RouteLocks | ((c: Context<E>) => RouteLocks); readonly store?: undefined }
+    | {
+        /** Existing locks instead of a store, such as those of the lock service. */
+        readonly locks: RouteLocks | ((c: Context<E>) => RouteLocks);
+        readonly store?: undefined;
+      }
   );
 
 /** The variables in `c.var` for handlers behind {@link lockRoute}. */

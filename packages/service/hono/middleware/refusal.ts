@@ -47,6 +47,7 @@ export class Refusal extends HTTPException {
     this.#extras = extras;
   }
 
+  /** Returns this refusal with a link to the page that explains it. */
   describedBy(documentation: string | undefined): Refusal {
     const links = documentation
       ? {

@@ -12,7 +12,9 @@ import type { RequestEvent, ServiceEvent } from "../options/events.ts";
 
 /** The meter and the tracer of a service. Both are optional. */
 export interface OpenTelemetryOptions {
+  /** Records the service's metrics. Without it, there are none. */
   readonly meter?: Meter;
+  /** Records the service's spans. Without it, there are none. */
   readonly tracer?: Tracer;
 }
 

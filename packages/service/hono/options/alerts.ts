@@ -6,6 +6,7 @@ import { isInside } from "./addresses.ts";
  * Which problems are reported, and where to. These settings exist only in the deployment; no request can change them.
  */
 export interface AlertsOptions {
+  /** Where alerts are sent. */
   readonly webhooks: readonly AlertWebhook[];
   /** The dashboard's URL, such as `https://locks.example.com`, for links in alerts. */
   readonly dashboardUrl: string;
@@ -28,6 +29,7 @@ export interface AlertsOptions {
   readonly resolve?: (host: string) => Promise<readonly string[]>;
 }
 
+/** An address that receives alerts. */
 export interface AlertWebhook {
   readonly url: string;
   /**

@@ -113,6 +113,7 @@ const waitFields = Object.fromEntries(
   ]),
 ) as Record<keyof typeof WAIT_FIELDS, z.ZodOptional<typeof duration>>;
 
+/** The schema of an error response (RFC 9457). */
 export const problem = z
   .object({
     type: z.string().openapi({ example: "urn:holdfast:problem:held" }),

@@ -95,8 +95,11 @@ export class LockError extends HoldfastError {
 export class Redlock extends ErrorEmitter<"clientError"> {
   static readonly LockError: typeof LockError = LockError;
   static readonly Lock: typeof Lock = Lock;
+  /** Another name for `lock`. */
   readonly acquire: this["lock"] = this.lock;
+  /** Another name for `lockWithOptions`. */
   readonly acquireWithOptions: this["lockWithOptions"] = this.lockWithOptions;
+  /** Another name for `unlock`. */
   readonly release: this["unlock"] = this.unlock;
   readonly servers: readonly Client[];
   readonly driftFactor: number;

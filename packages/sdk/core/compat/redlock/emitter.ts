@@ -4,7 +4,9 @@ type Listener = (error: Error) => unknown;
 
 /** The part of Node's EventEmitter that users of Redlock need. Edge runtimes have no EventEmitter. */
 export class ErrorEmitter<Event extends string> {
+  /** Another name for `on`. */
   readonly addListener: this["on"] = this.on;
+  /** Another name for `off`. */
   readonly removeListener: this["off"] = this.off;
   #entries: { readonly event: Event; readonly listener: Listener; readonly once: boolean }[] = [];
 
@@ -20,22 +22,29 @@ export class ErrorEmitter<Event extends string> {
     return this;
   }
 
+  /** Removes a listener that was added for the event. */
   off(event: Event, listener: Listener): this {
     const removed = this.#entries.find((entry) => entry.event === event && entry.listener === listener);
     this.#entries = this.#entries.filter((entry) => entry !== removed);
     return this;
   }
 
+  /** Removes the listeners of one event, or of all events. */
   removeAllListeners(event?: Event): this {
     this.#entries = this.#entries.filter((entry) => event !== undefined && entry.event !== event);
     return this;
   }
 
+  /** Returns how many listeners the event has. */
   listenerCount(event: Event): number {
     return this.#of(event).length;
   }
 
-  /** @returns whether there are listeners. */
+  /**
+   * Calls the listeners of the event.
+   *
+   * @returns whether there are listeners.
+   */
   emit(event: Event, error: Error): boolean {
     const called = this.#of(event);
     this.#entries = this.#entries.filter((entry) => !(entry.once && called.includes(entry)));

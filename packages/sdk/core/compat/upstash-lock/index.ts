@@ -10,6 +10,7 @@ import { Callers } from "./callers.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
 
+/** How long a `Lock` waits, in the terms of `@upstash/lock`. */
 export interface RetryConfig {
   /** The original's number of tries. 1 to 1,000,000; default 3. */
   readonly attempts?: number;
@@ -17,6 +18,7 @@ export interface RetryConfig {
   readonly delay?: number;
 }
 
+/** The options of a `Lock`'s `acquire`. */
 export interface LockAcquireConfig {
   /** Same as in the constructor, for this lease only. */
   readonly lease?: number;
@@ -25,6 +27,7 @@ export interface LockAcquireConfig {
   readonly uuid?: string;
 }
 
+/** The options of the constructor of `Lock`. */
 export interface LockCreateConfig {
   /** The lock's name: 1 to 512 UTF-16 units. */
   readonly id: string;
@@ -36,6 +39,7 @@ export interface LockCreateConfig {
   readonly retry?: RetryConfig;
 }
 
+/** What a `Lock`'s `getStatus` returns. */
 export type LockStatus = "ACQUIRED" | "FREE";
 
 /** The configuration that the original stores. Exported only as a type. */
@@ -48,6 +52,7 @@ export interface DebounceConfig {
   readonly redis: LockSource;
   readonly id: string;
   readonly wait: number;
+  /** The function that the original debounces. */
   readonly callback: (...args: never[]) => unknown;
 }
 

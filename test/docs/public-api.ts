@@ -1,0 +1,78 @@
+import { join, relative } from "node:path";
+import ts from "typescript-api";
+import { ENTRIES } from "../../scripts/package/entries.ts";
+
+/** An export of the package, or a member of one, that is not deprecated. */
+export interface PublicName {
+  /** `createLocks`, or `RequestOptions.ttlMs`. */
+  readonly name: string;
+  /** Whether it has to explain itself: all but the fields of results, which the comment of their type may describe. */
+  readonly needsComment: boolean;
+  readonly hasComment: boolean;
+  /** The file and line of its declaration. */
+  readonly place: string;
+}
+
+const ROOT = join(import.meta.dirname, "../..");
+
+/** Reads the public names of all entries from their sources. */
+export function readPublicApi(): PublicName[] {
+  const files = Object.values(ENTRIES).map((file) => join(ROOT, "packages", file));
+  const program = ts.createProgram(files, {
+    strict: true,
+    noEmit: true,
+    allowImportingTsExtensions: true,
+    module: ts.ModuleKind.Preserve,
+    target: ts.ScriptTarget.ESNext,
+    types: [],
+  });
+  const checker = program.getTypeChecker();
+
+  /** Follows exports to their declaration. `undefined` if one on the way is deprecated. */
+  function declared(symbol: ts.Symbol | undefined): ts.Symbol | undefined {
+    if (!symbol || isDeprecated(symbol) || isInternal(symbol)) return undefined;
+    return symbol.flags & ts.SymbolFlags.Alias ? declared(checker.getImmediateAliasedSymbol(symbol)) : symbol;
+  }
+
+  function describe(name: string, symbol: ts.Symbol, needsComment: boolean): PublicName[] {
+    const [node] = symbol.declarations ?? [];
+    const file = node?.getSourceFile();
+    if (!node || !file || file.fileName.includes("node_modules")) return [];
+    const { line } = file.getLineAndCharacterOfPosition(node.getStart());
+    const hasComment = symbol.getDocumentationComment(checker).length > 0;
+    return [{ name, needsComment, hasComment, place: `${relative(ROOT, file.fileName)}:${line + 1}` }];
+  }
+
+  function membersOf(owner: string, symbol: ts.Symbol): PublicName[] {
+    if (!(symbol.flags & ts.SymbolFlags.Type)) return [];
+    const type = checker.getDeclaredTypeOfSymbol(symbol);
+    return (type.isUnion() ? type.types : [type])
+      .flatMap((part) => part.getProperties())
+      .filter((member) => declared(member) && /^[a-z]/i.test(member.name))
+      .flatMap((member) => {
+        const value = checker.getTypeOfSymbol(member).getNonNullableType();
+        // `store?: undefined` is no option. It only excludes one from a member of a union.
+        if (value.flags & ts.TypeFlags.Never) return [];
+        const isMethod = value.getCallSignatures().length > 0;
+        return describe(`${owner}.${member.name}`, member, isMethod || owner.endsWith("Options"));
+      });
+  }
+
+  return files.flatMap((file) => {
+    const module = checker.getSymbolAtLocation(program.getSourceFile(file) as ts.SourceFile) as ts.Symbol;
+    return checker.getExportsOfModule(module).flatMap((alias) => {
+      const symbol = declared(alias);
+      if (!symbol || alias.name === "default") return [];
+      return [...describe(alias.name, symbol, true), ...membersOf(alias.name, symbol)];
+    });
+  });
+}
+
+function isDeprecated({ declarations = [] }: ts.Symbol): boolean {
+  return declarations.length > 0 && declarations.every((node) => ts.getJSDocDeprecatedTag(node));
+}
+
+/** The reference leaves these out. */
+function isInternal(symbol: ts.Symbol): boolean {
+  return symbol.getJsDocTags().some(({ name }) => name === "internal");
+}
