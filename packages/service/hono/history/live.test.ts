@@ -144,14 +144,14 @@ test("ends when the database's stream ends, and returns 503 without one", async 
 function followed(
   options: TestOptions,
   timing: Parameters<typeof follow>[0]["timing"],
-  signal?: AbortSignal,
+  request?: Pick<Request, "signal">,
 ) {
   return follow({
     service: getService(options),
     key: `${options.namespace}:svc:events`,
     wanted: createFilter({ id: "tester", via: "key", scopes: [], prefixes: [""] }, {}),
     timing: timing ?? {},
-    signal,
+    request,
   });
 }
 
@@ -185,7 +185,7 @@ const isRead = ({ commands }: FaultRequest) => commands[0]?.[0]?.toUpperCase() =
 test("sends comments at intervals, reads the history with each, and ends with the request", async () => {
   const options = service.options();
   const request = new AbortController();
-  const client = listener(await followed(options, { keepAliveMs: 20, paceMs: 1 }, request.signal));
+  const client = listener(await followed(options, { keepAliveMs: 20, paceMs: 1 }, request));
   await vi.waitFor(() => expect(client.comments.length).toBeGreaterThan(2), SOON);
   // Written directly to the database, without a notification.
   await service.gateway.command(

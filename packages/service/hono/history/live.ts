@@ -1,6 +1,7 @@
 import { getRuntimeKey } from "hono/adapter";
 import { notify } from "../../../sdk/core/events.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
+import { endOnDisconnect } from "../disconnect.ts";
 import type { Handler } from "../instance/context.ts";
 import { databaseProblem } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
@@ -26,7 +27,7 @@ export const events: Handler<"events"> = async (c, { query }) => {
     wanted: createFilter(c.get("principal"), query),
     after,
     maxReads,
-    signal: c.req.raw.signal,
+    request: c.req.raw,
     onTrouble: (error) =>
       notify(onEvent, {
         type: "trouble",
@@ -49,8 +50,8 @@ export interface Following {
   readonly wanted: (event: LockEventBody) => boolean;
   /** The id of the last event that the client has. Without it, the stream contains new events only. */
   readonly after?: string | undefined;
-  /** Aborts when the client has disconnected. */
-  readonly signal?: AbortSignal | undefined;
+  /** Its signal aborts when the client has disconnected. */
+  readonly request?: Pick<Request, "signal"> | undefined;
   /** The stream ends after this many reads of the database. Default: no limit. */
   readonly maxReads?: number | undefined;
   readonly onTrouble?: ((error: unknown) => void) | undefined;
@@ -81,10 +82,11 @@ const SOON_MS = 25;
  * that takes nothing for a long time is disconnected.
  */
 export async function follow(following: Following): Promise<ReadableStream<Uint8Array>> {
-  const { service, key, wanted, after, signal, maxReads = Number.POSITIVE_INFINITY, onTrouble } = following;
+  const { service, key, wanted, after, request, maxReads = Number.POSITIVE_INFINITY, onTrouble } = following;
   const { keepAliveMs, paceMs, unreadMs, lifetimeMs } = { ...TIMING, ...following.timing };
   const stream = new AbortController();
-  const ending = AbortSignal.any([stream.signal, ...(signal ? [signal] : [])]);
+  if (request) endOnDisconnect(request, stream);
+  const ending = stream.signal;
   const end = () => stream.abort();
   let wakeUp = new AbortController();
   const wake = () => wakeUp.abort();

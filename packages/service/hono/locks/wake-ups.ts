@@ -1,6 +1,7 @@
 import { streamSSE } from "hono/streaming";
 import { latchNameOf } from "../../../sdk/core/commands/channels.ts";
 import { checkName } from "../accounts/rights.ts";
+import { endOnDisconnect } from "../disconnect.ts";
 import type { Handler } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
 import { connect } from "./connection.ts";
@@ -23,11 +24,11 @@ export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
     );
   const end = new AbortController();
   const stop = () => end.abort();
-  const ending = AbortSignal.any([c.req.raw.signal, end.signal]);
+  endOnDisconnect(c.req.raw, end);
   // Buffer messages until the stream has begun.
   const bufferedMessages: string[] = [];
   let forward = (message: string): void => void bufferedMessages.push(message);
-  const { closed } = await subscribe(channel, (message) => forward(message), ending);
+  const { closed } = await subscribe(channel, (message) => forward(message), end.signal);
   return streamSSE(c, async (stream) => {
     stream.onAbort(stop);
     let unsent = 0;
