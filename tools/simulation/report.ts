@@ -5,6 +5,7 @@ import {
 } from "../../packages/dev/testing/history/index.ts";
 import type { Outcome } from "./pool.ts";
 import type { RunResult } from "./run-seed.ts";
+import { gravestOf, isOfSafety } from "./safety.ts";
 
 /** Totals over all runs of a command. */
 export interface Totals {
@@ -26,7 +27,7 @@ export function add(totals: Totals, outcome: Outcome): void {
   totals.runs++;
   totals.cycles += cycles;
   totals.simulatedMs += simulatedMs;
-  if (violations.length > 0) totals.failed++;
+  if (violations.some(isOfSafety)) totals.failed++;
   for (const { kind } of injected) count(totals.faults, kind, 1);
   for (const [answer, times] of Object.entries(answers)) count(totals.answers, answer, times);
 }
@@ -60,6 +61,13 @@ function listed(sums: ReadonlyMap<string, number>): string {
   return sorted.map(([name, number]) => `${name} ${words(number)}`).join(", ");
 }
 
+/** One line for a run whose findings are all of timing. */
+export function timingNote({ seed, violations }: Outcome): string {
+  const [first] = violations;
+  const more = violations.length > 1 ? ` (and ${violations.length - 1} more)` : "";
+  return `timing, seed ${seed}: ${first?.promise}: ${first?.text}${more}`;
+}
+
 /** How much of the history after a violation is shown. */
 const AFTER_MS = 1000;
 const MAX_SHOWN = 5;
@@ -67,7 +75,8 @@ const MAX_FAULTS = 30;
 
 /** The report of a failing run: the violation, the faults that it needs, and the events around it. */
 export function failure(result: RunResult, repeat: string): string {
-  const { seed, primitive, scene, violations, injected, history } = result;
+  const { seed, primitive, scene, injected, history } = result;
+  const violations = gravestOf(result.violations);
   const [first] = violations;
   // Later events are irrelevant.
   const before = injected.filter(({ atMs }) => !first || atMs <= first.at);

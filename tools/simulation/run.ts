@@ -2,10 +2,11 @@ import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
 import { simulateMutants } from "./mutants/simulate-mutants.ts";
 import { parseOptions, type SimulateOptions, USAGE } from "./options.ts";
 import { runAll } from "./pool.ts";
-import { add, failure, newTotals, summary } from "./report.ts";
+import { add, failure, newTotals, summary, timingNote } from "./report.ts";
 import { simulateRival } from "./rivals/simulate-rival.ts";
 import { CODE, runKind } from "./run-kind.ts";
 import type { RunOptions } from "./run-seed.ts";
+import { gravestOf, isOfSafety } from "./safety.ts";
 import { shorten } from "./shorten.ts";
 
 // `npm run simulate`: the real scripts in a real Valkey and the real SDK, with a simulated clock and network that
@@ -30,6 +31,7 @@ async function simulate({ seeds, from, primitive, scene, faults, jobs }: Simulat
   const started = performance.now();
   const totals = newTotals();
   const failing: RunOptions[] = [];
+  const late: RunOptions[] = [];
   const runs = Array.from({ length: seeds }, (_, i) => ({
     seed: from + i,
     faults,
@@ -38,12 +40,19 @@ async function simulate({ seeds, from, primitive, scene, faults, jobs }: Simulat
   }));
   await runAll(runs, jobs, (outcome, run) => {
     add(totals, outcome);
-    if (outcome.violations.length > 0) failing.push(run);
+    if (outcome.violations.some(isOfSafety)) failing.push(run);
+    else if (outcome.violations.length > 0) {
+      late.push(run);
+      process.stdout.write(`${timingNote(outcome)}\n`);
+    }
   });
   failing.sort((a, b) => a.seed - b.seed);
-  for (const run of failing.slice(0, MAX_EXPLAINED)) process.stdout.write(`${await explain(run)}\n\n`);
+  // A single seed is run in order to understand it.
+  const explained = seeds === 1 ? [...failing, ...late] : failing.slice(0, MAX_EXPLAINED);
+  for (const run of explained) process.stdout.write(`${await explain(run)}\n\n`);
   if (failing.length > 0)
     process.stdout.write(`failing seeds: ${failing.map(({ seed }) => seed).join(" ")}\n`);
+  if (late.length > 0) process.stdout.write(`runs with findings of timing only: ${late.length}\n`);
   process.stdout.write(`${summary(totals, performance.now() - started)}\n`);
   return failing.length === 0;
 }
@@ -51,7 +60,7 @@ async function simulate({ seeds, from, primitive, scene, faults, jobs }: Simulat
 /** Finds the smallest set of faults that still makes the same check fail. */
 async function explain(run: RunOptions): Promise<string> {
   const rerun = (options: RunOptions) => runKind(CODE, options);
-  const [first] = (await rerun(run)).violations;
+  const [first] = gravestOf((await rerun(run)).violations);
   if (!first) return `seed ${run.seed} fails only after other runs, so it depends on more than its seed`;
   const shortened = await shorten(run, first.promise, rerun, SHORTENING_RUNS);
   const { primitive, scene, faults = FAULT_KINDS } = run;

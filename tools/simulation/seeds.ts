@@ -1,10 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { Kind } from "./primitives.ts";
+import { timingNote } from "./report.ts";
 import { CODE, runKind } from "./run-kind.ts";
 import type { RunResult } from "./run-seed.ts";
+import { isOfSafety } from "./safety.ts";
 
 /** Seeds per test. Small groups make it easier to find the failing one. */
 const BATCH = 20;
+/** A false alarm of timing is rare. Findings in more runs of a batch than this show that the code has become slower. */
+const MAX_RUNS_WITH_TIMING_FINDINGS = 1;
 
 export const told = ({ violations }: Pick<RunResult, "violations">): string[] =>
   violations.map(({ promise, text }) => `${promise}: ${text}`);
@@ -26,16 +30,21 @@ export function describeSeeds(
       const to = Math.min(from + BATCH - 1, last);
       it(`seeds ${from} to ${to} keep every promise`, { timeout: 240_000 }, async () => {
         const broken: string[] = [];
+        const late: string[] = [];
         const answered = new Map<string, number>();
         let cycles = 0;
         for (let seed = from; seed <= to; seed++) {
           const run = await runKind(CODE, { seed, ...(primitive && { primitive }) });
           cycles += run.cycles;
-          broken.push(...told(run).map((text) => `seed ${seed}: ${text}`));
+          if (run.violations.some(isOfSafety))
+            broken.push(...told(run).map((text) => `seed ${seed}: ${text}`));
+          else if (run.violations.length > 0) late.push(timingNote(run));
           for (const [answer, times] of Object.entries(run.answers ?? {}))
             answered.set(answer, (answered.get(answer) ?? 0) + times);
         }
         expect(broken).toEqual([]);
+        for (const note of late) process.stderr.write(`${note}\n`);
+        expect(late.length, late.join("\n")).toBeLessThanOrEqual(MAX_RUNS_WITH_TIMING_FINDINGS);
         expect(cycles).toBeGreaterThan((to - from + 1) * 20);
         expect(answers.filter((answer) => !((answered.get(answer) ?? 0) > 10))).toEqual([]);
       });

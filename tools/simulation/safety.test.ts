@@ -1,0 +1,44 @@
+import { expect, it } from "vitest";
+import { CHECKS } from "../../packages/dev/testing/history/index.ts";
+import type { Outcome } from "./pool.ts";
+import { add, newTotals } from "./report.ts";
+
+function failsRun(promise: string): boolean {
+  const totals = newTotals();
+  const violations = [{ promise, at: 0, ops: [], text: "" }];
+  const outcome: Outcome = {
+    seed: 1,
+    primitive: "mutex",
+    cycles: 1,
+    simulatedMs: 1,
+    events: 1,
+    injected: [],
+    violations,
+  };
+  add(totals, outcome);
+  return totals.failed === 1;
+}
+
+it("the checks of exclusion, tokens, whole leases, order and single effects decide a run", () => {
+  expect(CHECKS.filter(failsRun)).toEqual([
+    ...["well-formed", "exclusion", "capacity", "agreement", "views", "whole-lease", "lock-delay", "fences"],
+    ...[
+      "effects",
+      "answers",
+      "conversions",
+      "queue",
+      "overtaking",
+      "once",
+      "withdrawals",
+      "renewal",
+      "hand-on",
+    ],
+    "leaks",
+  ]);
+});
+
+it("so do the checks of values and jobs, and a run that does not end", () => {
+  expect(
+    ["updates", "jobs", "writes", "lifetimes", "run", "hangs"].filter((check) => !failsRun(check)),
+  ).toEqual([]);
+});
