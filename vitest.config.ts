@@ -29,7 +29,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
     files: [
       "packages/sdk/redis/*.test.ts",
       "packages/dev/testing/node/*.test.ts",
-      "packages/sdk/upstash/store-contract.test.ts",
+      "packages/sdk/upstash/{store-contract,upstash-store}.test.ts",
       "packages/dev/gateway/{conformance,engine}/*.test.ts",
       "test/{chaos,replication}/*.test.ts",
       "test/{compat/red*,redis/one-endpoint}.test.ts",
@@ -43,8 +43,9 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "packages/dev/testing/simulation/*.test.ts",
       "test/{released,stopped-scripts}/**/*.test.ts",
       "test/memory/judge/long.test.ts",
+      "test/cron/schedule/{months,wall-times}.test.ts",
       "test/alerts/drawn/*.test.ts",
-      "test/alerts/{blind-spots,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",
+      "test/alerts/{alerts,blind-spots,dead-waiters,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",
       "tools/{quorum-model,simulation}/**/*.test.ts",
     ],
     time: "virtual",
@@ -52,6 +53,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
   /** What people deploy: the service, the dashboard, the command line and the example apps, each where it runs. */
   apps: {
     files: [
+      "packages/service/hono/{accounts,history,locks,overview}/*.test.ts",
       "test/{browser,cli,client,dashboard,platforms,service}/**/*.test.ts",
       "test/cron/{over-service,platforms/*}.test.ts",
       "test/fenced-writes/durable-object.test.ts",
@@ -97,9 +99,10 @@ const shared = {
   // These end what hangs. Nothing fails for being slow.
   hookTimeout: 120_000,
   testTimeout: 60_000,
-  // The machines of CI are shared. `.ci/run` names what took a second try.
-  retry: process.env.CI ? 1 : 0,
 };
+
+/** The machines of CI are shared, so a test in real time may be stalled. `.ci/run` names what took a second try. */
+const SECOND_TRIES_IN_REAL_TIME = process.env.CI ? 1 : 0;
 
 const quick: TestProjectInlineConfiguration = {
   resolve: { alias },
@@ -129,6 +132,7 @@ const slowGroups = Object.entries(SLOW_GROUPS).map(
       include: [...files],
       exclude: ["**/node_modules/**", ...but, ...groups.slice(i + 1).flatMap(([, later]) => later.files)],
       provide: { time },
+      retry: time === "real" ? SECOND_TRIES_IN_REAL_TIME : 0,
       isolate: !quickToo,
       sequence: { groupOrder: i + 2 },
     },

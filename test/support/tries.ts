@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { inspect } from "node:util";
 
-/** One execution of a test with its hooks. In CI, a test that fails has a second one. */
+/** One execution of a test with its hooks. In CI, a test in real time that fails has a second one. */
 interface Try {
   readonly test: string;
   state: "running" | "passed" | "failed";
