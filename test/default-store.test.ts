@@ -16,7 +16,8 @@ const VARIABLES = [
 ];
 
 beforeEach(() => {
-  for (const name of [...VARIABLES, "VERCEL", "AWS_LAMBDA_FUNCTION_NAME"]) vi.stubEnv(name, undefined);
+  for (const name of [...VARIABLES, "VERCEL", "AWS_LAMBDA_FUNCTION_NAME", "NEXT_RUNTIME"])
+    vi.stubEnv(name, undefined);
   // `Redis.fromEnv()` warns of missing variables.
   vi.spyOn(console, "warn").mockImplementation(() => {});
 });
@@ -74,7 +75,7 @@ onEveryEngine("without a store", (f) => {
   });
 
   it("a wrong value is reported by the call, under the name of its variable", async () => {
-    const locks = createLocks({ env: { ...vercel(), KV_REST_API_TOKEN: `"${TOKEN}"` } });
+    const locks = createLocks({ env: { ...vercel(), KV_REST_API_TOKEN: `Bearer ${TOKEN}` } });
     await expect(locks.acquire("a")).rejects.toThrow("check KV_REST_API_TOKEN");
   });
 });
@@ -111,6 +112,8 @@ describe("a module is imported without secrets, and its first call says what is 
   it.each<[string, () => unknown, RegExp]>([
     ["Vercel", () => setVariables({ VERCEL: "1", AWS_LAMBDA_FUNCTION_NAME: "f" }), /Storage tab/],
     ["Lambda", () => setVariables({ AWS_LAMBDA_FUNCTION_NAME: "f" }), /function's configuration/],
+    ["Next.js", () => setVariables({ NEXT_RUNTIME: "nodejs" }), /\.env\.local/],
+    ["SvelteKit", () => {}, /as the option env/],
     ["Deno", () => vi.stubGlobal("Deno", {}), /--allow-env/],
     [
       "Workers",

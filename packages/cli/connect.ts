@@ -1,6 +1,8 @@
 import { cronCommands } from "../sdk/client/cron/index.ts";
 import { createClient } from "../sdk/client/index.ts";
-import { createLocks, type Locks, restStore, type Store } from "../sdk/core/index.ts";
+import { createLocks, HoldfastError, type Locks, restStore, type Store } from "../sdk/core/index.ts";
+import { isTcpUrl } from "../sdk/core/store/credentials.ts";
+import { findDatabase, readNamespace, readPair, UPSTASH_VARIABLES } from "../sdk/core/store/variables.ts";
 import { type CronCommands, storeCommands } from "../sdk/cron/index.ts";
 import { backgroundWork, waitAtMost } from "./background.ts";
 import { type Database, restDatabase, tcpDatabase } from "./doctor/database.ts";
@@ -85,20 +87,20 @@ async function openBackend(
   keep: Connection["keep"],
   signal?: AbortSignal,
 ): Promise<Backend> {
-  const { HOLDFAST_NAMESPACE: namespace } = env;
   const over = (store: Store, end: () => void): Backend => {
-    const locks = createLocks({ store, ...(namespace && { namespace }), waitUntil: keep });
+    const namespace = readNamespace(env);
+    const locks = createLocks({ store, namespace, waitUntil: keep });
     return {
       locks,
-      jobs: storeCommands(store, namespace || undefined),
+      jobs: storeCommands(store, namespace),
       end,
       breakLock: (name, _reason, fences) => forceRelease(locks, name, fences),
     };
   };
-  const service = pair(env, "HOLDFAST_URL", "HOLDFAST_API_KEY");
-  if (service && namespace)
+  const service = configured(() => readPair(env, { url: "HOLDFAST_URL", token: "HOLDFAST_API_KEY" }));
+  if (service && env.HOLDFAST_NAMESPACE)
     throw usage("HOLDFAST_NAMESPACE and --namespace cannot be used with a lock service, which has its own.");
-  if (service) return toService(...service, keep);
+  if (service) return toService(service.url, service.token, keep);
   const { rest, redis } = namedDatabase(env);
   if (rest) return over(restStore({ url: rest[0], token: rest[1] }), () => {});
   if (!redis) throw new Failure(EXIT.config, SOURCES);
@@ -110,22 +112,26 @@ async function openBackend(
  * Returns the URL and token of a database over REST, or the URL of a Redis server. Vercel's variables come last, since
  * they may be there for something else.
  *
- * @throws Failure if only a URL or only a token is set.
+ * @throws Failure if only a URL or only a token is set, or if it is not clear which database is meant.
  */
 export function namedDatabase(env: Environment): { rest?: [string, string]; redis?: string } {
-  const upstash = pair(env, "UPSTASH_REDIS_REST_URL", "UPSTASH_REDIS_REST_TOKEN");
-  if (upstash) return { rest: upstash };
-  if (env.HOLDFAST_REDIS_URL) return { redis: env.HOLDFAST_REDIS_URL };
-  const vercel = pair(env, "KV_REST_API_URL", "KV_REST_API_TOKEN");
-  return vercel ? { rest: vercel } : {};
+  const redis = env.HOLDFAST_REDIS_URL;
+  const rest = configured(() => (redis ? readPair(env, UPSTASH_VARIABLES) : findDatabase(env)));
+  if (rest && isTcpUrl(rest.url))
+    throw usage(
+      `${rest.names.url} must begin with https://. Put an address for TCP into HOLDFAST_REDIS_URL.`,
+    );
+  if (rest) return { rest: [rest.url, rest.token] };
+  return redis ? { redis } : {};
 }
 
-/** Returns two variables that must be set together. */
-function pair(env: Environment, url: string, secret: string): [string, string] | undefined {
-  const [there, missing] = env[url] ? [url, secret] : [secret, url];
-  if (env[url] && env[secret]) return [env[url], env[secret]];
-  if (env[there]) throw new Failure(EXIT.config, `${there} is set, but ${missing} is not. Set both.`);
-  return undefined;
+/** Reads settings. A mistake in them has an exit code of its own. */
+function configured<T>(read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof HoldfastError ? new Failure(EXIT.config, error.message) : error;
+  }
 }
 
 function toService(url: string, token: string, keep: Connection["keep"]): Backend {

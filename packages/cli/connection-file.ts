@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { parse } from "dotenv";
 import { EXIT, Failure } from "./failure.ts";
 
-const NAME = "(?:HOLDFAST|UPSTASH_REDIS_REST|KV_REST_API)_[A-Z_]+";
+const NAME = "(?:HOLDFAST|UPSTASH_REDIS_REST|(?:\\w+_)?KV_REST_API)_[A-Z_]+";
 /** The name of one of our settings, before any comment or value of its line. */
 const SETTING = new RegExp(String.raw`^[^#=]*?\b(${NAME})\b`, "i");
 /** One that follows another on its line, as a shell allows. The parser takes it for a part of that one's value. */

@@ -1,10 +1,11 @@
+import { readVariable, variableNames } from "../sdk/core/platform.ts";
 import { readConnectionFile } from "./connection-file.ts";
 import { EXIT, Failure } from "./failure.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The names of our settings. */
-const OURS = /^(?:HOLDFAST|UPSTASH_REDIS_REST|KV_REST_API)_[A-Z_]+$/;
+const OURS = /^(?:HOLDFAST|UPSTASH_REDIS_REST|(?:\w+_)?KV_REST_API)_[A-Z_]+$/;
 
 /**
  * Returns the environment, completed by the settings in a file. Non-empty variables of the environment take precedence,
@@ -16,7 +17,7 @@ export function environment(file: string | undefined): Environment {
   const set = settings(process.env);
   if (file === undefined) return set;
   const env = { ...settings(readConnectionFile(file)), ...set };
-  if (CONNECTION.some((name) => env[name])) return env;
+  if (Object.keys(env).some((name) => CONNECTION.test(name))) return env;
   throw new Failure(
     EXIT.config,
     `--connection: ${JSON.stringify(file)} contains no connection. Add lines such as UPSTASH_REDIS_REST_URL=https://… and UPSTASH_REDIS_REST_TOKEN=…`,
@@ -25,45 +26,22 @@ export function environment(file: string | undefined): Environment {
 
 function settings(env: Environment): Record<string, string> {
   return Object.fromEntries(
-    Object.entries(env)
-      // A shell or docker that has read a file may have kept its byte-order mark before the first name.
-      .map(([name, value = ""]) => [bare(name), value] as const)
-      .map(([name, value]) => [name, OURS.test(name) ? setting(name, value) : value] as const)
-      .filter(([, value]) => value !== ""),
+    variableNames(env).map((name) => [name, OURS.test(name) ? setting(env, name) : (env[name] ?? "")]),
   );
 }
 
-const CONNECTION = [
-  "HOLDFAST_URL",
-  "HOLDFAST_API_KEY",
-  "UPSTASH_REDIS_REST_URL",
-  "UPSTASH_REDIS_REST_TOKEN",
-  "HOLDFAST_REDIS_URL",
-  "KV_REST_API_URL",
-  "KV_REST_API_TOKEN",
-] as const;
-
-const QUOTES = [`""`, `''`, "``", "“”", "„“", "”“", "‘’", "«»"];
-/** Blanks, line ends and invisible characters at the start or end. */
-const AROUND = /^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu;
-
-/** Removes blanks, line ends and invisible characters at the start and end. */
-function bare(text: string): string {
-  return text.replaceAll(AROUND, "");
-}
+/** The settings that say where to connect. */
+const CONNECTION =
+  /^(?:HOLDFAST_(?:URL|API_KEY|REDIS_URL)|(?:UPSTASH_REDIS_REST|(?:\w+_)?KV_REST_API)_(?:URL|TOKEN))$/;
 
 /**
- * Returns the intended value of a setting, without what editors, shells, `docker --env-file` and copying may add to it.
+ * Returns the value of one of our settings.
  *
  * @throws Failure that names an invalid character, but not the value, which is secret.
  */
-function setting(name: string, value: string): string {
-  let text = bare(value);
-  if (
-    QUOTES.some(([open = "", close = ""]) => text.length > 1 && text.startsWith(open) && text.endsWith(close))
-  )
-    text = bare(text.slice(1, -1));
-  if (!(CONNECTION as readonly string[]).includes(name)) return text;
+function setting(env: Environment, name: string): string {
+  const text = readVariable(env, name);
+  if (!CONNECTION.test(name)) return text;
 
   const url = name.endsWith("_URL");
   const odd = (url ? /[\s\p{C}\uFFFD]/u : /[^!-~]/u).exec(text)?.[0] ?? /[;,]$/.exec(text)?.[0];

@@ -49,7 +49,7 @@ onRealEngine("the connection of the command line", (fixture) => {
       "another protocol",
       { UPSTASH_REDIS_REST_URL: "redis://localhost" },
       64,
-      /^holdfast: UPSTASH_REDIS_REST_URL must begin with https:\/\/; redis:\/\/ is for HOLDFAST_REDIS_URL\.\n$/,
+      /^holdfast: UPSTASH_REDIS_REST_URL must begin with https:\/\/\. Put an address for TCP into HOLDFAST_REDIS_URL\.\n$/,
     ],
     [
       "an unclosed quote",

@@ -164,7 +164,7 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
 
 it.each([
   ["nothing", undefined],
-  ["a URL for TCP", { url: "rediss://x.upstash.io" }, /ioredisStore/],
+  ["a URL for TCP", { url: "rediss://x.example" }, /ioredisStore/],
   ["an ioredis client", { evalsha() {}, pipeline() {}, status: "ready" }],
   ["a client with a requester of its own", new Redis({ request: async () => ({}) as never })],
 ])("P12 %s is refused, and the error names what to pass", (_, redis, text = /upstashStore\(client\)/) => {

@@ -59,7 +59,7 @@ describe("P12 restStore", () => {
     ["variables beside a url", { ...rest, env: {} }, /url and token, or env, not both/],
     ["http to Upstash", { ...rest, url: "HTTP://EU1-db.Upstash.io:80/" }, /https:.*unencrypted/],
     ["a host without a protocol", { ...rest, url: "example.upstash.io" }, /url .*https:/],
-    ["the TCP url", { ...rest, url: "rediss://example.upstash.io:6379" }, /redis:\/\/ is for ioredisStore/],
+    ["the TCP url", { ...rest, url: "rediss://example.upstash.io:6379" }, /to https:\/\/example.upstash.io,/],
     ["a url in quotes", { ...rest, url: '"https://example.upstash.io"' }, /url .*quotes/],
     [
       "the page of a console",
@@ -129,4 +129,9 @@ describe.each(clients)("P12 a client of %s in the wrong place", (_, makeClient, 
       expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(`use ${right}`) }),
     );
   });
+});
+
+it.each(calls)("P12 %s tells a test what to use instead of its fake client", (_, call) => {
+  const fake = { set: async () => "OK", eval: async () => 1 };
+  expectThrownMistake(() => call(fake as never), /memoryStore\(\) of holdfast\/memory/);
 });

@@ -1,5 +1,6 @@
 import { detectPlatform } from "./platform.ts";
 import { isWorkerd } from "./request-scope.ts";
+import { warnOnce } from "./warn.ts";
 
 type WaitUntil = (work: Promise<unknown>) => void;
 
@@ -35,6 +36,10 @@ export function canWorkInBackground(waitUntil: WaitUntil | undefined): boolean {
   return !lacksWaitUntil(waitUntil) || !(isWorkerd() || isLambda());
 }
 
+/** Not the export of `cloudflare:workers`: wrangler 3 lacks it, and code that also runs on Node cannot import it. */
+export const WAIT_UNTIL_OF_A_WORKER =
+  "with waitUntil: (work) => ctx.waitUntil(work), where ctx is the third argument of the Worker's handler";
+
 /**
  * A Worker ends unfinished work without an error, and the harm shows only under load or in an outage. So the first call
  * says it, while its author is still watching `wrangler dev`.
@@ -43,7 +48,7 @@ export function warnWithoutWaitUntil(maker: string, waitUntil: WaitUntil | undef
   if (!isWorkerd() || !lacksWaitUntil(waitUntil)) return;
   warnOnce(
     `${maker} has no waitUntil, so this Worker stops renewals and clean-up when it has answered, and a name can stay ` +
-      `locked until its lease expires. ${advise(maker, "env")}, with import { waitUntil } from "cloudflare:workers".`,
+      `locked until its lease expires. ${advise(maker, "env")}, ${WAIT_UNTIL_OF_A_WORKER}.`,
   );
 }
 
@@ -76,15 +81,6 @@ function detached(maker: string): string {
     `the waitUntil of ${maker} threw a TypeError, so work may end with the response. If it is a method, keep its ` +
     "object: waitUntil: (work) => ctx.waitUntil(work)."
   );
-}
-
-const warned = /* @__PURE__ */ new Set<string>();
-
-/** Once per isolate, since many Workers create a client for each request. */
-function warnOnce(message: string): void {
-  if (warned.has(message)) return;
-  warned.add(message);
-  console.warn(`holdfast: ${message}`);
 }
 
 /** Vercel, and other hosts of Next.js, keep the `waitUntil` of the current request under these global symbols. */

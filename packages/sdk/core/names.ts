@@ -37,10 +37,15 @@ export function checkName(name: unknown): asserts name is string {
     throw invalid(`a lock name has at most ${MAX_NAME_LENGTH} UTF-16 units; this one has ${name.length}.`);
 }
 
+export const NAMESPACE_RULE = "1 to 64 of the characters A-Z a-z 0-9 _ . : -";
+
+export function isNamespace(value: unknown): value is string {
+  return typeof value === "string" && /^[\w.:-]{1,64}$/.test(value);
+}
+
 /** Throws `invalid-argument` unless the namespace is 1 to 64 of the characters A-Z a-z 0-9 _ . : - */
 export function checkNamespace(namespace: unknown): asserts namespace is string {
-  if (typeof namespace !== "string" || !/^[\w.:-]{1,64}$/.test(namespace))
-    throw invalid("namespace must be 1 to 64 of the characters A-Z a-z 0-9 _ . : -");
+  if (!isNamespace(namespace)) throw invalid(`namespace must be ${NAMESPACE_RULE}`);
 }
 
 /** @throws HoldfastError `invalid-argument` for a prefix or cursor that `locks.list` cannot use. */

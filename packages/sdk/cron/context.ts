@@ -6,6 +6,7 @@ import { type Emit, emitter, notify } from "../core/events.ts";
 import { type Clock, type LockEvent, type Locks, type Store, systemClock } from "../core/index.ts";
 import { createMutexesFor, type Mutexes } from "../core/kinds/mutexes.ts";
 import { checkKeepsValues } from "../core/store/adapters.ts";
+import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
 import type { CronCommands, SkipReason, Task } from "./commands.ts";
@@ -55,8 +56,11 @@ export interface CronClientOptions {
 
 /** The options of `createCron` and `createOnce`. */
 export interface CronOptions extends CronClientOptions, StoreOption {
-  /** Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default `holdfast`. */
-  readonly namespace?: string;
+  /**
+   * Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default: the variable
+   * `HOLDFAST_NAMESPACE` if the database comes from variables too, and otherwise `holdfast`.
+   */
+  readonly namespace?: string | undefined;
   /** Locks of the same store and namespace, to share their event stream. Default: new ones. */
   readonly locks?: Locks;
 }
@@ -64,7 +68,7 @@ export interface CronOptions extends CronClientOptions, StoreOption {
 /** A database that has both the records and the locks, so that one script can work on both. */
 export interface OwnDatabase {
   readonly store: Store;
-  readonly namespace: string;
+  readonly namespace: Namespace;
   readonly locks: Mutexes;
   readonly emit: Emit;
 }
@@ -90,7 +94,7 @@ export function storeContext(maker: string, options: CronOptions): Context {
   const {
     store: _store,
     env: _env,
-    namespace = "holdfast",
+    namespace: given,
     locks,
     ...rest
   } = checkKnown(options, [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS], `${maker} option`);
@@ -98,12 +102,13 @@ export function storeContext(maker: string, options: CronOptions): Context {
   // Its records would go to the default store, which may be another database than that of the locks.
   if (locks !== undefined && !("store" in options))
     throw invalid(`${maker} needs a store beside locks: theirs.`);
-  const commands = storeCommands(store, namespace, locks);
+  const namespace = chooseNamespace(maker, store, given);
+  const commands = namespace.bind((name) => storeCommands(store, name, locks));
   if (locks !== undefined) return createContext(maker, { commands, locks }, rest);
   const { host: _, ...lockOptions } = rest;
-  const mutexes = createMutexesFor(maker, { store, namespace, ...lockOptions });
+  const mutexes = createMutexesFor(maker, { store, namespace: given, ...lockOptions });
   const inspect = async (name: string) => {
-    const [state] = await inspectLocks(store, namespace, [name], {});
+    const [state] = await inspectLocks(store, namespace.current(), [name], {});
     return state as LockState;
   };
   const context = createContext(maker, { commands, locks: { ...mutexes, inspect } }, rest);

@@ -14,8 +14,8 @@ import {
   traitsOf,
   wrongClient,
 } from "../core/store/index.ts";
+import { notConfigured } from "../core/store/not-configured.ts";
 import { withoutToken } from "../core/store/redact.ts";
-import { notConfigured } from "../core/store/variables.ts";
 
 /** Time limit, retries and replica acknowledgement. The client's own retries count toward the time limit. */
 export type UpstashStoreOptions = StoreTiming;

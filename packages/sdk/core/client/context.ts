@@ -10,10 +10,10 @@ import { invalid } from "../errors.ts";
 import { type Emit, type EventListener, emitter } from "../events.ts";
 import { LeaseKeeper } from "../lease/keeper.ts";
 import { type DefaultOptions, type ParsedDefaults, parseDefaults } from "../lease/options.ts";
-import { checkNamespace } from "../names.ts";
 import type { WaitContext } from "../queue/context.ts";
 import { WakeUps } from "../queue/wake-ups.ts";
 import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
+import { chooseNamespace } from "../store/namespace.ts";
 import type { Store, Subscribe } from "../store/store.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
 import { BackgroundReleases } from "./background-releases.ts";
@@ -36,8 +36,11 @@ export interface ClientOptions {
 
 /** The options of `createLocks` and `createMutexes`. */
 export interface LocksOptions extends ClientOptions, StoreOption {
-  /** Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default `holdfast`. */
-  readonly namespace?: string;
+  /**
+   * Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default: the variable
+   * `HOLDFAST_NAMESPACE` if the database comes from variables too, and otherwise `holdfast`.
+   */
+  readonly namespace?: string | undefined;
 }
 
 export const CLIENT_OPTIONS: readonly string[] = ["defaults", "onEvent", "waitUntil", "clock"];
@@ -114,15 +117,12 @@ export function connectToStore<Commands extends LeaseCommands>(
   commandsOf: (store: Store, namespace: string, emit: Emit) => Commands,
 ): Connection<Commands> {
   const store = chooseStore(maker, options);
-  const { namespace = "holdfast" } = checkKnown(
-    options,
-    [...STORE_OPTION, "namespace", ...CLIENT_OPTIONS],
-    `${maker} option`,
-  );
-  checkNamespace(namespace);
+  checkKnown(options, [...STORE_OPTION, "namespace", ...CLIENT_OPTIONS], `${maker} option`);
+  const namespace = chooseNamespace(maker, store, options.namespace);
   return {
     maker,
-    commands: (emit) => commandsOf(store, namespace, emit),
-    subscribe: subscribeTo(store, namespace),
+    commands: (emit) => namespace.bind((name) => commandsOf(store, name, emit)),
+    subscribe:
+      store.subscribe && ((...args) => (subscribeTo(store, namespace.current()) as Subscribe)(...args)),
   };
 }

@@ -1,3 +1,4 @@
+import { WAIT_UNTIL_OF_A_WORKER } from "../background.ts";
 import { invalid, restoreAbortReason } from "../errors.ts";
 import { beginWork } from "../lease/begin-work.ts";
 import { keepAlive, leave } from "../lease/held-lease.ts";
@@ -14,7 +15,7 @@ export function parseRelease(context: ClientContext, given: unknown): ReleaseMod
   if (release === "background" && !context.canWorkInBackground())
     throw invalid(
       'release: "background" needs waitUntil in a Worker and on Lambda, where the release would stop with the response. ' +
-        'Pass it with the options of your locks; in a Worker: import { waitUntil } from "cloudflare:workers".',
+        `Pass it with the options of your locks: in a Worker ${WAIT_UNTIL_OF_A_WORKER}.`,
     );
   return release;
 }

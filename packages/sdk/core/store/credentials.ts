@@ -1,4 +1,5 @@
 import { type HoldfastError, invalid } from "../errors.ts";
+import { isWorkerd } from "../request-scope.ts";
 
 /** The start of a value that was copied with its quotes, or with the name of its variable. */
 const NOT_ALONE = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
@@ -16,12 +17,13 @@ export const UPSTASH: RegExp =
 /** @throws HoldfastError `invalid-argument` unless it can be the URL of a REST endpoint. */
 export function checkUrl(text: string, variable: string): string {
   if (NOT_ALONE.test(text)) throw notAlone("url", variable);
+  if (isTcpUrl(text)) throw tcpUrl(text, variable);
   let url: URL | undefined;
   try {
     url = new URL(text);
   } catch {}
   if (!url || !/^https?:$/.test(url.protocol))
-    throw invalid("restStore: url must begin with https://; redis:// is for ioredisStore.");
+    throw invalid(`restStore: url must begin with https://; check ${variable}.`);
   const path = UPSTASH.test(url.href) && url.pathname !== "/";
   if (path || url.username || url.password || url.search || url.hash)
     throw invalid(
@@ -29,6 +31,25 @@ export function checkUrl(text: string, variable: string): string {
     );
   checkEncrypted("restStore", url.href);
   return url.href;
+}
+
+export function isTcpUrl(text: string): boolean {
+  return /^(redis|valkey)s?:\/\//i.test(text);
+}
+
+/** The URL has a password, so the error shows at most its host. */
+function tcpUrl(text: string, variable: string): HoldfastError {
+  const [scheme] = text.split("//");
+  const problem = `restStore: url must begin with https://, but ${scheme}// is an address for TCP.`;
+  const [, upstashHost] = /[@/]([\w-]+\.upstash\.io)(?::\d+)?\/?$/i.exec(text) ?? [];
+  if (upstashHost)
+    return invalid(`${problem} Set ${variable} to https://${upstashHost}, and use the REST token.`);
+  return invalid(
+    isWorkerd()
+      ? `${problem} A Worker keeps no connection between requests, so it needs a database with Upstash's REST protocol.`
+      : `${problem} Connect to it with ioredis or node-redis, and pass ioredisStore(client) or nodeRedisStore(client) ` +
+          "of holdfast/redis as the option store.",
+  );
 }
 
 /**

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { fetchFailure, networkFailure } from "./fetch-failure.ts";
 
 const OWNER = "aB3_efghijklmnopqrstuv";
@@ -29,6 +29,10 @@ describe("network failures are retried, with the error as cause", () => {
 it("an unreachable host may need a proxy, which Node uses only if told to", () => {
   const failed = (code: string) =>
     fetchFailure(new TypeError("fetch failed", { cause: { code } }), SENT).text;
+  onTestFinished(() => void vi.unstubAllEnvs());
+  for (const name of ["HTTPS_PROXY", "https_proxy", "NODE_USE_ENV_PROXY"]) vi.stubEnv(name, undefined);
+  expect(failed("ENOTFOUND")).toBe("the connection failed (ENOTFOUND)");
+  vi.stubEnv("HTTPS_PROXY", "http://proxy.example:3128");
   expect(failed("ENOTFOUND")).toBe(
     "the connection failed (ENOTFOUND); with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1",
   );

@@ -1,3 +1,4 @@
+import { processVariables, readVariable } from "../platform.ts";
 import { MIN_SECRET_LENGTH } from "./redact.ts";
 import type { TryFailure } from "./retry.ts";
 
@@ -37,12 +38,18 @@ export function networkFailure(error: unknown, { token, body }: Sent): TryFailur
   if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
   // The code cannot contain a secret, so it is always shown.
   const code = findCode((error as Error | undefined)?.cause);
-  const advice = UNREACHED.test(code) ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1" : "";
+  const advice =
+    UNREACHED.test(code) && ignoresProxy() ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1" : "";
   return {
     retry: "network",
     text: `the connection failed${/^[A-Z_]+$/.test(code) ? ` (${code})` : ""}${advice}`,
     cause: isError(error) && !contains(error, secrets) ? error : undefined,
   };
+}
+
+function ignoresProxy(): boolean {
+  const isSet = (name: string) => readVariable(processVariables(), name) !== "";
+  return (isSet("HTTPS_PROXY") || isSet("https_proxy")) && !isSet("NODE_USE_ENV_PROXY");
 }
 
 /** Checks a property instead of the class: in Jest, errors of `fetch` are not instances of the test's `Error`. */

@@ -1,6 +1,7 @@
 import { checkKnown } from "../check.ts";
 import type { Clock } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
+import { processVariables } from "../platform.ts";
 import {
   type ParsedTiming,
   parseStoreTiming,
@@ -12,19 +13,20 @@ import {
 import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
+import { foundNoDatabase, notConfigured } from "./not-configured.ts";
 import { withoutToken } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
 import { isQuotaError } from "./server-error.ts";
 import type { Store } from "./store.ts";
 import { traitsOf } from "./traits.ts";
-import { findCredentials, notConfigured, UPSTASH_VARIABLES } from "./variables.ts";
+import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./variables.ts";
 
 /** The options of `restStore`. */
 export interface RestStoreOptions extends StoreTiming {
   /**
    * The database's REST URL. Default, if neither `url` nor `token` is named: the variable `UPSTASH_REDIS_REST_URL`, or
-   * else Vercel's `KV_REST_API_URL`. If it is named but `undefined`, each call rejects and says so.
+   * else Vercel's `KV_REST_API_URL`, also behind a prefix. If it is named but `undefined`, each call rejects and says so.
    */
   readonly url?: string | undefined;
   /**
@@ -32,7 +34,10 @@ export interface RestStoreOptions extends StoreTiming {
    * `UPSTASH_REDIS_REST_TOKEN` or `KV_REST_API_TOKEN`, like `url`.
    */
   readonly token?: string | undefined;
-  /** A Worker's `env`, in which to look for these variables. Default: the variables of the process. */
+  /**
+   * The object in which to look for these variables and for `HOLDFAST_NAMESPACE`, such as a Worker's `env`. Default: the
+   * variables of the process.
+   */
   readonly env?: object;
   /** Replaces the platform's `fetch`. */
   readonly fetch?: typeof globalThis.fetch;
@@ -64,12 +69,7 @@ export function createRestStore(maker: string, options: RestStoreOptions): Store
   const timing = parseStoreTiming("restStore", rest);
 
   // An option that is named but empty does not fall back on the variables: they may name another database.
-  if (!("url" in options || "token" in options))
-    return deferredStore(() => {
-      const found = findCredentials(maker, env);
-      const href = checkUrl(found.url, found.names.url);
-      return storeAt(href, checkToken(found.token, found.names.token), fetch, timing);
-    });
+  if (!("url" in options || "token" in options)) return storeOfVariables(maker, env, fetch, timing);
 
   if (env !== undefined) throw invalid("restStore takes url and token, or env, not both.");
   const given = { url: givenText("url", url), token: givenText("token", token) };
@@ -80,6 +80,26 @@ export function createRestStore(maker: string, options: RestStoreOptions): Store
   return deferredStore(() => {
     throw notConfigured(`restStore: ${missing} is missing; is ${UPSTASH_VARIABLES[missing]} set here?`);
   });
+}
+
+/** The store that the variables name at its first call. From then on, their namespace stays the same too. */
+function storeOfVariables(
+  maker: string,
+  env: object | undefined,
+  fetch: typeof globalThis.fetch | undefined,
+  timing: ParsedTiming,
+): Store {
+  const variables = () => env ?? processVariables();
+  let namespace: string | undefined;
+  const store = deferredStore(() => {
+    const found = findDatabase(variables());
+    if (!found) throw foundNoDatabase(maker, env);
+    const url = checkUrl(found.url, found.names.url);
+    const token = checkToken(found.token, found.names.token);
+    namespace = readNamespace(variables());
+    return storeAt(url, token, fetch, timing);
+  });
+  return { ...store, defaultNamespace: () => namespace ?? readNamespace(variables()) };
 }
 
 /** Removes whitespace, line ends and a byte-order mark around a copied value. Returns "" for a missing one. */

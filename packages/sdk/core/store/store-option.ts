@@ -7,7 +7,10 @@ import type { Store } from "./store.ts";
 export interface StoreOption {
   /** The database. Default: `restStore()`, which finds the usual variables. */
   readonly store?: Store;
-  /** A Worker's `env`, in which the default store looks for its variables. Default: those of the process. */
+  /**
+   * The object in which to look for the database's variables and for `HOLDFAST_NAMESPACE`, such as a Worker's `env` or
+   * that of SvelteKit's `$env/dynamic/private`. It cannot be combined with `store`. Default: the variables of the process.
+   */
   readonly env?: object;
 }
 

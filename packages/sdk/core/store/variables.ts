@@ -1,10 +1,19 @@
-import { type HoldfastError, invalid } from "../errors.ts";
-import { detectPlatform, type Platform, processVariables, readVariable } from "../platform.ts";
+import { invalid } from "../errors.ts";
+import { isNamespace, NAMESPACE_RULE } from "../names.ts";
+import { readVariable, variableNames } from "../platform.ts";
+
+// Which database and which namespace the variables name. The SDK, the command line and the service all ask here, since
+// programs that disagree about either would hold one name at the same time.
 
 /** A URL and a token, or the names of the variables that have them. */
-interface Credentials {
+export interface Credentials {
   readonly url: string;
   readonly token: string;
+}
+
+/** A URL and a token, with the names of their variables. */
+export interface FoundCredentials extends Credentials {
+  readonly names: Credentials;
 }
 
 export const UPSTASH_VARIABLES: Credentials = {
@@ -14,44 +23,50 @@ export const UPSTASH_VARIABLES: Credentials = {
 const VERCEL_VARIABLES: Credentials = { url: "KV_REST_API_URL", token: "KV_REST_API_TOKEN" };
 
 /**
- * Returns the names of the first pair of variables that is in use, and their values. Pairs are never mixed, since they
- * may belong to different databases.
+ * Finds the database: in Upstash's variables, or else in Vercel's, or else in Vercel's behind a prefix. Pairs are never
+ * mixed, since they may belong to different databases.
  *
- * @param maker - The public function that was called.
- * @param env - A Worker's `env`. Default: the variables of the process.
- * @throws HoldfastError `invalid-argument` that says what is missing, and how to set it on this platform.
+ * @throws HoldfastError `invalid-argument` for half a pair, and for several databases with prefixes.
  */
-export function findCredentials(
-  maker: string,
-  env: object | undefined,
-): Credentials & { names: Credentials } {
-  const variables = env ?? processVariables();
-  for (const names of [UPSTASH_VARIABLES, VERCEL_VARIABLES]) {
-    const url = readVariable(variables, names.url);
-    const token = readVariable(variables, names.token);
-    if (url && token) return { url, token, names };
-    if (url) throw notConfigured(`${maker}: ${names.url} is set, but ${names.token} is not.`);
-    if (token) throw notConfigured(`${maker}: ${names.token} is set, but ${names.url} is not.`);
-  }
-  const missing = `${maker} found no database: ${UPSTASH_VARIABLES.url} and ${UPSTASH_VARIABLES.token} are not set.`;
-  if (env !== undefined || detectPlatform() !== "workers") throw notConfigured(missing);
-  throw notConfigured(`${missing} Pass the Worker's variables: ${maker}({ env }).`);
+export function findDatabase(variables: object): FoundCredentials | undefined {
+  return (
+    readPair(variables, UPSTASH_VARIABLES) ?? readPair(variables, VERCEL_VARIABLES) ?? findPrefixed(variables)
+  );
 }
 
-const ADVICE: Readonly<Record<Platform, string>> = {
-  workers: "Set secrets with `npx wrangler secret put NAME`, and in .dev.vars for `wrangler dev`.",
-  vercel:
-    "Connect an Upstash database in the project's Storage tab, which sets KV_REST_API_URL and KV_REST_API_TOKEN, and " +
-    "deploy again.",
-  lambda: "Set the variables in the function's configuration.",
-  deno: "Set the variables in the settings of the app, or run deno with --allow-env and --env-file.",
-  browser: "A page must not have the database's token: use createClient of holdfast/client.",
-  other:
-    "Export the variables, or load a file with --env-file=.env. `npx holdfast-gateway` starts a database for " +
-    "development and prints them.",
-};
+/** Vercel asks for a prefix when a database is connected to a project. */
+function findPrefixed(variables: object): FoundCredentials | undefined {
+  const names = variableNames(variables).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
+  const [url, ...others] = names;
+  if (url === undefined) return undefined;
+  if (others.length > 0)
+    throw invalid(
+      `${names.sort().join(" and ")} each name a database. Set ${UPSTASH_VARIABLES.url} and ` +
+        `${UPSTASH_VARIABLES.token} to the URL and the token of the one for locks.`,
+    );
+  return readPair(variables, { url, token: url.replace(/URL$/, "TOKEN") });
+}
 
-/** The error for a missing variable: the problem, and how to set variables on this platform. */
-export function notConfigured(problem: string): HoldfastError {
-  return invalid(`${problem} ${ADVICE[detectPlatform()]}`);
+/**
+ * Reads two variables that must be set together. Returns `undefined` if neither is.
+ *
+ * @throws HoldfastError `invalid-argument` if only one is set.
+ */
+export function readPair(variables: object, names: Credentials): FoundCredentials | undefined {
+  const url = readVariable(variables, names.url);
+  const token = readVariable(variables, names.token);
+  if (url && token) return { url, token, names };
+  if (!url && !token) return undefined;
+  const [set, missing] = url ? [names.url, names.token] : [names.token, names.url];
+  throw invalid(`${set} is set, but ${missing} is not. Set both.`);
+}
+
+export const NAMESPACE_VARIABLE = "HOLDFAST_NAMESPACE";
+export const DEFAULT_NAMESPACE = "holdfast";
+
+/** @throws HoldfastError `invalid-argument` if the variable is set to something that cannot be a namespace. */
+export function readNamespace(variables: object): string {
+  const namespace = readVariable(variables, NAMESPACE_VARIABLE) || DEFAULT_NAMESPACE;
+  if (!isNamespace(namespace)) throw invalid(`${NAMESPACE_VARIABLE} must be ${NAMESPACE_RULE}`);
+  return namespace;
 }

@@ -82,7 +82,7 @@ function chooseRequests(context: Context) {
     const createTryStart = (plan: OncePlan) => startSeparately(context, plan);
     return { createTryStart, requestsPerTry: SEPARATE_REQUESTS_PER_TRY };
   }
-  const commands = onceCommands(database.store, database.namespace, database.emit);
+  const commands = database.namespace.bind((name) => onceCommands(database.store, name, database.emit));
   const createTryStart = (plan: OncePlan) => startWithLock(context, database.locks, commands, plan);
   return { createTryStart, requestsPerTry: 1 };
 }

@@ -1,3 +1,6 @@
+import { HoldfastError } from "../../../sdk/core/errors.ts";
+import { readVariable } from "../../../sdk/core/platform.ts";
+import { type Credentials, findDatabase } from "../../../sdk/core/store/variables.ts";
 import { jsonLogs } from "../options/events.ts";
 import type { JwtIssuer } from "../options/jwt.ts";
 import type { LockServiceOptions } from "../options/options.ts";
@@ -8,6 +11,7 @@ import { misconfigured } from "../problem.ts";
  * option of {@link LockServiceOptions} with this name: a text, or else JSON, such as `{ "maxTtlMs": 120000 }`.
  */
 export interface ServiceVariables {
+  /** The database. Without it, Vercel's `KV_REST_API_URL` and `KV_REST_API_TOKEN` are read, as by the SDK. */
   readonly UPSTASH_REDIS_REST_URL?: string;
   readonly UPSTASH_REDIS_REST_TOKEN?: string;
   /** The operator's key, a bearer token with all rights. */
@@ -48,14 +52,14 @@ const known = /* @__PURE__ */ new WeakMap<ServiceVariables, LockServiceOptions>(
 
 function readAll(env: ServiceVariables): LockServiceOptions {
   return {
-    redis: { url: read(env.UPSTASH_REDIS_REST_URL), token: read(env.UPSTASH_REDIS_REST_TOKEN) },
-    operatorKey: read(env.HOLDFAST_API_KEY),
+    redis: readDatabase(env),
+    operatorKey: readVariable(env, "HOLDFAST_API_KEY"),
     jwt: readIssuers(env),
     nodes: json(env, "HOLDFAST_NODES"),
     quorum: json(env, "HOLDFAST_QUORUM"),
     acks: json(env, "HOLDFAST_ACKS"),
-    namespace: read(env.HOLDFAST_NAMESPACE) || undefined,
-    allowedOrigins: read(env.HOLDFAST_ALLOWED_ORIGINS)
+    namespace: readVariable(env, "HOLDFAST_NAMESPACE") || undefined,
+    allowedOrigins: readVariable(env, "HOLDFAST_ALLOWED_ORIGINS")
       .split(/[\s,]+/)
       .filter((origin) => origin !== ""),
     history: readHistory(env),
@@ -66,14 +70,24 @@ function readAll(env: ServiceVariables): LockServiceOptions {
 
 const log = jsonLogs();
 
+/** Returns empty texts if no database is set. The service then names everything that is missing at once. */
+function readDatabase(env: ServiceVariables): Credentials {
+  try {
+    const { url = "", token = "" } = findDatabase(env) ?? {};
+    return { url, token };
+  } catch (error) {
+    throw error instanceof HoldfastError ? misconfigured(error.message) : error;
+  }
+}
+
 function readHistory(env: ServiceVariables): unknown {
-  if (read(env.HOLDFAST_HISTORY).startsWith("{")) return json(env, "HOLDFAST_HISTORY");
+  if (readVariable(env, "HOLDFAST_HISTORY").startsWith("{")) return json(env, "HOLDFAST_HISTORY");
   return isOff(env, "HOLDFAST_HISTORY") ? false : undefined;
 }
 
 /** Parses an object or a list. The service checks what it contains. */
 function json(env: ServiceVariables, name: keyof ServiceVariables): unknown {
-  const text = read(env[name]);
+  const text = readVariable(env, name);
   if (text === "") return undefined;
   try {
     const value: unknown = JSON.parse(text);
@@ -83,16 +97,9 @@ function json(env: ServiceVariables, name: keyof ServiceVariables): unknown {
 }
 
 function isOff(env: ServiceVariables, name: keyof ServiceVariables): boolean {
-  const value = read(env[name]);
+  const value = readVariable(env, name);
   if (!["", "on", "off"].includes(value)) throw misconfigured(`${name} must be on or off.`);
   return value === "off";
-}
-
-/**
- * Removes line breaks. A secret that was piped into wrangler often ends with one, which HTTP headers cannot contain.
- */
-function read(variable: unknown): string {
-  return typeof variable === "string" ? variable.trim() : "";
 }
 
 /**
@@ -103,7 +110,7 @@ function read(variable: unknown): string {
  */
 function readIssuers(env: ServiceVariables): readonly JwtIssuer[] {
   const issuers = json(env, "HOLDFAST_JWT") ?? [];
-  const secret = read(env.HOLDFAST_JWT_SECRET);
+  const secret = readVariable(env, "HOLDFAST_JWT_SECRET");
   if (!Array.isArray(issuers)) throw misconfigured("HOLDFAST_JWT must be a JSON list of issuers.");
   const without = issuers.filter((issuer) => needsSecret(issuer));
   if (without.length > 1)

@@ -1,0 +1,53 @@
+import { type HoldfastError, invalid } from "../errors.ts";
+import { detectPlatform, type Platform, processVariables, variableNames } from "../platform.ts";
+import { UPSTASH_VARIABLES } from "./variables.ts";
+
+const HOW_TO_SET: Readonly<Record<Platform, string>> = {
+  workers: "Set secrets with `npx wrangler secret put NAME`, and in .dev.vars for `wrangler dev`.",
+  vercel:
+    "Connect an Upstash database to this environment in the project's Storage tab, which sets KV_REST_API_URL and " +
+    "KV_REST_API_TOKEN, and deploy again.",
+  lambda: "Set the variables in the function's configuration.",
+  deno: "Set the variables in the settings of the app, or run deno with --allow-env and --env-file.",
+  browser: "A page must not have the database's token: use createClient of holdfast/client.",
+  next:
+    "Put the variables into .env.local, or into the settings of your host, and start Next.js again. " +
+    "`npx holdfast-gateway` starts a database for development and prints them.",
+  other:
+    "Set the variables for this process, for example with `node --env-file=.env`. If your framework keeps them out of " +
+    "process.env, as SvelteKit does, pass its variables as the option env. `npx holdfast-gateway` starts a database " +
+    "for development and prints them.",
+};
+
+/** The error for a missing variable: the problem, and how to set variables on this platform. */
+export function notConfigured(problem: string): HoldfastError {
+  return invalid(`${problem} ${HOW_TO_SET[detectPlatform()]}`);
+}
+
+/**
+ * The error for variables that name no database.
+ *
+ * @param maker - The public function that was called.
+ * @param env - The variables that it was given, if any.
+ */
+export function foundNoDatabase(maker: string, env: object | undefined): HoldfastError {
+  const sentences = [
+    `${maker} found no database: ${UPSTASH_VARIABLES.url} and ${UPSTASH_VARIABLES.token} are not set.`,
+    env === undefined && detectPlatform() === "workers" && `Pass the Worker's variables: ${maker}({ env }).`,
+    describeOthers(variableNames(env ?? processVariables())),
+  ];
+  return notConfigured(sentences.filter(Boolean).join(" "));
+}
+
+/** Says how to use a variable that is set, and that the user may have expected to be read. */
+function describeOthers(names: readonly string[]): string | undefined {
+  const rest = names.find((name) => /(REDIS_REST|REST_API)_URL$/i.test(name));
+  if (rest) return `To use the database of ${rest}, pass restStore({ url, token }) as the option store.`;
+  if (names.includes("HOLDFAST_URL"))
+    return "To use the lock service of HOLDFAST_URL, call createClient of holdfast/client.";
+  const tcp = names.find((name) => /(^|_)(REDIS|KV)_URL$/.test(name));
+  // A Worker keeps no connection between requests, so a TCP client is of no use there.
+  if (tcp && detectPlatform() !== "workers")
+    return `To use the Redis of ${tcp}, pass ioredisStore(client) or nodeRedisStore(client) of holdfast/redis as the option store.`;
+  return undefined;
+}
