@@ -35,7 +35,8 @@ const platformWall = Date.now;
  * passed, and that leases have expired.
  */
 function wallTime(clock: Clock): number {
-  return clock === systemClock && performance.now === platformNow ? platformWall() : clock.wall();
+  const readsDate = clock.wall === systemClock.wall;
+  return readsDate && performance.now === platformNow ? platformWall() : clock.wall();
 }
 
 /** A draw takes microseconds whatever its length, so draw enough for many tokens. */

@@ -7,6 +7,7 @@ import { type Clock, type LockEvent, type Locks, type Store, systemClock } from 
 import { createMutexesFor, type Mutexes } from "../core/kinds/mutexes.ts";
 import { checkKeepsValues } from "../core/store/adapters.ts";
 import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
+import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
 import type { CronCommands, SkipReason, Task } from "./commands.ts";
@@ -96,8 +97,10 @@ export function storeContext(maker: string, options: CronOptions): Context {
     env: _env,
     namespace: given,
     locks,
-    ...rest
+    clock = defaultClock(store),
+    ...others
   } = checkKnown(options, [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS], `${maker} option`);
+  const rest = { ...others, clock };
   checkKeepsValues(maker, store);
   // Its records would go to the default store, which may be another database than that of the locks.
   if (locks !== undefined && !("store" in options))

@@ -1,9 +1,10 @@
 import { checkKnown } from "../core/check.ts";
-import { type Clock, checkClock, systemClock } from "../core/clock.ts";
+import { type Clock, checkClock } from "../core/clock.ts";
 import type { CommandStore } from "../core/commands/command-store.ts";
 import type { GuardStore } from "../core/commands/guard-command.ts";
 import { buildKeys } from "../core/names.ts";
 import { isWorkerd } from "../core/request-scope.ts";
+import type { StoreWithClock } from "../core/store/shared-clock.ts";
 import type { Store } from "../core/store/store.ts";
 import type { CronStore } from "../cron/store/cron-store.ts";
 import type { OnceStore } from "../cron/store/once-commands.ts";
@@ -14,10 +15,14 @@ import { summarize } from "./lock/inspect.ts";
 import { lockCommands } from "./lock-commands.ts";
 import { names } from "./names.ts";
 import { runScript, stepRunner } from "./run.ts";
+import { storeTime, testClock } from "./time.ts";
 
 /** The options of `memoryStore`. */
 export interface MemoryStoreOptions {
-  /** The store's time is this clock's `wall()`. Pass the same clock to the store's clients. Default: `Date.now()`. */
+  /**
+   * The store's time is this clock's `wall()`. Pass the same clock to the store's clients. By default, the store and its
+   * clients follow the platform's clock, or the fake timers of a test.
+   */
   readonly clock?: Clock;
 }
 
@@ -35,9 +40,18 @@ export interface MemoryStoreOptions {
  * ```
  */
 export function memoryStore(options: MemoryStoreOptions = {}): Store {
-  const { clock = systemClock } = checkKnown(options, ["clock"], "memoryStore option");
+  const { clock } = checkKnown(options, ["clock"], "memoryStore option");
+  const database = createDatabase();
+  if (clock === undefined) {
+    const shared = testClock();
+    const store: StoreWithClock = {
+      ...storeOver(database, storeTime(shared, database)),
+      sharedClock: shared,
+    };
+    return store;
+  }
   checkClock(clock);
-  return storeOver(createDatabase(), () => Math.floor(clock.wall()));
+  return storeOver(database, () => Math.floor(clock.wall()));
 }
 
 /** The store over a database. `now` returns whole milliseconds since the epoch. */

@@ -14,6 +14,7 @@ import type { WaitContext } from "../queue/context.ts";
 import { WakeUps } from "../queue/wake-ups.ts";
 import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
 import { chooseNamespace } from "../store/namespace.ts";
+import { defaultClock } from "../store/shared-clock.ts";
 import type { Store, Subscribe } from "../store/store.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
 import { BackgroundReleases } from "./background-releases.ts";
@@ -64,9 +65,10 @@ export type LocksContext = ClientContext<LockCommands>;
 
 /** Does no I/O. Option names have been checked already. */
 export function createContext<Commands extends LeaseCommands>(
-  { maker = "createLocksOver", commands: given, subscribe, owner, onHandOver }: Connection<Commands>,
-  { onEvent, waitUntil, clock = systemClock, ...options }: ClientOptions,
+  connection: Connection<Commands>,
+  { onEvent, waitUntil, clock = connection.defaultClock ?? systemClock, ...options }: ClientOptions,
 ): ClientContext<Commands> {
+  const { maker = "createLocksOver", commands: given, subscribe, owner, onHandOver } = connection;
   checkClock(clock);
   for (const [name, fn] of Object.entries({ onEvent, waitUntil }))
     if (fn !== undefined && typeof fn !== "function") throw invalid(`${name} must be a function.`);
@@ -121,6 +123,7 @@ export function connectToStore<Commands extends LeaseCommands>(
   const namespace = chooseNamespace(maker, store, options.namespace);
   return {
     maker,
+    defaultClock: defaultClock(store),
     commands: (emit) => namespace.bind((name) => commandsOf(store, name, emit)),
     subscribe:
       store.subscribe && ((...args) => (subscribeTo(store, namespace.current()) as Subscribe)(...args)),

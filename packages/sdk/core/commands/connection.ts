@@ -1,3 +1,4 @@
+import type { Clock } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import { wrongClient } from "../store/adapters.ts";
 import type { Store, Subscribe } from "../store/store.ts";
@@ -27,6 +28,8 @@ export interface Connection<Commands extends LeaseCommands = LockCommands> {
     | undefined;
   /** @internal The owner token of all attempts, for a service that waits on behalf of its caller. */
   readonly owner?: string | undefined;
+  /** @internal The clock of a client that is given none. Default: the platform's. */
+  readonly defaultClock?: Clock | undefined;
   /** @deprecated Has no effect. */
   readonly staysOpen?: true | undefined;
 }

@@ -1,0 +1,73 @@
+import { type Clock, elapsedMs, instant, systemClock } from "../core/clock.ts";
+import type { Database } from "./database.ts";
+import { findLock } from "./lock/lock.ts";
+import { names } from "./names.ts";
+
+// A test may replace the timers, `Date` and `performance`, each without the others: `node:test` never replaces
+// `performance`. If a store and its clients read different ones, a lease expires in the store while its holder relies
+// on it. So they share one clock, and the store measures a lease as its holder does.
+
+/** Real timers fire early by less than this. */
+const EARLY_MS = 2;
+/** The date counts whole milliseconds. */
+const ROUNDING_MS = 1;
+
+/** The platform's clock, whose `now()` also advances with fake timers, and with the date while those are in use. */
+export function testClock(): Clock {
+  let latest = 0;
+  let aheadMs = 0;
+  /** The latest timer that fired before its time had come: its `setTimeout`, and when it was set. */
+  let fake: { setTimeout: unknown; setAt: number; date: number } | undefined;
+  const now = () => {
+    const byDate = fake?.setTimeout === setTimeout ? fake.setAt + Date.now() - fake.date : 0;
+    const byPlatform = systemClock.now();
+    latest = Math.max(latest, byPlatform + aheadMs, byDate);
+    // Also keeps the clock from going back when a fake `performance` begins at 0.
+    aheadMs = latest - byPlatform;
+    return latest;
+  };
+  return {
+    ...systemClock,
+    now,
+    setTimeout(fn, ms) {
+      const timer = { setTimeout, setAt: now(), date: Date.now() };
+      return systemClock.setTimeout(() => {
+        if (timer.setAt + ms - now() >= EARLY_MS) {
+          fake = timer;
+          latest = timer.setAt + ms;
+        }
+        fn();
+      }, ms);
+    },
+  };
+}
+
+/**
+ * The store's time in whole milliseconds. It is the date, except that it does not jump under a lease: a test that only
+ * sets the date has not let a holder's timers run.
+ */
+export function storeTime(clock: Clock, database: Database): () => number {
+  let start = { time: clock.wall(), at: instant(clock) };
+  return () => {
+    const date = clock.wall();
+    const steady = Math.floor(start.time + elapsedMs(clock, start.at));
+    if (Math.abs(date - steady) <= ROUNDING_MS) return date;
+    const ends = listLeaseEnds(database, steady);
+    if (ends.some((end) => end > steady)) return steady;
+    // Going back would revive a lease that has expired and is still stored.
+    start = { time: ends.length > 0 ? Math.max(date, steady) : date, at: instant(clock) };
+    return start.time;
+  };
+}
+
+/** When each stored lease ends, in all namespaces. */
+function listLeaseEnds(database: Database, now: number): number[] {
+  const namespaces = new Set([...database.tables.keys()].map((key) => key.slice(0, key.indexOf(" "))));
+  return [...namespaces].flatMap((namespace) => {
+    const step = { database, namespace, now };
+    const locks = names(step)
+      .keys()
+      .map((name) => findLock(step, name));
+    return locks.flatMap((lock) => lock?.holders.map(({ expiresAt }) => expiresAt) ?? []);
+  });
+}
