@@ -38,7 +38,8 @@ test("takes tokens from options and environment and never prints them", async ()
 });
 
 test.each([
-  [["--strict-key-locking"], "other", "count"],
+  [["--strict-key-locking"], "{a}:2", "{a}:1"],
+  [["--strict-key-locking", "--no-declared-keys-only"], "other", "count"],
   [["--strict-key-locking", "--declared-keys-only"], "{a}:2", "{a}:1"],
 ])("%j limits scripts to their KEYS", async (args, key, declared) => {
   const response = await fetch(await urlOf(run(["--port", "0", ...args])), {

@@ -75,6 +75,23 @@ whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) =>
     });
   });
 
+  // The first release looks for cancellations only where it keeps its own.
+  if (second.name !== "b1fa972")
+    it("refuses an attempt that was cancelled", async () => {
+      const name = f.name();
+      const [before, after] = [locksOf(first, f), locksOf(second, f)];
+      const attemptId = "delivery:43";
+      const lease = await before.acquire(name);
+      const leaving = new AbortController();
+      const left = before.acquire(name, { attemptId, signal: leaving.signal }).catch(() => {});
+      await untilWaiting(f, name, 1);
+      leaving.abort();
+      await left;
+      await untilWaiting(f, name, 0);
+      await lease.release();
+      await expect(after.acquire(name, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });
+    });
+
   it("keeps its lock delay and latest fence after a lease expired", async () => {
     const name = f.name();
     const [before, after] = [locksOf(first, f), locksOf(second, f)];

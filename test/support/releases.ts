@@ -28,12 +28,24 @@ export const current: Version = {
   hono: { ...hono, ...middleware },
 };
 
+/**
+ * 7429ad0 uses keys that it does not name, and fails where key locking refuses them, as on the gateway. So it runs as on
+ * Redis and Valkey, which have no key locking.
+ */
+function withoutKeyLocking(released: Version["core"]): Version["core"] {
+  const restStore: typeof core.restStore = (options) => {
+    const store = released.restStore(options);
+    return { ...store, run: (script, ...call) => store.run({ ...script, plain: true }, ...call) };
+  };
+  return { ...released, restStore };
+}
+
 export const releases: readonly Version[] = await Promise.all(
   RELEASES.map(async (name) => {
     const folder = await releaseFolder(name);
     const load = (part: string) => import(pathToFileURL(join(folder, `${part}.js`)).href);
     const [core, cron, client, hono] = await Promise.all(["core", "cron", "client", "hono"].map(load));
-    return { name, core, cron, client, hono };
+    return { name, core: name === "7429ad0" ? withoutKeyLocking(core) : core, cron, client, hono };
   }),
 );
 

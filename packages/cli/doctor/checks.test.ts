@@ -95,13 +95,6 @@ describe("servers that the tests cannot start", () => {
     expect(finding).toMatchObject({ status: "not-supported", severity });
   });
 
-  it.each([true, false])("it finds out whether scripts may compute keys: %s", async (computedKeys) => {
-    const upstash = server("Upstash", ([, source = ""]) =>
-      source.includes("..") && !computedKeys ? { error: "ERR Dynamic keys are not allowed" } : { result: 0 },
-    );
-    expect(await run(keyLocking, upstash)).toMatchObject({ status: "fine", data: { computedKeys } });
-  });
-
   it.each([1, 9, 64, 124, 146, 255])(
     "finds the limit of a server that stops scripts after 250 ms, with varying latency (%i)",
     async (seed) => {

@@ -44,8 +44,9 @@ const command = new Command("holdfast-gateway")
   )
   .option(
     "--declared-keys-only",
-    'refuses such scripts, and those with "allow-key-locking", keys that only share the hash tag of one they name',
+    'such scripts, and those with "allow-key-locking", may use only the keys that they name (the default)',
   )
+  .option("--no-declared-keys-only", "also allows them keys that share the hash tag of one that they name")
   .showHelpAfterError("Try --help.")
   .configureOutput({
     outputError: (text, write) => write(text.replace(/^error: /, "holdfast-gateway: ")),

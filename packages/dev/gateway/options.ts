@@ -36,8 +36,8 @@ export interface GatewayOptions {
   /** Limits every script to the keys that it names, like Upstash's setting "Lua Strict Key Locking". Default false. */
   strictKeyLocking?: boolean;
   /**
-   * Refuses a script that is limited to its keys every key that is not in KEYS, even if it shares the hash tag of one
-   * that is. Upstash has documented both rules. Default false.
+   * Whether a script under key locking may use only the keys in its KEYS, as on Upstash. Pass `false` to also allow keys
+   * that share the hash tag of one in KEYS, which the first releases of Holdfast need. Default true.
    */
   declaredKeysOnly?: boolean;
   /** Largest request body in bytes. Default 10,485,760, as on Upstash's smaller plans. */
@@ -76,7 +76,7 @@ export const parseOptions = (options: GatewayOptions): Settings => {
     faults: options.faults ?? false,
     latencyMs: options.latencyMs ?? 0,
     strictKeyLocking: options.strictKeyLocking ?? false,
-    declaredKeysOnly: options.declaredKeysOnly ?? false,
+    declaredKeysOnly: options.declaredKeysOnly ?? true,
     maxRequestBytes: options.maxRequestBytes ?? 10_485_760,
     engineTimeoutMs: options.engineTimeoutMs ?? 10_000,
   };

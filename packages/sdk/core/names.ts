@@ -65,6 +65,14 @@ export function buildKeys(namespace: string, name: string): string[] {
   return [key, `${key}:queue`, `${key}:holders`, `${key}:expiries`, `${key}:gone`];
 }
 
+/**
+ * The keys that say whether an attempt was cancelled, one for each name. A script that reads or writes them gets them
+ * after all keys of `buildKeys`, since key locking refuses a key that is not in KEYS.
+ */
+export function cancellationKeys(namespace: string, names: readonly string[], attempt: string): string[] {
+  return names.map((name) => `${buildKeys(namespace, name).at(-1)}:${attempt}`);
+}
+
 /** The number of keys that `buildKeys` returns. */
 export const KEYS_PER_NAME = 5;
 

@@ -164,17 +164,9 @@ export const keyLocking: Check = {
   id: "key-locking",
   optional: true,
   async run(context) {
-    const uses = (key: string) =>
-      evaluate(context, `${KEY_LOCKING}return redis.call('EXISTS', ${key})`, [context.key("flag")]);
-    const answer = await uses("KEYS[1]");
-    if (!("error" in answer)) {
-      // Upstash has documented both answers for a computed key that shares its hash tag with a named one.
-      const computedKeys = !("error" in (await uses("KEYS[1] .. ':more'")));
-      const more = computedKeys
-        ? "computed keys with the same hash tag work, too"
-        : "computed keys are refused, so scripts that need them run without it";
-      return success(`scripts lock only the keys that they name; ${more}`, { computedKeys });
-    }
+    const source = `${KEY_LOCKING}return redis.call('EXISTS', KEYS[1])`;
+    const answer = await evaluate(context, source, [context.key("flag")]);
+    if (!("error" in answer)) return success("scripts lock only the keys that they name");
     if (!/shebang|compil/i.test(answer.error)) return refused(context.namespace, "warning", answer.error);
     const { host } = context.database;
     return {

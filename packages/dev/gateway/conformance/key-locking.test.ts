@@ -60,17 +60,10 @@ onEveryEngine("allow-key-locking", (server) => {
     });
   });
 
-  it.each([
-    ["shares the hash tag of one that is", "{queue}:wait", "{queue}:active", true],
-    ["has the whole name of one as its hash tag", "queue", "{queue}:active", true],
-    ["has its hash tag in the middle", "a{queue}", "b{queue}c{other}", true],
-    ["has another hash tag", "{queue}:wait", "{other}:active", false],
-    ["has no hash tag", "{queue}:wait", "queue", false],
-    ["has an empty hash tag", "{}:wait", "{}:active", false],
-    ["has the tag in its second braces", "{queue}:wait", "{other}:{queue}", false],
-  ])("a key that is not in KEYS and %s", async (_, named, built, allowed) => {
-    expect(await evaluate(flagged(INCR), named, built)).toEqual(allowed ? { result: 1 } : dynamic(built));
-    expect(await server.gateway.command("DBSIZE")).toBe(allowed ? 1 : 0);
+  it("refuses a key that is not in KEYS, even with the hash tag of one that is", async () => {
+    expect(await evaluate(flagged(INCR), "{a}:count", "{a}:count")).toEqual({ result: 1 });
+    expect(await evaluate(flagged(INCR), "{a}:count", "{a}:other")).toEqual(dynamic("{a}:other"));
+    expect(await server.gateway.command("DBSIZE")).toBe(1);
   });
 
   it("a script without the flag may compute its keys", async () => {
@@ -212,7 +205,7 @@ onEveryEngine(
       ["a script with an empty line of flags", `#!lua\n${INCR}`],
       ["a script with other flags", `#!lua flags=no-cluster\n${INCR}`],
       ["a script with the flag", flagged(INCR)],
-    ])("limits %s to its KEYS and their hash tags, also by its digest", async (_, script) => {
+    ])("limits %s to its KEYS, also by its digest", async (_, script) => {
       expect((await server.wire.run("SCRIPT", "LOAD", script)).json).toEqual({ result: sha1(script) });
       for (const [command, sent] of [
         ["EVAL", script],
@@ -220,7 +213,8 @@ onEveryEngine(
       ]) {
         const run = async (key: string, built: string) =>
           (await server.wire.run(command, sent, "1", key, built)).json;
-        expect(await run("{a}:count", "{a}:other")).toEqual({ result: expect.any(Number) });
+        expect(await run("{a}:count", "{a}:count")).toEqual({ result: expect.any(Number) });
+        expect(await run("{a}:count", "{a}:other")).toEqual(dynamic("{a}:other"));
         expect(await run("count", "other")).toEqual(dynamic("other"));
       }
       expect(await server.gateway.command("DBSIZE")).toBe(1);
@@ -249,15 +243,23 @@ onEveryEngine(
 );
 
 onEveryEngine(
-  "declared keys only",
+  "declaredKeysOnly: false",
   (server) => {
-    it("refuses computed keys, even with a declared hash tag, but not without the flag", async () => {
-      const run = async (script: string, built: string) =>
-        (await server.wire.run("EVAL", script, "1", "{a}:count", built)).json;
-      expect(await run(flagged(INCR), "{a}:count")).toEqual({ result: 1 });
-      expect(await run(flagged(INCR), "{a}:other")).toEqual(dynamic("{a}:other"));
-      expect(await run(INCR, "{a}:other")).toEqual({ result: 1 });
+    const evaluate = async (script: string, key: string, built: string) =>
+      (await server.wire.run("EVAL", script, "1", key, built)).json;
+
+    it.each([
+      ["shares the hash tag of one that is", "{queue}:wait", "{queue}:active", true],
+      ["has the whole name of one as its hash tag", "queue", "{queue}:active", true],
+      ["has its hash tag in the middle", "a{queue}", "b{queue}c{other}", true],
+      ["has another hash tag", "{queue}:wait", "{other}:active", false],
+      ["has no hash tag", "{queue}:wait", "queue", false],
+      ["has an empty hash tag", "{}:wait", "{}:active", false],
+      ["has the tag in its second braces", "{queue}:wait", "{other}:{queue}", false],
+    ])("a key that is not in KEYS and %s", async (_, named, built, allowed) => {
+      expect(await evaluate(flagged(INCR), named, built)).toEqual(allowed ? { result: 1 } : dynamic(built));
+      expect(await server.gateway.command("DBSIZE")).toBe(allowed ? 1 : 0);
     });
   },
-  { declaredKeysOnly: true },
+  { declaredKeysOnly: false },
 );

@@ -23,7 +23,7 @@ export interface Prepared {
 export interface KeyLockingOptions {
   /** Whether scripts without the flag are limited to their keys, too, like Upstash's setting for a database. */
   strictKeyLocking: boolean;
-  /** Whether a key that shares the hash tag of one in KEYS is refused, too. Default false. */
+  /** Whether a key that shares the hash tag of one in KEYS is refused, too. Default true. */
   declaredKeysOnly?: boolean;
 }
 
@@ -37,7 +37,7 @@ export class KeyLocking {
   readonly #digests = new Map<string, string>();
 
   constructor(table: CommandTable, valkey: boolean, options: KeyLockingOptions) {
-    this.#prologue = keyCheck(table, valkey, options.declaredKeysOnly ?? false);
+    this.#prologue = keyCheck(table, valkey, options.declaredKeysOnly ?? true);
     this.#strict = options.strictKeyLocking;
   }
 

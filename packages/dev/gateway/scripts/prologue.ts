@@ -69,7 +69,7 @@ export type KeyCheck = (source: string) => string;
 /**
  * Creates Lua code for scripts with `allow-key-locking`. It is put before the script on the same line, so that line
  * numbers stay the same. It replaces `redis` by a copy whose `call` and `pcall` check the keys first. Each key must be
- * in KEYS, or share the hash tag of a key that is. Keys are found by the engine's own specifications. The code does not
+ * in KEYS, unless a shared hash tag is enough. Keys are found by the engine's own specifications. The code does not
  * call the engine, so the billed commands stay the same.
  *
  * @param server - Whether the engine also offers the API as `server`, as Valkey does.

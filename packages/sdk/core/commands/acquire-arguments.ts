@@ -1,3 +1,4 @@
+import { cancellationKeys } from "../names.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import { hasOneSlot } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./target.ts";
@@ -18,17 +19,22 @@ export type AcquireArguments = [
   options: RunOptions,
 ];
 
-/** The arguments of `acquire.lua`, and the options to run it with. */
+/** The last keys and the arguments of `acquire.lua`, and the options to run it with. */
 export function encodeAcquire(
   store: Store,
   namespace: string,
   ...[target, claim, terms, acquireMode, maxWaiters, options]: AcquireArguments
-): { readonly args: readonly (string | number)[]; readonly options: RunOptions } {
+): {
+  readonly keys: readonly string[];
+  readonly args: readonly (string | number)[];
+  readonly options: RunOptions;
+} {
   // In a cluster, PUBLISH counts only the subscribers of one node.
   const entry = encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
   // A call that waits for the lock also waits for a busy server.
   const patienceMs = acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0;
   return {
+    keys: cancellationKeys(namespace, [target.name], claim.attempt),
     args: [target.kind, target.capacity, entry, acquireMode, maxWaiters],
     options: { ...options, patienceMs },
   };

@@ -1,4 +1,5 @@
 import type { Emit } from "../events.ts";
+import { cancellationKeys } from "../names.ts";
 import type { Store } from "../store/store.ts";
 import { encodeAcquire } from "./acquire-arguments.ts";
 import { isCommandStore } from "./command-store.ts";
@@ -51,7 +52,8 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
           ? [asked.target.kind, asked.target.capacity, encodeEntry(asked.target, claim, asked.terms)]
           : ["", "", encodeEntry(mutex(""), claim, UNQUEUED)],
       );
-      await run(cancelScript, "release", names, args, options);
+      const keys = group.flatMap(({ name, claim }) => cancellationKeys(namespace, [name], claim.attempt));
+      await run(cancelScript, "release", names, args, options, keys);
       return names.map(() => 1);
     });
   };
@@ -60,9 +62,9 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
     slotOf,
     async acquire(...request) {
       const [{ name }] = request;
-      const { args, options } = encodeAcquire(store, namespace, ...request);
+      const { keys, args, options } = encodeAcquire(store, namespace, ...request);
       for (let round = 1; ; round++) {
-        const reply = decodeAcquire(await run(acquireScript, "acquire", [name], args, options));
+        const reply = decodeAcquire(await run(acquireScript, "acquire", [name], args, options, keys));
         if (!hasExpiredLeasesLeft(reply) || round === MAX_EXPIRY_ROUNDS) return reply;
       }
     },

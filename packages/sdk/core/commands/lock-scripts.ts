@@ -1,4 +1,5 @@
 import type { Emit } from "../events.ts";
+import { cancellationKeys } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
 import { latchChannel, storedChannel } from "./channels.ts";
 import { isCommandStore } from "./command-store.ts";
@@ -39,8 +40,10 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
       const apart = { status: "apart" } as const;
       if (new Set(names.map(lease.slotOf)).size > 1) return apart;
       const args = [encodeQueueEntry(namespace, mutex(""), claim, terms)];
+      const keys = cancellationKeys(namespace, names, claim.attempt);
       try {
-        return decodeAcquireAll(await run(acquireAllScript, "acquire", names, args, options), names.length);
+        const reply = await run(acquireAllScript, "acquire", names, args, options, keys);
+        return decodeAcquireAll(reply, names.length);
       } catch (error) {
         if (failedAcrossSlots(store, error)) return apart;
         throw error;

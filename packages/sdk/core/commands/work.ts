@@ -31,7 +31,7 @@ export interface ReleasedWith<T> {
  */
 export interface Work {
   readonly script: Script;
-  /** They follow the keys of the lock, and must be in the same cluster slot. */
+  /** They follow the five keys of the lock, and must be in its cluster slot. An acquire adds its cancellation key last. */
   readonly keys: readonly string[];
   /** They follow the arguments of `acquire.lua`, or those of `release.lua` for one lease. */
   readonly args: readonly (string | number)[];
@@ -53,7 +53,8 @@ export function workScripts(
     async acquire({ script, keys, args }, ...acquire) {
       const [{ name }] = acquire;
       const own = encodeAcquire(store, namespace, ...acquire);
-      const reply = await run(script, "acquire", [name], [...own.args, ...args], own.options, keys);
+      const moreKeys = [...keys, ...own.keys];
+      const reply = await run(script, "acquire", [name], [...own.args, ...args], own.options, moreKeys);
       const [ofLock = null, work = null] = list(reply);
       const lock = list(ofLock);
       checkReadable(name, lock);

@@ -5,9 +5,9 @@ const MAX_BYTES = 200_000;
 /** Bytes of a row without the name: an attempt, an owner, numbers. */
 const ROW_BYTES = 200;
 
-/** The most bytes that a name adds to a request: it is part of several keys, with up to 3 bytes per UTF-16 unit. */
+/** The most bytes that a name adds to a request: up to 3 per UTF-16 unit, in its keys and a cancellation key. */
 function countBytes({ name }: { readonly name: string }): number {
-  return 3 * name.length * KEYS_PER_NAME + ROW_BYTES;
+  return 3 * name.length * (KEYS_PER_NAME + 1) + ROW_BYTES;
 }
 
 /** Splits rows into requests of limited size, in the same order. */

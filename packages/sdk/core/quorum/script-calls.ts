@@ -18,7 +18,8 @@ export async function callScript(
   args: readonly string[],
   options: RunOptions,
 ): Promise<Reply> {
-  const records = keys.filter((_, i) => i % KEYS_PER_NAME === 0);
+  // The keys of the names may be followed by cancellation keys.
+  const records = keys.filter((key, i) => i % KEYS_PER_NAME === 0 && keys[i + 1] === `${key}:queue`);
   const [first = ""] = records;
   const namespace = first.slice(0, first.indexOf(":{"));
   const names = records.map((key) => parseName(namespace, key));

@@ -101,8 +101,8 @@ export const WAITING: Mistakes = {
   "commands/scripts/cancel.lua": {
     "taken-back-attempts-forgotten": {
       what: "A cancellation does not block an acquire that is still on its way.",
-      find: "Attempts.cancel(lock, waiter.attempt)",
-      replace: "Attempts.cancel(lock, '-')",
+      find: "  Attempts.cancel(lock, waiter.attempt)\n",
+      replace: "",
     },
     "take-back-leaves-the-place": {
       what: "A cancellation releases a grant, but leaves the waiter in the queue.",

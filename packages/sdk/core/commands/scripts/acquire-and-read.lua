@@ -1,6 +1,6 @@
 -- Like acquire.lua. With the grant it reads a string, which write-and-release.lua then changes.
 --
--- KEYS   the five keys of the name (lib/lock.lua), then the key to read
+-- KEYS   the five keys of the name (lib/lock.lua), the key to read, and the attempt's cancellation key
 -- ARGV   as for acquire.lua
 -- reply  {the reply of acquire.lua, what was read}
 --        what was read: {"found", value} | {"missing"} | {"other-type"} | {} without a grant

@@ -1,7 +1,7 @@
 -- Takes the lock if it has room and nobody waits; otherwise joins the queue, or stays in it. If the attempt
 -- holds the lock already, this confirms its lease. lib/acquire.lua has the steps.
 --
--- KEYS   the five keys of the name (lib/lock.lua)
+-- KEYS   the five keys of the name (lib/lock.lua), then the attempt's cancellation key (lib/attempts.lua)
 -- ARGV   1 kind
 --        2 the capacity that this caller passed
 --        3 queue entry (lib/waiter.lua)

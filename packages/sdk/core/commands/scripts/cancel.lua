@@ -1,7 +1,7 @@
 -- Cancels attempts: releases their leases, removes them from the queue, and blocks their acquires that are
 -- still on the way.
 --
--- KEYS   five keys for each attempt (lib/lock.lua)
+-- KEYS   five keys for each attempt (lib/lock.lua), then the cancellation key of each (lib/attempts.lua)
 -- ARGV   three for each attempt: kind, capacity, queue entry (lib/waiter.lua). Kind and capacity are empty
 --        if the attempt can only have a lease: it is not queued, and no acquire is on the way
 -- reply  1 | {"newer", index}: the script has ended at this attempt, and cancelled only those before it

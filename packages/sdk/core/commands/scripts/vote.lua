@@ -1,7 +1,8 @@
 -- Gives this server's vote for one or several names to a try, if all of them are free; otherwise for none.
 -- A vote is a lease of a mutex on this server.
 --
--- KEYS   five keys for each name (lib/lock.lua); last, the membership (lib/membership.lua)
+-- KEYS   five keys for each name (lib/lock.lua); the cancellation keys of the attempt and of the try
+--        (lib/attempts.lua); last, the membership (lib/membership.lua)
 -- ARGV   1 queue entry (lib/waiter.lua), the same for all names; its owner is that of a try (lib/tries.lua)
 --        2 the epoch, in case a recovery begins  3 how long a recovery takes, in ms
 --        4 "lossy" or "durable": what a restart does to the data

@@ -1,6 +1,7 @@
 -- Withdraws this server's vote, and blocks a late request for it.
 --
--- KEYS   five keys for each name (lib/lock.lua)
+-- KEYS   five keys for each name (lib/lock.lua), then the cancellation keys (lib/attempts.lua) of the
+--        attempt for "final"; of the try and of its mark (lib/tries.lua) for "try"
 -- ARGV   1 attempt
 --        2 "try": only this try ends | "final": the attempt ends, with all its tries
 --        3 owner of a try (lib/tries.lua); for "final" it may also be the owner of the attempt

@@ -26,7 +26,7 @@ end
 local function can_ever_be_granted(lock, waiter)
   if waiter.weight > Holders.capacity_for(lock.record, waiter) then return false end
   if Legacy.is_legacy_waiter(lock.record, waiter) then return false end
-  return not Holders.find(lock, waiter.attempt) and not Attempts.has_ended(lock, waiter.attempt)
+  return not Holders.find(lock, waiter.attempt) and not Attempts.has_waiter_ended(lock, waiter)
 end
 
 -- The waiter may be dead, so it gets the lock for one claim window only. It confirms this reservation by

@@ -6,6 +6,9 @@
 --   record   the record as all other code sees it
 --   stored   the fields of its text. Legacy clients read and write these, too
 --   shared   the contents of one of those fields (shared-field.lua), which legacy clients keep unread
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+local NewKey = require('locks.new-key')
 local Recent = require('locks.recent')
 
 local Legacy = {}
@@ -13,8 +16,8 @@ local Legacy = {}
 -- 1. Cancelled attempts
 --
 -- Legacy clients keep them all in one sorted set. This version uses a key for each, and needs to search that
--- set only if a legacy client has cancelled something. `cancelled_until` shows this: this version rounds it
--- to a whole second, and legacy clients do not.
+-- set only if something was put there. `cancelled_until` shows this: this version rounds it to a whole
+-- second, and legacy clients do not.
 
 local function is_whole_second(time)
   return time % 1000 == 0
@@ -29,6 +32,14 @@ function Legacy.encode_cancelled(record, stored)
   if record.has_cancelled_set and is_whole_second(record.cancelled_until) then
     stored.cancelled_until = record.cancelled_until + 1
   end
+end
+
+-- Every version searches the set, so this one also uses it when it cannot name a key (tries.lua).
+function Legacy.cancel(lock, attempt, ttl_ms)
+  local key = lock.keys.cancelled
+  lock.record.has_cancelled_set = true
+  NewKey.zadd(key, ttl_ms, Form.digits(Clock.now() + ttl_ms), attempt)
+  redis.call('ZREMRANGEBYSCORE', key, '-inf', Form.digits(Clock.now()))
 end
 
 function Legacy.is_cancelled(lock, attempt)

@@ -12,9 +12,22 @@ local Lock = {}
 
 local KEYS_PER_NAME = 5
 
--- The number of names in KEYS. Further keys may follow theirs.
+-- Further keys may follow those of the names, such as the cancellation keys of the caller (attempts.lua).
+-- The keys of a name are recognized by the last of them.
+local function count_names()
+  local count = 0
+  for first = 1, #KEYS, KEYS_PER_NAME do
+    if KEYS[first + KEYS_PER_NAME - 1] ~= KEYS[first] .. ':gone' then break end
+    count = count + 1
+  end
+  return count
+end
+
+local name_count = count_names()
+
+-- The number of names in KEYS.
 function Lock.count()
-  return math.floor(#KEYS / KEYS_PER_NAME)
+  return name_count
 end
 
 -- The keys of the i-th name in KEYS.

@@ -12,6 +12,7 @@ local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Lifetimes = require('locks.lifetimes')
 local NewKey = require('locks.new-key')
+local Recent = require('locks.recent')
 local Waiter = require('locks.waiter')
 
 local Queue = {}
@@ -83,6 +84,7 @@ function Queue.set_first(record, waiter)
   record.first = waiter
   if not waiter then
     record.roll_call_since = 0
+    record.cancelled_waiters = Recent.EMPTY
     return
   end
   record.last_ticket = math.max(record.last_ticket, math.floor(waiter.ticket))

@@ -15,6 +15,7 @@
 --                     `broken` also lists the ids of calls of ../force-release.lua and ../resize.lua
 --   cancelled_until   until when there may be cancelled attempts (attempts.lua)
 --   has_cancelled_set whether some of them are in the set of legacy clients (legacy.lua)
+--   cancelled_waiters the latest of them that may still be in the queue (attempts.lua)
 --   first             the first waiter (waiter.lua), or nil
 --   waiters_behind    an estimate of the waiters behind it (queue.lua); 0 only if there are none
 --   last_ticket       the latest ticket given to a waiter

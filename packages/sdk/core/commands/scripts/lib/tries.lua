@@ -22,9 +22,10 @@ function Tries.belongs_to(owner, attempt_owner)
 end
 
 -- Another client of the same attempt now counts on this try's vote, so the try alone cannot withdraw it.
--- The mark is stored like a cancelled attempt; no attempt begins with "+".
+-- The mark is stored like a cancelled attempt; no attempt begins with "+". The client that sets it does not
+-- know the owner beforehand, and so cannot name its key.
 function Tries.mark_as_shared(lock, owner)
-  Attempts.cancel(lock, '+' .. owner)
+  Attempts.cancel_other(lock, '+' .. owner)
 end
 
 function Tries.is_shared(lock, owner)
