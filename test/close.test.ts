@@ -102,6 +102,16 @@ onEveryEngine("close() of locks", (f) => {
     await locks[Symbol.asyncDispose]();
   });
 
+  it("resolves in an outage if nothing was ever held", async () => {
+    const { locks, network } = await f.warmClient();
+    network.fail({ action: "status", times: Number.POSITIVE_INFINITY });
+    await expect(locks.tryAcquire(f.name())).rejects.toMatchObject({ code: "unavailable" });
+    const started = performance.now();
+    await locks.close();
+    expect(performance.now() - started).toBeLessThan(3000);
+    network.clear();
+  });
+
   it("belongs to createMutexes, too, and happens at the end of await using", async () => {
     const name = f.name();
     const store = restStore({ url: f.gateway.url, token: TOKEN });

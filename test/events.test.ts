@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { emitter } from "../packages/sdk/core/events.ts";
-import type { LockEvent } from "../packages/sdk/core/index.ts";
-import { type Client, onEveryEngine } from "./support/fixture.ts";
+import { type LockEvent, restStore } from "../packages/sdk/core/index.ts";
+import { type Client, onEveryEngine, TOKEN } from "./support/fixture.ts";
 import { about } from "./support/keys.ts";
 import { STALL_MS } from "./support/stalls.ts";
 
@@ -167,10 +167,12 @@ onEveryEngine("events", (f) => {
   });
 
   it("unknown is emitted for extend and release, too", async () => {
-    const client = f.client({ timeoutMs: 60 + STALL_MS });
+    const client = f.client({
+      store: restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }),
+    });
     const name = f.name();
     const lease = await client.locks.acquire(name, { ttlMs: 5000 });
-    f.gateway.faults.inject({ action: "drop-request", times: 8, when: about(name) });
+    f.gateway.faults.inject({ action: "drop-request", times: 2, when: about(name) });
     await expect(lease.extend()).rejects.toMatchObject({ code: "unavailable" });
     await expect(lease.release()).rejects.toMatchObject({ code: "unavailable" });
     expect(of(client, "unknown").map(({ during }) => during)).toEqual(["extend", "release"]);

@@ -1,4 +1,4 @@
-import { expect, inject, it } from "vitest";
+import { expect, it } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -12,25 +12,22 @@ onEveryEngine("on the clock of a deployed Worker", (fixture) => {
     return { locks: createLocks({ store, clock }), compute, network };
   }
 
-  it.each([1000, 4990, 6000, 20_000, 290_000])(
-    "a healthy database answers after %i ms of computing",
+  it.each([1000, 6000, 20_000])(
+    "a call that waits for longer succeeds after %i ms of computing",
     async (ms) => {
       const { locks, compute } = worker();
       compute(ms);
-      expect(await locks.request(fixture.name(), () => "done")).toBe("done");
-      compute(ms);
-      const lease = await locks.tryAcquire(fixture.name());
-      expect(await lease?.release()).toBe("released");
-      compute(ms);
-      expect((await locks.inspect(fixture.name())).holders).toEqual([]);
+      const requests = [1, 2, 3].map((n) => locks.request(fixture.name(), { waitMs: 25_000 }, () => n));
+      expect(await Promise.all(requests)).toEqual([1, 2, 3]);
     },
   );
 
-  it("several calls at once succeed after 20 seconds of computing", async () => {
+  it("a call whose wait the computing has used up fails, and leaves no lock behind", async () => {
     const { locks, compute } = worker();
-    compute(20_000);
-    const results = await Promise.all([1, 2, 3].map((n) => locks.request(fixture.name(), () => n)));
-    expect(results).toEqual([1, 2, 3]);
+    const name = fixture.name();
+    compute(12_000);
+    await expect(locks.acquire(name)).rejects.toMatchObject({ code: "unavailable" });
+    expect(await locks.request(name, () => "done")).toBe("done");
   });
 
   it.each([false, true])("a silent database is reported in time (abort ignored: %s)", async (ignoreAbort) => {
@@ -41,8 +38,7 @@ onEveryEngine("on the clock of a deployed Worker", (fixture) => {
     await expect(locks.tryAcquire(fixture.name(), { ttlMs: 6000 })).rejects.toMatchObject({
       code: "unavailable",
     });
-    // In real time, a stall of the machine looks like more computing, which earns another try.
-    if (inject("time") === "virtual") expect(Date.now() - started).toBeLessThan(6000);
+    expect(Date.now() - started).toBeLessThan(6000);
     network.clear();
   });
 });

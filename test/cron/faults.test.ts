@@ -32,14 +32,15 @@ onEveryEngine("cron.run under faults", (f) => {
     const job = f.name();
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
-    network.fail({ ...fault, times: 4, when: BEGIN });
+    network.fail({ ...fault, times: Number.POSITIVE_INFINITY, when: BEGIN });
     const fn = vi.fn(() => "done");
-    const run = () => cron.run({ job, occurrence, attempts: 1 }, fn);
+    const run = () => cron.run({ job, occurrence, attempts: 1, ttlMs: 3000 }, fn);
     await expect(run()).rejects.toMatchObject({ code: "unavailable" });
     expect(fn).not.toHaveBeenCalled();
     await Promise.all(work);
     // A request that arrives after its withdrawal.
     const late = network.requests.find(({ commands }) => BEGIN(commands, 0));
+    network.clear();
     await f.deliver(late as NonNullable<typeof late>);
     expect(await cron.look(job, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
     expect(await cron.history(job)).toEqual([]);
@@ -50,11 +51,12 @@ onEveryEngine("cron.run under faults", (f) => {
     const options = { job: f.name(), lockAtLeastForMs: 60_000 };
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
-    const run = cron.run({ ...options, occurrence, backoff: { firstMs: 1 } }, () => {
-      network.fail({ action: "status", afterExecuting: true, times: 4, when: BEGIN });
+    const run = cron.run({ ...options, occurrence, ttlMs: 3000, backoff: { firstMs: 1 } }, () => {
+      network.fail({ action: "status", afterExecuting: true, times: Number.POSITIVE_INFINITY, when: BEGIN });
       throw new Error("disk full");
     });
     await expect(run).rejects.toThrow("disk full");
+    network.clear();
     await Promise.all(work);
     expect(await cron.run({ ...options, occurrence: "b" }, () => 1)).toMatchObject({ why: "too-soon" });
   });
@@ -98,7 +100,7 @@ onEveryEngine("cron.run under faults", (f) => {
     const { cron, network } = cronClient(f);
     const outcome = await cron.run({ job: f.name(), occurrence }, () => {
       // More than the store's own retries.
-      network.fail({ action: "status", times: 6, when: FINISH });
+      network.fail({ action: "status", times: 5, when: FINISH });
     });
     expect(outcome).toMatchObject({ outcome: "ran", recorded: true });
   });

@@ -87,7 +87,9 @@ onEveryEngine("once", (f) => {
     const { once, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
     await once(f.name(), () => "loads the scripts");
     network.fail({ action: "status", afterExecuting: true, times: 4 });
-    await expect(once(key, () => expect.unreachable())).rejects.toMatchObject({ code: "unavailable" });
+    await expect(once(key, () => expect.unreachable(), { waitMs: 0 })).rejects.toMatchObject({
+      code: "unavailable",
+    });
     await Promise.all(work);
     const { result } = await once(key, ({ attempt, interrupted }) => ({ attempt, interrupted }));
     expect(result).toEqual({ attempt: 1, interrupted: false });

@@ -55,7 +55,7 @@ onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
   }
 
   const ends: Record<string, [(lease: Lease) => Promise<unknown>, object]> = {
-    extend: [(lease) => lease.extend(), { reason: { code: "unavailable" } }],
+    extend: [(lease) => lease.extend(), { reason: { code: "lost" } }],
     release: [(lease) => lease.release(), { reason: { code: "unavailable" } }],
     "release, twice at once": [
       (lease) => Promise.allSettled([lease.release(), lease.release()]),

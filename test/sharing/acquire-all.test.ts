@@ -73,7 +73,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     const { locks, network } = await fixture.warmClient();
     await (await locks.acquireAll(names(2))).release(); // The server knows the script from now on.
     network.fail({ action: "drop-reply", times: 4 });
-    await expect(locks.acquireAll(all)).rejects.toMatchObject({ code: "unavailable" });
+    await expect(locks.acquireAll(all, { waitMs: 0 })).rejects.toMatchObject({ code: "unavailable" });
     await eventually(() => heldOf(fixture, all), 0);
   });
 

@@ -8,7 +8,8 @@ onEveryEngine("a temporary outage", (fixture) => {
   it("does not end the wait of a client that has its place in the queue", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks, network } = polling(fixture);
-    const waiting = locks.acquire(name, { waitMs: 30_000 });
+    // One request is repeated for ttlMs at most, so this outage outlasts several.
+    const waiting = locks.acquire(name, { waitMs: 30_000, ttlMs: 1000 });
     await untilWaiting(fixture, name, 1);
     network.clear();
     network.fail({ action: "status", status: 503, times: 15 });
@@ -36,7 +37,7 @@ onEveryEngine("a temporary outage", (fixture) => {
       () => fixture.client().locks.acquire(name, { signal: cancel.signal }),
     ]);
     await sleep(1000);
-    // The confirmation and all its retries.
+    // The first four tries of the confirmation.
     network.fail({ action: "status", status: 503, times: 4 });
     await holder.release();
     expect(await Promise.race([first.then(() => "first"), second.then(() => "second")])).toBe("first");
@@ -64,10 +65,10 @@ onEveryEngine("a temporary outage", (fixture) => {
     isDown = false;
   });
 
-  it("fails a wait at once that has no place yet", async () => {
+  it("ends a wait that has no place yet as unavailable", async () => {
     const { locks, network } = polling(fixture);
     network.fail({ action: "status", status: 503, times: 1000 });
-    await expect(locks.acquire(fixture.name(), { waitMs: 30_000 })).rejects.toMatchObject({
+    await expect(locks.acquire(fixture.name(), { waitMs: 1500 })).rejects.toMatchObject({
       code: "unavailable",
     });
   });

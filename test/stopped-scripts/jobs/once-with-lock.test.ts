@@ -134,7 +134,9 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
       /** Begins an attempt and loses all replies. */
       async function loseStart(of: string) {
         network.fail({ action: "status", afterExecuting: true, times: 4 });
-        await expect(once(of, () => expect.unreachable())).rejects.toMatchObject({ code: "unavailable" });
+        await expect(once(of, () => expect.unreachable(), { waitMs: 0 })).rejects.toMatchObject({
+          code: "unavailable",
+        });
         await Promise.all(work);
       }
       await once(f.name(), () => "loads the scripts");

@@ -5,6 +5,7 @@ import type { LeaseKeeper } from "../lease/keeper.ts";
 import type { ParsedOptions } from "../lease/options.ts";
 import { releaseLater } from "../lease/release.ts";
 import { isWorkerd } from "../request-scope.ts";
+import { FINISHED_WAIT_MS } from "../store/retry.ts";
 
 /** Platforms end a process some seconds after they have asked it to stop: Deno Deploy after 5. */
 const CLOSE_MS = 4000;
@@ -58,13 +59,18 @@ export class Closing {
     // Calls take some steps to end: a cancelled wait leaves its queue, and a grant that has arrived becomes a lease.
     await sleep(this.#clock, POLL_MS);
     endLeases(keeper);
-    while (keeper.isReleasing && this.#clock.now() - started < CLOSE_MS) await sleep(this.#clock, POLL_MS);
-    if (keeper.isReleasing)
+    while (isWorthWaiting(keeper, this.#clock.now() - started)) await sleep(this.#clock, POLL_MS);
+    if (keeper.openReleases > 0)
       throw new HoldfastError(
         "unavailable",
         "the store did not answer, so what these locks still hold expires.",
       );
   }
+}
+
+/** What failed or cancelled calls may have left is no lease of the caller, so it gets less time and causes no error. */
+function isWorthWaiting({ openReleases, cleanUp }: LeaseKeeper, waitedMs: number): boolean {
+  return openReleases > 0 ? waitedMs < CLOSE_MS : cleanUp.size > 0 && waitedMs < FINISHED_WAIT_MS;
 }
 
 function endLeases(keeper: LeaseKeeper): void {

@@ -46,15 +46,18 @@ export async function runUnder<T>(
 ): Promise<T> {
   // Keep a Node process alive: `fn` may wait for `lease.signal` alone.
   const letExit = keepAlive(outermost(lease));
+  let isAwaited = release !== "background";
   try {
     // Also for a nested lease, which is not extended.
     outermost(lease).checkHeld();
     return await beginWork(lease, () => fn(lease));
   } catch (error) {
+    // An error that nobody catches ends the process at once, and a release in the background with it.
+    isAwaited = true;
     throw restoreAbortReason(error, lease.signal);
   } finally {
     letExit();
-    if (release === "background") context.releases.start(lease);
-    else await leave(lease);
+    if (isAwaited) await leave(lease);
+    else context.releases.start(lease);
   }
 }

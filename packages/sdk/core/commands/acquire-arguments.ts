@@ -31,11 +31,11 @@ export function encodeAcquire(
 } {
   // In a cluster, PUBLISH counts only the subscribers of one node.
   const entry = encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
-  // A call that waits for the lock also waits for a busy server.
+  // A call that waits for the lock also waits for the end of an outage.
   const patienceMs = acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0;
   return {
     keys: cancellationKeys(namespace, [target.name], claim.attempt),
     args: [target.kind, target.capacity, entry, acquireMode, maxWaiters],
-    options: { ...options, patienceMs },
+    options: { patienceMs, ...options },
   };
 }

@@ -112,7 +112,7 @@ export function latch(
       do {
         const budgetMs = waitMs === 0 ? SINGLE_POLL_LIMIT_MS : Math.min(leftMs(), POLL_LIMIT_MS);
         const sentAt = instant(clock);
-        remaining = await context.commands.latch(name, read, { signal, budgetMs });
+        remaining = await context.commands.latch(name, read, { signal, budgetMs, patienceMs: leftMs() });
         if (remaining === 0) return;
         if (leftMs() <= 0) break;
         void subscribe();

@@ -1,10 +1,10 @@
 import type { Background } from "../background.ts";
 import { type Clock, instant, msUntil } from "../clock.ts";
 import type { Leftover } from "../commands/lease-commands.ts";
-import { hasCode } from "../errors.ts";
 import { captureContext } from "../request-scope.ts";
+import { mayBeTemporary } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
-import type { BatchState, Task } from "./lane.ts";
+import type { Failures, Task } from "./lane.ts";
 import { portions } from "./portions.ts";
 import { createScheduler, type Scheduler } from "./scheduler.ts";
 
@@ -55,7 +55,8 @@ export function createCleanUp({
   together,
   scheduler = createScheduler(clock, captureContext()),
 }: CleanUpContext): CleanUp {
-  async function send(removals: readonly Removal[], { failures }: BatchState): Promise<readonly unknown[]> {
+  async function send(removals: readonly Removal[], given: Failures): Promise<readonly unknown[]> {
+    const failures = typeof given === "number" ? given : given.failures;
     const ms = Math.min(MIN_LIMIT_MS * 2 ** failures, MAX_LIMIT_MS);
     // The scheduler retries, so the store must not.
     const options: RunOptions = { background: true, budgetMs: ms, attemptMs: ms, retryWhile: () => false };
@@ -92,7 +93,7 @@ export function createCleanUp({
             resolve();
           },
           // Only tasks with the same function share a request.
-          send: together ? send : (removals: readonly Removal[], state) => send(removals, state),
+          send: together ? send : (removals: readonly Removal[], failures) => send(removals, failures),
           leftovers,
           alone,
         };
@@ -104,9 +105,4 @@ export function createCleanUp({
     },
     answered: scheduler.answered,
   };
-}
-
-/** Whether to retry later. A refusal may be temporary too, such as full memory, or a failover. */
-export function mayBeTemporary(error: unknown): boolean {
-  return hasCode(error, "unavailable", "refused");
 }

@@ -1,6 +1,7 @@
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
+import { repeatFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../values.ts";
 import type { LeaseState } from "./lease-state.ts";
@@ -23,7 +24,7 @@ const BEFORE_ALL_FENCES = 0;
  */
 export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
   return lease.inTurn(async () => {
-    await learnMode(send, lease, { budgetMs: lease.budgetMs() });
+    await learnMode(send, lease, repeatFor(lease.budgetMs()));
     // A conversion without an answer may have changed the fencing token. Repeating it returns the current one.
     const unanswered = lease.unansweredConversion;
     if (unanswered !== undefined && unanswered !== mode) await sendConversion(send, lease, unanswered);
@@ -44,7 +45,7 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
   // Other readers may join as soon as the request arrives, so the lease must no longer count as exclusive.
   if (mode === "shared") lease.recordMode(mode, weight, fence);
   lease.unansweredConversion = mode;
-  const options = { budgetMs: lease.budgetMs() };
+  const options = repeatFor(lease.budgetMs());
   const reply = await send(name, before.claim, fence, mode, weight, options).catch((error) => {
     // After any other error, an earlier try may have converted the lease.
     if (hasCode(error, "kind-mismatch")) {

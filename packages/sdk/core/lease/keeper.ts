@@ -19,7 +19,7 @@ export class LeaseKeeper {
   readonly cleanUp: CleanUp;
   /** The leases that have not ended. */
   readonly leases: Set<LeaseState> = new Set();
-  /** The number of releases that wait for their answer. */
+  /** The number of releases that are not finished, including those in the background. */
   openReleases = 0;
   /** Called when the JSON of a lease is taken. */
   onHandOver: ((terms: LeaseTerms) => void) | undefined;
@@ -55,10 +55,5 @@ export class LeaseKeeper {
     const revoked = [...this.leases].filter(({ isHandedOver }) => !isHandedOver);
     for (const lease of revoked) lease.lose("taken");
     return revoked;
-  }
-
-  /** Whether a release or a cleanup is not finished. */
-  get isReleasing(): boolean {
-    return this.openReleases + this.cleanUp.size > 0;
   }
 }

@@ -1,6 +1,7 @@
 import { backgroundTimer, type Clock } from "../clock.ts";
 import { hasCode } from "../errors.ts";
 import type { InContext } from "../request-scope.ts";
+import { backOffMs } from "../store/retry.ts";
 
 /** A request that no caller waits for: it renews a lease, or removes what a failed call left behind. */
 export interface Task {
@@ -18,16 +19,21 @@ export interface Task {
   /**
    * Sends one request for several tasks with the same `send`. Never rejects. Returns the error of each task that must be
    * sent again, and `undefined` for the others.
+   *
+   * @param isResent - Whether an overdue request is still open.
    */
-  readonly send: (tasks: readonly never[], state: BatchState) => Promise<readonly unknown[]>;
+  readonly send: (
+    tasks: readonly never[],
+    failures: Failures,
+    isResent?: boolean,
+  ) => Promise<readonly unknown[]>;
 }
 
-export interface BatchState {
-  /** Failures in a row: of the lane, or of one of these tasks if that has more. */
-  readonly failures: number;
-  /** Whether an overdue request is still open. */
-  readonly isResent: boolean;
-}
+/**
+ * Failures in a row: of the lane, or of one of the tasks if that has more. A program's own scheduler may pass them in an
+ * object, as one release did.
+ */
+export type Failures = number | { readonly failures: number; readonly isResent: boolean };
 
 /** What the lane knows about a task. Times are by the monotonic clock. */
 interface Entry {
@@ -50,12 +56,11 @@ export const MAX_BATCH_NAMES = 100;
 const SHRINK_SHARE = 1 / 10;
 /** Concurrent requests while the store answers. Otherwise there is one at a time. */
 const MAX_REQUESTS = 8;
-const MIN_PAUSE_MS = 100;
-const MAX_PAUSE_MS = 1000;
 
 /**
- * Sends the background tasks for one slot: in few requests of limited size, the most urgent first. While the store does
- * not answer, it sends one at a time, however many tasks there are.
+ * Sends the background tasks for one slot: in few requests of limited size, the most urgent first. By the rule in
+ * `store/retry.ts`, each task is repeated with pauses until its time is over. While the store does not answer, the lane
+ * sends one request at a time, however many tasks there are.
  *
  * A request without an answer becomes overdue: its tasks are sent again, but it stays open. The network may have lost
  * it, or the server may be slow, and only one of the two answers will tell.
@@ -125,8 +130,7 @@ export class Lane {
     for (const request of this.#requests)
       if (now >= request.sentAt + resendAfterMs) this.#markOverdue(request);
 
-    const pauseMs = this.#failures === 0 ? 0 : Math.min(backOffMs(this.#failures), resendAfterMs);
-    const resumesAt = this.#pausedSince + pauseMs;
+    const resumesAt = this.#pausedSince + pauseMs(this.#failures, resendAfterMs);
     while (now >= resumesAt && this.#hasRoom()) {
       const entries = this.#nextBatch(now);
       if (entries.length === 0) break;
@@ -179,11 +183,11 @@ export class Lane {
     const tasks = request.entries.map(({ task }) => task);
     const [first] = tasks as [Task];
     const failures = Math.max(this.#failures, ...request.entries.map((entry) => entry.failures));
-    const state = { failures, isResent: this.#overdueRequests > 0 };
+    const isResent = this.#overdueRequests > 0;
     this.#requests.add(request);
     for (const entry of request.entries) entry.isSent = true;
     const errors = await new Promise<readonly unknown[]>((resolve) => {
-      const send = () => resolve(first.send(tasks as never[], state));
+      const send = () => resolve(first.send(tasks as never[], failures, isResent));
       if (tasks.length === 1) first.inContext(send);
       else send();
     });
@@ -232,7 +236,7 @@ export class Lane {
     this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_SHARE));
     const [only] = entries;
     if (only && entries.length === 1)
-      only.retryAt = sentAt + Math.min(backOffMs(only.failures), only.task.resendAfterMs());
+      only.retryAt = sentAt + pauseMs(only.failures, only.task.resendAfterMs());
   }
 }
 
@@ -242,6 +246,7 @@ function isOutage(error: unknown): boolean {
   return hasCode(error, "unavailable");
 }
 
-function backOffMs(failures: number): number {
-  return Math.min(MIN_PAUSE_MS * 2 ** (failures - 1), MAX_PAUSE_MS);
+/** No pause is longer than a task can wait for its next request. */
+function pauseMs(failures: number, resendAfterMs: number): number {
+  return failures === 0 ? 0 : Math.min(backOffMs(failures + 1), resendAfterMs);
 }

@@ -29,6 +29,8 @@ export class LeaseState {
   unansweredConversion: LeaseMode | undefined;
   /** Set while a release is on its way that has not ended the lease here. */
   isReleasing = false;
+  /** The end of a write that goes on in the background, and that the release must not overtake. */
+  lastWrite: Promise<void> | undefined;
   /** The limit of a renewed lease. `isReached`: the latest extension lasts until the limit. */
   maxHold: { readonly deadline: Deadline; isReached: boolean } | undefined;
 

@@ -1,8 +1,8 @@
-import { attemptMs } from "../clock.ts";
 import type { Target } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import { MIN_TTL_MS } from "../limits.ts";
+import { repeatFor } from "../store/retry.ts";
 import type { ReleaseOutcome } from "../values.ts";
 import { combineAnswers, extendNames } from "./extend.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
@@ -64,11 +64,8 @@ async function checkSameLock(
   { leaseState: state }: HeldLease,
   name: string,
 ): Promise<void> {
-  const budgetMs = state.budgetMs();
   const rows = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS }];
-  const answer = combineAnswers(
-    await extendNames(keeper, rows, { budgetMs, attemptMs: attemptMs(budgetMs) }),
-  );
+  const answer = combineAnswers(await extendNames(keeper, rows, repeatFor(state.budgetMs())));
   if (answer.error !== undefined) throw answer.error;
   if (answer.remainingMs === 0)
     throw invalid(

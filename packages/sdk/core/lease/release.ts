@@ -1,16 +1,16 @@
-import { attemptMs, elapsedMs, instant } from "../clock.ts";
+import { elapsedMs, instant } from "../clock.ts";
 import { withLock } from "../errors.ts";
+import { FINISHED_WAIT_MS, mayBeTemporary, repeatFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { ReleaseOutcome } from "../values.ts";
-import { mayBeTemporary } from "./clean-up.ts";
 import type { LeaseKeeper } from "./keeper.ts";
 import type { LeaseState } from "./lease-state.ts";
 
 /** Sends a request that releases a lease. Returns whether the lease was still held. */
 export type SendRelease = (options: RunOptions) => Promise<boolean>;
 
-/** The least time limit of a release. It may exceed the lease, since the answer says how the lease ended. */
-const MIN_RELEASE_BUDGET_MS = 5000;
+/** The least time for a release that carries work. It may exceed the lease, since the answer says what was done. */
+const MIN_WORK_MS = 5000;
 
 /**
  * Ends a lease for its holder, then on the server.
@@ -26,7 +26,8 @@ export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<R
   }
   lease.finish();
   try {
-    return report(keeper, lease, await sendRelease(keeper, lease, plainRelease(keeper, lease)));
+    const options = { patienceMs: FINISHED_WAIT_MS };
+    return report(keeper, lease, await sendRelease(keeper, lease, plainRelease(keeper, lease), options));
   } catch (error) {
     if (mayBeTemporary(error)) void releaseLater(keeper, lease);
     throw error;
@@ -34,8 +35,9 @@ export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<R
 }
 
 /**
- * Releases a lease by a request that does more than that. The request is sent even if the lease is lost, so that the
- * store decides. If it fails, the lease goes on as before.
+ * Releases a lease by a request that does more than that. That work is not finished before it is written, so the request
+ * is repeated until the lease is over. It is sent even if the lease is lost, so that the store decides. If it fails, the
+ * lease goes on as before.
  */
 export async function releaseWith(
   keeper: LeaseKeeper,
@@ -44,7 +46,12 @@ export async function releaseWith(
 ): Promise<ReleaseOutcome> {
   lease.isReleasing = true;
   try {
-    const outcome = await sendRelease(keeper, lease, send);
+    const outcome = await sendRelease(
+      keeper,
+      lease,
+      send,
+      repeatFor(Math.max(lease.budgetMs(), MIN_WORK_MS)),
+    );
     lease.finish();
     return report(keeper, lease, outcome);
   } finally {
@@ -53,10 +60,12 @@ export async function releaseWith(
 }
 
 /** Releases a lease in the background. Resolves when it is released, or has expired. */
-export function releaseLater(keeper: LeaseKeeper, lease: LeaseState): Promise<void> {
+export async function releaseLater(keeper: LeaseKeeper, lease: LeaseState): Promise<void> {
   const { claim, names, ttlMs } = lease.terms;
   const leftovers = names.map((name) => ({ name, claim }));
-  return keeper.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), leftovers, plainRelease(keeper, lease));
+  keeper.openReleases++;
+  await keeper.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), leftovers, plainRelease(keeper, lease));
+  keeper.openReleases--;
 }
 
 function plainRelease({ commands }: LeaseKeeper, { terms }: LeaseState): SendRelease {
@@ -68,13 +77,13 @@ async function sendRelease(
   keeper: LeaseKeeper,
   lease: LeaseState,
   send: SendRelease,
+  options: RunOptions,
 ): Promise<ReleaseOutcome> {
   const { clock, emit } = keeper;
   const started = instant(clock);
-  const budgetMs = Math.max(lease.budgetMs(), MIN_RELEASE_BUDGET_MS);
   keeper.openReleases++;
   try {
-    if (await send({ budgetMs, attemptMs: attemptMs(budgetMs) })) return "released";
+    if (await send(options)) return "released";
     return lease.leftMs() > 0 ? "lost" : "expired";
   } catch (error) {
     emit?.({ type: "unknown", name: lease.name, during: "release", durationMs: elapsedMs(clock, started) });

@@ -1,7 +1,7 @@
 import type { Background } from "../background.ts";
 import { HoldfastError } from "../errors.ts";
 import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendAnswer } from "./extend.ts";
-import { type BatchState, MAX_BATCH_NAMES, type Task } from "./lane.ts";
+import { type Failures, MAX_BATCH_NAMES, type Task } from "./lane.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { Renewal } from "./renewal.ts";
 import type { Scheduler } from "./scheduler.ts";
@@ -100,7 +100,8 @@ export class Renewer {
 
   readonly #send = async (
     tasks: readonly RenewalTask[],
-    { isResent }: BatchState,
+    _failures: Failures,
+    isResent = false,
   ): Promise<readonly unknown[]> => {
     const extensions = tasks.map(({ renewal: { lease } }) => ({
       lease,
@@ -124,7 +125,8 @@ export class Renewer {
 
   #apply(renewal: Renewal, answer: TimedExtendAnswer, ttlMs: number): void {
     applyExtension(this.#context.emit, renewal.lease, answer);
-    if (answer.error === undefined) renewal.renewed(ttlMs);
+    // A lease that the store no longer has stays open here while its release is being answered. Asking again is useless.
+    if (answer.remainingMs > 0) renewal.renewed(ttlMs);
   }
 }
 

@@ -72,11 +72,9 @@ export class Attempt {
     const run: RunOptions = {
       signal,
       budgetMs,
-      attemptMs: attemptMs(ttlMs),
-      urgentMs: reservedMs && attemptMs(reservedMs),
-      // A call that waits for the lock also waits for a busy server.
+      attemptMs: attemptMs(reservedMs ?? ttlMs),
+      // A call that waits for the lock also waits for the end of an outage.
       patienceMs: acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0,
-      onStaleClock: () => call.restart(),
       retryWhile: () => call.pollsLeft() > 0,
       onSend: () => {
         sent.push(instant(clock));

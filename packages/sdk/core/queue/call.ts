@@ -17,7 +17,7 @@ export interface BusyAnswer extends Busy {
 /** One call of `acquire`: its time, its requests and what it knows about the lock. It may take several attempts. */
 export class Call {
   readonly options: ParsedOptions;
-  started: Instant;
+  readonly started: Instant;
   /** The requests that it has sent. */
   requests = 0;
   readonly #context: WaitContext;
@@ -42,14 +42,6 @@ export class Call {
   noteBusy(busy: BusyAnswer): void {
     this.#busy = busy;
     this.#busyAtMs = this.waitedMs();
-  }
-
-  /**
-   * Call this if the clock has stood still, as in a Worker. Before the first answer, that time was not spent waiting.
-   * Afterwards it was, and the wait still ends after `waitMs`.
-   */
-  restart(): void {
-    if (!this.#busy) this.started = instant(this.#context.clock);
   }
 
   /** The time in which a poll must find a reservation. That of a short lease ends before the claim window does. */

@@ -1,10 +1,18 @@
 import { checkKnown, checkMs } from "../check.ts";
-import { type Clock, checkClock, type Instant, instant, MAX_TIMER_MS, systemClock } from "../clock.ts";
+import {
+  attemptMs,
+  type Clock,
+  checkClock,
+  type Instant,
+  instant,
+  MAX_TIMER_MS,
+  systemClock,
+} from "../clock.ts";
 import { withCaller } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
 import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
 import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./replies.ts";
-import { parseRetryPolicy, type RetryPolicy, withRetries } from "./retry.ts";
+import { parseRetryPolicy, type RetryPolicy, type TryOutcome, withRetries } from "./retry.ts";
 import { runScript } from "./script-runner.ts";
 import { combineOutcomes, serverError } from "./server-error.ts";
 import { shareRequests } from "./share-requests.ts";
@@ -20,6 +28,8 @@ import type { ServerTraits } from "./traits.ts";
 export interface Transport {
   /** The public function that creates the store, for errors about its options. Default `createStore`. */
   readonly maker?: string;
+  /** The server as errors name it, without credentials, such as `eu1.upstash.io` or `10.0.0.5:6379`. */
+  readonly host?: string | undefined;
   /** Called before each try. Throws if no command can be sent, for example because the client was closed. */
   check?(): void;
   /**
@@ -86,10 +96,16 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
       options.onSend?.();
       const commands = next ? [command, next(limitMs)] : [command];
       const sent = await withTimeLimit(clock, limitMs, options, (signal) => send(commands, signal));
-      return "retry" in sent ? sent : combineOutcomes(sent);
+      return withHost("retry" in sent ? sent : combineOutcomes(sent), transport.host);
     };
-    const limits = next ? { ...options, urgentMs: undefined } : options;
-    return withRetries(clock, retry, timeoutMs, limits, tryOnce, started);
+    return withRetries(
+      clock,
+      retry,
+      timeoutMs,
+      next ? withTimeForReplicas(options) : options,
+      tryOnce,
+      started,
+    );
   };
 
   const server = { clock, ask, traits, acks, loaders: () => scope().loaders };
@@ -104,6 +120,18 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
       }
     }),
   };
+}
+
+/** Names the server in the text of a failure, since a wrong address looks like an outage. */
+function withHost<T>(outcome: TryOutcome<T>, host: string | undefined): TryOutcome<T> {
+  if (!host || "answer" in outcome) return outcome;
+  return { ...outcome, text: `${outcome.text ?? outcome.retry}. Its host is ${host}` };
+}
+
+/** The wait for replicas is a part of the try, so even a hurried try gets its usual share of the time. */
+function withTimeForReplicas(options: RunOptions): RunOptions {
+  const { budgetMs = 0, attemptMs: givenMs = Number.POSITIVE_INFINITY } = options;
+  return { ...options, attemptMs: Math.max(givenMs, attemptMs(budgetMs)) };
 }
 
 /**

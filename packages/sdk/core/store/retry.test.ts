@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { manualClock } from "../../../dev/testing/index.ts";
-import { type TryOutcome, withRetries } from "./retry.ts";
+import { repeatFor, type TryOutcome, withRetries } from "./retry.ts";
+import type { RunOptions } from "./store.ts";
 
 // test/properties/retries.test.ts checks pauses and time limits for any policy.
 
@@ -21,31 +22,42 @@ it("gives each try twice the time of the one before, up to the store's timeout, 
   expect(limits).toEqual([500, 1000, 1500, 1500]);
 });
 
-it("makes up for a Worker's computation, even if its clock gains little with each try", async () => {
+/** Repeats a failure until the rule gives up. Returns the number of tries, and when it gave up. */
+async function giveUpOn(failure: TryOutcome<string>, options: RunOptions, policy = POLICY) {
   const clock = manualClock();
-  let behindMs = 20_000;
-  const answer = withRetries(clock, POLICY, 400, { patienceMs: 0 }, async (limitMs) => {
-    behindMs -= limitMs + 400;
-    return behindMs > 0 ? { retry: "timeout", clockJumpMs: 400 } : { answer: "yes" };
-  });
-  await Promise.all([expect(answer).resolves.toBe("yes"), clock.advance(5000)]);
-});
+  let tries = 0;
+  const fail = async () => {
+    tries++;
+    return failure;
+  };
+  const ended = withRetries(clock, policy, 5000, options, fail).then(clock.now, clock.now);
+  await clock.advance(60_000);
+  return { tries, endedAt: await ended };
+}
 
-it.each([
-  [[3000, 50, 50], "yes"],
-  [[3000, 5], "unavailable"],
-])(
-  "a try does not count if a Worker's clock jumps after it, even a little: %j",
-  async (jumpsMs, expected) => {
-    const clock = manualClock();
-    const left = [...jumpsMs];
-    const answer = withRetries(clock, { ...POLICY, retries: 0 }, 400, {}, async () => {
-      const clockJumpMs = left.shift();
-      return clockJumpMs === undefined ? { answer: "yes" } : { retry: "timeout", clockJumpMs };
-    }).catch((error) => error.code);
-    await Promise.all([expect(answer).resolves.toBe(expected), clock.advance(5000)]);
+it.each(["network", "timeout", "status", "busy"] as const)(
+  "repeats a request until its caller's time is over, with pauses: %s",
+  async (retry) => {
+    for (const options of [repeatFor(20_000), { patienceMs: 20_000 }]) {
+      const { tries, endedAt } = await giveUpOn({ retry }, options);
+      expect(endedAt).toBeGreaterThanOrEqual(19_000);
+      expect(endedAt).toBeLessThanOrEqual(20_000);
+      expect(tries).toBeLessThan(45);
+    }
   },
 );
+
+it.each<[string, TryOutcome<string>, RunOptions]>([
+  ["its caller has no wait", LOST, {}],
+  ["its caller does not wait", { retry: "busy" }, { patienceMs: 0 }],
+  ["the script itself has failed", { retry: "status", otherwise: "its error" }, repeatFor(20_000)],
+])("gives a request only the retries of the policy if %s", async (_, failure, options) => {
+  expect((await giveUpOn(failure, options)).tries).toBe(4);
+});
+
+it("repeats nothing with retries: 0", async () => {
+  expect((await giveUpOn(LOST, repeatFor(20_000), { ...POLICY, retries: 0 })).tries).toBe(1);
+});
 
 it("retries a busy server for as long as the caller waits, also with minDelayMs: 0", async () => {
   const clock = manualClock();

@@ -75,6 +75,19 @@ test("a call sends the source itself if the one that did so gets no answer", asy
   }
 });
 
+test("one of many calls sends the source, also if the first request is slow", async () => {
+  const { commands, fetch } = server({ knowsFlag: true });
+  let requests = 0;
+  const slowAtFirst: typeof fetch = async (url, init) => {
+    await new Promise((resolve) => setTimeout(resolve, requests++ === 0 ? 1500 : 10));
+    return fetch(url, init);
+  };
+  const store = restStore({ url: "https://store.invalid", token: "token", fetch: slowAtFirst });
+  const replies = await Promise.all(Array.from({ length: 20 }, () => store.run(script, [], [])));
+  expect(replies).toEqual(Array(20).fill(1));
+  expect(commands.filter((command) => command.startsWith("EVAL "))).toHaveLength(1);
+});
+
 test("stores for the same URL share what the first one found out, unless they have a fetch of their own", async () => {
   const { commands, fetch } = server();
   vi.stubGlobal("fetch", fetch);

@@ -2,6 +2,7 @@ import { atMost, type Clock, elapsedMs, type Instant, instant } from "../clock.t
 import { withCaller } from "../errors.ts";
 import type { Acks } from "./acks.ts";
 import type { NextCommand, Replies } from "./replies.ts";
+import { type Loaders, ScriptLoading } from "./script-loading.ts";
 import { serverError } from "./server-error.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
 import type { ServerTraits } from "./traits.ts";
@@ -18,8 +19,7 @@ export interface ScriptServer {
   ): Promise<Replies>;
   readonly traits: ServerTraits;
   readonly acks: Acks | undefined;
-  /** By digest, the end of the call that makes sure that the server has the script. */
-  readonly loaders: () => Map<string, Promise<unknown>>;
+  readonly loaders: () => Loaders;
 }
 
 /**
@@ -34,33 +34,21 @@ const REFUSES_KEY = /dynamic keys are not allowed/i;
 /** How long a call waits for another one to load a script, since that one may never be answered. */
 const MAX_LOAD_WAIT_MS = 1000;
 
-/**
- * Runs a script by its digest, and sends the source only to a server that lacks it (NOSCRIPT).
- *
- * Until the server is known to have the script, one call goes ahead and the others wait for it. Otherwise each would
- * spend a request on learning the same, and a Worker may send only 50.
- */
+/** Runs a script by its digest, and sends the source only to a server that lacks it (NOSCRIPT). */
 export async function runScript(
   server: ScriptServer,
   script: Script,
   keys: readonly string[],
   args: readonly string[],
-  given: RunOptions,
+  options: RunOptions,
 ): Promise<Reply> {
   const { clock, ask, traits, acks } = server;
-  let started = instant(clock);
-  const options: RunOptions = {
-    ...given,
-    onStaleClock() {
-      started = instant(clock);
-      given.onStaleClock?.();
-    },
-  };
-  const loading = joinLoading(server.loaders(), script);
-  const waitFor = (loader: Promise<unknown>) => {
+  const started = instant(clock);
+  const loading = new ScriptLoading(server.loaders(), script.digest, (loader) => {
     const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, started);
     return atMost(clock, Math.min(leftMs / 2, MAX_LOAD_WAIT_MS), loader, options.signal, options.background);
-  };
+  });
+  const isLoaded = () => traits.loaded?.has(script.digest) === true;
   try {
     const ack =
       script.acknowledged &&
@@ -69,17 +57,18 @@ export async function runScript(
     const send = (verb: string, text: string) =>
       ask([verb, text, String(keys.length), ...keys, ...args], options, started, ack?.command);
 
-    let loader = traits.loaded?.has(script.digest) ? undefined : loading.otherLoader();
+    const following = isLoaded() ? undefined : loading.follow();
+    if (following) await following;
     for (;;) {
-      if (loader) await waitFor(loader);
-      loader = undefined;
+      const wasLoaded = isLoaded();
       const locksKeys = mayLockKeys(traits, script);
       let [reply, next] = await send("EVALSHA", locksKeys ? script.keyLockingDigest : script.digest);
       if ("error" in reply && reply.error.includes("NOSCRIPT")) {
+        // Another call has loaded it while this request was on its way.
+        if (isLoaded() && !wasLoaded) continue;
         // A server that has forgotten one script has forgotten all.
-        if (traits.loaded?.has(script.digest)) traits.loaded.clear();
-        loader = loading.otherLoader();
-        if (loader) continue;
+        if (isLoaded()) traits.loaded?.clear();
+        if (!(await loading.mustSendSource())) continue;
         [reply, next] = await send("EVAL", locksKeys ? KEY_LOCKING + script.source : script.source);
       }
       if (!("error" in reply)) {
@@ -96,32 +85,8 @@ export async function runScript(
   } catch (error) {
     throw withCaller(error, options);
   } finally {
-    loading.leave();
+    loading.end();
   }
-}
-
-/** The part of one call in loading a script: it either loads it, or waits once for the call that does. */
-function joinLoading(loaders: Map<string, Promise<unknown>>, { digest }: Script) {
-  let hasDecided = false;
-  let finish: (() => void) | undefined;
-  return {
-    /** Returns the end of the call to wait for. If there is none, this call is the one. */
-    otherLoader(): Promise<unknown> | undefined {
-      if (hasDecided) return undefined;
-      hasDecided = true;
-      if (loaders.has(digest)) return loaders.get(digest);
-      const finished = new Promise<void>((resolve) => {
-        finish = resolve;
-      });
-      loaders.set(digest, finished);
-      return undefined;
-    },
-    leave(): void {
-      if (!finish) return;
-      loaders.delete(digest);
-      finish();
-    },
-  };
 }
 
 function mayLockKeys(traits: ServerTraits, script: Script): boolean {

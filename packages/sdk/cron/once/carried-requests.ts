@@ -5,6 +5,7 @@ import type { AcquireArguments } from "../../core/commands/work.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
 import type { Context, OwnDatabase } from "../context.ts";
+import { beginWait } from "../run/patience.ts";
 import { type Finish, finishCommand, withdraw } from "../run/record.ts";
 import { leaseOptions, unknownStateError } from "../run/start.ts";
 import type { OnceCallId, OnceCommands } from "../store/once-commands.ts";
@@ -20,6 +21,7 @@ export function startWithLock(
 ): TryStart {
   const { clock } = context;
   const { task, lockAtMostForMs, keepForMs, fingerprint } = plan.ask;
+  const whileWaiting = beginWait(clock, plan);
 
   function finishWithRelease(lease: Lease, attempt: number, beganAt: number): Finish {
     const began = instant(clock);
@@ -36,8 +38,9 @@ export function startWithLock(
   async function tryStart(call: OnceCallId, awaitedAttempt: number): Promise<Start> {
     const ask = { ...call, lockAtMostForMs, keepForMs, fingerprint, awaitedAttempt };
     let holder = { freeInMs: 0, heldForMs: 0 };
-    async function send(...acquire: AcquireArguments) {
-      const reply = await commands.acquireAndBegin(ask, ...acquire);
+    async function send(...[target, claim, terms, mode, maxWaiters, run]: AcquireArguments) {
+      const options = { ...run, ...whileWaiting() };
+      const reply = await commands.acquireAndBegin(ask, target, claim, terms, mode, maxWaiters, options);
       if (reply.lock !== "skipped" && "freeInMs" in reply.lock) holder = reply.lock;
       return reply;
     }

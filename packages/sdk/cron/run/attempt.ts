@@ -73,7 +73,7 @@ async function runAndRecord<T>(
   const durationMs = clock.now() - startedMs;
 
   async function end(record: EndRecord & { readonly state: "succeeded" | "failed" | "abandoned" }) {
-    const ended = await recordEnd(clock, plan.ttlMs, lease, started.finish, record);
+    const ended = await recordEnd(context, plan.ttlMs, lease, started.finish, record);
     const recorded = ended.state === "recorded";
     emit({ type: "run-ended", task, attempt, fence, state: record.state, recorded, durationMs });
     return ended;

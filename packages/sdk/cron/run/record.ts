@@ -1,6 +1,8 @@
-import { sleep } from "../../core/clock.ts";
+import { atMost } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
+import { leaveAfter } from "../../core/lease/held-lease.ts";
+import { FINISHED_WAIT_MS, keepTrying } from "../../core/store/retry.ts";
 import type { FinishAsk, FinishReply } from "../commands.ts";
 import type { Context } from "../context.ts";
 import type { Plan } from "./plan.ts";
@@ -27,9 +29,6 @@ export function finishCommand(
   return async (record, options) => (await commands.finish({ ...common, ...record }, options)).state;
 }
 
-const FIRST_PAUSE_MS = 250;
-const MAX_PAUSE_MS = 5000;
-
 export interface RecordedEnd {
   /** `undefined` without an answer. */
   readonly state: FinishReply["state"] | undefined;
@@ -37,51 +36,50 @@ export interface RecordedEnd {
   readonly wasTooLarge: boolean;
 }
 
-/** Retries for one TTL while the lease is held, and once more after that. */
+const UNANSWERED: RecordedEnd = { state: undefined, wasTooLarge: false };
+
+/**
+ * Records how an attempt ended. If the store does not answer soon, the caller gets its result, and the request is
+ * repeated in the background for one TTL. The lease is kept meanwhile, so that no other call runs the function again.
+ */
 export async function recordEnd(
-  clock: Clock,
+  { clock, background }: Context,
   ttlMs: number,
   lease: Lease,
   finish: Finish,
   record: EndRecord,
 ): Promise<RecordedEnd> {
-  const until = clock.now() + ttlMs;
-  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
-    const isLast = lease.signal.aborted || clock.now() >= until;
-    try {
-      return { state: await finish(record, {}), wasTooLarge: false };
-    } catch (error) {
-      if (record.result !== null && hasCode(error, "refused") && error.reason === "too-large") {
-        const { resultTypes: _, ...rest } = record;
-        const { state } = await recordEnd(clock, ttlMs, lease, finish, {
-          ...rest,
-          result: null,
-          remembered: false,
-        });
-        return { state, wasTooLarge: true };
-      }
-      if (isLast || hasCode(error, "unauthorized")) return { state: undefined, wasTooLarge: false };
-    }
-    await sleep(clock, pauseMs);
+  const recording = sendEnd(clock, lease.signal.aborted ? 0 : ttlMs, finish, record);
+  const recorded = await atMost(clock, FINISHED_WAIT_MS, recording, undefined);
+  if (recorded) return recorded;
+  background(recording);
+  leaveAfter(lease, recording);
+  return UNANSWERED;
+}
+
+/** Never rejects. Its timers keep a Node process alive, since a run that is not recorded would run again. */
+async function sendEnd(clock: Clock, forMs: number, finish: Finish, record: EndRecord): Promise<RecordedEnd> {
+  try {
+    return {
+      state: await keepTrying(clock, forMs, (options) => finish(record, options)),
+      wasTooLarge: false,
+    };
+  } catch (error) {
+    if (record.result === null || !hasCode(error, "refused") || error.reason !== "too-large")
+      return UNANSWERED;
+    const { resultTypes: _, ...rest } = record;
+    const { state } = await sendEnd(clock, forMs, finish, { ...rest, result: null, remembered: false });
+    return { state, wasTooLarge: true };
   }
 }
 
-const MAX_WITHDRAWAL_TRIES = 5;
+/** An attempt that never ran has no lease of its own to go by, so this is the default length of one. */
+const WITHDRAW_FOR_MS = 30_000;
 
 /** Cancels, in the background, an attempt that the store may have started although the function never ran. */
 export function withdraw(
   { clock, background }: Context,
   send: (options: RunOptions) => Promise<unknown>,
 ): void {
-  async function keepTrying(): Promise<unknown> {
-    for (let tries = 1; ; tries++) {
-      try {
-        return await send({ background: true });
-      } catch (error) {
-        if (tries === MAX_WITHDRAWAL_TRIES) throw error;
-      }
-      await sleep(clock, 1000 * 2 ** tries, undefined, true);
-    }
-  }
-  background(keepTrying());
+  background(keepTrying(clock, WITHDRAW_FOR_MS, send, { background: true }));
 }

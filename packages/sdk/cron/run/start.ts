@@ -3,6 +3,7 @@ import { type AcquireOptions, HoldfastError, type Lease } from "../../core/index
 import type { BeginAsk, BeginReply } from "../commands.ts";
 import type { Context } from "../context.ts";
 import type { StartedAttempt } from "./attempt.ts";
+import { beginWait, patienceFor } from "./patience.ts";
 import type { Plan } from "./plan.ts";
 import { finishCommand, WITHDRAWN, withdraw } from "./record.ts";
 
@@ -28,12 +29,16 @@ export function createStartRequests(context: Context, plan: Plan): StartRequests
   const { clock, commands, host } = context;
   const { ask, waits, signal } = plan;
   const request = { ...ask, host, id: randomToken(clock), held: false };
+  const whileWaiting = beginWait(clock, plan);
   const endsIf = (isFinal: boolean) => ({ running: isFinal || !waits.running, busy: isFinal || !waits.busy });
 
   async function askWithoutLease(
     more: Pick<BeginAsk, "held" | "ends" | "lockAtLeastForMs">,
   ): Promise<Refusal> {
-    const reply = await commands.begin({ ...request, fence: 0, round: 1, ...more }, { signal });
+    const reply = await commands.begin(
+      { ...request, fence: 0, round: 1, ...more },
+      { ...whileWaiting(), signal },
+    );
     if (reply.state === "began") throw unknownStateError();
     return reply;
   }
@@ -51,7 +56,8 @@ export function createStartRequests(context: Context, plan: Plan): StartRequests
       const finish = finishCommand(context, plan, lease.fence, round);
       try {
         const beginAsk = { ...request, fence: lease.fence, round, ends: endsIf(isFinal) };
-        const reply = await commands.begin(beginAsk, { signal: lease.signal });
+        const options = { ...patienceFor(plan, lease.remainingMs()), signal: lease.signal };
+        const reply = await commands.begin(beginAsk, options);
         if (reply.state !== "began") return reply;
         signal?.throwIfAborted();
         lease.signal.throwIfAborted();

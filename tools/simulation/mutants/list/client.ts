@@ -90,7 +90,7 @@ export const CLIENT: Mistakes = {
   "lease/release.ts": {
     "release-not-asked": {
       what: "A release answers from the client's own state and informs the server later.",
-      find: "await sendRelease(keeper, lease, plainRelease(keeper, lease))",
+      find: "await sendRelease(keeper, lease, plainRelease(keeper, lease), options)",
       replace: '(void releaseLater(keeper, lease), lease.leftMs() > 0 ? "released" : "expired")',
     },
     "release-not-repeated": {

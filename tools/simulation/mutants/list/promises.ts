@@ -83,17 +83,6 @@ export const PROMISES: Mistakes = {
       seed: 4,
     },
   },
-  "queue/call.ts": {
-    "wait-begins-again": {
-      what: "A Worker whose clock jumps in the middle of a wait waits for the whole waitMs again.",
-      find: "if (!this.#busy) this.started",
-      replace: "this.started",
-      primitive: "mutex",
-      scene: "serverless",
-      faults: ["freeze", "compute"],
-      seed: 88,
-    },
-  },
   "queue/poll-plan.ts": {
     "no-last-poll": {
       what: "A wait times out without asking once more.",
@@ -116,21 +105,11 @@ export const PROMISES: Mistakes = {
       seed: 7,
     },
   },
-  "store/time-limit.ts": {
-    "stale-clock-believed": {
-      what: "After a Worker has computed, each time limit is over at once, and a healthy server did not answer.",
-      find: "if (!isWorkerClock(clock))",
-      replace: "if (true)",
-      primitive: "mutex",
-      scene: "serverless",
-      faults: ["compute"],
-    },
-  },
   "store/retry.ts": {
     "impatient-call-hangs": {
       what: "A call that does not wait for the lock waits for a silent server as long as any other.",
-      find: "if (options.patienceMs === 0) {",
-      replace: "if (false) {",
+      find: "Math.max(options.patienceMs ?? Number.POSITIVE_INFINITY,",
+      replace: "Math.max(Number.POSITIVE_INFINITY,",
       primitive: "mutex",
       scene: "bulk",
       faults: ["partition"],

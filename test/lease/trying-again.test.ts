@@ -1,0 +1,137 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it, vi } from "vitest";
+import type { FetchFault } from "../../packages/dev/testing/index.ts";
+import type { Locks } from "../../packages/sdk/core/index.ts";
+import { cronClient, FINISH } from "../cron/client.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+
+const UNAVAILABLE: FetchFault = { action: "status", status: 503 };
+const FAILOVER: FetchFault = {
+  action: "status",
+  status: 400,
+  error: "READONLY Writes are temporarily rejected",
+};
+
+/** Lets every request fail for `ms` from now. */
+function outage(network: { fail(fault: FetchFault): unknown }, fault: FetchFault, ms: number): void {
+  const until = performance.now() + ms;
+  network.fail({ ...fault, times: Number.POSITIVE_INFINITY, when: () => performance.now() < until });
+}
+
+/** Each calls `fail` right before the request that must outlast the outage. */
+const calls: Record<string, (locks: Locks, name: string, fail: () => void) => Promise<unknown>> = {
+  acquire(locks, name, fail) {
+    fail();
+    return locks.acquire(name);
+  },
+  acquireAll(locks, name, fail) {
+    fail();
+    return locks.acquireAll([name, `${name}-too`]);
+  },
+  async "the wait for a latch"(locks, name, fail) {
+    const latch = locks.latch(name, { count: 1 });
+    await latch.countDown();
+    fail();
+    await latch.wait();
+  },
+  async extend(locks, name, fail) {
+    const lease = await locks.acquire(name);
+    fail();
+    await lease.extend();
+  },
+  async upgrade(locks, name, fail) {
+    const lock = locks.readWrite(name);
+    const lease = await lock.read.acquire();
+    fail();
+    await lock.upgrade(lease);
+  },
+  async "the write of update"(locks, name, fail) {
+    await locks.update(name, () => {
+      fail();
+      return "rotated";
+    });
+    expect(await locks.update(name, () => {})).toBe("rotated");
+  },
+};
+
+onEveryEngine("the rule for trying again", (f) => {
+  describe.each([
+    ["HTTP 503", UNAVAILABLE],
+    ["a failover", FAILOVER],
+  ])("7 seconds of %s", (_, fault) => {
+    it.each(Object.entries(calls))("do not fail %s", async (_, call) => {
+      const { locks, network } = await f.warmClient();
+      await call(locks, f.name(), () => outage(network, fault, 7000));
+      const failed = network.requests.filter(({ faults }) => faults.length > 0).length;
+      expect(failed).toBeGreaterThan(4);
+      expect(failed).toBeLessThan(25);
+    });
+
+    it("do not fail once, or a job that may wait", async () => {
+      const { cron, once, network } = cronClient(f);
+      outage(network, fault, 7000);
+      const job = { job: f.name(), occurrence: "1", whenRunning: "wait" } as const;
+      const outcomes = await Promise.all([once(f.name(), () => 1), cron.run(job, () => 1)]);
+      expect(outcomes).toMatchObject(Array(2).fill({ outcome: "ran", recorded: true }));
+    });
+  });
+
+  it.each(["once", "a job"])(
+    "%s returns a finished result soon, and records it in the background",
+    async (kind) => {
+      const background: Promise<unknown>[] = [];
+      const client = cronClient(f, { waitUntil: (work) => void background.push(work) });
+      const name = f.name();
+      const run = ({ once, cron }: typeof client, fn: () => string) =>
+        kind === "once" ? once(name, fn) : cron.run({ job: name, occurrence: "1" }, fn);
+      let finishedAt = 0;
+      const outcome = await run(client, () => {
+        outage(client.network, UNAVAILABLE, 8000);
+        finishedAt = performance.now();
+        return "charged";
+      });
+      expect(performance.now() - finishedAt).toBeLessThan(2500);
+      expect(outcome).toMatchObject({ outcome: "ran", result: "charged", recorded: false });
+
+      await Promise.all(background);
+      const again = vi.fn(() => "charged twice");
+      await run(cronClient(f), again);
+      expect(again).not.toHaveBeenCalled();
+    },
+  );
+
+  it("a job keeps its lock until its end is recorded, and then releases it", async () => {
+    const background: Promise<unknown>[] = [];
+    const { cron, network } = cronClient(f, { waitUntil: (work) => void background.push(work) });
+    const job = f.name();
+    const isHeld = async () => (await f.client().locks.inspect(`cron:${job}`)).held;
+    network.fail({ ...UNAVAILABLE, times: 12, when: FINISH });
+    await cron.run({ job, occurrence: "1" }, () => {});
+    await sleep(1000);
+    expect(await isHeld()).toBe(true);
+    await Promise.all(background);
+    expect(await isHeld()).toBe(false);
+  });
+
+  it("a late reply to the write of update causes one renewal at most", async () => {
+    const { locks, network } = await f.warmClient({ timeoutMs: 5000 });
+    await locks.update(f.name(), () => "loads the scripts");
+    await locks.request(f.name(), (lease) => lease.extend());
+    await locks.update(f.name(), async () => {
+      await sleep(9000);
+      network.clear();
+      network.fail({ action: "delay-reply", delayMs: 4000 });
+      return "late";
+    });
+    expect(network.requests.length).toBeLessThanOrEqual(2);
+  });
+
+  it('a function that throws has its lock released before the error, also with release: "background"', async () => {
+    const { locks, events } = await f.warmClient();
+    const failing = locks.request(f.name(), { release: "background" }, () =>
+      Promise.reject(new Error("failed")),
+    );
+    await expect(failing).rejects.toThrow("failed");
+    expect(events.at(-1)).toMatchObject({ type: "released", outcome: "released" });
+  });
+});
