@@ -31,6 +31,16 @@ const once = { retryCount: 0 };
 
 besideRedis("redlock 4's documentation", (side) => {
   describe.each(Object.entries(packages))("%s", (_, { Redlock, make }) => {
+    it("takes a number as a resource, and retries without limit for Infinity", async () => {
+      const id = Math.floor(Math.random() * 1e12);
+      await make(side).lock(String(id), 300);
+      const patient = make(side, { retryCount: Number.POSITIVE_INFINITY, retryDelay: 20.5 });
+      const lock = await patient.lock(id as never, 5000);
+      expect(lock.resource).toEqual([id]);
+      await expect(make(side, once).lock(String(id), 5000)).rejects.toThrow(Redlock.LockError);
+      await lock.unlock();
+    });
+
     it("the example with promises: lock, extend, unlock", async () => {
       const redlock = make(side);
       const resource = side.name();

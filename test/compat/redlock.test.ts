@@ -49,6 +49,17 @@ besideRedis("redlock's documentation", (side) => {
       await (await redlock.acquire([recipientId, senderId], 1000, { retryCount: 0 })).release();
     });
 
+    it("takes numbers as resources, and retries without limit for Infinity", async () => {
+      const id = Math.floor(Math.random() * 1e12);
+      await make(side).acquire([String(id)], 300);
+      const patient = make(side, { retryCount: Number.POSITIVE_INFINITY, retryDelay: 20.5 });
+      await patient.using([id as never], 5000, async () => {
+        await expect(make(side, { retryCount: 0 }).acquire([String(id)], 1000)).rejects.toThrow(
+          ExecutionError,
+        );
+      });
+    });
+
     it("using rethrows the error of the routine, and releases", async () => {
       const redlock = make(side);
       const name = side.name();
@@ -232,7 +243,7 @@ besideRedis("redlock's documentation", (side) => {
       const code = { code: "invalid-argument" };
       expect(() => new Facade([])).toThrow(expect.objectContaining(code));
       expect(() => new Facade([side.redis() as never])).toThrow(/ioredisStore\(client\)/);
-      for (const settings of [{ retryCount: -2 }, { retryDelay: 0.5 }, { driftFactor: 0.1 }, { retry: 1 }])
+      for (const settings of [{ retryCount: -2 }, { retryDelay: -1 }, { driftFactor: 0.1 }, { retry: 1 }])
         expect(() => make(side, settings as Settings)).toThrow(expect.objectContaining(code));
       const redlock = make(side);
       for (const resources of [[], [""], "x"])

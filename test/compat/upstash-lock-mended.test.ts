@@ -26,31 +26,6 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     expect((await f.client().locks.inspect(id)).held).toBe(false);
   });
 
-  it("a caller that was refused during another one's wait does not release the lock that this one gets", async () => {
-    const id = f.name();
-    const [other, shared] = [lockOf(id), lockOf(id, { retry: { attempts: 100, delay: 50 } })];
-    await other.acquire();
-    const waiting = shared.acquire();
-    const { locks } = f.client();
-    await vi.waitFor(async () => expect((await locks.inspect(id)).waiting).toBe(1));
-    expect(await shared.acquire({ retry: once })).toBe(false);
-    await other.release();
-    expect(await waiting).toBe(true);
-    expect([await shared.release(), (await locks.inspect(id)).held]).toEqual([false, true]);
-    expect([await shared.release(), (await locks.inspect(id)).held]).toEqual([true, false]);
-  });
-
-  it("a holder that works past its expiry does not release the next lock", async () => {
-    const lock = lockOf(f.name(), { lease: 300, retry: { attempts: 50, delay: 50 } });
-    await lock.acquire();
-    expect(await lock.acquire({ lease: 10_000 })).toBe(true);
-    expect(await lock.release()).toBe(false);
-    expect(await lock.getStatus()).toBe("ACQUIRED");
-    expect(await lock.release()).toBe(true);
-    // Later releases are not affected.
-    expect([await lock.acquire(), await lock.release()]).toEqual([true, true]);
-  });
-
   it("if the database is down for as long as the original's client retries, acquire waits", async () => {
     const id = f.name();
     const lock = lockOf(id);
@@ -166,6 +141,7 @@ it.each([
   ["nothing", undefined],
   ["a URL for TCP", { url: "rediss://x.example" }, /ioredisStore/],
   ["an ioredis client", { evalsha() {}, pipeline() {}, status: "ready" }],
+  ["a test's fake client", { set() {}, eval() {} }, /memoryStore\(\) of holdfast\/memory/],
   ["a client with a requester of its own", new Redis({ request: async () => ({}) as never })],
 ])("P12 %s is refused, and the error names what to pass", (_, redis, text = /upstashStore\(client\)/) => {
   expect(() => new Lock({ id: "x", redis: redis as never })).toThrow(

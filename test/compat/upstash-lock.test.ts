@@ -72,6 +72,33 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
       expect(await Promise.all(waiting)).toEqual([true, true]);
     });
 
+    it("a loop that retries until it has the lock can release it", async () => {
+      const id = f.name();
+      await make(id, { lease: 600 }).acquire();
+      const lock = make(id);
+      let refusals = 0;
+      while (!(await lock.acquire())) refusals++;
+      expect(refusals).toBeGreaterThan(0);
+      expect(await lock.release()).toBe(true);
+      expect(await make(id).acquire()).toBe(true);
+    });
+
+    it("an object that was refused releases nothing, not even its own earlier lock", async () => {
+      const id = f.name();
+      const shared = make(id);
+      expect([await shared.acquire(), await shared.acquire()]).toEqual([true, false]);
+      expect([await shared.release(), await shared.getStatus()]).toEqual([false, "FREE"]);
+      expect(await make(id).acquire()).toBe(false);
+    });
+
+    it("takes a number as its id, endless attempts, and a delay with a fraction", async () => {
+      const id = Math.floor(Math.random() * 1e12);
+      await make(String(id), { lease: 300 }).acquire();
+      const lock = make(id as never, { retry: { attempts: Number.POSITIVE_INFINITY, delay: 20.5 } });
+      expect(await lock.acquire()).toBe(true);
+      expect(await make(String(id)).acquire()).toBe(false);
+    });
+
     it("an expired lock is free for others", async () => {
       const id = f.name();
       const lock = make(id, { lease: 150 });

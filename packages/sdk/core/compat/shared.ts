@@ -1,8 +1,9 @@
 import type { LocksOptions } from "../client/context.ts";
 import { systemClock } from "../clock.ts";
-import { hasCode, invalid } from "../errors.ts";
+import { hasCode } from "../errors.ts";
 import type { Mutexes } from "../kinds/mutexes.ts";
 import type { Lease } from "../lease/lease.ts";
+import { wrongClient } from "../store/adapters.ts";
 import { restStore } from "../store/rest-store.ts";
 import type { Store } from "../store/store.ts";
 
@@ -47,9 +48,10 @@ export function resolveLocks<Locks extends Mutexes>(
     });
   if ("url" in given || "token" in given)
     return create(className, { store: restStore({ url: given.url, token: given.token }) });
-  throw invalid(
+  throw wrongClient(
     `${className} needs a client of @upstash/redis with a URL and a token, { url, token }, locks, or a store, such as ` +
-      "upstashStore(client) of holdfast/upstash or ioredisStore(client) of holdfast/redis.",
+      "upstashStore(client) of holdfast/upstash or ioredisStore(client) of holdfast/redis",
+    source,
   );
 }
 

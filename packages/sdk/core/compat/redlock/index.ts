@@ -3,6 +3,7 @@ import { createLocksFor, type Locks } from "../../create-locks.ts";
 import { invalid } from "../../errors.ts";
 import { checkNames } from "../../kinds/acquire-all.ts";
 import { checkTtl } from "../../lease/options.ts";
+import { nameOf } from "../arguments.ts";
 import { resolveLocks, tryThenWait } from "../shared.ts";
 import { ErrorEmitter } from "./emitter.ts";
 import { type Attempts, ExecutionError, lostVoteError, ResourceLockedError } from "./errors.ts";
@@ -59,7 +60,7 @@ export class Redlock extends ErrorEmitter<"error"> {
   async quit(): Promise<void> {}
 
   /**
-   * Takes all resources or none.
+   * Takes all resources or none. A number counts as its digits, as in the original.
    *
    * @param duration 10 to 86,400,000 ms.
    * @throws ExecutionError when no majority of the servers granted the lock. `code` is `timeout` if it was busy. Errors
@@ -135,7 +136,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     settings: Partial<Settings> | undefined,
     renew: boolean,
   ): Promise<Lock> {
-    const names = checkNames(resources);
+    const names = checkNames(Array.isArray(resources) ? resources.map(nameOf) : resources);
     checkTtl(duration);
     // With one server, wait in its queue. With several, retry instead: two clients could each be first in one queue and
     // wait for the other.

@@ -1,6 +1,6 @@
-import { checkKnown, checkMs, checkWhole } from "../../check.ts";
-import { MAX_TIMER_MS } from "../../clock.ts";
+import { checkKnown } from "../../check.ts";
 import { invalid } from "../../errors.ts";
+import { checkAtLeast, checkDelay, retriesMs } from "../arguments.ts";
 
 /** The original's settings with its defaults. */
 export interface Settings {
@@ -10,8 +10,8 @@ export interface Settings {
    */
   readonly driftFactor: number;
   /**
-   * The number of retries; -1 for no limit. Default 10. With one client, `acquire` waits in the queue for `retryCount *
-   * retryDelay` instead, and retries for that long if the server is down.
+   * The number of retries; -1 or `Infinity` for no limit. Default 10. With one client, `acquire` waits in the queue for
+   * `retryCount * retryDelay` instead, and retries for that long if the server is down.
    */
   readonly retryCount: number;
   /** Milliseconds between tries. Default 200. */
@@ -33,11 +33,11 @@ const DEFAULTS: Settings = {
 /** @throws HoldfastError `invalid-argument` for a setting that cannot work. */
 export function parseSettings(given: Partial<Settings> = {}, otherwise: Settings = DEFAULTS): Settings {
   checkKnown(given, Object.keys(DEFAULTS), "setting");
-  const defined = Object.entries(given).filter(([, value]) => value !== undefined);
+  const defined = Object.entries(given).filter(([, value]) => value !== undefined && value !== null);
   const settings = { ...otherwise, ...Object.fromEntries(defined) } as Settings;
-  checkWhole("retryCount", settings.retryCount, -1, 1_000_000);
-  checkMs("retryDelay", settings.retryDelay, 0, MAX_TIMER_MS);
-  checkMs("retryJitter", settings.retryJitter, 0, MAX_TIMER_MS);
+  checkAtLeast("retryCount", settings.retryCount, -1);
+  checkDelay("retryDelay", settings.retryDelay);
+  checkDelay("retryJitter", settings.retryJitter);
   if (!(settings.driftFactor >= 0 && settings.driftFactor <= 0.01))
     throw invalid("driftFactor must be from 0 to 0.01: Holdfast allows for clock rates that differ by 1 %.");
   return settings;
@@ -45,7 +45,7 @@ export function parseSettings(given: Partial<Settings> = {}, otherwise: Settings
 
 /** The duration of all retries, which is how long a waiter stays in the queue. */
 export function totalWaitMs({ retryCount, retryDelay }: Settings): number {
-  return retryCount === -1 ? Number.POSITIVE_INFINITY : Math.min(retryCount * retryDelay, MAX_TIMER_MS);
+  return retriesMs(retryCount === -1 ? Number.POSITIVE_INFINITY : retryCount, retryDelay);
 }
 
 /** The pause before the next try. Randomized, so that two clients that collided do not retry together. */

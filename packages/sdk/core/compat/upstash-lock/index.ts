@@ -1,18 +1,18 @@
-import { checkKnown, checkMs, checkWhole } from "../../check.ts";
-import { MAX_TIMER_MS, sleep, systemClock } from "../../clock.ts";
+import { checkKnown, checkMs } from "../../check.ts";
+import { sleep, systemClock } from "../../clock.ts";
 import { hasCode, invalid } from "../../errors.ts";
 import { createMutexesFor, type Mutexes } from "../../kinds/mutexes.ts";
 import type { Lease } from "../../lease/lease.ts";
 import { DAY_MS, MIN_TTL_MS } from "../../limits.ts";
 import { checkName } from "../../names.ts";
+import { checkAtLeast, checkDelay, nameOf, retriesMs } from "../arguments.ts";
 import { type LockSource, resolveLocks, tryThenWait } from "../shared.ts";
-import { Callers } from "./callers.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
 
 /** How long a `Lock` waits, in the terms of `@upstash/lock`. */
 export interface RetryConfig {
-  /** The original's number of tries. 1 to 1,000,000; default 3. */
+  /** The original's number of tries. At least 1, and `Infinity` for no limit; default 3. */
   readonly attempts?: number;
   /** Milliseconds between two tries. Default 100. */
   readonly delay?: number;
@@ -63,7 +63,7 @@ const RETRY_MS = 4300;
  * `Lock` of `@upstash/lock` over Holdfast. It waits in the queue instead of polling, survives lost replies, and extends
  * by milliseconds.
  *
- * Several callers may share one object. A caller that did not get the lock cannot release it.
+ * Like the original, an object remembers the outcome of its latest `acquire` only, so each caller needs its own.
  *
  * @example
  * ```ts
@@ -81,13 +81,12 @@ export class Lock {
   readonly #locks: Mutexes;
   readonly #terms: Terms;
   #lease: Lease | undefined;
-  readonly #callers = new Callers();
   /** When the lock should expire, by the local clock. `remainingMs()` is less by the allowance for drift. */
   #until = 0;
 
   /** @throws HoldfastError `invalid-argument` for an id, client or number that cannot work. Does no I/O. */
   constructor({ id, redis, lease, retry }: LockCreateConfig) {
-    checkName(id);
+    checkName(nameOf(id));
     this.#locks = resolveLocks("Lock", redis, createMutexesFor);
     this.id = id;
     this.#terms = parseTerms({ lease, retry }, DEFAULTS);
@@ -96,42 +95,38 @@ export class Lock {
   /**
    * Waits in the queue and takes the lock.
    *
-   * @returns false when the lock stayed busy, even if this object holds it.
+   * @returns false when the lock stayed busy. If this object held it, it forgets that lease, which then expires.
    * @throws HoldfastError `unavailable` when the database does not answer, so `false` always means busy.
    */
   async acquire(config: LockAcquireConfig = {}): Promise<boolean> {
     checkKnown(config, ["lease", "retry", "uuid"], "acquire option");
     const { lease: ttlMs, attempts, delay } = parseTerms(config, this.#terms);
-    const waitMs = Math.min((attempts - 1) * delay, MAX_TIMER_MS);
-    const acquire = (waitMs: number) => this.#locks.acquire(this.id, { ttlMs, waitMs });
-    const requestedAt = systemClock.now();
-    let lease: Lease;
+    const waitMs = retriesMs(attempts - 1, delay);
+    const acquire = (waitMs: number) => this.#locks.acquire(nameOf(this.id), { ttlMs, waitMs });
     try {
-      lease = await withRetries(() => tryThenWait(acquire, waitMs));
+      this.#lease = await withRetries(() => tryThenWait(acquire, waitMs));
     } catch (error) {
-      this.#callers.refused(systemClock.now());
-      if (hasCode(error, "timeout")) return false;
-      throw error;
+      if (!hasCode(error, "timeout")) throw error;
+      // As in the original. If callers share this object, the `release` of a refused one must not end the holder's lease.
+      this.#lease = undefined;
+      return false;
     }
-    this.#callers.granted(requestedAt, systemClock.now(), this.#lease !== undefined);
-    this.#lease = lease;
     this.#until = Date.now() + ttlMs;
     return true;
   }
 
   /**
-   * Releases the lock. If several callers share this object, and some were refused while the lock was held, their calls
-   * of `release` are expected first: the lock is released by the last call, or it expires.
+   * Releases the lock that the latest `acquire` of this object has taken.
    *
-   * @returns false when the lock had ended before, or was not released by this call.
+   * @returns false when the lock had ended before, or when that `acquire` returned false.
    * @throws HoldfastError `unavailable` when the database does not answer. Releasing continues in the background.
    */
   async release(): Promise<boolean> {
     const lease = this.#lease;
-    if (!this.#callers.releases(systemClock.now(), lease !== undefined, this.#terms.lease)) return false;
+    if (!lease) return false;
     this.#lease = undefined;
     try {
-      return (await withRetries(async () => lease?.release())) === "released";
+      return (await withRetries(() => lease.release())) === "released";
     } catch (error) {
       this.#lease ??= lease;
       throw error;
@@ -189,8 +184,8 @@ function parseTerms(
   const { attempts, delay } = checkKnown(retry, ["attempts", "delay"], "retry option");
   return {
     lease: checkMs("lease", lease ?? otherwise.lease, MIN_TTL_MS, DAY_MS),
-    attempts: checkWhole("retry.attempts", attempts ?? otherwise.attempts, 1, 1_000_000),
-    delay: checkMs("retry.delay", delay ?? otherwise.delay, 0, MAX_TIMER_MS),
+    attempts: checkAtLeast("retry.attempts", attempts ?? otherwise.attempts, 1),
+    delay: checkDelay("retry.delay", delay ?? otherwise.delay),
   };
 }
 
