@@ -36,6 +36,7 @@ interface Manifest {
   exports?: Record<string, string | { import: string }>;
   dependencies?: Record<string, string>;
   peerDependencies?: Record<string, string>;
+  peerDependenciesMeta?: Record<string, object>;
   optionalDependencies?: Record<string, string>;
 }
 
@@ -58,6 +59,7 @@ export async function packageProblems(folder: string = ROOT, entries?: readonly 
     Object.keys({
       ...manifest.dependencies,
       ...manifest.peerDependencies,
+      ...manifest.peerDependenciesMeta,
       ...manifest.optionalDependencies,
     }),
   );

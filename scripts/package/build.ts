@@ -17,11 +17,12 @@ import {
   USERS_OWN_WITH_PROGRAMS,
 } from "./entries.ts";
 import { findLibraries, licences } from "./libraries.ts";
+import { usersZod } from "./users-zod.ts";
 
 // Builds the package at the repository's root: ES modules, CommonJS and types, the two programs, the dashboard, and the
 // Worker that `holdfast init` writes.
 // npm runs this as the script `prepare` when it installs from git, so it needs only npm and Node 20, not the
-// workspace's tools. Libraries are bundled, except those that users have themselves (`peerDependencies`), so nothing
+// workspace's tools. Libraries are bundled, except those that users have themselves (`USERS_OWN`), so nothing
 // else is installed.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -103,8 +104,18 @@ async function bundle(
       Object.entries(sources).map(([name, source]) => [name, join(PACKAGES, source)]),
     ),
     platform,
-    external: [/^node:/, ...installed.map((name) => new RegExp(`^${name}(?:/|$)`))],
-    plugins: [ownVersion, oneLanguage, libraries.plugin, notices.plugin, shortLibraries],
+    external: [
+      /^node:/,
+      ...installed.map((name) => new RegExp(name === "zod" ? "^zod/" : `^${name}(?:/|$)`)),
+    ],
+    plugins: [
+      installed.includes("zod") && usersZod,
+      ownVersion,
+      oneLanguage,
+      libraries.plugin,
+      notices.plugin,
+      shortLibraries,
+    ],
     resolve: {
       mainFields: ["module", "main"],
       conditionNames: [platform === "node" ? "node" : "default", "import"],

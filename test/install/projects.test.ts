@@ -35,7 +35,7 @@ describe("with its aliases, and the libraries that users have themselves", () =>
     project = await newProject();
     const aliases = join(shelf().folder, "aliases");
     await shelf().run(process.execPath, join(process.cwd(), "scripts/package/aliases.ts"), aliases);
-    const libraries = ["@upstash/redis", "ioredis", "redis", "zod"];
+    const libraries = ["@upstash/redis@1", "ioredis", "redis", "zod@4"];
     await project.write({
       "package.json": { private: true },
       "one.ts": typedProgram(inOnePackage) + everyEntry,
@@ -47,7 +47,7 @@ describe("with its aliases, and the libraries that users have themselves", () =>
       "npm",
       ...["install", file(), ...readdirSync(aliases).map((alias) => join(aliases, alias))],
       ...["@types/node@22", "jest@30", "hono@4.10.0"],
-      ...libraries.map((name) => `${name}@${manifest.peerDependencies[name]}`),
+      ...libraries,
       ...COMPILERS.map(({ alias, version }) => `${alias}@npm:typescript@${version}`),
     );
     return () => project[Symbol.asyncDispose]();

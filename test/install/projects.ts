@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, vi } from "vitest";
+import manifest from "../../package.json" with { type: "json" };
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { userEnvironment } from "../support/installed.ts";
 
@@ -232,7 +233,7 @@ export function usePackage() {
     /** A folder for what is installed. */
     shelf: () => shelf,
     /** The packed package. */
-    file: () => join(shelf.folder, "holdfast-0.0.0.tgz"),
+    file: () => join(shelf.folder, `holdfast-${manifest.version}.tgz`),
     newProject: () => Project.create(env),
   };
 }

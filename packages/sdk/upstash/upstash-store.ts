@@ -70,9 +70,9 @@ interface Requester {
  * @throws HoldfastError `invalid-argument` for another kind of client.
  */
 function findRequester(redis: UpstashRedis): Requester {
-  const { client, pipeline } = (redis ?? {}) as { client?: Partial<Requester>; pipeline?: unknown };
-  // A pipeline has a requester, too, but no function `pipeline`.
-  if (typeof client?.request !== "function" || typeof pipeline !== "function")
+  const { client, subscribe } = (redis ?? {}) as { client?: Partial<Requester>; subscribe?: unknown };
+  // A pipeline has a requester too, and so has a client before 1.34.5, which cannot abort a request. Neither subscribes.
+  if (typeof client?.request !== "function" || typeof subscribe !== "function")
     throw wrongClient(
       "upstashStore needs a client of @upstash/redis 1.34.5 or newer: upstashStore(new Redis({ url, token })). " +
         "With only a URL and a token, use restStore",

@@ -94,7 +94,8 @@ interface Kind {
 function detectKind(client: NodeRedisClient): Kind {
   const has = (name: string) =>
     typeof (client as unknown as Record<string, unknown> | null | undefined)?.[name] === "function";
-  if (typeof client?.isOpen === "boolean" && has("sendCommand")) {
+  // Version 4 has no `destroy`, and would send a command after its time limit.
+  if (typeof client?.isOpen === "boolean" && has("sendCommand") && has("destroy")) {
     if (has("nodeClient")) return ofCluster(client as NodeRedisCluster);
     if (has("getMasterNode"))
       return {

@@ -3,7 +3,7 @@ import type { Context, Env, Hono, MiddlewareHandler } from "hono";
 import { cors } from "hono/cors";
 import { secureHeaders } from "hono/secure-headers";
 import { signedIn } from "../accounts/authenticate.ts";
-import type { ServiceApp, ServiceContext, ServiceEnv } from "../instance/context.ts";
+import type { ServiceApp, ServiceEnv } from "../instance/context.ts";
 import { toProblem, unexpected } from "../instance/errors.ts";
 import { getService } from "../instance/service.ts";
 import { clientGone } from "../locks/delivery.ts";
@@ -126,17 +126,18 @@ function offerMethods(app: ServiceApp): void {
 const DAY_S = 86_400;
 
 function allowListedOrigins(): MiddlewareHandler<ServiceEnv> {
-  const getOrigins = (c: Context) => (c as ServiceContext).get("service").options.allowedOrigins ?? [];
-  // Any header may be sent. Tracing adds headers with many names, and none of them gives rights.
-  const listed = cors({
-    origin: (origin, c) =>
-      [origin, `${origin.replace(/:\d+$/, "")}:*`].some((one) => getOrigins(c).includes(one))
-        ? origin
-        : undefined,
-    allowMethods: ["GET", "HEAD", "POST", "DELETE"],
-    // The pauses before a retry, and the reason for a refused key. Everything else is in the bodies.
-    exposeHeaders: ["Retry-After", "WWW-Authenticate", "RateLimit", "RateLimit-Policy"],
-    maxAge: DAY_S,
-  });
-  return (c, next) => (getOrigins(c).length > 0 ? listed(c, next) : next());
+  return (c, next) => {
+    const listed = c.get("service").options.allowedOrigins ?? [];
+    if (listed.length === 0) return next();
+    const isListed = (origin: string) =>
+      listed.includes(origin) || listed.includes(`${origin.replace(/:\d+$/, "")}:*`);
+    // Any header may be sent. Tracing adds headers with many names, and none of them gives rights.
+    return cors({
+      origin: (origin) => (isListed(origin) ? origin : undefined),
+      allowMethods: ["GET", "HEAD", "POST", "DELETE"],
+      // The pauses before a retry, and the reason for a refused key. Everything else is in the bodies.
+      exposeHeaders: ["Retry-After", "WWW-Authenticate", "RateLimit", "RateLimit-Policy"],
+      maxAge: DAY_S,
+    })(c, next);
+  };
 }

@@ -1,0 +1,30 @@
+import type { Plugin } from "rolldown";
+
+const CHECKED = "\0checked-zod";
+
+const TOO_OLD =
+  "holdfast/hono and holdfast/protocol need zod 4, but this project has an older one. Install zod@4, or run the lock " +
+  "service on its own with `npx holdfast serve`, which needs no zod.";
+
+/**
+ * Makes the entries that use the user's zod say which version they need. The manifest cannot: a range there would stop
+ * the install of every project with zod 3, though most never import these entries. The check stands between zod and the
+ * bundled libraries, since they use it while they are loaded.
+ */
+export const usersZod: Plugin = {
+  name: "users-zod",
+  resolveId(id, importer) {
+    if (id !== "zod") return null;
+    return importer === CHECKED ? { id, external: true } : CHECKED;
+  },
+  load(id) {
+    if (id !== CHECKED) return null;
+    return `
+      import { z as installed } from "zod";
+      function checked() {
+        if (installed.core === undefined) throw new Error(${JSON.stringify(TOO_OLD)});
+        return installed;
+      }
+      export const z = /* @__PURE__ */ checked();`;
+  },
+};
