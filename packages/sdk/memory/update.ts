@@ -5,9 +5,10 @@ import type { AcquiredWith, ReleasedWith } from "../core/commands/work.ts";
 import type { Step } from "./database.ts";
 import { values } from "./guard.ts";
 import { acquire } from "./lock/acquire.ts";
-import { findOwnLease } from "./lock/holders.ts";
+import { endLease, findOwnLease } from "./lock/holders.ts";
 import { release } from "./lock/leases.ts";
-import { findLock, type Lock, type Request } from "./lock/lock.ts";
+import { findLock, type Lock, type Request, remember } from "./lock/lock.ts";
+import { advance } from "./lock/queue.ts";
 
 // `locks.update`: the read travels with the grant, and the write with the release.
 
@@ -30,7 +31,10 @@ export interface WritingLease extends Claim {
   readonly fence: number;
 }
 
-/** Writes only while the lease is held. A lost lease is not released: a repetition would take that for a write. */
+/**
+ * Writes only while the lease is held, and the key holds what was read. A lost lease is not released: a repetition would
+ * take that for a write.
+ */
 export function writeAndRelease(
   step: Step,
   key: string,
@@ -38,30 +42,43 @@ export function writeAndRelease(
   lease: WritingLease,
 ): ReleasedWith<WriteStatus> {
   const lock = findLock(step, lease.name);
-  const status = lock ? findStatus(lock, lease, step.now) : "lost";
-  if (status === "written") change(step, key, write);
-  const wasHeld = status === "written" || status === "repeated";
-  if (wasHeld) release(step, lease.name, lease);
-  return { wasHeld, work: status };
+  if (!lock) return { wasHeld: false, work: "lost" };
+  const holder = findOwnLease(lock, lease);
+  if (!holder) return answerEnded(step, lock, lease);
+  if (holder.fence !== lease.fence || holder.expiresAt <= step.now) return { wasHeld: false, work: "lost" };
+  if ((values(step).get(key)?.text ?? null) === write.read.value) {
+    change(step, key, write);
+    release(step, lease.name, lease);
+    return { wasHeld: true, work: "written" };
+  }
+  endLease(lock, holder, "released", step.now);
+  remember(lock, conflictOf(lease), "conflict");
+  advance(step, lock);
+  return { wasHeld: true, work: "conflict" };
 }
 
-function findStatus(lock: Lock, lease: WritingLease, now: number): WriteStatus {
-  const holder = findOwnLease(lock, lease);
-  if (holder) return holder.fence === lease.fence && holder.expiresAt > now ? "written" : "lost";
+/** A release proves a write, unless a conflict is remembered with it. No attempt begins with "+". */
+function conflictOf({ attempt }: Claim): string {
+  return `+conflict:${attempt}`;
+}
+
+function answerEnded(step: Step, lock: Lock, lease: WritingLease): ReleasedWith<WriteStatus> {
   const outcome = lock.outcomes.get(lease.attempt);
-  if (outcome) return outcome === "released" ? "repeated" : "lost";
+  if (outcome === "released") {
+    const work = lock.outcomes.has(conflictOf(lease)) ? "conflict" : "repeated";
+    release(step, lease.name, lease);
+    return { wasHeld: true, work };
+  }
   const wasGranted = lock.firstFence <= lease.fence && lease.fence <= lock.fence;
-  return wasGranted ? "forgotten" : "lost";
+  return { wasHeld: false, work: !outcome && wasGranted ? "forgotten" : "lost" };
 }
 
 function change(step: Step, key: string, write: ValueWrite): void {
   const table = values(step);
-  const old = table.get(key);
   if (write.type === "delete") {
     table.delete(key);
-  } else if (write.type === "set" && write.ttlMs !== undefined) {
-    table.set(key, { text: write.value, keptUntil: step.now + write.ttlMs });
-  } else if (write.type === "set" || old) {
-    table.set(key, { text: write.value, keptUntil: old?.keptUntil ?? Number.POSITIVE_INFINITY });
+    return;
   }
+  const oldUntil = table.get(key)?.keptUntil ?? Number.POSITIVE_INFINITY;
+  table.set(key, { text: write.value, keptUntil: write.ttlMs === undefined ? oldUntil : step.now + write.ttlMs });
 }

@@ -92,6 +92,14 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBe("theirs");
     });
 
+    it("and a conflict stays one, even if the key has its old value again by then", async () => {
+      const key = fixture.name();
+      const { locks } = await client(losingReply(() => fixture.gateway.command("DEL", key)));
+      const change = () => fixture.gateway.command("SET", key, "theirs").then(() => "mine");
+      await expect(locks.update(key, change)).rejects.toMatchObject({ code: "conflict" });
+      expect(await read(key)).toBeNull();
+    });
+
     it("when the network delivers both requests again later", async () => {
       const key = fixture.name();
       const { locks, network } = await client();
@@ -214,6 +222,42 @@ onEveryEngine("update under faults", (fixture) => {
         expect(await read(key)).toBe("mine, then theirs");
       });
       expect(points).toBeGreaterThanOrEqual(5);
+    });
+
+    it("a conflict is reported, even if the other writer has stored the same value", async () => {
+      const { locks } = await client();
+      const points = await atEveryPoint(async (key, stop) => {
+        const change = async () => {
+          await fixture.gateway.command("SET", key, "mine");
+          stop("mine");
+          return "mine";
+        };
+        await expect(locks.update(key, change)).rejects.toMatchObject({ code: "conflict" });
+      });
+      expect(points).toBeGreaterThanOrEqual(4);
+    });
+
+    it("a key that changes before the retry is kept, and a write is never reported as a conflict", async () => {
+      const outcomes = new Set<unknown>();
+      await atEveryPoint(async (key, stop) => {
+        let replaced: unknown = "nothing";
+        const { locks } = await client(async (url, init) => {
+          const response = await fetch(url, init);
+          if (response.status !== 200 && String(init?.body).includes('"mine"'))
+            replaced = await fixture.gateway.command("SET", key, "theirs", "GET");
+          return response;
+        });
+        stop("mine");
+        const outcome = await locks.update(key, () => "mine").catch((error) => error.code);
+        outcomes.add(`${outcome}: ${await read(key)} replaced ${replaced}`);
+      });
+      expect([...outcomes]).toEqual([
+        "conflict: theirs replaced null",
+        "unknown-outcome: theirs replaced null",
+        "unknown-outcome: theirs replaced mine",
+        "mine: theirs replaced mine",
+        "mine: mine replaced nothing",
+      ]);
     });
 
     it("a write whose lease is broken before the retry is never reported as not written", async () => {

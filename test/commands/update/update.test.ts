@@ -93,14 +93,54 @@ onEveryEngine("update", (fixture) => {
       expect(await redis("PTTL", key)).toSatisfy((ms: number) => ms >= min && ms <= max);
     });
 
-    it("ends the value also if it is over while the function runs", async () => {
+    it("is set by initialValueTtlMs only when the key is new", async () => {
+      const { locks } = fixture.client();
       const key = fixture.name();
-      await redis("SET", key, "1", "PX", 60_000);
-      await fixture.client().locks.update(key, async (value) => {
-        await redis("PEXPIRE", key, 0);
-        return increment(value);
-      });
-      expect(await redis("EXISTS", key)).toBe(0);
+      await locks.update(key, increment, { initialValueTtlMs: 60_000 });
+      await locks.update(key, increment, { initialValueTtlMs: 3_600_000 });
+      expect(await redis("GET", key)).toBe("2");
+      expect(await redis("PTTL", key)).toSatisfy((ms: number) => ms > 50_000 && ms <= 60_000);
+    });
+  });
+
+  describe("writes only if the key still holds what was read", () => {
+    it.each([
+      ["has expired", "1", ["PEXPIRE", 0], "none"],
+      ["was deleted", "1", ["DEL"], "none"],
+      ["was changed", "1", ["SET", "7"], "7"],
+      ["was changed to the same new value", "1", ["SET", "2"], "2"],
+      ["was created", null, ["SET", ""], ""],
+      ["has become a list", null, ["RPUSH", "a"], "list"],
+    ] as const)("not if it %s", async (_, before, [command, ...args], after) => {
+      for (const [result, options] of [["2"], ["2", { valueTtlMs: 60_000 }], [null]] as const) {
+        const key = fixture.name();
+        if (before !== null) await redis("SET", key, before, "PX", 60_000);
+        const change = () => redis(command, key, ...args).then(() => result);
+        await expect(fixture.client().locks.update(key, change, options)).rejects.toMatchObject({
+          code: "conflict",
+          lock: key,
+          message: expect.stringContaining("nothing was written"),
+        });
+        const type = String(await redis("TYPE", key));
+        expect([type === "string" ? await redis("GET", key) : type, await isFree(key)]).toEqual([after, true]);
+      }
+    });
+
+    it("so clients of two namespaces lose no update that has returned", async () => {
+      const key = fixture.name();
+      const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+      const add = (namespace: string) =>
+        createLocks({ store, namespace }).update(key, (value) => sleep(20, increment(value)));
+      const calls = Array.from({ length: 10 }, (_, i) => add(i % 2 ? "production" : "preview"));
+      const outcomes = await Promise.all(calls.map((call) => call.then(() => "returned", ({ code }) => code)));
+      expect(new Set(outcomes)).toEqual(new Set(["returned", "conflict"]));
+      expect(await redis("GET", key)).toBe(String(outcomes.filter((one) => one === "returned").length));
+    });
+
+    it("and bytes that are not UTF-8 do not look like a change", async () => {
+      const key = fixture.name();
+      await redis("EVAL", String.raw`return redis.call('SET', KEYS[1], '\255')`, 1, key);
+      expect(await fixture.client().locks.update(key, () => "text")).toBe("text");
     });
   });
 
@@ -133,6 +173,8 @@ onEveryEngine("update", (fixture) => {
       ["options before the function", ["key", {}, increment], "update(key, fn, options)"],
       ["a misspelt option", ["key", increment, { valueTtl: 1 }], "valueTtlMs"],
       ["a TTL of 0", ["key", increment, { valueTtlMs: 0 }], "valueTtlMs"],
+      ["an initial TTL of 0", ["key", increment, { initialValueTtlMs: 0 }], "initialValueTtlMs"],
+      ["both TTLs", ["key", increment, { valueTtlMs: 1, initialValueTtlMs: 1 }], "either"],
       ["an attemptId", ["key", increment, { attemptId: "shared-attempt" }], "attemptId"],
     ])("P12 %s before any request", async (_, args, text) => {
       const { locks, network } = fixture.client();

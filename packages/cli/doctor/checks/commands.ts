@@ -140,14 +140,14 @@ export const lifetimes: Check = {
 /** The SHA-1 of "abc" (FIPS 180, appendix A). */
 const DIGEST_OF_ABC = "a9993e364706816aba3e25717850c26c9cd0d89d";
 
-/** Scripts that show holders hash their ids, which are secret. Servers with a Lua of their own may lack the function. */
+/** Scripts hash the secret ids of holders, and the value of an update. Servers with a Lua of their own may lack it. */
 export const hashing: Check = {
   id: "sha1hex",
   optional: true,
   async run(context) {
     const answer = await evaluate(context, "return redis.sha1hex('abc')");
     if ("result" in answer && answer.result === DIGEST_OF_ABC) return success("scripts have redis.sha1hex");
-    const without = "Locks can be taken without it, but jobs, inspect, list and the dashboard fail.";
+    const without = "Locks can be taken without it, but update, jobs, inspect, list and the dashboard fail.";
     if ("error" in answer && !/sha1hex|attempt to call/i.test(answer.error))
       return refused(context.namespace, "warning", answer.error);
     return {

@@ -6,33 +6,39 @@ import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated
 import { failedAcrossSlots } from "./slots.ts";
 import type { AcquireArguments, AcquiredWith, ReleaseArguments, ReleasedWith, WorkScripts } from "./work.ts";
 
+/** The string in a key, or `null` if there is no such key. */
+export interface ValueFound {
+  readonly value: string | null;
+  /** The server's digest of the string, by which it notices a change. A store that compares strings has none. */
+  readonly digest?: string;
+}
+
 /** What a key holds. `other-type`: something that is not a string. */
-export type ValueRead = { readonly value: string | null } | "other-type";
+export type ValueRead = ValueFound | "other-type";
 
-/**
- * A change of a key. `set` without `ttlMs` keeps the key's TTL. `replace` does so too, but writes nothing if the key has
- * expired since it was read: the new value would otherwise live for ever.
- */
-export type ValueWrite =
+/** A change of a key that still holds what was `read`. A `set` without `ttlMs` keeps the key's TTL. */
+export type ValueWrite = { readonly read: ValueFound } & (
   | { readonly type: "set"; readonly value: string; readonly ttlMs: number | undefined }
-  | { readonly type: "replace"; readonly value: string }
-  | { readonly type: "delete" };
+  | { readonly type: "delete" }
+);
 
 /**
- * - `written`: the lease was held.
- * - `repeated`: the lease had been released before, as by an earlier execution of this request.
+ * - `written`: the lease was held, and the key was unchanged.
+ * - `conflict`: the key no longer held what was read, so nothing was written. A repetition gets the same answer.
+ * - `uncertain`: the same, but an earlier execution of this request was stopped, and may have written.
+ * - `repeated`: the lease had been released before, as by an earlier execution of this request that has written.
  * - `lost`: the lease has ended without a release.
  * - `forgotten`: the lease has ended, and the lock no longer remembers how.
  */
 export type WriteStatus = (typeof WRITE_STATUSES)[number];
 
-const WRITE_STATUSES = ["written", "repeated", "lost", "forgotten"] as const;
+const WRITE_STATUSES = ["written", "conflict", "uncertain", "repeated", "lost", "forgotten"] as const;
 
 /** The commands of `update`. Both can be executed any number of times for one call. */
 export interface ValueCommands {
   /** Like `acquire`. With a grant it also reads the key; otherwise `work` is `undefined`. */
   acquireAndRead(key: string, ...acquire: AcquireArguments): Promise<AcquiredWith<ValueRead | undefined>>;
-  /** Changes the key and releases the lease, if that is held and has not expired. */
+  /** If the lease is held and has not expired, releases it, and changes the key unless somebody else has. */
   writeAndRelease(
     key: string,
     write: ValueWrite,
@@ -56,7 +62,8 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
       }
     },
     async writeAndRelease(key, write, ...release) {
-      const args = [write.type, "value" in write ? write.value : "", ("ttlMs" in write && write.ttlMs) || 0];
+      const [value, ttlMs = 0] = write.type === "set" ? [write.value, write.ttlMs] : [""];
+      const args = [write.read.digest ?? "", write.type, value, ttlMs];
       const script = writeAndReleaseScript;
       const { wasHeld, work } = await scripts.release({ script, keys: [key], args }, ...release);
       const status = WRITE_STATUSES.find((known) => known === work);
@@ -73,8 +80,8 @@ export function checkValueKey(namespace: string, key: string): void {
 }
 
 function decodeRead(reply: Reply): ValueRead {
-  const [status, value = null] = list(reply);
-  if (status === "found") return { value: text(value) };
+  const [status, value = null, digest = null] = list(reply);
+  if (status === "found") return { value: text(value), digest: text(digest) };
   if (status === "missing") return { value: null };
   if (status === "other-type") return status;
   throw garbage();

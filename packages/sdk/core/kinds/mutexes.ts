@@ -49,12 +49,12 @@ export interface Mutexes extends AsyncDisposable {
   request<T>(name: string, options: RequestOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
   /**
    * Changes one Redis string under the lock of that name, in two round trips, and returns what it then holds. It is
-   * written only if the lease is still held, so `fn` needs no fencing token.
+   * written only if the lease is still held and the key still holds what `fn` was given, so `fn` needs no fencing token.
    *
    * @param key - 1 to 512 UTF-16 units, as it is in Redis: no namespace is added.
    * @throws HoldfastError `unknown-outcome` if the key may have been written. After any other error it was not: those of
-   * `acquire` and of `fn`, LockLostError, `kind-mismatch` for another data type, and `invalid-argument` for a store that
-   * keeps no values.
+   * `acquire` and of `fn`, LockLostError, `conflict` if the key expired or another writer changed it meanwhile,
+   * `kind-mismatch` for another data type, and `invalid-argument` for a store that keeps no values.
    * @example
    * ```ts
    * const balance = await locks.update("balance:42", (value) => String(Number(value) + 10));

@@ -3,7 +3,7 @@ import type { ClientContext } from "../client/context.ts";
 import { parseRelease, runToEnd, runUnder } from "../client/run-under.ts";
 import { releaseWith, takeWith } from "../client/work.ts";
 import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
-import type { ValueCommands, ValueWrite, WriteStatus } from "../commands/value-commands.ts";
+import type { ValueCommands, ValueFound, ValueWrite, WriteStatus } from "../commands/value-commands.ts";
 import { HoldfastError, hasCode, invalid, LockLostError, withLock } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
@@ -21,14 +21,25 @@ export type UpdateFunction = (
 
 /** `release: "background"` applies only if nothing is written: a write is always awaited. */
 export interface UpdateOptions extends Omit<RequestOptions, "attemptId" | "within"> {
-  /** The TTL of the new value. 1 to 31,536,000,000 ms (365 days). Default: the key keeps the TTL that it has. */
+  /**
+   * Gives the key this TTL with every write, as for a cart that ends some time after its last change. It is 1 to
+   * 31,536,000,000 ms (365 days). By default the key keeps the TTL that it has.
+   */
   readonly valueTtlMs?: number;
+  /**
+   * Gives the key this TTL only if the write creates it, as for the window of a quota. Later writes leave the TTL
+   * running. It is 1 to 31,536,000,000 ms (365 days), and cannot be combined with `valueTtlMs`. By default a new key
+   * never expires.
+   */
+  readonly initialValueTtlMs?: number;
   /**
    * The name of the lock; all callers for a key must use the same. On a cluster it is needed for a key with a hash tag,
    * and must be that tag. Default: the key.
    */
   readonly lock?: string;
 }
+
+type ValueTtls = { readonly [Name in "valueTtlMs" | "initialValueTtlMs"]: number | undefined };
 
 /** `locks.update`: the read travels with the grant, and the write with the release. */
 export async function update(
@@ -37,7 +48,7 @@ export async function update(
   fn: UpdateFunction,
   given: UpdateOptions = {},
 ): Promise<string | null> {
-  const { name, valueTtlMs, release, options } = parseUpdate(context, key, fn, given);
+  const { name, ttls, release, options } = parseUpdate(context, key, fn, given);
   const { values } = context.commands as LeaseCommandsOfStore;
   if (!values)
     throw invalid(
@@ -53,16 +64,17 @@ export async function update(
       if (typeof read !== "object") throw notAString(key, name);
       const value = checkResult(await fn(read.value, lease));
       if (value === undefined) return read.value;
-      await writeIfHeld(values, lease, key, planWrite(read.value, value, valueTtlMs));
+      await writeIfHeld(values, lease, key, planWrite(read, value, ttls));
       return value;
     });
   });
 }
 
-function planWrite(before: string | null, value: string | null, ttlMs: number | undefined): ValueWrite {
-  if (value === null) return { type: "delete" };
-  if (ttlMs === undefined && before !== null) return { type: "replace", value };
-  return { type: "set", value, ttlMs };
+function planWrite(read: ValueFound, value: string | null, ttls: ValueTtls): ValueWrite {
+  if (value === null) return { read, type: "delete" };
+  // The write happens only if the key is still as it was read, so the read says whether it is new.
+  const ttlMs = ttls.valueTtlMs ?? (read.value === null ? ttls.initialValueTtlMs : undefined);
+  return { read, type: "set", value, ttlMs };
 }
 
 /** @throws HoldfastError `unknown-outcome` if the key may have been written. After any other error it was not. */
@@ -90,9 +102,11 @@ async function writeIfHeld(
     throw mayHaveRun ? unknownOutcome(key, name, error) : error;
   }
   if (status === "written") return;
+  if (status === "conflict") throw conflict(key, name, write.read);
+  if (status === "uncertain") throw unknownOutcome(key, name, INTERRUPTED);
   // The release proves the write, unless `close()` or an adopter may have released the lease without one.
   if (status === "repeated" && !state.loss && !state.isHandedOver) return;
-  if (status !== "lost" || wasRetried) throw unknownOutcome(key, name);
+  if (status !== "lost" || wasRetried) throw unknownOutcome(key, name, LEASE_ENDED);
   throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
 }
 
@@ -103,15 +117,21 @@ function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, gi
     throw invalid("update needs a function as its second argument: update(key, fn, options).");
   if (typeof given !== "object" || given === null || Array.isArray(given))
     throw invalid("options must be given as an object.");
-  const { lock: name = key, valueTtlMs, release, ...rest } = given;
+  const { lock: name = key, valueTtlMs, initialValueTtlMs, release, ...rest } = given;
   checkName(name);
   if (valueTtlMs !== undefined) checkMs("valueTtlMs", valueTtlMs, 1, 365 * DAY_MS);
-  const options = parseOptions(rest, context.defaults, true, ["valueTtlMs", "lock", "release"]);
+  if (initialValueTtlMs !== undefined) checkMs("initialValueTtlMs", initialValueTtlMs, 1, 365 * DAY_MS);
+  if (valueTtlMs !== undefined && initialValueTtlMs !== undefined)
+    throw invalid(
+      "pass either valueTtlMs, which every write sets again, or initialValueTtlMs, which only a new key gets.",
+    );
+  const own = ["valueTtlMs", "initialValueTtlMs", "lock", "release"];
+  const options = parseOptions(rest, context.defaults, true, own);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid(
       "update takes no attemptId or within: its write ends a lease that no other call may share.",
     );
-  return { name, valueTtlMs, release: parseRelease(context, release), options };
+  return { name, ttls: { valueTtlMs, initialValueTtlMs }, release: parseRelease(context, release), options };
 }
 
 function checkResult(result: unknown): string | null | undefined {
@@ -137,11 +157,21 @@ function notAString(key: string, name: string): unknown {
   return withLock(new HoldfastError("kind-mismatch", message), [name]);
 }
 
-function unknownOutcome(key: string, name: string, cause?: unknown): unknown {
-  const why =
-    cause instanceof HoldfastError ? cause.message : "the lease had ended when the request was answered.";
+function conflict(key: string, name: string, read: ValueFound): unknown {
+  const what = read.value === null ? "was created" : "has expired, or was changed or deleted,";
+  const message =
+    `the key ${JSON.stringify(key)} ${what} while the function of update ran, so nothing was written. Call update again ` +
+    "to start from what it holds now. If this happens often, another writer does not use the same lock and namespace.";
+  return withLock(new HoldfastError("conflict", message), [name]);
+}
+
+const LEASE_ENDED = "the lease had ended when the request was answered.";
+const INTERRUPTED = "the database stopped the write halfway, and the key changed before it was repeated.";
+
+/** `cause`: the error of the request, or a sentence about its answer. */
+function unknownOutcome(key: string, name: string, cause: unknown): unknown {
+  const why = typeof cause === "string" ? cause : cause instanceof HoldfastError ? cause.message : "the request failed.";
   const message = `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before you repeat the change. Cause: ${why}`;
-  return withLock(new HoldfastError("unknown-outcome", message, cause === undefined ? {} : { cause }), [
-    name,
-  ]);
+  const options = typeof cause === "string" ? {} : { cause };
+  return withLock(new HoldfastError("unknown-outcome", message, options), [name]);
 }

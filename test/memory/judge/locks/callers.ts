@@ -7,7 +7,7 @@ import {
   mutex,
   type Target,
 } from "../../../../packages/sdk/core/commands/target.ts";
-import type { ValueWrite } from "../../../../packages/sdk/core/commands/value-commands.ts";
+import type { DrawnWrite } from "./update.ts";
 import { DAY_MS, READ_WRITE_CAPACITY } from "../../../../packages/sdk/core/limits.ts";
 import { drawWeighted } from "../judge.ts";
 import type { Attempt } from "./moves.ts";
@@ -57,13 +57,13 @@ export class Callers {
     return { ...this.#target(name, "semaphore"), capacity: this.#random.whole(1, this.#permits + 2) };
   }
 
-  write(value: string): ValueWrite {
-    return this.#random.pick<ValueWrite>([
+  write(value: string): DrawnWrite {
+    const change = this.#random.pick<DrawnWrite["change"]>([
       { type: "set", value, ttlMs: undefined },
       { type: "set", value, ttlMs: this.ttlMs() },
-      { type: "replace", value },
       { type: "delete" },
     ]);
+    return { change, isStale: this.#random.chance(0.25) };
   }
 
   latchAsk(id: string): LatchAsk {

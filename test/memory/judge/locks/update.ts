@@ -1,5 +1,6 @@
+import { createHash } from "node:crypto";
 import type { AcquireMode } from "../../../../packages/sdk/core/commands/lease-commands.ts";
-import type { ValueWrite } from "../../../../packages/sdk/core/commands/value-commands.ts";
+import type { ValueFound } from "../../../../packages/sdk/core/commands/value-commands.ts";
 import { values } from "../../../../packages/sdk/memory/guard.ts";
 import { agree } from "../judge.ts";
 import { type Attempt, acquire, acquireRequest, type LockMove, request } from "./moves.ts";
@@ -18,17 +19,30 @@ export function acquireAndRead(attempt: Attempt, mode: AcquireMode, maxWaiters: 
         maxWaiters,
         {},
       );
-      return { ...Object(reply?.lock), read: reply?.work };
+      return { ...Object(reply?.lock), read: Object(reply?.work).value };
     }, terms.nonce),
   );
 }
 
-export function writeAndRelease({ target: { name }, claim }: Attempt, write: ValueWrite): LockMove {
-  const text = `${claim.attempt} writes ${JSON.stringify(write)} and releases as ${claim.owner}`;
+export interface DrawnWrite {
+  readonly change: { type: "set"; value: string; ttlMs: number | undefined } | { type: "delete" };
+  /** Whether its caller has read something that the key does not hold. */
+  readonly isStale: boolean;
+}
+
+function asRead(value: string | null): ValueFound {
+  return value === null ? { value } : { value, digest: createHash("sha1").update(value).digest("hex") };
+}
+
+export function writeAndRelease({ target: { name }, claim }: Attempt, drawn: DrawnWrite): LockMove {
+  const text = `${claim.attempt} writes ${JSON.stringify(drawn)} and releases as ${claim.owner}`;
   return request(text, [name], claim.attempt, async (trial, move) => {
     const { sides } = trial;
     const fence = trial.asFirstSent(move, trial.fences.get(`${name} ${claim.attempt}`));
     if (!fence) return;
+    const current = values(sides.step()).get(name)?.text ?? null;
+    const stale = current === null ? "a value that has expired" : null;
+    const write = { ...drawn.change, read: asRead(drawn.isStale ? stale : current) };
     await trial.send(async (commands) =>
       commands.values?.writeAndRelease(name, write, { name, fence }, claim, {}),
     );

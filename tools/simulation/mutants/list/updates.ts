@@ -5,8 +5,8 @@ export const UPDATES: Mistakes = {
   "commands/scripts/write-and-release.lua": {
     "update-written-again": {
       what: "A repeated request writes again, over the value of a later holder.",
-      find: "if status == 'written' then write() end",
-      replace: "write()",
+      find: "  status = find_ended_status(lock.record)\n",
+      replace: "  status = find_ended_status(lock.record)\n  if status == 'repeated' then write() end\n",
       primitive: "update",
       scene: "busy",
       faults: ["repeat", "lose-reply"],
@@ -14,11 +14,19 @@ export const UPDATES: Mistakes = {
     "update-without-the-lease": {
       what: "A value is written although its lease has ended.",
       find: "if status == 'lost' or status == 'forgotten' then return { 0, status } end",
-      replace: "if status == 'lost' or status == 'forgotten' then status = 'written' end",
+      replace: "if status == 'lost' or status == 'forgotten' then\n  write()\n  return { 1, 'written' }\nend",
       primitive: "update",
       scene: "shards",
       faults: ["delay"],
       seed: 816,
+    },
+    "own-write-taken-for-a-conflict": {
+      what: "The repetition of a stopped script reports the value that it wrote as that of another writer.",
+      find: "    WriteOnce.begin(lock, holder)\n",
+      replace: "",
+      primitive: "update",
+      scene: "busy",
+      faults: ["stop-script"],
     },
   },
   "kinds/update.ts": {

@@ -3,7 +3,7 @@
 -- KEYS   the five keys of the name (lib/lock.lua), the key to read, and the attempt's cancellation key
 -- ARGV   as for acquire.lua
 -- reply  {the reply of acquire.lua, what was read}
---        what was read: {"found", value} | {"missing"} | {"other-type"} | {} without a grant
+--        what was read: {"found", value, digest} | {"missing"} | {"other-type"} | {} without a grant
 --        {"kind", kind, capacity, 1} | {"newer", 1}
 --
 -- One step, to save a round trip.
@@ -11,21 +11,14 @@
 local Acquire = require('locks.acquire')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
+local Value = require('locks.value')
 
 local key = KEYS[6]
 local request = Acquire.request(unpack(ARGV))
-
-local function read()
-  local value = redis.pcall('GET', key)
-  -- An error. Raising it would hide the grant from the client, which has to release it.
-  if type(value) == 'table' then return { 'other-type' } end
-  if value then return { 'found', value } end
-  return { 'missing' }
-end
 
 local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
 if not lock then return refusal end
 local reply = Acquire.run(lock, request)
 local found = {}
-if reply[1] == 'granted' then found = read() end
+if reply[1] == 'granted' then found = Value.read(key) end
 return Notifications.mark_if_muted({ reply, found })

@@ -7,12 +7,13 @@
 --   fence             the fencing token of the latest grant
 --   oldest_fence      the token of the first grant that this record remembers, or 0
 --   holders           a list of { attempt, owner, fence, expires_at, weight, mode, lock_delay_ms,
---                     metadata, renewed_at }
+--                     metadata, renewed_at, is_writing }
 --   overflow_weight   the weight of further holders, which are in other keys (overflow.lua)
 --   hidden            the set of attempts whose entries in those keys no longer count
 --   closed_until      nobody is granted the name before this time (lock-delay)
 --   released, broken  the latest attempts that released their lease, and that lost it (attempts.lua).
---                     `broken` also lists the ids of calls of ../force-release.lua and ../resize.lua
+--                     `broken` also lists the ids of calls of ../force-release.lua and ../resize.lua,
+--                     and `released` the writes that failed (write-once.lua)
 --   cancelled_until   until when there may be cancelled attempts (attempts.lua)
 --   has_cancelled_set whether some of them are in the set of legacy clients (legacy.lua)
 --   cancelled_waiters the latest of them that may still be in the queue (attempts.lua)
