@@ -55,6 +55,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
       database: { over: "REST", host: "this machine" },
     });
     expect(checks.connection?.found).toMatch(/^(Redis|Valkey) \d+\.\d+\.\d+, [\d.]+ ms away$/);
+    expect(checks["read-regions"]?.cure).toContain("upstashStore(redis)");
     const { freeRequests, handOverRequests } = checks["hand-over"]?.data ?? {};
     // On a busy machine, one of the rounds may need one more.
     expect([freeRequests, Math.round(Number(handOverRequests))]).toEqual([2, 3]);

@@ -5,6 +5,7 @@ import { commands, hashing, keyLocking, lifetimes, listing, scripts } from "../d
 import { cost, handOver } from "../doctor/checks/hand-over.ts";
 import { requestSize, scriptLimit } from "../doctor/checks/limits.ts";
 import { replicas, slots } from "../doctor/checks/nodes.ts";
+import { readRegions } from "../doctor/checks/read-regions.ts";
 import { clock, connection, eviction } from "../doctor/checks/server.ts";
 import { channels, wakeUps } from "../doctor/checks/wake-ups.ts";
 import { examine } from "../doctor/examine.ts";
@@ -27,6 +28,7 @@ const CHECKS: readonly Check[] = [
   slots,
   eviction,
   replicas,
+  readRegions,
   clock,
   listing,
   requestSize,
