@@ -1,17 +1,17 @@
 import type { FindScriptFault, ScriptRun } from "./scripts/disturber.ts";
 
 const ACTIONS = [
-  "drop-reply", // runs the commands, then destroys the connection without an answer
-  "drop-request", // destroys the connection, runs nothing
-  "delay-request", // waits `delayMs` before running
-  "delay-reply", // waits `delayMs` after running
-  "duplicate", // runs the commands twice, answers with the first replies
-  "status", // answers `status` with `error` and `headers`
-  "cut-stream", // breaks an event stream off, an open one at once, else the next one `delayMs` after it opened
-  "flush-scripts", // empties the engine's script cache first
-  "stop-script", // ends a script after `afterCalls` calls, as Upstash does after its time limit; what it wrote stays
-  "refuse-publish", // PUBLISH fails inside a script, as for an ACL user without channels; what it wrote stays
-  "hang", // keeps the connection open without an answer
+  "drop-reply",
+  "drop-request",
+  "delay-request",
+  "delay-reply",
+  "duplicate",
+  "status",
+  "cut-stream",
+  "flush-scripts",
+  "stop-script",
+  "refuse-publish",
+  "hang",
 ] as const;
 
 /** The kinds of faults. */
@@ -27,6 +27,19 @@ export interface FaultRequest {
 
 /** A fault for the next `times` matching requests. */
 export interface Fault {
+  /**
+   * What goes wrong.
+   *
+   * - `drop-request` closes the connection without running the commands, and `drop-reply` after running them.
+   * - `hang` keeps the connection open without an answer.
+   * - `delay-request` waits for `delayMs` before running the commands, and `delay-reply` after.
+   * - `duplicate` runs the commands twice, and returns the first replies.
+   * - `status` answers with `status`, `error` and `headers`.
+   * - `flush-scripts` empties the script cache first.
+   * - `cut-stream` breaks the open event streams, or else the next one after `delayMs`.
+   * - `stop-script` ends a script after `afterCalls` calls, and keeps what it wrote.
+   * - `refuse-publish` makes `PUBLISH` fail inside a script, and keeps what it wrote.
+   */
   action: FaultAction;
   /**
    * How many requests it affects. Default 1; `Infinity` is allowed. For "stop-script" the number of scripts, for
