@@ -80,5 +80,8 @@ function change(step: Step, key: string, write: ValueWrite): void {
     return;
   }
   const oldUntil = table.get(key)?.keptUntil ?? Number.POSITIVE_INFINITY;
-  table.set(key, { text: write.value, keptUntil: write.ttlMs === undefined ? oldUntil : step.now + write.ttlMs });
+  table.set(key, {
+    text: write.value,
+    keptUntil: write.ttlMs === undefined ? oldUntil : step.now + write.ttlMs,
+  });
 }

@@ -122,7 +122,10 @@ onEveryEngine("update", (fixture) => {
           message: expect.stringContaining("nothing was written"),
         });
         const type = String(await redis("TYPE", key));
-        expect([type === "string" ? await redis("GET", key) : type, await isFree(key)]).toEqual([after, true]);
+        expect([type === "string" ? await redis("GET", key) : type, await isFree(key)]).toEqual([
+          after,
+          true,
+        ]);
       }
     });
 
@@ -132,7 +135,14 @@ onEveryEngine("update", (fixture) => {
       const add = (namespace: string) =>
         createLocks({ store, namespace }).update(key, (value) => sleep(20, increment(value)));
       const calls = Array.from({ length: 10 }, (_, i) => add(i % 2 ? "production" : "preview"));
-      const outcomes = await Promise.all(calls.map((call) => call.then(() => "returned", ({ code }) => code)));
+      const outcomes = await Promise.all(
+        calls.map((call) =>
+          call.then(
+            () => "returned",
+            ({ code }) => code,
+          ),
+        ),
+      );
       expect(new Set(outcomes)).toEqual(new Set(["returned", "conflict"]));
       expect(await redis("GET", key)).toBe(String(outcomes.filter((one) => one === "returned").length));
     });

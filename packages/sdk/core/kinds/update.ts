@@ -170,7 +170,12 @@ const INTERRUPTED = "the database stopped the write halfway, and the key changed
 
 /** `cause`: the error of the request, or a sentence about its answer. */
 function unknownOutcome(key: string, name: string, cause: unknown): unknown {
-  const why = typeof cause === "string" ? cause : cause instanceof HoldfastError ? cause.message : "the request failed.";
+  const why =
+    typeof cause === "string"
+      ? cause
+      : cause instanceof HoldfastError
+        ? cause.message
+        : "the request failed.";
   const message = `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before you repeat the change. Cause: ${why}`;
   const options = typeof cause === "string" ? {} : { cause };
   return withLock(new HoldfastError("unknown-outcome", message, options), [name]);

@@ -7,11 +7,11 @@ import {
   mutex,
   type Target,
 } from "../../../../packages/sdk/core/commands/target.ts";
-import type { DrawnWrite } from "./update.ts";
 import { DAY_MS, READ_WRITE_CAPACITY } from "../../../../packages/sdk/core/limits.ts";
 import { drawWeighted } from "../judge.ts";
 import type { Attempt } from "./moves.ts";
 import { NAMES } from "./trial.ts";
+import type { DrawnWrite } from "./update.ts";
 
 export const CHANNELS = ["wake:1", "wake:2", "wake:3", "wake:4"];
 
