@@ -1,0 +1,80 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseSync } from "rolldown/utils";
+
+// An old name is often a second export of something that is not deprecated itself, so its tag is on the export. The
+// bundler of declarations drops those comments, and an editor would offer the old name like any other.
+
+/** What the tag `@deprecated` says, by the name of the export. */
+export type Deprecations = ReadonlyMap<string, string>;
+
+const known = new Map<string, Deprecations>();
+
+/** Returns the deprecated exports of a source file, including those that it passes on from other files. */
+export function deprecatedExports(file: string): Deprecations {
+  const found = known.get(file) ?? readDeprecations(file);
+  known.set(file, found);
+  return found;
+}
+
+function readDeprecations(file: string): Deprecations {
+  const text = readFileSync(file, "utf8");
+  const { program, comments } = parseSync(file, text);
+  const adviceAbove = ({ start }: { start: number }) => {
+    const comment = comments.findLast(({ end }) => end <= start);
+    if (!comment || text.slice(comment.end, start).trim() !== "") return undefined;
+    return /@deprecated\b(.*?)(?=\s@\w|$)/s
+      .exec(comment.value)?.[1]
+      ?.replace(/\s*\n\s*\*?\s*/g, " ")
+      .trim();
+  };
+  const passedOn = (source: { value: string } | null): Deprecations =>
+    source?.value.startsWith(".") ? deprecatedExports(join(file, "..", source.value)) : new Map();
+
+  const found = new Map<string, string>();
+  const note = (name: string, advice: string | undefined) => advice !== undefined && found.set(name, advice);
+  for (const node of program.body) {
+    if (node.type === "ExportAllDeclaration" && !node.exported)
+      for (const [name, advice] of passedOn(node.source)) note(name, advice);
+    if (node.type !== "ExportNamedDeclaration") continue;
+    for (const specifier of node.specifiers) {
+      const original = passedOn(node.source).get(nameOf(specifier.local));
+      note(nameOf(specifier.exported), adviceAbove(specifier) ?? adviceAbove(node) ?? original);
+    }
+    const { declaration } = node;
+    // Of a function with overloads, usually only one signature is deprecated.
+    if (!declaration || declaration.type === "TSDeclareFunction") continue;
+    for (const part of declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration])
+      if (part.id?.type === "Identifier") note(part.id.name, adviceAbove(node));
+  }
+  return found;
+}
+
+/** Types and classes. A constant in capitals does not match. */
+const TYPE_NAME = /^[A-Z].*[a-z]/;
+
+/**
+ * Puts the tags into the bundled declarations of an entry. Editors strike a tagged export through, but sort it last only
+ * if its declaration has the tag, so each function and constant gets a declaration of its own.
+ */
+export function markDeprecated(declarations: string, deprecations: Deprecations): string {
+  const specifiers = parseSync("entry.d.ts", declarations).program.body.flatMap((node) =>
+    node.type === "ExportNamedDeclaration" && !node.source ? node.specifiers : [],
+  );
+  let marked = declarations;
+  // From the end, so that the positions of the others stay right.
+  for (const { local, exported, start, end } of specifiers.reverse()) {
+    const name = nameOf(exported);
+    if (!deprecations.has(name)) continue;
+    const tag = `\n/** @deprecated ${deprecations.get(name)} */\n`;
+    const isType = TYPE_NAME.test(name);
+    const specifier = isType ? marked.slice(start, end) : `${name}$old as ${name}`;
+    marked = marked.slice(0, start) + tag + specifier + marked.slice(end);
+    if (!isType) marked += `${tag}declare const ${name}$old: typeof ${nameOf(local)};`;
+  }
+  return marked;
+}
+
+function nameOf(node: { name: string } | { value: string }): string {
+  return "name" in node ? node.name : node.value;
+}

@@ -1,0 +1,35 @@
+import { join } from "node:path";
+import ts from "typescript-api";
+import { expect, it } from "vitest";
+
+// What an editor offers for the built package. It strikes deprecated names through, and lists them after the others.
+
+const FILE = join(import.meta.dirname, "typed.ts");
+
+function completionsOf(entry: string): ts.CompletionEntry[] {
+  const text = `import * as all from "${entry}"; all.`;
+  const editor = ts.createLanguageService({
+    ...ts.sys,
+    useCaseSensitiveFileNames: () => true,
+    getCompilationSettings: () => ({ module: ts.ModuleKind.NodeNext, types: [] }),
+    getDefaultLibFileName: ts.getDefaultLibFilePath,
+    getScriptFileNames: () => [FILE],
+    getScriptVersion: () => "1",
+    getScriptSnapshot: (file) =>
+      ts.ScriptSnapshot.fromString(file === FILE ? text : (ts.sys.readFile(file) ?? "")),
+  });
+  return editor.getCompletionsAtPosition(FILE, text.length, {})?.entries ?? [];
+}
+
+it.each([
+  ["holdfast", "createLocks", ["withRetries", "KEY_LOCKING", "within"]],
+  ["holdfast/commands", "listLocks", ["survey", "checkFlag", "sleep"]],
+])("an editor offers the old names of %s last, and marks them", (entry, current, old) => {
+  const offered = new Map(completionsOf(entry).map((completion) => [completion.name, completion]));
+  const { sortText = "", kindModifiers } = offered.get(current) ?? {};
+  expect(kindModifiers).not.toContain("deprecated");
+  for (const name of old) {
+    expect(offered.get(name)?.kindModifiers, name).toContain("deprecated");
+    expect(offered.get(name)?.sortText, name).toSatisfy((later: string) => later > sortText);
+  }
+});
