@@ -106,7 +106,9 @@ function runContract({ store, name }: ContractClients): void {
       "return redis.error_reply(ARGV[1])",
     ]) {
       const script = await fresh(`local secretOfTheSource = 1 ${source}`);
-      const error = await run(script, ["secretKey"], ["SecretArgument"]).catch((error: unknown) => error);
+      const error = await run(script, [`${name()}-secretKey`], ["SecretArgument"]).catch(
+        (error: unknown) => error,
+      );
       expect(error).toBeInstanceOf(HoldfastError);
       const shown = `${(error as Error).stack} ${JSON.stringify(error, Object.getOwnPropertyNames(error))} ${String((error as Error).cause)}`;
       for (const secret of ["secretKey", "SecretArgument", "secretOfTheSource"])

@@ -1,0 +1,23 @@
+import { appendFileSync } from "node:fs";
+import { env } from "node:process";
+import { afterAll, afterEach, expect } from "vitest";
+import { openDatabase } from "../../packages/cli/connect.ts";
+import { environment } from "../../packages/cli/environment.ts";
+import { storeContract } from "../../packages/dev/testing/contract/index.ts";
+import { createBudget } from "./budget.ts";
+
+// `run.ts` starts this file in Vitest. The keys go into a file, so that it can delete them however this process ends.
+
+const { VERIFY_COMMANDS, VERIFY_KEYS_FILE = "", VERIFY_CONNECTION } = env;
+const database = await openDatabase(environment(VERIFY_CONNECTION));
+const budget = createBudget(Number(VERIFY_COMMANDS), (keys) =>
+  appendFileSync(VERIFY_KEYS_FILE, `${JSON.stringify(keys)}\n`),
+);
+
+afterEach(() => expect(budget.isSpent(), "the limit of billed commands is reached").toBe(false));
+afterAll(() => database.close());
+
+storeContract({
+  name: `your database, over ${database.over}`,
+  makeStore: async () => budget.limit(await database.newStore()),
+});

@@ -1,0 +1,92 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { env } from "node:process";
+import { parseArgs } from "node:util";
+import { openDatabase } from "../../packages/cli/connect.ts";
+import { environment } from "../../packages/cli/environment.ts";
+import { MAX_COMMANDS, RESERVED_COMMANDS } from "./budget.ts";
+import { cleanUp } from "./clean-up.ts";
+
+// `npm run verify` runs `holdfast doctor` and the store's contract against the database in the environment, and deletes
+// what they wrote. Exit code: 0 if both passed, 1 if not, 2 for a wrong argument.
+
+const ROOT = join(import.meta.dirname, "../..");
+const USAGE = `Usage: npm run verify -- [--connection FILE] [--max-commands NUMBER]
+The number is the most billed commands: at least ${2 * RESERVED_COMMANDS}, and ${MAX_COMMANDS} unless you name another.`;
+
+const { connection, maxCommands } = readArguments();
+// Ctrl-C ends the program that is running. This one stays to clean up.
+const interrupted = new AbortController();
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => interrupted.abort());
+
+console.log(`This uses at most ${maxCommands.toLocaleString("en")} billed commands.\n`);
+const doctor = ["packages/cli/cli.ts", "doctor", ...(connection ? ["--connection", connection] : [])];
+const passed = (await succeeds(doctor)) && (await passesContract());
+console.log(
+  passed ? "\nThe database has passed all checks." : "\nThe check has failed or was stopped; see above.",
+);
+process.exitCode = passed ? 0 : 1;
+
+async function passesContract(): Promise<boolean> {
+  const folder = mkdtempSync(join(tmpdir(), "holdfast-verify-"));
+  const keysFile = join(folder, "keys");
+  writeFileSync(keysFile, "");
+  const vitest = [
+    "node_modules/vitest/vitest.mjs",
+    "run",
+    "--config",
+    "tools/verify/vitest.config.ts",
+    "--bail=1",
+  ];
+  const passed = await succeeds(vitest, {
+    VERIFY_COMMANDS: String(maxCommands - RESERVED_COMMANDS),
+    VERIFY_KEYS_FILE: keysFile,
+    VERIFY_CONNECTION: connection,
+  });
+  const database = await openDatabase(environment(connection));
+  try {
+    const isClean = await cleanUp(database, readFileSync(keysFile, "utf8"));
+    console.log(
+      isClean ? "All its keys are deleted." : "Some of its keys may be left. They expire by themselves.",
+    );
+    return passed;
+  } finally {
+    database.close();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Runs Node with these arguments, and waits until it has ended. */
+async function succeeds(args: readonly string[], variables: NodeJS.ProcessEnv = {}): Promise<boolean> {
+  if (interrupted.signal.aborted) return false;
+  const child = spawn(process.execPath, args, {
+    cwd: ROOT,
+    stdio: "inherit",
+    env: { ...env, ...variables },
+  });
+  interrupted.signal.addEventListener("abort", () => child.kill());
+  const [code] = await once(child, "exit");
+  return code === 0 && !interrupted.signal.aborted;
+}
+
+function readArguments() {
+  try {
+    const { values } = parseArgs({
+      options: { connection: { type: "string" }, "max-commands": { type: "string" } },
+    });
+    const maxCommands = Number(values["max-commands"] ?? MAX_COMMANDS);
+    if (!Number.isSafeInteger(maxCommands) || maxCommands < 2 * RESERVED_COMMANDS)
+      throw new Error(`--max-commands cannot be ${values["max-commands"]}.`);
+    // npm runs a script in the repository's root, wherever it was called.
+    return {
+      connection: values.connection && resolve(env.INIT_CWD ?? ".", values.connection),
+      maxCommands,
+    };
+  } catch (error) {
+    console.error(`${(error as Error).message}\n${USAGE}`);
+    process.exit(2);
+  }
+}

@@ -1,0 +1,70 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { MAX_COMMANDS } from "./budget.ts";
+
+const TOKEN = "token-of-the-test";
+/** Keys of the database's owner. One has a name that a test might use too. */
+const OWN_KEYS = ["holdfast:{invoice:42}", "secretKey"];
+
+let gateway: Gateway;
+beforeEach(async () => {
+  gateway = await startGateway({ port: 0, tokens: TOKEN });
+  for (const key of OWN_KEYS) await gateway.command("SET", key, "mine");
+});
+afterEach(() => gateway.close());
+
+function verify(...args: string[]) {
+  const child = spawn(process.execPath, ["tools/verify/run.ts", ...args], {
+    env: {
+      PATH: process.env.PATH,
+      NO_COLOR: "1",
+      UPSTASH_REDIS_REST_URL: gateway.url,
+      UPSTASH_REDIS_REST_TOKEN: TOKEN,
+    },
+  });
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
+  return { child, ended: once(child, "close").then(([code]) => ({ code, output })) };
+}
+
+const keys = async () => ((await gateway.command("KEYS", "*")) as unknown[]).map(String).sort();
+const billed = async () => (await gateway.meter.read()).billedCommands;
+
+it("runs doctor and the contract within its limit, and leaves the database as it was", {
+  timeout: 180_000,
+}, async () => {
+  const { code, output } = await verify().ended;
+  expect(code, output).toBe(0);
+  expect(output).toContain("Locks work with this database.");
+  expect(output).toMatch(/Tests +\d{2,} passed/);
+  expect(output).not.toContain(TOKEN);
+  expect(await keys()).toEqual(OWN_KEYS);
+  // The count is an estimate, so it must stay far above the bill.
+  expect(await billed()).toBeLessThan(MAX_COMMANDS / 4);
+});
+
+it("stops at a limit that is too low, and cleans up within it", async () => {
+  const { code, output } = await verify("--max-commands", "5000").ended;
+  expect([code, output]).toEqual([1, expect.stringContaining("limit of billed commands is reached")]);
+  expect(await billed()).toBeLessThanOrEqual(5000);
+  expect(await keys()).toEqual(OWN_KEYS);
+});
+
+it("cleans up when it is interrupted", async () => {
+  const { child, ended } = verify();
+  await vi.waitFor(async () => expect((await keys()).join()).toContain("contract-"), {
+    timeout: 50_000,
+    interval: 200,
+  });
+  child.kill("SIGINT");
+  expect((await ended).code).toBe(1);
+  expect(await keys()).toEqual(OWN_KEYS);
+});
+
+it.each(["many", "10", "1500.5"])("refuses the limit %s before it sends anything", async (limit) => {
+  const { code, output } = await verify("--max-commands", limit).ended;
+  expect([code, output]).toEqual([2, expect.stringContaining(`--max-commands cannot be ${limit}`)]);
+  expect((await gateway.meter.read()).requests).toBe(0);
+});
