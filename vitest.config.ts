@@ -65,9 +65,11 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
     files: [
       "test/{e2e,public-surface}/**/*.test.ts",
       "test/docs/{first-mistakes,reference,snippets}.test.ts",
-      "tools/{bench,costs,load}/**/*.test.ts",
+      "tools/{bench,costs,load,verify}/**/*.test.ts",
     ],
   },
+  /** The manual's site, built and then used in Chromium. */
+  site: { files: ["test/site/*.test.ts"] },
   /** The packed package against each release: names, types, flags, routes, and the examples of its pages. */
   compatibility: { files: ["test/compatibility/*.test.ts"] },
   /** The built package in every runtime. */

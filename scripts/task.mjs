@@ -23,9 +23,10 @@ const IN_REAL_TIME = [
 ].map((path) => `test/${path}`);
 
 /**
- * `needs`: programs that npm cannot install; `built`: the package, also as the Worker, or in all example apps as well.
+ * `needs`: programs that npm cannot install; `built`: the package, also as the Worker, or in all example apps as well;
+ * `site`: the tools of the manual's site, which no other task installs.
  *
- * @typedef {{ run: string[], needs?: string[], built?: keyof typeof BUILDS }} Task
+ * @typedef {{ run: string[], needs?: string[], built?: keyof typeof BUILDS, site?: true }} Task
  */
 
 /** @type {(project: string, task?: Omit<Task, "run">, ...more: string[]) => Task} */
@@ -44,6 +45,7 @@ const TESTS = {
   simulation: tests("simulation"),
   apps: tests("apps", { needs: ALL, built: "apps" }),
   tools: tests("tools", { needs: ALL, built: "worker" }),
+  site: tests("site", { needs: ["chromium"], site: true }),
   compatibility: tests("compatibility", { needs: REDIS, built: "worker" }),
   versions: { run: ["node", "test/versions/run.ts"] },
   runtimes: tests("runtimes", { needs: ALL, built: "worker" }),
@@ -62,6 +64,7 @@ const TOOLS = {
   "bench-quorum": { run: ["node", "tools/bench/run.ts", "--only", "quorum"], needs: REDIS },
   change: { run: ["npx", ...PNPM, "change"] },
   costs: { run: ["node", "tools/costs/costs.ts"] },
+  docs: { run: ["node", "site/run.ts"], site: true },
   generate: { run: ["node", "scripts/lua.ts"] },
   load: { run: ["node", "tools/load/run.ts"], needs: REDIS, built: "worker" },
   model: { run: ["node", "tools/quorum-model/run.ts"] },
@@ -70,6 +73,7 @@ const TOOLS = {
   setup: { run: ["node", "scripts/require-node.mjs"] },
   simulate: { run: ["node", "tools/simulation/run.ts"] },
   smoke: { run: ["node", "scripts/smoke.ts"] },
+  verify: { run: ["node", "tools/verify/run.ts"] },
 };
 
 const [kind = "", ...given] = argv.slice(2);
@@ -123,12 +127,14 @@ function perform(task, rest) {
     run: [program = "", ...args],
     needs = [],
     built,
+    site,
   } = task;
   if (built) removeBuild();
   const steps = [
     ["node", "scripts/require-node.mjs"],
     ...(needs.length > 0 ? [["node", "scripts/system-packages.ts", ...needs]] : []),
     ...(built ? [[...TURBO, ...BUILDS[built], "--output-logs=errors-only"]] : []),
+    ...(site ? [["npm", "ci", "--prefix", "site", "--ignore-scripts", "--prefer-offline"]] : []),
     [program, ...args, ...rest],
   ];
   for (const [command = "", ...parts] of steps) {

@@ -1,0 +1,58 @@
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import type { DefaultTheme } from "vitepress";
+import { entries } from "./entries.ts";
+import { API, pageOf, ROOT } from "./folders.ts";
+import { manualFiles } from "./manual.ts";
+
+type Item = DefaultTheme.SidebarItem;
+
+const CONTENTS = "docs/README.md";
+/** A heading, or an item of a list: its indentation, and a link or plain text. */
+const LINE = /^## (?<heading>.+)|^(?<indent> *)- (?:\[(?<label>.+?)\]\((?<path>.+?)\)|(?<group>.+))/gm;
+
+/**
+ * Returns the headings and lists of `docs/README.md` as the sidebar.
+ *
+ * @throws Error if a page of the manual is not in those lists.
+ */
+export function readSidebar(): Item[] {
+  const sidebar: Item[] = [];
+  const unlisted = new Set(manualFiles().filter((file) => file !== CONTENTS));
+  /** The latest item of each depth. */
+  const parents: Item[] = [{ items: sidebar }];
+  for (const { groups = {} } of readFileSync(join(ROOT, CONTENTS), "utf8").matchAll(LINE)) {
+    const { heading, indent = "", label, path, group } = groups;
+    const file = path && posix.join("docs", path);
+    const item: Item = { text: (heading ?? label ?? group ?? "").replaceAll("`", "") };
+    if (file) {
+      item.link = `/${pageOf(file)}`;
+      unlisted.delete(file);
+    }
+    if (file === "docs/reference/README.md") Object.assign(item, { collapsed: true, items: imports() });
+    const depth = heading ? 1 : 2 + indent.length / 2;
+    const parent = parents[depth - 1];
+    if (!parent) throw new Error(`${CONTENTS}: indent "${item.text}" by two spaces below its parent.`);
+    parent.items ??= [];
+    parent.items.push(item);
+    parent.collapsed = depth > 2;
+    parents.splice(depth, Infinity, item);
+  }
+  if (unlisted.size > 0)
+    throw new Error(
+      `Add these pages to ${CONTENTS}, which is the site's sidebar:\n${[...unlisted].join("\n")}`,
+    );
+  return sidebar;
+}
+
+function imports(): Item[] {
+  const links = (forExtending: boolean) =>
+    entries
+      .filter(({ isForExtending }) => isForExtending === forExtending)
+      .map(({ name }) => ({ text: name, link: `/${API}/${name}/index.md` }));
+  return [
+    ...links(false),
+    { text: "For extending Holdfast", collapsed: true, items: links(true) },
+    { text: "Deprecated names", link: `/${API}/deprecated.md` },
+  ];
+}

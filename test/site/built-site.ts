@@ -1,0 +1,50 @@
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { extname, join } from "node:path";
+import { promisify } from "node:util";
+
+export const SITE = join(import.meta.dirname, "../../site");
+export const DIST = join(SITE, "dist");
+/** GitHub Pages serves a repository's site below its name. */
+export const BASE = "/some-repository/";
+
+const TYPES: Readonly<Record<string, string>> = {
+  ".html": "text/html",
+  ".js": "text/javascript",
+  ".css": "text/css",
+  ".svg": "image/svg+xml",
+};
+
+/** Runs a program on Node, and rejects with its output if it fails. */
+export async function runInSite(...args: string[]): Promise<void> {
+  // Vitest sets NODE_ENV, with which Vue would be built for development.
+  const env = { ...process.env, NODE_ENV: "production", SITE_PATH: BASE };
+  await promisify(execFile)(process.execPath, args, { cwd: SITE, env, maxBuffer: 2 ** 26 }).catch(
+    ({ stdout, stderr }) => {
+      throw new Error(`${args.join(" ")} failed:\n${stdout.slice(-3000)}${stderr}`);
+    },
+  );
+}
+
+/** The built file that a path of the site leads to, if there is one. */
+export function fileAt(path: string): string | undefined {
+  const file = join(DIST, decodeURIComponent(path.replace(/\/$/, "/index.html")).slice(BASE.length));
+  return path.startsWith(BASE) && existsSync(file) ? file : undefined;
+}
+
+/** Serves the built files and nothing else, as a static host does. */
+export async function serveSite() {
+  const server = createServer((request, response) => {
+    const file = fileAt(new URL(request.url ?? "", "http://site").pathname);
+    if (!file) return void response.writeHead(404).end();
+    response.writeHead(200, { "content-type": TYPES[extname(file)] ?? "text/plain" }).end(readFileSync(file));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE}`,
+    close: () => server.close(),
+  };
+}

@@ -1,0 +1,182 @@
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { readPublicApi } from "../docs/public-api.ts";
+import { startChromium } from "../support/chromium.ts";
+import { BASE, DIST, fileAt, runInSite, SITE, serveSite } from "./built-site.ts";
+
+const read = (file: string) => readFileSync(join(DIST, file), "utf8");
+const builtPages = () => globSync("**/*.html", { cwd: DIST });
+const PHONE = { viewport: { width: 360, height: 740 } };
+const SOON = { timeout: 20_000 };
+
+beforeAll(() => runInSite("run.ts", "build"), 600_000);
+
+it("the site's code passes the type check", { timeout: 180_000 }, async () => {
+  await expect(runInSite("../node_modules/typescript/bin/tsc", "-p", ".")).resolves.toBeUndefined();
+});
+
+it("every link and image leads to a file of the site, and to an anchor that it has", () => {
+  const dead = builtPages().flatMap((page) => {
+    const links = [...read(page).matchAll(/<(?:a|img) [^>]*?(?:href|src)="(?!\w+:)([^"]+)"/g)].map(
+      ([, link = ""]) => link,
+    );
+    return [...new Set(links)]
+      .filter((link) => {
+        const { pathname, hash } = new URL(link, `http://site${BASE}${page}`);
+        const file = fileAt(pathname);
+        return (
+          !file ||
+          (hash && !readFileSync(file, "utf8").includes(` id="${decodeURIComponent(hash.slice(1))}"`))
+        );
+      })
+      .map((link) => `${page}: ${link}`);
+  });
+  expect(builtPages().length).toBeGreaterThan(100);
+  expect(dead).toEqual([]);
+});
+
+it("llms.txt links the guides as Markdown, and not what only maintainers need", () => {
+  const links = [...read("llms.txt").matchAll(/\]\((\/[^)]+)\)/g)].map(([, path = ""]) => path);
+  expect(links).toContain(`${BASE}guides/locks.md`);
+  expect(links.filter((path) => !fileAt(path) || /maintainers\/|holdfast\/commands/.test(path))).toEqual([]);
+});
+
+describe("the reference", () => {
+  it("has every public name, method and option", () => {
+    const pages = globSync("reference/api/**/*.md", { cwd: join(SITE, ".pages") });
+    const words = new Set(
+      pages.flatMap(
+        (page) =>
+          readFileSync(join(SITE, ".pages", page), "utf8")
+            .replaceAll("\\", "")
+            .match(/^#+ (?:~~)?\w+/gm)
+            ?.map((heading) => heading.replace(/^\W+/, "")) ?? [],
+      ),
+    );
+    const missing = readPublicApi().filter(
+      ({ name, needsComment }) => needsComment && !words.has(name.split(".").at(-1) ?? ""),
+    );
+    expect(missing.map(({ name }) => name)).toEqual([]);
+  });
+
+  it("lists deprecated names apart", () => {
+    expect(read("reference/api/holdfast/index.html")).not.toContain("createScriptRunner");
+    expect(read("reference/api/holdfast/commands/index.html")).not.toContain("checkFlag");
+    expect(read("reference/api/deprecated.html")).toMatch(/createScriptRunner.*checkFlag/s);
+  });
+});
+
+describe("in Chromium", () => {
+  let browser: Browser;
+  let url: string;
+  beforeAll(async () => {
+    const site = await serveSite();
+    url = site.url;
+    browser = await startChromium();
+    return async () => {
+      await browser.close();
+      site.close();
+    };
+  });
+
+  /** Opens a page. The test fails for an error in it, and for a request that fails or goes to another host. */
+  async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
+    const page = await browser.newPage(options);
+    const problems: string[] = [];
+    page.on("pageerror", (error) => problems.push(error.message));
+    page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+    page.on(
+      "request",
+      (request) =>
+        /^http/.test(request.url()) && !request.url().startsWith(url) && problems.push(request.url()),
+    );
+    onTestFinished(async () => {
+      await page.close();
+      expect(problems).toEqual([]);
+    });
+    await page.goto(url + path, { waitUntil: "networkidle" });
+    return page;
+  }
+
+  const press = (page: Page, name: string) => page.getByRole("button", { name }).click();
+  const logged = (page: Page, text: RegExp) =>
+    page.locator(".log li", { hasText: text }).first().textContent(SOON);
+
+  it("the lock on the front page refuses the late write of a paused holder", async () => {
+    const page = await open("");
+    await press(page, "Pause the holder");
+    const paused = (await logged(page, /is paused/))?.match(/Client \d+/)?.[0];
+    expect(await logged(page, /is refused/)).toContain(paused);
+  });
+
+  it("its queue grows with a client, and moves on when the holder is killed", async () => {
+    const page = await open("");
+    await press(page, "Add a client");
+    await page.locator(".queue li", { hasText: "Client 4" }).waitFor(SOON);
+    await press(page, "Kill the holder");
+    const killed = await page.locator(".holder.killed strong").textContent(SOON);
+    expect(await logged(page, /has expired/)).toContain(killed);
+    expect(await page.locator(".holder.working strong").textContent(SOON)).not.toBe(killed);
+  });
+
+  it("the search finds a guide by its words, and a function by its name", async () => {
+    const page = await open("contents.html");
+    await press(page, "Search");
+    const results = () =>
+      page.locator("a.result").evaluateAll((links) =>
+        links
+          .slice(0, 5)
+          .map((link) => link.getAttribute("href"))
+          .join(),
+      );
+    await page.locator("#localsearch-input").fill("cron job");
+    await expect.poll(results, SOON).toContain("guides/cron");
+    await page.locator("#localsearch-input").fill("createLockManager");
+    await expect.poll(results, SOON).toContain("functions/createLockManager");
+  });
+
+  it("a name in a page leads to its description", async () => {
+    const page = await open("reference/");
+    await page.locator("main").getByRole("link", { name: "RequestOptions", exact: true }).click();
+    await page.getByRole("heading", { name: "ttlMs" }).waitFor(SOON);
+    expect(await page.locator("main").textContent()).toContain("30,000");
+  });
+
+  it("follows the reader's choice of dark or light", async () => {
+    const background = async (colorScheme: "dark" | "light") =>
+      (await open("contents.html", { colorScheme })).evaluate(
+        () => getComputedStyle(document.body).backgroundColor,
+      );
+    expect([await background("light"), await background("dark")]).toEqual([
+      "rgb(255, 255, 255)",
+      "rgb(27, 27, 31)",
+    ]);
+  });
+
+  it("draws every diagram, and fits every page of the manual into a phone's width", {
+    timeout: 600_000,
+  }, async () => {
+    const page = await open("", PHONE);
+    const faults: string[] = [];
+    let drawn = 0;
+    const manual = builtPages().filter((path) => !/^(reference\/api|source)\/|^404/.test(path));
+    for (const path of [...manual, "reference/api/holdfast/interfaces/Locks.html"]) {
+      await page.goto(url + path);
+      await page.waitForFunction(() => document.querySelector(".diagram:empty") === null);
+      drawn += await page.locator(".diagram > svg").count();
+      faults.push(
+        ...(await page.locator(".diagram.failed").allTextContents()).map((text) => `${path}: ${text}`),
+      );
+      if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))
+        faults.push(`${path} is too wide`);
+    }
+    expect(faults).toEqual([]);
+    const written = globSync(".pages/**/*.md", { cwd: SITE }).flatMap(
+      (file) => readFileSync(join(SITE, file), "utf8").match(/^ *```mermaid/gm) ?? [],
+    );
+    expect(drawn).toBe(written.length);
+    expect(drawn).toBeGreaterThan(0);
+  });
+});
