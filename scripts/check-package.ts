@@ -1,25 +1,53 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, statSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 
 // `npm run check -- package`: packs the package, and checks the file that people install.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-/** What `npm install holdfast` may take on the disk. */
+/** What the code and the types of `npm install holdfast` may take on the disk. */
 const MAX_BYTES = 4_500_000;
+/** The same for the manual and its examples. */
+const MAX_MANUAL_BYTES = 800_000;
+
+interface PackedFile {
+  readonly path: string;
+  readonly size: number;
+}
 
 const folder = mkdtempSync(join(tmpdir(), "holdfast-pack-"));
 try {
   const packed = output("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", folder]);
-  const [{ filename, unpackedSize }] = JSON.parse(packed) as [{ filename: string; unpackedSize: number }];
+  const [{ filename, files }] = JSON.parse(packed) as [{ filename: string; files: PackedFile[] }];
   const file = join(folder, filename);
-  console.log(`${statSync(file).size} bytes, ${unpackedSize} installed`);
-  if (unpackedSize > MAX_BYTES) throw new Error(`more than ${MAX_BYTES} bytes would be installed`);
+  const manual = sizeOf(files.filter(({ path }) => /^(docs|examples)\//.test(path)));
+  const code = sizeOf(files) - manual;
+  console.log(`${statSync(file).size} bytes; installed, ${code} and ${manual} of the manual`);
+  if (code > MAX_BYTES) throw new Error(`more than ${MAX_BYTES} bytes would be installed`);
+  if (manual > MAX_MANUAL_BYTES) throw new Error(`the manual has more than ${MAX_MANUAL_BYTES} bytes`);
+  const dead = deadLinks(files.map(({ path }) => path));
+  if (dead.length > 0) throw new Error(`these links lead out of the package:\n${dead.join("\n")}`);
   output("publint", ["--strict", file]);
 } finally {
   rmSync(folder, { recursive: true });
+}
+
+function sizeOf(files: readonly PackedFile[]): number {
+  return files.reduce((sum, { size }) => sum + size, 0);
+}
+
+/** The pages for maintainers may link the sources, since their readers have the repository. */
+function deadLinks(packed: readonly string[]): string[] {
+  const pages = packed.filter((path) => path.endsWith(".md") && !/^(dist|docs\/maintainers)\//.test(path));
+  return pages.flatMap((page) => {
+    const text = readFileSync(join(ROOT, page), "utf8").replace(/^ *(`{3,})[\s\S]*?^ *\1$|`[^`\n]*`/gm, "");
+    return [...text.matchAll(/\]\((?!\w+:)([^)\s#]+)/g)]
+      .map(([, path = ""]) => posix.join(posix.dirname(page), decodeURIComponent(path)))
+      .filter((target) => !packed.some((path) => path === target || path.startsWith(`${target}/`)))
+      .map((target) => `${page}: ${target}`);
+  });
 }
 
 function output(command: string, args: readonly string[]): string {

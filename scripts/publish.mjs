@@ -1,34 +1,77 @@
-// `node scripts/publish.mjs v1.2.0 https://github.com/OWNER/NAME` publishes the package from a tagged commit. The release
-// workflow runs it, and the tests do with a registry on this machine. JavaScript, since it runs before anything is built.
-import { execFileSync } from "node:child_process";
+// `node scripts/publish.mjs v1.2.0 https://github.com/OWNER/NAME` publishes the package from a tagged commit; further
+// arguments, such as `--dry-run` or `--otp=123456`, go to `npm publish`. The release workflow runs it, and the tests do with
+// a registry on this machine. JavaScript, since it runs before anything is built.
+import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
-import { argv, env } from "node:process";
+import { join } from "node:path";
+import { argv, env, exit } from "node:process";
 import { fileURLToPath } from "node:url";
+import { withAbsoluteLinks, withInstallFromNpm } from "./package/published-pages.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const MANIFEST = `${ROOT}/package.json`;
-const [tag = "", repository = ""] = argv.slice(2);
+const manifest = JSON.parse(read("package.json"));
+const USAGE = `Run: node scripts/publish.mjs v${manifest.version} https://github.com/OWNER/NAME`;
+const [tag = "", address = "", ...forNpm] = argv.slice(2);
 
-const text = readFileSync(MANIFEST, "utf8");
-const manifest = JSON.parse(text);
+// The script `prepublishOnly`. A version cannot be published again, so one with dead links would stay on npm.
+if (tag === "--check") {
+  if (!manifest.repository) refuse("npm needs the address of the repository for the links in the README.");
+  exit();
+}
+
+// People copy the address from the browser or from `git remote -v`.
+const repository = address.replace(/(\.git)?\/*$/, "");
 if (tag !== `v${manifest.version}`)
-  throw new Error(`the tag is ${tag}, but package.json has version ${manifest.version}`);
-if (!/^https:\/\/[^/]+\/[^/]+\/[^/]+$/.test(repository))
-  throw new Error(
-    `${repository || "nothing"} is not the URL of a repository, such as https://github.com/OWNER/NAME`,
-  );
+  refuse(`The tag is ${tag || "missing"}, but package.json has version ${manifest.version}.`);
+if (!/^https:\/\/[\w.-]+\/[\w.-]+\/[\w.-]+$/.test(repository))
+  refuse("The second argument must be the https address of the repository, for the links on npm.");
 
-// npm shows these, and resolves the links in the README with them. Whoever publishes a fork publishes its own links.
+// Whoever publishes a fork publishes its own links.
 const links = {
   homepage: `${repository}#readme`,
   repository: { type: "git", url: `git+${repository}.git` },
   bugs: { url: `${repository}/issues` },
 };
-writeFileSync(MANIFEST, `${JSON.stringify({ ...manifest, ...links }, null, 2)}\n`);
+/** The files that differ on npm. They are restored afterwards. */
+const published = {
+  "package.json": `${JSON.stringify({ ...manifest, ...links }, null, 2)}\n`,
+  "README.md": withAbsoluteLinks(withInstallFromNpm(read("README.md")), repository, tag),
+  "docs/start/install.md": withInstallFromNpm(read("docs/start/install.md")),
+};
+const originals = Object.fromEntries(Object.keys(published).map((file) => [file, read(file)]));
+// Ctrl-C, as at the prompt for a one-time password, ends npm. This process stays to restore the files.
+process.on("SIGINT", () => {});
 try {
+  write(published);
+  process.exitCode = publish();
+} finally {
+  write(originals);
+}
+
+function publish() {
+  // `npm install holdfast` must not bring a prerelease, so npm refuses one without another tag.
+  const channel = /^[\d.]+-/.test(manifest.version) ? ["--tag", "next"] : [];
   // A provenance needs the identity of the workflow, which other machines do not have.
   const signed = env.ACTIONS_ID_TOKEN_REQUEST_URL ? ["--provenance"] : [];
-  execFileSync("npm", ["publish", "--access", "public", ...signed], { cwd: ROOT, stdio: "inherit" });
-} finally {
-  writeFileSync(MANIFEST, text);
+  // Without scripts, npm would publish the package without building it.
+  const args = ["publish", "--access", "public", "--ignore-scripts=false", ...channel, ...signed, ...forNpm];
+  return (
+    spawnSync("npm", args, { cwd: ROOT, stdio: "inherit", shell: process.platform === "win32" }).status ?? 1
+  );
+}
+
+/** @param {string} file */
+function read(file) {
+  return readFileSync(join(ROOT, file), "utf8");
+}
+
+/** @param {Record<string, string>} files */
+function write(files) {
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(ROOT, file), text);
+}
+
+/** @param {string} reason */
+function refuse(reason) {
+  console.error(`${reason} Nothing was published.\n${USAGE}`);
+  exit(1);
 }

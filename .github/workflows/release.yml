@@ -1,5 +1,6 @@
 # Publishes the package to npm when somebody with the right to push tags pushes one, such as v1.2.0. npm trusts this
-# workflow (package settings, "Trusted publisher"), so there is no token to keep.
+# workflow (package settings, "Trusted publisher"), so there is no token to keep. That can only be set up for a
+# package that exists: CONTRIBUTING.md has the steps of the first release.
 name: release
 on:
   push:
@@ -18,4 +19,11 @@ jobs:
           node-version: 24
           registry-url: https://registry.npmjs.org
       - run: npm test
-      - run: node scripts/publish.mjs "$GITHUB_REF_NAME" "https://github.com/$GITHUB_REPOSITORY"
+      # The first version is published by hand, and its tag starts this workflow too.
+      - name: Publish, unless npm has this version
+        run: |
+          if [ -n "$(npm view "holdfast@${GITHUB_REF_NAME#v}" version 2>/dev/null)" ]; then
+            echo "npm already has $GITHUB_REF_NAME."
+          else
+            node scripts/publish.mjs "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+          fi

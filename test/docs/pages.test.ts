@@ -44,7 +44,8 @@ it.each(pages)("every link in %s leads to an existing file and heading", async (
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
 it("no page installs the package from a registry that does not have it, or from a placeholder", () => {
-  const wrong = /(?:install|add) holdfast(?!@file)|<URL/;
+  const isPublished = !read("README.md").includes("<!-- until published -->");
+  const wrong = isPublished ? /<URL/ : /(?:install|add) holdfast(?!@file)|<URL/;
   expect(pages.filter((page) => wrong.test(read(page)))).toEqual([]);
 });
 
