@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
+import { keysOf } from "../support/keys.ts";
 import { STALL_MS } from "../support/stalls.ts";
 import {
   digestRequests,
@@ -147,7 +148,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
 
   /** The number of names in each script. */
   const namesAsked = (network: Parameters<typeof scriptRequests>[0]) =>
-    scriptRequests(network).map(({ commands: [command] }) => Number(command?.[2]) / 5);
+    scriptRequests(network).map((request) => keysOf(request).filter((key) => key.endsWith("}")).length);
 
   it("waits in one queue for names that are held together, then takes the rest in one request", async () => {
     const all = names(30).sort();

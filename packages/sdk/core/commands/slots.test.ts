@@ -19,7 +19,7 @@ function spreading(answer: (name: string) => number = () => 1): { store: Store; 
       slotOf: (key) => (nameOf(key) < "n" ? 1 : 2),
       async run({ name }, keys, _, options) {
         options?.onSend?.();
-        const names = keys.filter((_, i) => i % 5 === 0).map(nameOf);
+        const names = keys.filter((key) => key.endsWith("}")).map(nameOf);
         requests.push({ script: name, names });
         return names.map(answer);
       },
