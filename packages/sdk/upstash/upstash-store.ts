@@ -16,6 +16,7 @@ import {
 } from "../core/store/index.ts";
 import { notConfigured } from "../core/store/not-configured.ts";
 import { withoutToken } from "../core/store/redact.ts";
+import { passOnSyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Time limit, retries and replica acknowledgement. The client's own retries count toward the time limit. */
 export type UpstashStoreOptions = StoreTiming;
@@ -24,6 +25,9 @@ export type UpstashStoreOptions = StoreTiming;
  * Creates a store that uses an existing `@upstash/redis` client: its URL, token, agent, middleware and sync token.
  * Replies are read as the server sent them, with any options of the client. Waiters are notified over an event stream
  * with the same URL and token. If the client has its own requester (`new Redis({ request })`), they poll.
+ *
+ * On a database with read regions, a holder that reads with this client sees what the holder before it wrote, unless the
+ * client has `readYourWrites: false`. For that, a waiter confirms even a short lease, which costs it a round trip.
  *
  * The client's own `signal` does not abort requests of locks, because releases must get through.
  *
@@ -36,7 +40,7 @@ export type UpstashStoreOptions = StoreTiming;
  */
 export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions = {}): Store {
   const requester = findRequester(redis);
-  return createStore(
+  const store = createStore(
     {
       maker: "upstashStore",
       check: () => checkCredentials(requester),
@@ -47,6 +51,7 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
     },
     options,
   );
+  return sendsSyncToken(requester) ? { ...store, syncsReads: true } : store;
 }
 
 /**
@@ -56,7 +61,7 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
 export type UpstashRedis = Pick<Redis, "eval" | "evalsha" | "pipeline">;
 
 /** The part of a client that sends requests: `Requester` of `@upstash/redis`. */
-interface Requester {
+interface Requester extends SyncingRequester {
   request(request: { path?: string[]; body: readonly unknown[]; signal: AbortSignal }): Promise<unknown>;
 }
 
@@ -108,6 +113,7 @@ function sendOver(requester: Requester): Transport["send"] {
     const token = findToken(requester);
     try {
       const answer = await requester.request({ ...request, signal: signal() });
+      passOnSyncToken(requester);
       return withoutToken(restReplies(answer, commands.length) ?? [NOT_THE_PROTOCOL], token);
     } catch (thrown) {
       return withoutToken([decodeError(thrown, { token, body: JSON.stringify(commands) })], token);

@@ -52,6 +52,8 @@ export interface Leftover {
 export interface LeaseCommandsOfStore extends LeaseCommands {
   /** Cancels many attempts in one request. */
   readonly cancelAll?: (leftovers: readonly Leftover[], options: RunOptions) => Promise<void>;
+  /** Whether a waiter must confirm every reservation, even one that lasts for its whole TTL. By default it need not. */
+  readonly confirmsEveryGrant?: boolean;
   /** The commands of `update`, if the store keeps values. */
   readonly values?: ValueCommands;
 }

@@ -60,6 +60,7 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
 
   return {
     slotOf,
+    confirmsEveryGrant: store.syncsReads === true,
     async acquire(...request) {
       const [{ name }] = request;
       const { keys, args, options } = encodeAcquire(store, namespace, ...request);

@@ -1,4 +1,5 @@
 import { atMost, elapsedMs, type Instant, instant, msUntil } from "../clock.ts";
+import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
 import { hasCode, MissedLeaseError, UnacknowledgedError } from "../errors.ts";
 import { WHOLE_SHARE } from "../lease/terms.ts";
 import type { Attempt } from "./attempt.ts";
@@ -159,9 +160,10 @@ export class Wait {
 
   /** A reservation that lasts for the whole TTL needs no confirmation, unless its notification was held up. */
   #wholeLease({ fence, leaseMs, serverNow }: Reservation): Grant | undefined {
-    const { clock } = this.#context;
+    const { clock, commands } = this.#context;
     const { claimMs, sendAcquire, ttlMs } = this.#call.options;
-    if (ttlMs > claimMs || leaseMs < ttlMs || sendAcquire) return undefined;
+    const needsReply = sendAcquire !== undefined || (commands as LeaseCommandsOfStore).confirmsEveryGrant;
+    if (ttlMs > claimMs || leaseMs < ttlMs || needsReply) return undefined;
     const deadline = this.#attempt.serverClock.deadline(serverNow, ttlMs);
     if (!deadline) return undefined;
     const leftMs = msUntil(clock, deadline);
