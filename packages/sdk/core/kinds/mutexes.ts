@@ -66,7 +66,7 @@ export interface Mutexes extends AsyncDisposable {
    * current leases are lost (`taken`). A lease whose JSON was taken is left to its adopter, and no longer renewed here. For
    * the end of a process. `await using` does the same. Calling it again has no further effect.
    *
-   * @throws HoldfastError `unavailable` when the store does not answer within 4 seconds. The leases then expire.
+   * @throws HoldfastError `unavailable` when a lease could not be released within 4 seconds. It then expires.
    * @example
    * ```ts
    * process.once("SIGTERM", () => locks.close().finally(() => process.exit()));

@@ -54,15 +54,15 @@ export interface Lease extends AsyncDisposable {
    * Makes the lease last `ttlMs` from now (default: its original TTL), within its `maxHoldMs`. Never shortens it.
    *
    * @returns how long the holder may now rely on it, in milliseconds.
-   * @throws LockLostError when the lease is lost; HoldfastError `unavailable` when the store did not answer in time:
-   * the lease is then still valid until `expiresAt`.
+   * @throws LockLostError when the lease is lost. In an outage, the request is repeated until the lease is about to end.
+   * @throws HoldfastError `unavailable` when there is no time for another try. The lease is then valid until `expiresAt`.
    */
   extend(ttlMs?: number): Promise<number>;
   /**
    * Releases the lock. Further calls return the same result.
    *
-   * @throws HoldfastError `unavailable` when the store did not answer. The lease has ended for its holder all the same.
-   * Releasing goes on in the background, and the name is free at `expiresAt` at the latest.
+   * @throws HoldfastError `unavailable` when the store did not answer within a few seconds. The lease has ended for its
+   * holder all the same. Releasing goes on in the background, and the name is free at `expiresAt` at the latest.
    */
   release(): Promise<ReleaseOutcome>;
   /**

@@ -94,7 +94,8 @@ export type ReleaseMode = "await" | "background";
 export interface RequestOptions extends AcquireOptions {
   /**
    * `background` answers as soon as the function has, and releases afterwards, under `waitUntil`. That saves a round
-   * trip, but other clients may find the lock busy for that long. Workers and Lambda need `waitUntil`. Default `await`.
+   * trip, but other clients may find the lock busy for that long. If the function throws, the release is awaited all
+   * the same, since an uncaught error ends the process. Workers and Lambda need `waitUntil`. The default is `await`.
    */
   readonly release?: ReleaseMode;
 }
