@@ -1,9 +1,11 @@
+import { Redis } from "@upstash/redis";
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
 import { connected } from "../packages/cli/connect.ts";
 import { createLocks, restStore } from "../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../packages/sdk/cron/platforms/index.ts";
-import { optionsFromVariables } from "../packages/service/hono/index.ts";
+import { upstashStore } from "../packages/sdk/upstash/index.ts";
+import { lockService, optionsFromVariables } from "../packages/service/hono/index.ts";
 import { onEveryEngine, TOKEN } from "./support/fixture.ts";
 
 let warn: MockInstance<typeof console.warn>;
@@ -97,6 +99,21 @@ onEveryEngine("settings", (f) => {
     for (const variables of [{ STAGE: "staging", HOLDFAST_NAMESPACE: "staging" }, { STAGE: "production" }])
       await scheduled(trigger, { ...database(), ...variables }, { waitUntil() {} });
     expect(ran).toEqual(["staging", "production"]);
+  });
+
+  it("an outage names the host, but the service does not tell it to its callers", async () => {
+    const { host } = new URL(f.gateway.url);
+    const client = new Redis({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } });
+    f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+    for (const one of [store(), upstashStore(client)])
+      await expect(createLocks({ store: one }).inspect("a")).rejects.toThrow(host);
+
+    const service = lockService({ redis: { url: f.gateway.url, token: TOKEN }, operatorKey: "key" });
+    for (const path of ["/healthz", "/v1/locks/a"]) {
+      const answer = await service.request(path, { headers: { authorization: "Bearer key" } });
+      expect([answer.status, await answer.text()]).toEqual([503, expect.not.stringContaining(host)]);
+    }
+    f.gateway.faults.clear();
   });
 
   it("a database that is given in code does not follow the variable", async () => {

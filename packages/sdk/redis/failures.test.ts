@@ -36,7 +36,10 @@ describe.each(Object.entries(makers))("over %s", (_, make) => {
   test("P4 an acquire on a frozen server fails in time, and is undone once the server resumes", async () => {
     await server.kill("SIGSTOP");
     const started = performance.now();
-    await expect(locks.tryAcquire("frozen", { ttlMs: 600 })).rejects.toMatchObject({ code: "unavailable" });
+    await expect(locks.tryAcquire("frozen", { ttlMs: 600 })).rejects.toMatchObject({
+      code: "unavailable",
+      message: expect.stringContaining(`127.0.0.1:${server.port}`),
+    });
     expect(performance.now() - started).toBeLessThan(1500);
     const caller = new AbortController();
     const waiting = locks.acquire("frozen", { ttlMs: 60_000, waitMs: 60_000, signal: caller.signal });

@@ -148,16 +148,16 @@ interface HttpClient {
  *
  * Without a URL, since the client has its own requester, waiters poll.
  */
-function describeServer(requester: Requester): Pick<Transport, "listen" | "traits"> {
+function describeServer(requester: Requester): Pick<Transport, "host" | "listen" | "traits"> {
   const { baseUrl = "", options } = requester as Requester & HttpClient;
   if (!URL.canParse(baseUrl)) return {};
-  const { origin, pathname, search, hash, username, password } = new URL(baseUrl);
+  const { host, origin, pathname, search, hash, username, password } = new URL(baseUrl);
   const traits = traitsOf(origin + pathname);
   const token = findToken(requester);
   // The client's commands work with such a URL, but a channel cannot be appended to it.
-  if (!token || search || hash || username || password) return { traits };
+  if (!token || search || hash || username || password) return { host, traits };
   // On Fastly, `fetch` needs a back end. Other platforms ignore the option.
   const backend = options?.backend && { backend: options.backend };
   const fetch: typeof globalThis.fetch = (input, init) => globalThis.fetch(input, { ...init, ...backend });
-  return { traits, listen: restListen(fetch, baseUrl, token) };
+  return { host, traits, listen: restListen(fetch, baseUrl, token) };
 }

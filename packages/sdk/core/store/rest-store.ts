@@ -116,7 +116,8 @@ function storeAt(
   timing: ParsedTiming,
 ): EndpointStore {
   const fetch = ownFetch ?? platformFetch;
-  const hasPath = new URL(url).pathname !== "/";
+  const { host, pathname } = new URL(url);
+  const hasPath = pathname !== "/";
   const pipelineUrl = joinUrl(url, "pipeline");
   const headers = {
     authorization: `Bearer ${token}`,
@@ -135,6 +136,7 @@ function storeAt(
         answer.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];
       return withoutToken(decode(answer, timing.clock, commands.length, hasPath), token);
     },
+    host,
     opensConnections: true,
     listen: restListen(fetch, url, token),
     // A custom `fetch` may send requests for this URL to another server, so do not share what is known about it.

@@ -65,6 +65,8 @@ interface IoredisPipeline {
 interface IoredisOptions {
   readonly host?: string;
   readonly port?: number;
+  readonly path?: string;
+  readonly sentinels?: unknown;
   readonly keyPrefix?: unknown;
 }
 
@@ -98,7 +100,9 @@ function ioredisConnection(client: Ioredis): Connection {
   const send = sender(client);
   return {
     maker: "ioredisStore",
-    host: client.options.host,
+    // With Sentinel or a socket file, the options have a default host that is not used.
+    host: client.options.sentinels || client.options.path ? undefined : client.options.host,
+    port: client.options.port,
     isCluster: client.isCluster === true,
     keyPrefix: String(client.options.keyPrefix ?? ""),
     unusable() {

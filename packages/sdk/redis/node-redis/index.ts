@@ -114,10 +114,12 @@ function detectKind(client: NodeRedisClient): Kind {
 function nodeRedisConnection(client: NodeRedisClient, kind: Kind): Connection {
   const { send, sendTogether, masters, connect } = kind;
   const keyPrefix = String((client as { _keyPrefix?: unknown })._keyPrefix ?? "");
+  const socket = (client as { options?: { socket?: { host?: unknown; port?: unknown } } }).options?.socket;
   const rejectIfRefused = failFast(client, () => (client as { isReady?: boolean }).isReady !== false);
   return {
     maker: "nodeRedisStore",
-    host: (client as { options?: { socket?: { host?: unknown } } }).options?.socket?.host,
+    host: socket?.host,
+    port: socket?.port,
     isCluster: masters !== undefined,
     keyPrefix,
     unusable: () =>

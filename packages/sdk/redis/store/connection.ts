@@ -17,6 +17,7 @@ export interface Connection {
   readonly maker: string;
   /** The server's host name, if the client knows it. */
   readonly host: unknown;
+  readonly port: unknown;
   /** The prefix that the client or `send` adds to every key. */
   readonly keyPrefix: string;
   /** True for a Redis Cluster, whose keys are spread over several masters. */

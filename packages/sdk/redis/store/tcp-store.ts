@@ -14,6 +14,12 @@ function isUpstash({ host }: Connection): boolean {
   return typeof host === "string" && host.endsWith(".upstash.io");
 }
 
+/** A cluster, or a client of Sentinel, has no single address. */
+function addressOf({ host, port }: Connection): string | undefined {
+  if (typeof host !== "string") return undefined;
+  return typeof port === "number" ? `${host}:${port}` : host;
+}
+
 /** A store over a client's connection, with a second connection for notifications. */
 export function tcpStore(connection: Connection, options: StoreTiming): Store {
   const { maker, openSubscriber, sendTogether } = connection;
@@ -21,6 +27,7 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
   const store = createStore(
     {
       maker,
+      host: addressOf(connection),
       check() {
         const reason = connection.unusable();
         if (reason !== undefined) throw unusable(connection, reason);

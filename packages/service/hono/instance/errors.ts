@@ -45,8 +45,13 @@ function fromCode({ code, message, reason }: HoldfastError): Problem {
         `the lock store refused ${OPTION_NAMES.token}, or a node refused its token in ${OPTION_NAMES.nodes}.`,
       );
     default:
-      return new Problem("unavailable", message);
+      return new Problem("unavailable", withoutHost(message));
   }
+}
+
+/** The SDK names the host of an outage. The service's callers, who may be browsers, must not learn where its database is. */
+function withoutHost(message: string): string {
+  return message.replace(/\. Its host is \S*\w/g, "");
 }
 
 /** Says in one line where the error occurred, without its message, which could repeat a caller's data. */
