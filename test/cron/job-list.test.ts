@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
+import { jobKeys } from "../../packages/sdk/cron/store/keys.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 onEveryEngine("the list of jobs", (fixture) => {
@@ -19,6 +20,18 @@ onEveryEngine("the list of jobs", (fixture) => {
     for (let i = 1; i < 40; i++) await run(i);
     const names = (await gateway.command("ZRANGE", list, 0, -1)) as string[];
     expect(names.filter((name) => name.startsWith("=new-"))).toHaveLength(40);
-    expect(names.length).toBeLessThan(450);
+    expect(names.length).toBeLessThan(250);
+  });
+
+  it("stays about as long as the jobs that exist, if some expire for each that is new", async () => {
+    const { gateway } = fixture;
+    const namespace = fixture.name();
+    const cron = createCron({ store: restStore({ url: gateway.url, token: TOKEN }), namespace });
+    const alive = 20;
+    for (let i = 0; i < 4 * alive; i++) {
+      await cron.run({ job: `export-${i}`, occurrence: "first" }, () => {});
+      if (i >= alive) await gateway.command("DEL", ...jobKeys(namespace, `export-${i - alive}`));
+    }
+    expect(await gateway.command("ZCARD", `${namespace}:jobs:{all}:names`)).toBeLessThan(1.5 * alive);
   });
 });

@@ -13,9 +13,8 @@ local Ttl = require('jobs.ttl')
 local names_key, scan_key = KEYS[1], KEYS[2]
 local action, ttl_ms = ARGV[1], tonumber(ARGV[2])
 
--- A list of up to so many names is not checked.
-local SHORT_LIST = 200
-local NAMES_TO_CHECK = 4
+-- A list of up to so many names is not checked. Of a longer one, about one name in so many is out of date.
+local NAMES_TO_CHECK = 16
 
 local function add_names(names)
   local scored_members = {}
@@ -30,11 +29,12 @@ end
 -- The keys of a job expire, but its name in the list cannot. Each new name pays for a check of several
 -- others, so the list stays in proportion to the jobs that exist, even if nobody reads it.
 local function pick_names_to_check(new_name)
-  local count = redis.call('ZCARD', names_key)
-  if count <= SHORT_LIST then return {} end
-  -- The hash of the name stands in for a random number. Member 0 is the placeholder.
+  -- Member 0 is the placeholder.
+  local count = redis.call('ZCARD', names_key) - 1
+  if count <= NAMES_TO_CHECK then return {} end
+  -- The hash of the name stands in for a random number. Each block of names is equally likely.
   local random = tonumber(string.sub(redis.sha1hex(new_name), 1, 6), 16)
-  local first = 1 + random % (count - 1)
+  local first = 1 + NAMES_TO_CHECK * (random % math.ceil(count / NAMES_TO_CHECK))
   local names = {}
   for _, member in ipairs(redis.call('ZRANGE', names_key, first, first + NAMES_TO_CHECK - 1)) do
     table.insert(names, Listing.decode(member))
