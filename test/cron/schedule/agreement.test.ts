@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { cronClient, startRun } from "../client.ts";
+import { cronClient, fails, startRun } from "../client.ts";
 import { goTo } from "./time.ts";
 
 const schedule = "0 * * * *";
@@ -39,6 +39,22 @@ onEveryEngine("the status, missed and onMissed", (f) => {
     await goToNextHour();
     await cron.run(options, () => {});
     await expect.poll(() => onMissed.mock.calls).toMatchObject([[[{ scheduledAt: skipped }]]]);
+  });
+
+  it.each([
+    ["failed", fails("down")],
+    ["abandoned", () => new Promise<void>(() => {})],
+  ])("agree on a run that has %s, also if no time was left out after it", async (state, work) => {
+    const { cron } = cronClient(f);
+    const onMissed = vi.fn();
+    const options = { job: f.name(), schedule, onMissed, lockAtMostForMs: MINUTE_MS, throwOnFailure: false };
+    const first = await goToNextHour();
+    await cron.run(options, work);
+    await goTo(first + HOUR_MS);
+    await cron.run(options, () => {});
+    const missed = await cron.missed(options.job, { schedule, since: new Date(first) });
+    expect(missed).toMatchObject([{ scheduledAt: new Date(first), state }]);
+    await expect.poll(() => onMissed.mock.calls).toEqual([[missed]]);
   });
 
   it("do not take the duplicate of an earlier message for the run of a later time", async () => {

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import type { Missed } from "../../../packages/sdk/cron/index.ts";
@@ -25,6 +25,10 @@ type Firing = typeof firing extends fc.Arbitrary<infer T> ? T : never;
 const MAX_GAP_MS = 58 * DAY_MS;
 
 onEveryEngine("over months", (f) => {
+  // Calls that name no zone, and are fired in another one, warn.
+  beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
+  afterEach(() => void vi.restoreAllMocks());
+
   /** A job, and what a person who watches its scheduler knows about it. */
   function watch(schedule: KnownSchedule, scheduler: Scheduler, keep: { keepForMs?: number }) {
     const job = f.name();
@@ -63,6 +67,7 @@ onEveryEngine("over months", (f) => {
     }
 
     async function fire({ gap, percentLate, fails }: Firing): Promise<void> {
+      const failed = state === "failed" ? [latest] : [];
       const skipped = await pause(state === undefined ? 0 : gap);
       latest = next(latest);
       first ??= latest;
@@ -88,7 +93,7 @@ onEveryEngine("over months", (f) => {
         fails ? { runs: 0, answers: [500] } : { runs: 1, answers: [200, 200] },
       );
       await Promise.all(background.splice(0));
-      expect(reported).toEqual(skipped);
+      expect(reported).toEqual([...failed, ...skipped]);
 
       state = fails ? "failed" : "succeeded";
       if (fails) withoutSuccess.push([latest, "failed"]);
@@ -216,7 +221,7 @@ onEveryEngine("over months", (f) => {
       });
       await Promise.all(background.splice(0));
     }
-    expect(reports).toEqual([[1], [3, 4, 5]]);
+    expect(reports).toEqual([[1], [2, 3, 4, 5]]);
   });
 
   it("one run from a machine whose date is ahead does not hide that the scheduler stops", async () => {

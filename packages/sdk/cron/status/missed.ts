@@ -64,17 +64,18 @@ export async function listMissed(
   return withoutSuccess(context, job, due, groupByTime(history.runs, schedule));
 }
 
-/** Returns what `onMissed` reports: the times without a success between two that were started. */
+/** Returns what `onMissed` reports: the times without a success, from the one that was started before this one. */
 export async function missedBetween(
   context: Context,
   job: string,
   schedule: Schedule,
   [previousAt, currentAt]: readonly [number, number],
 ): Promise<readonly Missed[]> {
-  const times = timesBetween(schedule, previousAt, currentAt - 1, MAX_REPORTED);
-  if (times.length === 0) return [];
+  const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED + 1);
+  // Usually there is only the previous time, and its record shows a success. The history is not needed then.
+  if ((await withoutSuccess(context, job, times, new Map())).length === 0) return [];
   const { runs } = await readWholeHistory(context, job);
-  return withoutSuccess(context, job, times, groupByTime(runs, schedule));
+  return toReport(await withoutSuccess(context, job, times, groupByTime(runs, schedule)), previousAt);
 }
 
 /** The same for a run with an id. The store knows no scheduled time for it, so the history shows the pause. */
@@ -90,9 +91,18 @@ export async function missedBeforeId(
   const [current, previous] = [started[index], started[index + 1]];
   // After a run with a time, this one was started by hand. The next run with a time reports the pause.
   if (!current || previous?.scheduledAt !== null) return [];
-  const from = Math.max(runTime(previous), scheduledSince ?? 0);
-  const times = timesBetween(schedule, from, (schedule.atOrBefore(runTime(current)) ?? 0) - 1, MAX_REPORTED);
-  return withoutSuccess(context, job, times, groupByTime(runs, schedule));
+  const timeOf = (run: RunRecord) => schedule.atOrBefore(runTime(run)) ?? 0;
+  const since = scheduledSince ?? 0;
+  const from = runTime(previous) < since ? since : timeOf(previous) - 1;
+  const times = timesBetween(schedule, from, timeOf(current) - 1, MAX_REPORTED + 1);
+  return toReport(await withoutSuccess(context, job, times, groupByTime(runs, schedule)), timeOf(previous));
+}
+
+/** The previous time was started. If nothing is left of that run, it is too old to tell, and is not reported. */
+function toReport(missed: readonly Missed[], previousAt: number): readonly Missed[] {
+  const isForgotten = ({ scheduledAt, state }: Missed) =>
+    state === "never" && scheduledAt.getTime() === previousAt;
+  return missed.filter((one) => !isForgotten(one)).slice(0, MAX_REPORTED);
 }
 
 function readWholeHistory({ commands }: Context, job: string): Promise<JobHistory> {
