@@ -11,10 +11,9 @@ const cron = createCron({ store: restStore({ url, token }), host: "deno" });
 
 const schedule = "* * * * *";
 
-// Deno Deploy fires once for all regions, but also for each branch; `deno run` fires in each process. Deno does not
-// say which time it fires for, so a retry within the call keeps its occurrence, and one by Deno may not.
+// Deno Deploy fires once for all regions, but also for each branch; `deno run` fires in each process.
 Deno.cron("report", schedule, async () => {
-  const terms = { overlap: "queue", whenRunning: "wait", ttlMs: 10_000, backoff: { firstMs: 1000 } } as const;
+  const terms = { overlap: "queue", whenRunning: "wait", ttlMs: 10_000 } as const;
   requireDone(await cron.run({ ...fromDeno("report", schedule), ...terms }, report));
 });
 

@@ -84,6 +84,17 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await ran(job)).toMatchObject([{ state: "failed", attempt: 1 }]);
   });
 
+  it("a command that a signal stops is not done, although it exits with 0", async () => {
+    const job = fixture.name();
+    const work = `trap "exit 0" TERM; echo ready; while :; do sleep 0.05; done`;
+    const running = cli.start([...run(job), "--backoff", "10ms", "--", "sh", "-c", work]);
+    await running.says("ready");
+    running.child.kill("SIGTERM");
+    const err = expect.stringContaining("a signal stopped the command");
+    expect(await running.ended).toMatchObject({ code: NOT_DONE, out: "ready\n", err });
+    expect(await cli.run([...run(job), "--", "echo", "again"])).toMatchObject({ code: 0, out: "again\n" });
+  });
+
   it("--at-most stops it", async () => {
     const { code, err } = await cli.run([...run(fixture.name()), "--at-most", "3s", "--", "sleep", "30"]);
     expect(code).toBe(75);

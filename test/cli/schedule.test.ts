@@ -68,6 +68,36 @@ onRealEngine("a line of a crontab", (fixture) => {
     expect(stored).toBe("3600000");
   });
 
+  it.each([
+    ["--fired-by", {}],
+    ["--schedule", { GITHUB_ACTIONS: "true" }],
+  ])(
+    "with %s and %j, two cron lines that fire together both run, and an empty one is by hand",
+    async (flag, env) => {
+      const job = fixture.name();
+      const fire = async (line: string) => {
+        const words = ["run", "--job", job, flag, line, "--time-zone", "UTC", "--", "echo", "ran"];
+        const { code, out } = await cli.run(words, {
+          env: { ...env, NODE_OPTIONS: at("2026-11-23T02:10:00Z") },
+        });
+        return `${code} ${out.trim()}`;
+      };
+      const results = [];
+      for (const line of ["0 2 * * *", "0 2 * * 1", "0 2 * * 1", ""]) results.push(await fire(line));
+      expect(results).toEqual(["0 ran", "0 ran", "0 ", "0 ran"]);
+    },
+  );
+
+  it.each([
+    [["--time-zone", "UTC"], { code: 65, out: "" }],
+    [[], { code: 0, out: "ran\n" }],
+  ])("with %j, a start an hour before the next time ends as %j, and says why", async (flags, ended) => {
+    const job = fixture.name();
+    await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" }, ...flags);
+    const early = await start(job, "0 2 * * *", "2026-11-24T01:00:01Z", { TZ: "UTC" }, ...flags);
+    expect(early).toMatchObject({ ...ended, err: expect.stringContaining("fits no time of the schedule") });
+  });
+
   it("that was deleted can be removed from the list of jobs", async () => {
     const job = fixture.name();
     await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" });

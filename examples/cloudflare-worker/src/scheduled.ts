@@ -4,10 +4,13 @@ interface Env {
   readonly REPORTS_URL: string;
 }
 
-export default {
-  scheduled: cloudflareCron("report", async ({ occurrence, signal }, env: Env) => {
-    // The work. `signal` aborts if the lease is lost or the run takes too long, since another run may then begin.
-    const answer = await fetch(env.REPORTS_URL, { method: "POST", body: occurrence, signal });
-    if (!answer.ok) throw new Error(`the report was refused: ${answer.status}`);
-  }),
-} satisfies ExportedHandler<Env>;
+async function scheduled(controller: ScheduledController, env: Env, ctx: ExecutionContext) {
+  ctx.waitUntil(sendReport(env, new Date(controller.scheduledTime)));
+}
+
+async function sendReport(env: Env, time: Date) {
+  const answer = await fetch(env.REPORTS_URL, { method: "POST", body: time.toISOString() });
+  if (!answer.ok) throw new Error(`the report was refused: ${answer.status}`);
+}
+
+export default { scheduled: cloudflareCron("report", scheduled) } satisfies ExportedHandler<Env>;

@@ -15,6 +15,13 @@ export interface Held {
   readonly signal: AbortSignal;
 }
 
+/** How the command has ended. */
+export interface Ended {
+  readonly exitCode: number;
+  /** Whether a signal had asked it to end. Many programs then exit with 0, although their work is not done. */
+  readonly wasInterrupted: boolean;
+}
+
 /** How often to check for processes that the command has left behind. */
 const CHECK_MS = 50;
 const MAX_CHECKS = 20;
@@ -26,7 +33,6 @@ const MAX_SPARE_MS = 250;
  * lease, even if the server does not answer.
  *
  * @param lost - Describes the loss in the error.
- * @returns the command's exit code.
  * @throws Failure if the command cannot be started, or was stopped because the right to run was lost, or about to be;
  * LockLostError if the lease was lost before; the reason that ended the wait; Signalled after SIGINT.
  */
@@ -36,7 +42,7 @@ export async function supervise(
   graceMs: number,
   signals: Signals,
   lost: string,
-): Promise<number> {
+): Promise<Ended> {
   // An earlier lock service grants a waiter a short lease, until its first renewal.
   if (held.lease.remainingMs() <= 2 * graceMs) await held.lease.extend();
   signals.waiting.throwIfAborted();
@@ -51,10 +57,11 @@ export async function supervise(
       await endRest(child, watch.killAt(), "all");
       throw new Failure(EXIT.lost, `${lost}; the command ended with ${exitCode}.`);
     }
-    if (forwarding.endRequested) await endRest(child, performance.now() + graceMs, "group");
+    const wasInterrupted = forwarding.endRequested;
+    if (wasInterrupted) await endRest(child, performance.now() + graceMs, "group");
     // End with the same signal. A shell's loop ends after the signal, but continues after an exit code.
     if (signal === "SIGINT") throw new Signalled(signal);
-    return exitCode;
+    return { exitCode, wasInterrupted };
   } finally {
     guard.dismiss();
   }

@@ -105,7 +105,8 @@ async function lock(name: string, options: LockOptions, given: Given): Promise<n
           HOLDFAST_FENCE: String(lease.fence),
         };
         const held = { lease, signal: lease.signal };
-        return await supervise({ words, shell, env }, held, graceMs, signals, "the lock was lost");
+        const ended = await supervise({ words, shell, env }, held, graceMs, signals, "the lock was lost");
+        return ended.exitCode;
       } finally {
         await release(lease);
       }

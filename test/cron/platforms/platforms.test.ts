@@ -100,10 +100,10 @@ describe("a cron job", { timeout: 60_000 }, () => {
     const copies = await Promise.all([copy(), copy()]);
     for (const { stop } of copies) stack.defer(stop);
     /** Triggers the schedule of one copy, as Cloudflare does. */
-    const fire = async (which: number, time: Date) => {
+    const fire = async (which: number, time: Date, expectedStatus = 200) => {
       const query = new URLSearchParams({ cron: "* * * * *", time: String(time.getTime()) });
       const { status } = await fetch(`${copies[which]?.url}/cdn-cgi/local/scheduled?${query}`);
-      expect(status).toBe(200);
+      expect(status).toBe(expectedStatus);
     };
     const time = new Date(Math.floor(Date.now() / 60_000) * 60_000);
     await Promise.all([0, 1, 0, 1].map((which) => fire(which, time)));
@@ -113,7 +113,10 @@ describe("a cron job", { timeout: 60_000 }, () => {
 
     refusals = 1;
     const next = new Date(time.getTime() - 60_000);
-    await fire(0, next);
+    // The example passes its work to `ctx.waitUntil`.
+    await fire(0, next, 500);
+    expect(await cron().look("report", next)).toMatchObject({ state: "failed", attempt: 1 });
+    await fire(1, next);
     expect(await cron().look("report", next)).toMatchObject({ state: "succeeded", attempt: 2 });
   });
 

@@ -1,7 +1,12 @@
 import fc from "fast-check";
-import { expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Cron, CronRunOptions, Outcome } from "../../../packages/sdk/cron/index.ts";
-import { answerFor, fromQStash, requireDone } from "../../../packages/sdk/cron/platforms/index.ts";
+import {
+  answerFor,
+  fromQStash,
+  fromVercel,
+  requireDone,
+} from "../../../packages/sdk/cron/platforms/index.ts";
 import { movableClock, onEveryEngine } from "../../support/fixture.ts";
 import { cronClient } from "../client.ts";
 
@@ -141,47 +146,70 @@ function clockAt(time: string): ReturnType<typeof movableClock> {
   return clock;
 }
 
-onEveryEngine("starts that cron fires by another time zone than the schedule's", (f) => {
+onEveryEngine("starts that fit no time of their schedule", (f) => {
+  beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
+  afterEach(() => void vi.restoreAllMocks());
+  const startWithoutZone = async (job: string, schedule: string, time: string) =>
+    cronClient(f, { clock: clockAt(time) }).cron.run({ job, schedule }, () => time);
   const start = async (job: string, schedule: string, time: string) => {
     const { cron } = cronClient(f, { clock: clockAt(time) });
     return cron.run({ job, schedule, timeZone: "Europe/Berlin" }, () => time);
   };
 
   it.each([
-    // Berlin is an hour ahead of UTC in winter.
-    ["0 9-17 * * *", Array.from({ length: 9 }, (_, i) => `${String(i + 9).padStart(2, "0")}:00:01`)],
+    ["0 9-17 * * *", Array.from({ length: 9 }, (_, i) => `${String(i + 10).padStart(2, "0")}:00:01`)],
     ["0 9-17 * * *", Array.from({ length: 9 }, (_, i) => `${String(i + 13).padStart(2, "0")}:00:01`)],
     ["0 6,8,9 * * *", ["11:00:01", "13:00:01", "14:00:01"]],
     ["*/30 9,10 * * *", ["19:00:01", "19:30:01", "20:00:01", "20:30:01"]],
-  ])("%s: all of %s run, and each only once on two machines", async (schedule, times) => {
+  ])("%s without a zone: all of %s run, and each only once on two machines", async (schedule, times) => {
     const job = f.name();
     for (const time of times) {
-      expect(await start(job, schedule, `2026-11-24T${time}Z`), time).toMatchObject({ outcome: "ran" });
-      const twice = await start(job, schedule, `2026-11-24T${time.replace(/1$/, "4")}Z`);
+      expect(await startWithoutZone(job, schedule, `2026-11-24T${time}Z`), time).toMatchObject({
+        outcome: "ran",
+      });
+      const twice = await startWithoutZone(job, schedule, `2026-11-24T${time.replace(/1$/, "4")}Z`);
       expect(twice, time).toMatchObject({ outcome: "skipped", why: "succeeded" });
     }
   });
 
-  it("a daily job loses no run when clocks change in only one of the zones", async () => {
+  it("a daily job without a zone loses no run when its scheduler's clocks change", async () => {
     const job = f.name();
-    // Lagos has the time of Berlin's winter, and Berlin fires.
+    // UTC is the time of London's winter, and London fires.
     for (const time of [
-      "03-28T02:00:01+01",
-      "03-29T03:00:01+02",
-      "03-30T02:00:01+02",
-      "10-24T02:00:01+02",
-      "10-25T02:00:01+01",
+      "03-28T02:00:01+00",
+      "03-29T02:00:01+01",
+      "03-30T02:00:01+01",
+      "10-24T02:00:01+01",
+      "10-25T02:00:01+00",
     ]) {
       const { cron } = cronClient(f, { clock: clockAt(`2026-${time}:00`) });
-      const outcome = await cron.run({ job, schedule: "0 2 * * *", timeZone: "Africa/Lagos" }, () => {});
+      const outcome = await cron.run({ job, schedule: "0 2 * * *" }, () => {});
       expect(outcome, time).toMatchObject({ outcome: "ran" });
     }
   });
 
-  it("a start that the schedule does not have says so, and has no scheduled time", async () => {
+  it("without a zone, a start that the schedule does not have warns, and has no scheduled time", async () => {
     const { cron } = cronClient(f, { clock: clockAt("2026-11-24T18:00:01Z") });
     const outcome = await cron.run({ job: f.name(), schedule: "0 9-17 * * *" }, (run) => run.scheduledAt);
     expect(outcome).toMatchObject({ outcome: "ran", result: undefined, lateMs: expect.closeTo(HOUR_MS, -4) });
+    expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("zone as timeZone"));
+  });
+
+  it.each([
+    { schedule: "0 2 * * *", timeZone: "UTC" },
+    { schedule: "CRON_TZ=UTC 0 2 * * *" },
+    { schedule: "0 2 * * *", dialect: "deno" } as const,
+    fromVercel({ headers: new Headers({ "x-vercel-cron-schedule": "0 2 * * *" }) }),
+  ])("%j names its zone, so a call at 01:00 is refused, and runs nothing", async (options) => {
+    const job = f.name();
+    const statuses = [];
+    for (const time of ["24T02:00:01", "25T01:00:20", "25T02:00:01"]) {
+      const { cron } = cronClient(f, { clock: clockAt(`2026-11-${time}Z`) });
+      const outcome = await cron.run({ ...options, job }, () => {});
+      statuses.push(`${outcome.outcome} ${answerFor(outcome).status}`);
+    }
+    expect(statuses).toEqual(["ran 200", "skipped 409", "ran 200"]);
+    expect(console.warn).not.toHaveBeenCalled();
   });
 
   it.each([

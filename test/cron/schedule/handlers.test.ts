@@ -60,7 +60,7 @@ onEveryEngine("one call", (f) => {
       const scheduled = cloudflareCron(f.name(), fn);
       for (const seconds of [37, 52]) await scheduled(trigger(FULL, at + seconds * 1000), variables(), ctx);
       const run = expect.objectContaining({ scheduledAt: new Date(at), firedBy: FULL });
-      expect(fn).toHaveBeenCalledExactlyOnceWith(run, variables(), ctx);
+      expect(fn).toHaveBeenCalledExactlyOnceWith(run, variables(), { waitUntil: expect.any(Function) });
       expect(logged).toEqual([expect.stringMatching(/skipped .* it has already succeeded/)]);
     });
 
@@ -89,33 +89,41 @@ onEveryEngine("one call", (f) => {
       expect(fn.mock.calls.map(([run]) => run.firedBy)).toEqual([FULL, SMALL]);
     });
 
-    it("tries three times, and then rejects with the error", async () => {
+    it.each([
+      [{}, 1],
+      [{ attempts: 2 }, 2],
+      [{ backoff: { firstMs: 10 } }, 3],
+    ])("with %j tries %i times, and then rejects with the error", async (options, tries) => {
       const fn = vi.fn(fails("down"));
-      await expect(cloudflareCron(f.name(), fn)(trigger(""), variables(), ctx)).rejects.toThrow("down");
-      expect(fn).toHaveBeenCalledTimes(3);
+      await expect(cloudflareCron(f.name(), fn, options)(trigger(""), variables(), ctx)).rejects.toThrow(
+        "down",
+      );
+      expect(fn).toHaveBeenCalledTimes(tries);
     });
 
     it("keeps the platform's default for an option that is undefined", async () => {
       const fn = vi.fn(fails("down"));
-      const scheduled = cloudflareCron(f.name(), fn, { backoff: undefined } as never);
+      const scheduled = cloudflareCron(f.name(), fn, { attempts: 3, backoff: undefined } as never);
       await expect(scheduled(trigger(""), variables(), ctx)).rejects.toThrow("down");
       expect(fn).toHaveBeenCalledTimes(3);
     });
 
     it.each([
-      [58_000, 14 * MINUTE_MS - 10_000],
-      [7 * MINUTE_MS, 7 * MINUTE_MS],
+      [58_000, 14 * MINUTE_MS - 10_000, FULL],
+      [7 * MINUTE_MS, 7 * MINUTE_MS, FULL],
+      [58_000, 14 * MINUTE_MS - 10_000, "* * * * *"],
+      [7 * MINUTE_MS, 7 * MINUTE_MS, "* * * * *"],
     ])(
-      "stays within the 50 subrequests of the free plan if it waits for %i ms and runs for %i",
-      async (waitMs, runMs) => {
+      "stays within the 50 subrequests of the free plan if it waits for %i ms and runs for %i with %s",
+      async (waitMs, runMs, cron) => {
         const job = f.name();
         const { network } = cronClient(f);
         const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch });
         const other = cronClient(f).cron.run({ job, occurrence: "other" }, () => work(waitMs));
         await work(100);
-        await cloudflareCron(job, () => work(runMs), { store })(trigger(""), {}, ctx);
+        await cloudflareCron(job, () => work(runMs), { store })(trigger(cron), {}, ctx);
         await other;
-        expect(network.requests.length).toBeLessThanOrEqual(40);
+        expect(network.requests.length).toBeLessThanOrEqual(cron === FULL ? 30 : 42);
       },
     );
 

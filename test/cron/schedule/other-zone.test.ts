@@ -1,8 +1,12 @@
-import { expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/index.ts";
 import { MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import { type CronRunOptions, createCron } from "../../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+
+// These calls name no zone, so they warn.
+beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
+afterEach(() => void vi.restoreAllMocks());
 
 const NINE = Date.UTC(2026, 10, 24, 9);
 

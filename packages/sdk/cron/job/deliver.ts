@@ -2,12 +2,14 @@ import { invalid } from "../../core/errors.ts";
 import { HoldfastError } from "../../core/index.ts";
 import type { Context } from "../context.ts";
 import { lookUp } from "../history.ts";
+import { FailedResponse, isFailedResponse } from "../run/failed-response.ts";
 import { withNamedErrors } from "../run/name-errors.ts";
 import { perform } from "../run/perform.ts";
 import type { Attempt, Ending } from "../run/plan.ts";
 import { createStartRequests, mismatchError } from "../run/start.ts";
 import { type Missed, missedBeforeId, missedBetween } from "../status/missed.ts";
 import type { CronRunOptions } from "./options.ts";
+import type { Origin } from "./origin.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
 import { type ParsedRun, parseRun, parseRunBeside } from "./parse-run.ts";
 
@@ -22,20 +24,18 @@ export interface Run extends Attempt {
 
 type Work<T> = (run: Run) => T | Promise<T>;
 
-/**
- * `cron.run`.
- *
- * @param trigger - Tells apart what fires at the same time with the same expression.
- */
+/** `cron.run`. */
 export async function deliver<T>(
   context: Context,
   options: CronRunOptions,
   fn: Work<T>,
-  trigger?: string,
+  origin: Origin = {},
 ): Promise<Outcome<T>> {
   if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
   const wallMs = context.clock.wall();
-  let run = parseRun(options, wallMs, trigger);
+  let run = parseRun(options, wallMs, origin);
+  // The command line explains this itself, in terms of its flags.
+  if (run.isGuessed && !origin.isZoneAssumed) warnOfGuess(run);
   const runNamed = () => withNamedErrors(run.plan, fn, (work) => runOccurrence(context, run, work));
   let ending: Ending<T>;
   try {
@@ -63,8 +63,18 @@ async function runOccurrence<T>(context: Context, run: ParsedRun, fn: Work<T>): 
   const scheduledAt = at === undefined ? undefined : new Date(at);
   const onBegan = (attempt: number, previousAt: number | null) =>
     reportMissed(context, run, attempt, previousAt);
-  return perform(context, { ...run.plan, onBegan }, (attempt) =>
-    fn({ ...run.task, scheduledAt, ...attempt }),
+  return perform(context, { ...run.plan, onBegan }, async (attempt) => {
+    const result = await fn({ ...run.task, scheduledAt, ...attempt });
+    if (isFailedResponse(result)) throw new FailedResponse(result);
+    return result;
+  });
+}
+
+function warnOfGuess({ task }: ParsedRun): void {
+  console.warn(
+    `holdfast: the job ${JSON.stringify(task.job)} was started at ${task.occurrence}, which is no time of its schedule ` +
+      "in UTC. It counts as a run of its own, in case the scheduler uses another time zone, so a duplicate at this " +
+      "time would run too. Pass the scheduler's zone as timeZone, also if it is UTC.",
   );
 }
 

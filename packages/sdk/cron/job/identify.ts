@@ -6,6 +6,7 @@ import { namedOccurrence, type Occurrence, occurrenceAt } from "../schedule/occu
 import { occurrenceInOtherZone } from "../schedule/other-zone.ts";
 import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
 import type { CronRunOptions } from "./options.ts";
+import type { Origin } from "./origin.ts";
 
 /** What a call says about the run that it delivers. */
 export interface Delivery {
@@ -15,6 +16,8 @@ export interface Delivery {
   readonly fired: Schedule | undefined;
   /** Set if the call fits no time of its schedule: how long after the latest one it came. */
   readonly lateMs?: number;
+  /** Set if the call names no zone, and was taken for a firing of its schedule in another one. */
+  readonly isGuessed?: boolean;
 }
 
 /**
@@ -22,7 +25,7 @@ export interface Delivery {
  *
  * @throws HoldfastError `invalid-argument` if it has neither, or one is invalid.
  */
-export function identify(options: CronRunOptions, wallMs: number): Delivery {
+export function identify(options: CronRunOptions, wallMs: number, origin: Origin = {}): Delivery {
   const { skewMs, missedAfterMs = 0 } = options;
   if (skewMs !== undefined) checkMs("skewMs", skewMs, 0, DAY_MS);
   if (options.occurrence !== undefined)
@@ -38,9 +41,11 @@ export function identify(options: CronRunOptions, wallMs: number): Delivery {
   // A forced start is made by hand, and is not expected to fit.
   if (options.force) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
-  const inOtherZone = occurrenceInOtherZone(schedule, wallMs, time, skewMs);
-  const fitsNone = inOtherZone !== undefined || lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
-  return { occurrence: inOtherZone ?? occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
+  const namesZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
+  const guessed = namesZone ? undefined : occurrenceInOtherZone(schedule, wallMs, time, skewMs);
+  if (guessed) return { occurrence: guessed, schedule, fired, lateMs, isGuessed: true };
+  const fitsNone = lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
+  return { occurrence: occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
 }
 
 function identifyNamed(options: CronRunOptions, named: Occurrence): Delivery {

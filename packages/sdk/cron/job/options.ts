@@ -20,7 +20,11 @@ export interface CronRunOptions extends CommonOptions {
    * `schedule`. Two expressions that fire at the same time are two occurrences. `fromCloudflare` and `fromVercel` set it.
    */
   readonly firedBy?: string;
-  /** The IANA time zone of `schedule`. Default: its prefix (`CRON_TZ=Europe/Berlin 0 2 * * *`), else UTC. */
+  /**
+   * The IANA time zone in which the scheduler fires `schedule`. A delivery then always counts for a time of the schedule
+   * in this zone. Default: the prefix of the expression (`CRON_TZ=Europe/Berlin 0 2 * * *`), else UTC. Name it also if
+   * it is UTC: a call without a zone that comes when another zone would fire is run, with a warning.
+   */
   readonly timeZone?: string;
   /**
    * How to read `schedule`, since services count weekdays from 0 or from 1. Default: `cron`, or `aws` for an
@@ -41,12 +45,13 @@ export interface CronRunOptions extends CommonOptions {
   readonly missedAfterMs?: number;
   /**
    * Runs the occurrence even if it has succeeded or its attempts are used up: for a start by hand. It never runs beside
-   * itself. Over the lock service, the key needs `locks:admin`. Default false.
+   * itself. If this call is skipped, the next delivery runs it. Over the lock service, the key needs `locks:admin`. Default false.
    */
   readonly force?: boolean;
   /**
    * The minimum time between the starts of two occurrences of the job, by the server's clock. It keeps a fast job from
-   * running twice on machines with different clocks. 0 to `lockAtMostForMs`; default 0.
+   * running twice on machines with different clocks. With `overlap: "queue"`, an occurrence that arrives within this
+   * time of another is skipped. 0 to `lockAtMostForMs`; default 0.
    */
   readonly lockAtLeastForMs?: number;
   /** While another occurrence of the job runs: skip this one, queue it, or allow both. Default `skip`. */
@@ -73,8 +78,9 @@ export interface CronRunOptions extends CommonOptions {
    */
   readonly throwOnFailure?: boolean;
   /**
-   * Called with the scheduled times since the job's latest started run that have no success: the first 100. Needs
-   * `schedule`. It runs beside the job; its errors are ignored.
+   * Called when a run begins, with the scheduled times that have no success: that of the previous run if it failed or
+   * crashed, and those since then at which no run started. It gets the first 100, and knows of pauses of up to 400 days
+   * (90 between runs with ids). Needs `schedule`. It runs beside the job; its errors are ignored.
    */
   readonly onMissed?: (missed: readonly Missed[]) => unknown;
   /** Shown in the history. At most 1,024 characters of JSON. Not for secrets. */

@@ -8,6 +8,7 @@ import { defaultKeepMs } from "../schedule/retention.ts";
 import { jobLock, taskLock } from "../store/keys.ts";
 import { type Delivery, identify } from "./identify.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
+import type { Origin } from "./origin.ts";
 
 const MIN_KEEP_MS = MINUTE_MS;
 const DEFAULT_ROUNDS = 3;
@@ -15,6 +16,7 @@ const DEFAULT_ROUNDS = 3;
 interface Firing extends Delivery {
   /** What has fired: the trigger and the expression. Empty if the call names neither. */
   readonly fingerprint: string;
+  readonly origin: Origin;
 }
 
 /** Checked options of a call. */
@@ -28,18 +30,18 @@ export interface ParsedRun extends Firing {
 }
 
 /** @throws HoldfastError `invalid-argument` before any request. */
-export function parseRun(options: CronRunOptions, wallMs: number, trigger = ""): ParsedRun {
+export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin): ParsedRun {
   const given = checkKnown(options, [...JOB_OPTIONS, ...COMMON], "cron.run option");
   const job = checkJob(given.job);
   const { onMissed, missedAfterMs } = given;
   checkFunction("onMissed", onMissed);
   if (missedAfterMs !== undefined)
     checkMs("missedAfterMs", missedAfterMs, TASK_LIMITS.missedAfterMs.min, TASK_LIMITS.missedAfterMs.max);
-  const delivery = identify(given, wallMs);
-  const fingerprint = `${trigger} ${delivery.fired?.text ?? ""}`
+  const delivery = identify(given, wallMs, origin);
+  const fingerprint = `${origin.trigger ?? ""} ${delivery.fired?.text ?? ""}`
     .trim()
     .slice(0, TASK_LIMITS.fingerprintLength);
-  const firing = { ...delivery, fingerprint };
+  const firing = { ...delivery, fingerprint, origin };
   const task = { job, occurrence: delivery.occurrence.id };
   return {
     ...firing,
@@ -63,13 +65,14 @@ export function parseRunBeside(options: CronRunOptions, first: ParsedRun, wallMs
 }
 
 function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs: number): Plan {
-  const { occurrence, schedule, fingerprint } = firing;
+  const { occurrence, schedule, fingerprint, origin } = firing;
   const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = given;
   const lock = checkOneOf("overlap", overlap, ["skip", "queue", "allow"]) === "allow" ? "task" : "job";
   checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
   checkMetadata(given.metadata);
   const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = given;
   const plan = parsePlan(task, { ...given, keepForMs }, MIN_KEEP_MS);
+  const maxWaitRequests = given.maxRequests === undefined ? origin.maxWaitRequests : undefined;
   return {
     ...plan,
     ask: {
@@ -85,6 +88,7 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
       fingerprint,
     },
     lockName: lock === "job" ? jobLock(task.job) : taskLock(task),
+    budget: { ...plan.budget, waiting: maxWaitRequests ?? plan.budget.waiting },
     waits: { running: whenRunning === "wait", busy: overlap === "queue" },
     rounds: attempts ?? DEFAULT_ROUNDS,
     backoff: checkBackoff(given.backoff),

@@ -1,5 +1,6 @@
 import { HoldfastError } from "../../core/index.ts";
 import type { Outcome } from "../job/outcome.ts";
+import { FailedResponse, isResponse } from "../run/failed-response.ts";
 
 const REASONS = {
   running: "it is running elsewhere, and may still fail. Deliver it again, or set whenRunning to wait.",
@@ -11,6 +12,8 @@ const REASONS = {
     "timeZone are those of the scheduler. To run it again by hand, pass force.",
 };
 
+const NO_STORE = { "cache-control": "no-store" };
+
 /** Used if it is unknown when to return. */
 const UNKNOWN_MS = 30_000;
 
@@ -18,29 +21,49 @@ const UNKNOWN_MS = 30_000;
  * Converts an outcome to a response, for schedulers that call a URL and deliver again after an error, such as QStash or
  * Cloud Scheduler. Where a function is called instead, use `requireDone`.
  *
+ * If the function returned a `Response`, that is the answer. Otherwise the answer is JSON with the job, the occurrence,
+ * the outcome and the function's `result`, so check the caller first. Its status is:
+ *
  * - 200: the occurrence has succeeded, so nothing is left to do.
  * - 503: this delivery was skipped, but its occurrence has not succeeded: it is running elsewhere and may still fail, or
  * another one runs. `Retry-After` is when this one can start for certain, since schedulers deliver only a few times.
  * It depends on `lockAtMostForMs`.
  * - 409: this delivery fits no time of its schedule, and was skipped because the latest one has succeeded.
- * - 500: `failed` or `gave-up`.
- *
- * The body does not contain the result.
+ * - 500: `failed` or `gave-up`. The body does not contain the error, which may quote secrets.
  */
 export function answerFor(outcome: Outcome<unknown>): Response {
+  return answerWithAdvice(outcome, REASONS.succeeded);
+}
+
+/** `answerFor`, with the text that explains a 409. How to run a job by hand depends on what has started it. */
+export function answerWithAdvice(outcome: Outcome<unknown>, advice: string): Response {
+  if (outcome.outcome === "ran" && isResponse(outcome.result)) return outcome.result;
+  if ("error" in outcome && outcome.error instanceof FailedResponse) return outcome.error.response;
   const { job, occurrence } = outcome;
   const why = outcome.outcome === "skipped" ? outcome.why : undefined;
   const body = { job, occurrence, outcome: outcome.outcome, ...(why && { why }) };
-  const headers = { "cache-control": "no-store" };
-  if (isDone(outcome)) return Response.json(body, { headers });
-  if (outcome.outcome !== "skipped") return Response.json(body, { status: 500, headers });
+  if (isDone(outcome))
+    return answerJson(200, { ...body, ...("result" in outcome && asJson(outcome.result)) });
+  if (outcome.outcome !== "skipped") return answerJson(500, body);
   if (outcome.why === "succeeded")
-    return Response.json(
-      { ...body, lateMs: outcome.lateMs, detail: REASONS.succeeded },
-      { status: 409, headers },
-    );
+    return answerJson(409, { ...body, lateMs: outcome.lateMs, detail: advice });
   const seconds = Math.ceil((outcome.retryAfterMs ?? UNKNOWN_MS) / 1000) + 1;
-  return Response.json(body, { status: 503, headers: { ...headers, "retry-after": String(seconds) } });
+  return answerJson(503, body, { "retry-after": String(seconds) });
+}
+
+export function answerJson(status: number, body: object, headers: Record<string, string> = {}): Response {
+  return Response.json(body, { status, headers: { ...NO_STORE, ...headers } });
+}
+
+/** The work is done, so a result that JSON cannot express must not turn the answer into an error. */
+function asJson(result: unknown): object {
+  try {
+    return JSON.parse(
+      JSON.stringify({ result }, (_, value) => (typeof value === "bigint" ? String(value) : value)),
+    );
+  } catch {
+    return { detail: "the function's result is left out, since it cannot be written as JSON." };
+  }
 }
 
 /**

@@ -7,7 +7,7 @@ import type { CronRunOptions } from "../job/options.ts";
  * @example
  * ```ts
  * Deno.cron("report", schedule, async () => {
- *   requireDone(await cron.run({ ...fromDeno("report", schedule), backoff: { firstMs: 1000 } }, work));
+ *   requireDone(await cron.run(fromDeno("report", schedule), work));
  * });
  * ```
  */

@@ -1,20 +1,29 @@
+import { abortedBy } from "../../core/abort.ts";
 import { checkKnown, checkSignal } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { checkJob, MINUTE_MS } from "../check.ts";
-import { type CronOptions, storeContext } from "../context.ts";
+import { checkFunction, checkJob, MINUTE_MS } from "../check.ts";
+import { type Context, type CronEvent, type CronOptions, storeContext } from "../context.ts";
 import { deliver, type Run } from "../job/deliver.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
+import type { Origin } from "../job/origin.ts";
 import type { Outcome } from "../job/outcome.ts";
 import { COMMON } from "../run/options.ts";
 import { abortBeforeLimit } from "./time-limit.ts";
 
-// What `cloudflareCron` and `vercelCron` share.
+// What the handlers of Cloudflare and Vercel share.
 
-const CLIENT_OPTIONS = ["store", "namespace", "host", "onEvent"] as const;
+const CLIENT_OPTIONS = ["store", "env", "namespace", "host", "onEvent"] as const;
 /** The platform or the handler decides these. */
 const NOT_OFFERED = ["job", "occurrence", "firedBy", "dialect", "force", "throwOnFailure"] as const;
 
-/** Options of `createCron` and of `cron.run`. They replace the platform's defaults. */
+/**
+ * The options of `createCron` and of `cron.run` that a handler takes. Three have other defaults: a delivery waits for
+ * another run of its job (`overlap: "queue"`, `whenRunning: "wait"`), for at most half of the platform's time limit
+ * (`waitMs`). If you set `lockAtMostForMs`, it waits for a minute; if you set either, keep their sum below that limit.
+ *
+ * The function is tried once for each delivery. With `attempts` or `backoff`, a delivery tries again after a failure,
+ * by default after a second.
+ */
 export type CronHandlerOptions = Pick<CronOptions, (typeof CLIENT_OPTIONS)[number]> &
   Omit<CronRunOptions, (typeof NOT_OFFERED)[number]>;
 
@@ -24,81 +33,116 @@ export interface ScheduledRun extends Run {
   readonly firedBy: string | undefined;
 }
 
-/** What a platform contributes to each delivery. */
 interface Platform {
   /** The public function that was called. */
   readonly maker: string;
-  /** `lockAtMostForMs` is the time after which the platform ends a delivery. */
-  readonly defaults: Pick<CronRunOptions, "maxRequests"> & { readonly lockAtMostForMs: number };
+  /** The time after which the platform ends a delivery, unless the app has changed that. */
+  readonly limitMs: number;
 }
 
-/** One delivery, as the platform describes it. */
+/** One delivery, as the platform describes it. The user's options take precedence. */
 interface Firing {
   readonly client: CronOptions;
   readonly run: Partial<CronRunOptions>;
-  /** What fired, if the expression does not tell it from other triggers. */
-  readonly trigger?: string;
+  readonly origin: Origin;
+  /** Aborts when another attempt would be of no use. */
+  readonly giveUp?: AbortSignal;
 }
 
+/** Runs one delivery. */
+export type Handle = (firing: Firing, work: (run: ScheduledRun) => unknown) => Promise<Outcome<unknown>>;
+
 /**
- * Checks a handler's arguments, and returns the function that runs one delivery. Neither platform can be relied on to
- * deliver again, so a delivery waits for other runs and retries by itself.
+ * Checks a handler's arguments, and returns the function that runs one delivery.
  *
  * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
  */
 export function createHandler(
-  { maker, defaults }: Platform,
+  { maker, limitMs: usualLimitMs }: Platform,
   name: string,
   fn: unknown,
   options: CronHandlerOptions,
-) {
+): Handle {
   const job = checkJob(name);
   if (typeof fn !== "function")
     throw invalid(`${maker} needs a name and a function: ${maker}("report", fn).`);
-  const runOptions = [...JOB_OPTIONS, ...COMMON].filter((key) => !NOT_OFFERED.some((one) => one === key));
-  checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
-  const { store, namespace, host, onEvent, ...named } = options;
-  // `undefined` would replace the platform's default with that of `cron.run`.
-  const given: typeof named = Object.fromEntries(
-    Object.entries(named).filter(([, value]) => value !== undefined),
-  );
-  checkSignal(given.signal);
+  const given = checkOptions(maker, options);
   // With times of its own, the app may have another limit.
-  const hasOwnTimes = given.lockAtMostForMs !== undefined || given.waitMs !== undefined;
-  const limitMs = hasOwnTimes ? undefined : defaults.lockAtMostForMs;
-  const settings = {
+  const limitMs =
+    given.lockAtMostForMs === undefined && given.waitMs === undefined ? usualLimitMs : undefined;
+  const defaults = {
+    // Neither platform can be relied on to deliver again, so a delivery that gave way would be lost.
     overlap: "queue",
     whenRunning: "wait",
     // After a longer wait, a run that takes as long as the one before it would not end within the limit.
     waitMs: limitMs === undefined ? MINUTE_MS : limitMs / 2,
-    backoff: { firstMs: 1000 },
-    ...defaults,
+    ...(given.attempts !== undefined && { backoff: { firstMs: 1000 } }),
   } as const;
 
-  return async (firing: Firing, work: (run: ScheduledRun) => unknown): Promise<Outcome<unknown>> => {
-    const { env, ...client } = firing.client;
-    const context = storeContext(maker, {
-      ...client,
-      // `store: undefined` is passed on, so that it is refused.
-      ...("store" in options ? { store: store as NonNullable<typeof store> } : env && { env }),
-      ...(namespace !== undefined && { namespace }),
-      ...(host !== undefined && { host }),
-      ...(onEvent !== undefined && { onEvent }),
-    });
-    const { signal, stop } = abortBeforeLimit(context.clock, limitMs, given.signal);
-    const call: CronRunOptions = { job, ...settings, ...firing.run, ...given, signal, throwOnFailure: false };
+  return async ({ client, run, origin, giveUp }, work) => {
+    const context = createContext(maker, client, options);
+    const limit = abortBeforeLimit(context.clock, limitMs, given.signal);
+    const { signal, stop } = abortedBy(limit.signal, giveUp);
+    const call: CronRunOptions = { job, ...defaults, ...run, ...given, signal, throwOnFailure: false };
     // A start by hand may have no schedule, which these need.
     const { onMissed: _onMissed, timeZone: _timeZone, ...unscheduled } = call;
-    const { firedBy } = firing.run;
-    const outcome = await deliver(
-      context,
-      (call.schedule ?? firedBy) ? call : unscheduled,
-      (run) => work({ ...run, firedBy }),
-      firing.trigger,
-    ).finally(stop);
-    // The platform's log would show a duplicate like any other success.
-    if (outcome.outcome === "waited" || (outcome.outcome === "skipped" && outcome.why === "succeeded"))
-      console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: it has already succeeded.`);
-    return outcome;
+    const { firedBy } = run;
+    try {
+      const checked = (call.schedule ?? firedBy) ? call : unscheduled;
+      const outcome = await deliver(context, checked, (attempt) => work({ ...attempt, firedBy }), origin);
+      logDuplicate(outcome);
+      return outcome;
+    } finally {
+      limit.stop();
+      stop();
+    }
   };
+}
+
+/** Returns the options that are for `cron.run`. */
+function checkOptions(maker: string, options: CronHandlerOptions) {
+  const runOptions = [...JOB_OPTIONS, ...COMMON].filter((key) => !NOT_OFFERED.some((one) => one === key));
+  const known = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
+  const { store: _store, env: _env, namespace: _namespace, host: _host, onEvent, ...named } = known;
+  checkFunction("onEvent", onEvent);
+  checkSignal(named.signal);
+  // `undefined` would replace the platform's default with that of `cron.run`.
+  const given: typeof named = Object.fromEntries(
+    Object.entries(named).filter(([, value]) => value !== undefined),
+  );
+  return given;
+}
+
+function createContext(maker: string, platform: CronOptions, options: CronHandlerOptions): Context {
+  const { env: platformEnv, ...client } = platform;
+  const { store, env = platformEnv, namespace, host, onEvent } = options;
+  let hasLoggedWait = false;
+  return storeContext(maker, {
+    ...client,
+    // `store: undefined` is passed on, so that it is refused.
+    ...("store" in options ? { store: store as NonNullable<typeof store> } : env && { env }),
+    ...(namespace !== undefined && { namespace }),
+    ...(host !== undefined && { host }),
+    onEvent(event) {
+      if (event.type === "contended" && !hasLoggedWait) {
+        hasLoggedWait = true;
+        logWait(event);
+      }
+      return onEvent?.(event);
+    },
+  });
+}
+
+/** A run that has crashed cannot say so. Without this line, nothing in the log would explain why the job is late. */
+function logWait(event: Extract<CronEvent, { type: "contended" }>): void {
+  console.info(
+    `holdfast: another run holds the lock ${JSON.stringify(event.name)}. If that run has crashed, the lock is free ` +
+      `in ${Math.ceil(event.freeInMs / 1000)} s.`,
+  );
+}
+
+/** The platform's log would show a duplicate like any other success. */
+function logDuplicate(outcome: Outcome<unknown>): void {
+  if (outcome.outcome === "waited" || (outcome.outcome === "skipped" && outcome.why === "succeeded"))
+    console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: it has already succeeded.`);
 }

@@ -44,6 +44,7 @@ describe("fromVercel", () => {
     expect(fromVercel(request({ "x-vercel-cron-schedule": "0 3 * * *" }))).toEqual({
       schedule: "0 3 * * *",
       firedBy: "0 3 * * *",
+      timeZone: "UTC",
       missedAfterMs: 3_660_000,
       skewMs: 60_000,
     });

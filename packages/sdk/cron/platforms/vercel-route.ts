@@ -1,21 +1,22 @@
-import { processVariables } from "../../core/platform.ts";
-import { MINUTE_MS } from "../check.ts";
-import { answerFor } from "./answers.ts";
-import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
-import { carriesSecret, digest } from "./secret.ts";
-import { findLongestDelayMs, fromVercel } from "./vercel.ts";
-
-const VERCEL = {
-  maker: "vercelCron",
-  // Vercel ends a function after five minutes, unless it sets `maxDuration`.
-  defaults: { lockAtMostForMs: 5 * MINUTE_MS },
-};
+import { type RouteAnswer, type RouteInput, readExchange } from "./exchange.ts";
+import type { CronHandlerOptions, ScheduledRun } from "./handler.ts";
+import { createDelivery } from "./vercel-delivery.ts";
 
 /**
  * Creates the route of a Vercel schedule or cron job, which runs the function once for each time of each schedule that
- * calls it. It checks `CRON_SECRET`, finds the database in the usual variables, waits for another run of
- * the job, and tries the function three times. It answers as `answerFor` does, or with 401. A request that names no
- * schedule is a start by hand, and runs. Does no I/O.
+ * calls it. The function gets the run, and then the arguments of the route. To keep a handler as it is, use
+ * `withVercelCron`. Does no I/O.
+ *
+ * The route takes a `Request`, Node's `(req, res)`, or the event of SvelteKit, Astro, Nuxt or Hono. It answers 401
+ * unless the request has `CRON_SECRET` as its bearer token, and finds that and the database in `env` or in the process.
+ * A request that names no schedule is a start by hand, and runs. A preview's job is `<job>@preview/<branch>`.
+ *
+ * A `Response` that the function returns or writes is the answer, and a failure if its status is 500 or more. Otherwise
+ * the route answers as `answerFor` does. If the database cannot be used, the answer is a 503 or a 500 that says why.
+ *
+ * `run.signal` aborts 5 seconds before Vercel's usual limit of 5 minutes, unless you set `lockAtMostForMs` (default 30
+ * minutes) or `waitMs`. The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
+ * daily job under `crons`, and 2 for the others there.
  *
  * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
  * @example
@@ -26,63 +27,56 @@ const VERCEL = {
  * });
  * ```
  */
-export function vercelCron(
+export function vercelCron<Input extends RouteInput = Request, Rest extends unknown[] = []>(
   job: string,
-  fn: (run: ScheduledRun, request: Request) => unknown,
+  fn: (run: ScheduledRun, input: Input, ...rest: Rest) => unknown,
   options: CronHandlerOptions = {},
-): (request: Request) => Promise<Response> {
-  const handle = createHandler(VERCEL, job, fn, options);
-  return async (request) => {
-    const env = processVariables() as Variables;
-    if (!(await carriesSecret(request, env.CRON_SECRET))) return refuse(env);
-    const expression = request.headers.get("x-vercel-schedule-expression");
-    const fired = { ...(expression && { firedBy: expression }), ...fromVercel(request) };
-    const isByHand = fired.occurrence === undefined && fired.firedBy === undefined;
-    const run = { ...fired, ...(isByHand && startByHand(options)), job: nameJob(job, env) };
-    const firing = { client: { host: "vercel" }, run, trigger: await nameTrigger(request, fired.job) };
-    const outcome = await handle(firing, (attempt) => fn(attempt, request));
-    // The answer does not contain the error.
-    if ("error" in outcome)
-      console.error(`holdfast: ${outcome.job} ${outcome.occurrence} failed:`, outcome.error);
-    return answerFor(outcome);
+): (input: Input, ...rest: Rest) => Promise<RouteAnswer<Input>> {
+  const deliver = createDelivery("vercelCron", job, fn, options);
+  return async (...args) => {
+    const exchange = readExchange("vercelCron", args);
+    const answer = await deliver(exchange, (run) => fn(run, ...args));
+    return (exchange.hasAnswered() ? undefined : await exchange.answer(answer)) as RouteAnswer<Input>;
   };
 }
 
-type Variables = Readonly<Record<string, string | undefined>>;
-
-function refuse({ CRON_SECRET }: Variables): Response {
-  if (!CRON_SECRET)
-    console.error(
-      "holdfast: vercelCron refuses every request, since CRON_SECRET is not set. Set it in the project's environment " +
-        "variables to 16 or more random characters; Vercel then sends it with each run.",
-    );
-  return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
-}
-
-/** The trigger becomes part of an occurrence's name, whose length is limited. */
-const MAX_TRIGGER_LENGTH = 48;
-
-/** Schedules with the same expression differ in their name; the older cron jobs, in their path and query. */
-async function nameTrigger(request: Request, scheduleName: string | undefined): Promise<string> {
-  const { pathname, search } = new URL(request.url);
-  const name = scheduleName ?? pathname + search;
-  if (name.length <= MAX_TRIGGER_LENGTH) return name;
-  const hex = Array.from(await digest(name), (byte) => byte.toString(16).padStart(2, "0"));
-  return hex.join("").slice(0, MAX_TRIGGER_LENGTH);
-}
-
-function startByHand({ schedule }: CronHandlerOptions) {
-  return {
-    // Named after its minute, so that a repeated request does not run twice.
-    occurrence: `by hand ${new Date().toISOString().slice(0, "2026-11-21T02:00".length)}Z`,
-    // If this is the job's first run, the next one would otherwise be `missed` for being as late as usual.
-    missedAfterMs: findLongestDelayMs(schedule),
+/**
+ * Wraps the handler of a cron route that you have, so that it runs once for each time of each schedule that calls it.
+ * The handler gets the arguments that it got before, and what it returns, writes or throws reaches the framework
+ * unchanged. Its run has failed if it throws, or answers with a status of 500 or more. A `(req, res)` handler is done
+ * when it has returned and has ended its response. Does no I/O.
+ *
+ * Holdfast answers only the requests for which the handler is not called: those without `CRON_SECRET`, duplicates, and
+ * those during an outage of the database. These answers, the frameworks and the options are those of `vercelCron`.
+ *
+ * @throws HoldfastError `invalid-argument` for an invalid name or handler, or an unknown option.
+ * @example
+ * ```ts
+ * export const GET = withVercelCron("reminders", async (request: Request) => {
+ *   return Response.json({ sent: await sendReminders() });
+ * });
+ * ```
+ */
+export function withVercelCron<
+  Input extends RouteInput = Request,
+  Rest extends unknown[] = [],
+  Result = Response,
+>(
+  job: string,
+  handler: (input: Input, ...rest: Rest) => Result,
+  options: CronHandlerOptions = {},
+): (input: Input, ...rest: Rest) => Promise<Awaited<Result> | RouteAnswer<Input>> {
+  const deliver = createDelivery("withVercelCron", job, handler, options);
+  return async (...args): Promise<Awaited<Result> | RouteAnswer<Input>> => {
+    const exchange = readExchange("withVercelCron", args);
+    let latestCall: Promise<Result> | undefined;
+    const answer = await deliver(exchange, async () => {
+      latestCall = (async () => handler(...args))();
+      const result = await latestCall;
+      await exchange.ended();
+      return result;
+    });
+    if (latestCall) return await latestCall;
+    return (await exchange.answer(answer)) as RouteAnswer<Input>;
   };
-}
-
-/** Previews run schedules too. With production's database and the same name, they would take its runs. */
-function nameJob(job: string, { VERCEL_ENV, VERCEL_TARGET_ENV, VERCEL_GIT_COMMIT_REF }: Variables): string {
-  const environment = VERCEL_TARGET_ENV || VERCEL_ENV || "production";
-  if (environment === "production") return job;
-  return VERCEL_GIT_COMMIT_REF ? `${job}@${environment}/${VERCEL_GIT_COMMIT_REF}` : `${job}@${environment}`;
 }

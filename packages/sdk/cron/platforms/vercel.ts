@@ -13,7 +13,7 @@ export interface VercelRun {
 
 type Known = Pick<
   CronRunOptions,
-  "occurrence" | "schedule" | "firedBy" | "skewMs" | "missedAfterMs" | "metadata"
+  "occurrence" | "schedule" | "firedBy" | "timeZone" | "skewMs" | "missedAfterMs" | "metadata"
 > & {
   readonly job?: string;
 };
@@ -52,6 +52,16 @@ export function findLongestDelayMs(expression = ""): number {
   return AT_MOST_DAILY.test(expression) ? DAILY_DELAY_MS : SCHEDULES_DELAY_MS;
 }
 
+/** The name of the schedule that a request names, with its namespace. */
+export function readScheduleName(headers: Headers): string | undefined {
+  const name = headers.get("x-vercel-schedule-name");
+  return name ? qualify(name, headers.get("x-vercel-schedule-namespace") || undefined) : undefined;
+}
+
+function qualify(name: string, namespace = "default"): string {
+  return namespace === "default" ? name : `${namespace}/${name}`;
+}
+
 function readSchedule(headers: Headers): VercelRun | undefined {
   const header = (what: string) => headers.get(`x-vercel-schedule-${what}`);
   const [name, scheduledAt, namespace] = [header("name"), header("scheduled-at"), header("namespace")];
@@ -59,18 +69,19 @@ function readSchedule(headers: Headers): VercelRun | undefined {
   return { name, scheduledAt, executionId: headers.get("ce-id") ?? "", ...(namespace && { namespace }) };
 }
 
-function fromSchedule({ name, namespace = "default", executionId, scheduledAt }: VercelRun): Known {
+function fromSchedule({ name, namespace, executionId, scheduledAt }: VercelRun): Known {
   const occurrence = new Date(scheduledAt);
   if (!name || Number.isNaN(occurrence.getTime()))
     throw invalid(
       "fromVercel needs the request, or the name and the scheduled time of a run of Vercel Schedules.",
     );
-  const job = namespace === "default" ? name : `${namespace}/${name}`;
+  const job = qualify(name, namespace);
   return { job, occurrence, missedAfterMs: SCHEDULES_DELAY_MS, metadata: { execution: executionId } };
 }
 
 function fromCronJob(firedBy: string): Known {
-  const known = { schedule: firedBy, firedBy };
+  // The older cron jobs know no other zone.
+  const known = { schedule: firedBy, firedBy, timeZone: "UTC" };
   const [, minute] = AT_MOST_DAILY.exec(firedBy) ?? [];
   // A start within the hour may come before the scheduled minute.
   if (minute !== undefined)

@@ -3,9 +3,9 @@ import { deriveFiring } from "./derive-time.ts";
 import type { Occurrence } from "./occurrence.ts";
 import { type Schedule, timesBetween } from "./schedule.ts";
 
-// A scheduler may fire in another zone than the call names: Debian's cron, for one, ignores `CRON_TZ`. Such a mistake
-// must not lose runs. With `0 9-17 * * *` fired an hour late, the deliveries of 17:00 and of 18:00 would both count for
-// 17:00, so the second is named after its own time.
+// Only for calls that name no time zone, which have relied on this since earlier releases. Their scheduler may fire in
+// another zone than the default one. With `0 9-17 * * *` fired an hour late, the deliveries of 17:00 and of 18:00 would
+// both count for 17:00, so the second is named after its own time. This is a guess: a duplicate at 18:00 runs too.
 
 /** Time zones differ by multiples of this. */
 const ZONE_STEP_MS = 15 * MINUTE_MS;

@@ -17,6 +17,8 @@ export interface Schedule extends Times {
   /** The expression in the form that is stored, which can be read without a dialect. */
   readonly text: string;
   readonly timeZone: string;
+  /** Whether the expression says its zone: by a prefix, or by the dialect of a scheduler that knows only UTC. */
+  readonly hasOwnZone: boolean;
 }
 
 export interface ScheduleOptions {
@@ -46,7 +48,8 @@ export function parseSchedule(schedule: string, options: ScheduleOptions = {}): 
   // An expression can be valid but never match, such as February 30.
   if (times.after(0) === undefined)
     throw invalid("schedule never runs: there is no such day. Check its day of month and its month.");
-  return { text, timeZone, ...times };
+  const hasOwnZone = expression.timeZone !== undefined || DIALECT[expression.dialect].utcOnly;
+  return { text, timeZone, hasOwnZone, ...times };
 }
 
 /** Parses a schedule in its stored form. Returns `undefined` if that fails, since a later version may have written it. */

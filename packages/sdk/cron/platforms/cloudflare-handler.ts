@@ -1,0 +1,158 @@
+import { invalid } from "../../core/errors.ts";
+import { parseSchedule } from "../schedule/schedule.ts";
+import { requireDone } from "./answers.ts";
+import { type CloudflareTrigger, fromCloudflare } from "./cloudflare.ts";
+import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./cloudflare-lease.ts";
+import { type CloudflareContext, finishAllWork } from "./cloudflare-work.ts";
+import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
+
+const CLOUDFLARE = { maker: "cloudflareCron", limitMs: TRIGGER_LIMIT_MS };
+
+/** What a Worker's `scheduled` gets as its first argument. */
+interface Controller extends CloudflareTrigger {
+  noRetry(): void;
+}
+
+/**
+ * The run is also the controller, so that an existing `scheduled` handler fits as it is. `Given` is the type that such
+ * a handler declares for it: many still say `ScheduledEvent`.
+ */
+type Work<Env, Context, Given> = (run: ScheduledRun & Controller & Given, env: Env, ctx: Context) => unknown;
+
+type Scheduled<Env, Context> = (controller: CloudflareTrigger, env: Env, ctx: Context) => Promise<void>;
+
+/** One of several jobs of a Worker. Its options take precedence over those for all jobs. */
+export interface CloudflareJob<Env = unknown, Context = CloudflareContext, Given = unknown>
+  extends CronHandlerOptions {
+  /** The job's Cron Trigger, as it is written in the Worker's configuration. Several jobs may have the same. */
+  readonly schedule: string;
+  /** The work. It gets the same arguments as the function of a single job. */
+  readonly run: Work<Env, Context, Given>;
+}
+
+/**
+ * Creates the `scheduled` handler of a Worker whose Cron Triggers are different jobs. Each job has its own lock and its
+ * own history, so a quick one never waits for a slow one. Jobs with the same trigger run at the same time. The handler
+ * rejects if one of them has not succeeded, and if no job has the trigger that fired. Does no I/O.
+ *
+ * @param jobs - The jobs by their names.
+ * @param options - Options for all jobs.
+ * @throws HoldfastError `invalid-argument` for an invalid name, schedule or function, or an unknown option.
+ * @example
+ * ```ts
+ * export default {
+ *   scheduled: cloudflareCron({
+ *     sync: { schedule: "* * * * *", run: sync },
+ *     report: { schedule: "0 3 * * *", run: report, attempts: 3 },
+ *   }),
+ * };
+ * ```
+ */
+export function cloudflareCron<
+  Env = unknown,
+  Context extends CloudflareContext = CloudflareContext,
+  Given = unknown,
+>(
+  jobs: Readonly<Record<string, CloudflareJob<Env, Context, Given>>>,
+  options?: CronHandlerOptions,
+): Scheduled<Env, Context>;
+/**
+ * Creates the `scheduled` handler of a Worker, which runs the function once for each time of each Cron Trigger. It finds
+ * the database in the Worker's `env`, and rejects unless the occurrence has succeeded. Does no I/O.
+ *
+ * The function may be the `scheduled` handler that you have: its first argument is both the run and the controller.
+ * What it passes to `ctx.waitUntil` is part of the run. The run has failed if any of that work rejects, or if the
+ * function returns a `Response` with a status of 500 or more.
+ *
+ * `run.signal` aborts 5 seconds before Cloudflare ends the trigger after 15 minutes. The default `ttlMs` is one and a
+ * half times the time until the trigger fires again, and at most 5 minutes. A short run takes about 6 subrequests, and
+ * a run of 15 minutes about 15, or 36 if its trigger fires every minute. Waiting for another run takes up to 12 more.
+ *
+ * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
+ * @example
+ * ```ts
+ * export default {
+ *   scheduled: cloudflareCron("report", async (controller, env, ctx) => {
+ *     ctx.waitUntil(sendReport(env));
+ *   }),
+ * };
+ * ```
+ */
+export function cloudflareCron<
+  Env = unknown,
+  Context extends CloudflareContext = CloudflareContext,
+  Given = unknown,
+>(job: string, fn: Work<Env, Context, Given>, options?: CronHandlerOptions): Scheduled<Env, Context>;
+export function cloudflareCron(
+  first: string | Jobs,
+  second?: AnyWork | CronHandlerOptions,
+  third?: CronHandlerOptions,
+): AnyScheduled {
+  if (typeof first === "object" && first !== null) return handleJobs(first, second as CronHandlerOptions);
+  return handleJob(first, second as AnyWork, third);
+}
+
+type Jobs = Readonly<Record<string, CloudflareJob>>;
+type AnyWork = CloudflareJob["run"];
+type AnyScheduled = Scheduled<unknown, CloudflareContext>;
+
+function handleJob(job: string, fn: AnyWork, options: CronHandlerOptions = {}): AnyScheduled {
+  const handle = createHandler(CLOUDFLARE, job, fn, options);
+  return async (trigger, env, ctx) => {
+    const waitUntil = (work: Promise<unknown>) => ctx.waitUntil(work);
+    const run = {
+      ...fromCloudflare(trigger),
+      lockAtMostForMs: TRIGGER_LIMIT_MS,
+      // `maxRequests` brings a rule of its own.
+      ...(options.maxRequests === undefined && { ttlMs: chooseTtlMs(trigger, options.lockAtMostForMs) }),
+    };
+    const client = { env: env as object, host: "cloudflare", waitUntil };
+    const outcome = await handle({ client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } }, (attempt) =>
+      finishAllWork(ctx, (watched) => fn({ ...copyController(trigger), ...attempt }, env, watched)),
+    );
+    requireDone(outcome);
+  };
+}
+
+/** The members of a native controller are on its prototype, so a spread alone would lose them. */
+function copyController(controller: CloudflareTrigger & Partial<Controller>): Controller {
+  const { cron, scheduledTime } = controller;
+  return { ...controller, cron, scheduledTime, noRetry: () => controller.noRetry?.() };
+}
+
+function handleJobs(jobs: Jobs, shared: CronHandlerOptions = {}): AnyScheduled {
+  const entries = Array.isArray(jobs) ? [] : Object.entries(jobs);
+  const isComplete = (job: CloudflareJob) =>
+    typeof job?.schedule === "string" && typeof job.run === "function";
+  if (entries.length === 0 || !entries.every(([, job]) => isComplete(job)) || typeof shared !== "object")
+    throw invalid(
+      "cloudflareCron needs a name and a function, or each job with its trigger and its function: " +
+        'cloudflareCron({ report: { schedule: "0 3 * * *", run: fn } }).',
+    );
+  const handlers = entries.map(([name, { run, ...own }]) => ({
+    schedule: normalize(own.schedule),
+    scheduled: handleJob(name, run, { ...shared, ...own }),
+  }));
+  return async (trigger, env, ctx) => {
+    const fired = trigger.cron && normalize(trigger.cron);
+    const due = handlers.filter(({ schedule }) => schedule === fired);
+    if (due.length === 0) throw noJobError(trigger, jobs);
+    const settled = await Promise.allSettled(due.map(({ scheduled }) => scheduled(trigger, env, ctx)));
+    const errors = settled.flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
+    if (errors.length > 1)
+      throw new AggregateError(errors, `${errors.length} jobs failed: ${errors.join("; ")}`);
+    if (errors.length === 1) throw errors[0];
+  };
+}
+
+function normalize(expression: string): string {
+  return parseSchedule(expression, { dialect: "cloudflare" }).text;
+}
+
+function noJobError({ cron }: CloudflareTrigger, jobs: Jobs): Error {
+  const known = Object.entries(jobs).map(([name, { schedule }]) => `${name} has "${schedule}"`);
+  const cause = cron
+    ? `no job of cloudflareCron has the trigger "${cron}". Add one, or remove the trigger from the Worker's configuration`
+    : "this call names no trigger, so cloudflareCron cannot choose a job. With wrangler dev, add ?cron=… to the URL";
+  return invalid(`${cause}: ${known.join(", ")}.`);
+}

@@ -1,0 +1,41 @@
+/** The part of a Worker's `ctx` that a job needs. */
+export interface CloudflareContext {
+  /** Keeps the Worker alive until the work has settled. */
+  waitUntil(work: Promise<unknown>): void;
+}
+
+/**
+ * Calls a `scheduled` handler, and settles when all of its work has: what it returns, and what it passes to
+ * `ctx.waitUntil`, also from within such work. Rejects with the first error, but not earlier, since the lock would be
+ * released while the rest of the work goes on.
+ */
+export async function finishAllWork<Context extends CloudflareContext>(
+  ctx: Context,
+  handler: (ctx: Context) => unknown,
+): Promise<unknown> {
+  const pending: Promise<unknown>[] = [];
+  const errors: unknown[] = [];
+  const watch = (work: unknown) => Promise.resolve(work).catch((error) => void errors.push(error));
+  const watched = replaceWaitUntil(ctx, (work) => {
+    pending.push(watch(work));
+    ctx.waitUntil(work);
+  });
+  const result = await watch((async () => handler(watched))());
+  while (pending.length > 0) await Promise.all(pending.splice(0));
+  if (errors.length > 0) throw errors[0];
+  return result;
+}
+
+/** A proxy, since several jobs may share one `ctx`, and its native methods accept only the original as `this`. */
+function replaceWaitUntil<Context extends CloudflareContext>(
+  ctx: Context,
+  waitUntil: CloudflareContext["waitUntil"],
+): Context {
+  return new Proxy(ctx, {
+    get(target, key) {
+      if (key === "waitUntil") return waitUntil;
+      const value: unknown = Reflect.get(target, key);
+      return typeof value === "function" ? value.bind(target) : value;
+    },
+  });
+}

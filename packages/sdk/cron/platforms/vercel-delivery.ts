@@ -1,0 +1,100 @@
+import { createBackground } from "../../core/background.ts";
+import { HoldfastError } from "../../core/index.ts";
+import { processVariables, readVariable } from "../../core/platform.ts";
+import { MINUTE_MS } from "../check.ts";
+import { FailedResponse } from "../run/failed-response.ts";
+import { answerJson, answerWithAdvice } from "./answers.ts";
+import type { Exchange } from "./exchange.ts";
+import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
+import { carriesSecret } from "./secret.ts";
+import { describeFiring } from "./vercel-firing.ts";
+
+/** Vercel ends a function after five minutes, unless it sets `maxDuration`. */
+const USUAL_LIMIT_MS = 5 * MINUTE_MS;
+/** A route cannot read its `maxDuration`. Its lock must not end before the function does, whatever that is. */
+const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
+
+const ADVICE =
+  "the latest time of this schedule has already succeeded, so nothing was run. To run the job again by hand, call " +
+  "this route with the secret and without the headers x-vercel-cron-schedule and x-vercel-schedule-expression.";
+
+/** Runs the work for one request unless it is a duplicate, and returns the answer that describes what happened. */
+type Deliver = (exchange: Exchange, work: (run: ScheduledRun) => unknown) => Promise<Response>;
+
+/**
+ * What `vercelCron` and `withVercelCron` share.
+ *
+ * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
+ */
+export function createDelivery(
+  maker: string,
+  job: string,
+  fn: unknown,
+  options: CronHandlerOptions,
+): Deliver {
+  const handle = createHandler({ maker, limitMs: USUAL_LIMIT_MS }, job, fn, options);
+  // An `env` may have only some variables. Without Vercel's own, a preview would be taken for production.
+  const read = (name: string) =>
+    readVariable(options.env ?? {}, name) || readVariable(processVariables(), name);
+
+  const deliver: Deliver = async (exchange, work) => {
+    const secret = read("CRON_SECRET");
+    if (!(await carriesSecret(exchange.request, secret))) return refuse(maker, secret);
+    const { run, origin } = await describeFiring(exchange.request, job, options.schedule, read);
+    const giveUp = new AbortController();
+    const firing = {
+      client: { host: "vercel" },
+      run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS, ...run },
+      origin,
+      giveUp: giveUp.signal,
+    };
+    const outcome = await handle(firing, (attempt) => attemptWork(exchange, () => work(attempt), giveUp));
+    // The answer does not contain the error.
+    if ("error" in outcome && !(outcome.error instanceof FailedResponse))
+      console.error(`holdfast: ${outcome.job} ${outcome.occurrence} failed:`, outcome.error);
+    return answerWithAdvice(outcome, ADVICE);
+  };
+
+  return (exchange, work) => {
+    const answer = deliver(exchange, work).catch((error) => answerOwnError(job, error));
+    // A handler that writes its response has answered before its success is recorded, and Vercel may then freeze it.
+    if (exchange.status() !== undefined) createBackground(maker, undefined)(answer, { endsWithCall: true });
+    return answer;
+  };
+}
+
+/** A status of 500 or more on the framework's response is a failure, as it is on a returned one. */
+async function attemptWork(
+  exchange: Exchange,
+  work: () => unknown,
+  giveUp: AbortController,
+): Promise<unknown> {
+  const hasFailed = () => (exchange.status() ?? 0) >= 500;
+  try {
+    const result = await work();
+    if (hasFailed()) throw new Error(`the handler answered with the status ${exchange.status()}.`);
+    return result;
+  } catch (error) {
+    // Another attempt would find the response used.
+    if (hasFailed() || exchange.hasAnswered()) giveUp.abort(error);
+    throw error;
+  }
+}
+
+/** Frameworks answer a rejection with an empty 500. Other errors, such as a redirect, are meant for the framework. */
+function answerOwnError(job: string, error: unknown): Response {
+  if (!(error instanceof HoldfastError)) throw error;
+  console.error(`holdfast: ${job} failed:`, error);
+  const { code, message } = error;
+  return answerJson(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
+}
+
+function refuse(maker: string, secret: string): Response {
+  if (!secret)
+    console.error(
+      `holdfast: ${maker} refuses every request, since CRON_SECRET is not set. Set it in the project's environment ` +
+        "variables to 16 or more random characters; Vercel then sends it with each run. If your framework keeps .env " +
+        "out of process.env, as SvelteKit and Astro do in development, pass its variables as the option env.",
+    );
+  return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
+}

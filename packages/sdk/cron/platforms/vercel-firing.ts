@@ -1,0 +1,57 @@
+import type { CronRunOptions } from "../job/options.ts";
+import type { Origin } from "../job/origin.ts";
+import { occurrenceByHand } from "../schedule/occurrence.ts";
+import type { WebRequest } from "./exchange.ts";
+import { digest } from "./secret.ts";
+import { findLongestDelayMs, fromVercel, readScheduleName } from "./vercel.ts";
+
+// Which run of which job a request to a route stands for.
+
+/** Returns the text of a variable, or "" if it is not set. */
+export type ReadVariable = (name: string) => string;
+
+/** The trigger becomes part of an occurrence's name, whose length is limited. */
+const MAX_TRIGGER_LENGTH = 48;
+
+/** @param schedule - The option of that name. */
+export async function describeFiring(
+  request: WebRequest,
+  job: string,
+  schedule: string | undefined,
+  read: ReadVariable,
+): Promise<{ readonly run: Partial<CronRunOptions>; readonly origin: Origin }> {
+  const expression = request.headers.get("x-vercel-schedule-expression");
+  const fired = { ...(expression && { firedBy: expression }), ...fromVercel(request) };
+  const run = { ...withoutTime(fired, schedule), ...fired, job: nameJob(job, read) };
+  return { run, origin: { trigger: await nameTrigger(request) } };
+}
+
+/** What a request needs besides if it does not say its scheduled time. */
+function withoutTime(
+  fired: ReturnType<typeof fromVercel>,
+  schedule: string | undefined,
+): Partial<CronRunOptions> {
+  if (fired.occurrence !== undefined) return {};
+  // A backup trigger, or one of the older cron jobs: it counts for the latest time of its expression.
+  if (fired.firedBy !== undefined)
+    return { timeZone: "UTC", missedAfterMs: findLongestDelayMs(fired.firedBy) };
+  // If this is the job's first run, the next one would otherwise be `missed` for being as late as usual.
+  return { occurrence: occurrenceByHand(Date.now()), missedAfterMs: findLongestDelayMs(schedule) };
+}
+
+/** Schedules with the same expression differ in their name; the older cron jobs, in their path and query. */
+async function nameTrigger({ url, headers }: WebRequest): Promise<string> {
+  const { pathname, search } = new URL(url);
+  const name = readScheduleName(headers) ?? pathname + search;
+  if (name.length <= MAX_TRIGGER_LENGTH) return name;
+  const hex = Array.from(await digest(name), (byte) => byte.toString(16).padStart(2, "0"));
+  return hex.join("").slice(0, MAX_TRIGGER_LENGTH);
+}
+
+/** Previews run schedules too. With production's database and the same name, they would take its runs. */
+function nameJob(job: string, read: ReadVariable): string {
+  const environment = read("VERCEL_TARGET_ENV") || read("VERCEL_ENV") || "production";
+  if (environment === "production") return job;
+  const branch = read("VERCEL_GIT_COMMIT_REF");
+  return branch ? `${job}@${environment}/${branch}` : `${job}@${environment}`;
+}

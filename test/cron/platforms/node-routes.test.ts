@@ -1,0 +1,124 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { vercelCron, withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
+import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+import { gate } from "../../support/order.ts";
+import { serve } from "../../support/serve.ts";
+import { distantHour } from "../../support/stalls.ts";
+
+// Routes that get `(req, res)`, as in the pages router of Next.js, in Vercel's api folder and in Express.
+
+const CRON_SECRET = "0123456789abcdef";
+const HEADERS = {
+  authorization: `Bearer ${CRON_SECRET}`,
+  "x-vercel-cron-schedule": `0 ${distantHour()} * * *`,
+};
+
+let options: { store: ReturnType<typeof memoryStore>; env: object };
+beforeEach(() => {
+  options = { store: memoryStore(), env: { CRON_SECRET } };
+  for (const level of ["info", "error"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+/** Serves the route. `states` waits until it has handled all requests, and returns its runs, the oldest first. */
+async function start(route: (req: IncomingMessage, res: ServerResponse) => Promise<unknown>) {
+  const handled: Promise<unknown>[] = [];
+  const server = await serve((req, res) => void handled.push(route(req, res)));
+  onTestFinished(() => server[Symbol.asyncDispose]());
+  return {
+    call: (init: RequestInit = {}) => fetch(`${server.url}/api/cron`, { headers: HEADERS, ...init }),
+    async states() {
+      await Promise.all(handled);
+      return (await createCron({ store: options.store }).history("job")).map(({ state }) => state).reverse();
+    },
+  };
+}
+
+it("vercelCron writes its answer to res: the result, a skip, a refusal", async () => {
+  const { call } = await start(vercelCron("job", () => ({ sent: 3 }), options));
+  expect(await (await call()).json()).toMatchObject({ outcome: "ran", result: { sent: 3 } });
+  expect(await (await call()).json()).toMatchObject({ outcome: "skipped" });
+  expect((await call({ headers: {} })).status).toBe(401);
+});
+
+it("vercelCron sends a returned Response with all its cookies", async () => {
+  const headers = [
+    ["set-cookie", "a=1"],
+    ["set-cookie", "b=2"],
+  ] as [string, string][];
+  const { call } = await start(
+    vercelCron("job", () => new Response("mine", { status: 202, headers }), options),
+  );
+  const answer = await call();
+  expect([answer.status, await answer.text(), answer.headers.getSetCookie()]).toEqual([
+    202,
+    "mine",
+    ["a=1", "b=2"],
+  ]);
+});
+
+it("vercelCron leaves an answer that the function has written, and does not try again after it", async () => {
+  const { call, states } = await start(
+    vercelCron("job", (_run, _req, res) => res.writeHead(500).end("mine"), {
+      ...options,
+      backoff: { firstMs: 1 },
+    }),
+  );
+  expect(await (await call()).text()).toBe("mine");
+  expect(await states()).toEqual(["failed"]);
+});
+
+it("withVercelCron waits for a handler that answers after it has returned, and takes its 500 for a failure", async () => {
+  const statuses = [500, 200];
+  function handler(_req: IncomingMessage, res: ServerResponse): void {
+    setTimeout(() => res.writeHead(statuses.shift() ?? 404).end("mine"), 20);
+  }
+  const { call, states } = await start(withVercelCron("job", handler, options));
+  for (const status of [500, 200]) {
+    const answer = await call();
+    expect([answer.status, await answer.text()]).toEqual([status, "mine"]);
+    await states();
+  }
+  expect(await (await call()).json()).toMatchObject({ outcome: "skipped" });
+  expect(await states()).toEqual(["failed", "succeeded", "skipped"]);
+});
+
+it("withVercelCron does not count a run as done if the caller leaves before the handler has answered", async () => {
+  const began = gate();
+  const { call, states } = await start(withVercelCron("job", () => began.open(), options));
+  const leaving = new AbortController();
+  const left = call({ signal: leaving.signal }).catch(() => {});
+  await began.opened;
+  leaving.abort();
+  await left;
+  expect(await states()).toEqual(["failed"]);
+});
+
+it("Vercel is asked to keep the function alive until a run that has answered is recorded", async () => {
+  const kept: Promise<unknown>[] = [];
+  vi.stubGlobal(Symbol.for("@vercel/request-context"), {
+    get: () => ({ waitUntil: (work: Promise<unknown>) => void kept.push(work) }),
+  });
+  const rest = gate();
+  const { call } = await start(withVercelCron("job", (_req, res) => res.end() && rest.opened, options));
+  await call();
+  const recorded = Promise.all(kept).then(() => createCron({ store: options.store }).history("job"));
+  setTimeout(rest.open, 20);
+  expect(await recorded).toMatchObject([{ state: "succeeded" }]);
+});
+
+it("an event of h3 1 has failed if its handler sets the status 500 and returns data", async () => {
+  const handler = ({ node }: { node: { req: IncomingMessage; res: ServerResponse } }) => {
+    node.res.statusCode = 500;
+    return "mine";
+  };
+  const route = withVercelCron("job", handler, options);
+  const { call, states } = await start(async (req, res) => res.end(await route({ node: { req, res } })));
+  expect(await (await call()).text()).toBe("mine");
+  expect(await states()).toEqual(["failed"]);
+});

@@ -1,0 +1,200 @@
+import { type Context, Hono } from "hono";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { restStore } from "../../../packages/sdk/core/index.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import { answerFor, vercelCron, withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { cronClient, fails } from "../client.ts";
+import { goTo } from "./time.ts";
+
+// The cron routes that apps have before they are wrapped. Those with `(req, res)` are in ../platforms/node-routes.test.ts.
+
+const CRON_SECRET = "0123456789abcdef";
+const NIGHTLY = "0 0 * * *";
+
+function delivery(headers: Record<string, string> = { "x-vercel-cron-schedule": NIGHTLY }): Request {
+  return new Request("https://app.example/cron", {
+    headers: { authorization: `Bearer ${CRON_SECRET}`, ...headers },
+  });
+}
+
+onEveryEngine("an existing route", (f) => {
+  const options = () => ({
+    env: { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN, CRON_SECRET },
+  });
+  const stateOf = async (job: string) => (await cronClient(f).cron.status({ prefix: job })).jobs[0]?.state;
+  beforeEach(async () => {
+    for (const level of ["info", "error"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+    await goTo(Math.ceil(Date.now() / DAY_MS) * DAY_MS);
+  });
+  afterEach(() => {
+    vi.restoreAllMocks();
+    vi.unstubAllEnvs();
+  });
+
+  describe.each([
+    ["vercelCron", vercelCron],
+    ["withVercelCron", withVercelCron as typeof vercelCron],
+  ])("in %s", (_, wrap) => {
+    it("answers with its own response, and has failed from 500 on", async () => {
+      const job = f.name();
+      const responses = [503, 500, 202].map((status) => new Response("mine", { status }));
+      const fn = vi.fn(() => responses[fn.mock.calls.length - 1] as Response);
+      const route = wrap(job, fn as () => Response, options());
+      for (const response of responses) {
+        expect(await route(delivery())).toBe(response);
+        expect(await stateOf(job)).toBe(response.ok ? "succeeded" : "failed");
+      }
+      expect(await (await route(delivery())).json()).toMatchObject({ outcome: "skipped" });
+      expect(fn).toHaveBeenCalledTimes(3);
+    });
+
+    it("is tried again within a delivery only if it asks for that", async () => {
+      const fn = vi.fn(() => new Response(null, { status: 500 }));
+      expect((await wrap(f.name(), fn, { ...options(), attempts: 2 })(delivery())).status).toBe(500);
+      expect(fn).toHaveBeenCalledTimes(2);
+    });
+
+    it("says why it has not run if the database does not answer, or is not set", async () => {
+      const store = restStore({
+        url: f.gateway.url,
+        token: TOKEN,
+        fetch: () => Promise.reject(new TypeError("down")),
+      });
+      const env = { CRON_SECRET };
+      const answers = [
+        await wrap("report", () => expect.unreachable(), { store, env })(delivery()),
+        await wrap("report", () => expect.unreachable(), { env })(delivery()),
+      ];
+      expect(answers.map(({ status }) => status)).toEqual([503, 500]);
+      expect(await Promise.all(answers.map((answer) => answer.json()))).toMatchObject([
+        { job: "report", outcome: "error", code: "unavailable" },
+        { detail: expect.stringContaining("UPSTASH_REDIS_REST_URL") },
+      ]);
+    });
+
+    it("passes a redirect on to its framework, as a success", async () => {
+      const job = f.name();
+      const redirect = Object.assign(new Error("NEXT_REDIRECT"), {
+        digest: "NEXT_REDIRECT;replace;/done;307;",
+      });
+      await expect(wrap(job, () => Promise.reject(redirect), options())(delivery())).rejects.toBe(redirect);
+      expect(await stateOf(job)).toBe("succeeded");
+    });
+
+    it("may take longer than five minutes, as maxDuration allows", async () => {
+      const slow = () => goTo(Date.now() + 13 * MINUTE_MS).then(() => new Response("done"));
+      const job = f.name();
+      expect(await (await wrap(job, slow, options())(delivery())).text()).toBe("done");
+      expect(await stateOf(job)).toBe("succeeded");
+    });
+
+    it("says what it takes if it is called without a request", async () => {
+      await expect(wrap("report", () => {})({} as never)).rejects.toThrow("It takes a Request, (req, res)");
+    });
+  });
+
+  it.each([
+    ["Next.js", () => [delivery(), { params: Promise.resolve({}) }]],
+    [
+      "SvelteKit and Astro",
+      () => [{ request: delivery(), url: new URL("https://app.example/cron"), locals: {} }],
+    ],
+    [
+      "h3 2",
+      () => [{ req: delivery(), headers: delivery().headers, url: new URL("https://app.example/cron") }],
+    ],
+  ])("of %s gets its own arguments, once", async (_, createArguments) => {
+    const handler = vi.fn((..._args: unknown[]) => "mine");
+    const route: (...args: never[]) => Promise<unknown> = withVercelCron(f.name(), handler, options());
+    const args = createArguments() as never[];
+    expect(await route(...args)).toBe("mine");
+    expect(await route(...args)).toBeInstanceOf(Response);
+    expect(handler).toHaveBeenCalledOnce();
+    expect(handler.mock.calls[0]?.every((arg, i) => arg === args[i])).toBe(true);
+  });
+
+  it("of Hono keeps its context and its types", async () => {
+    const app = new Hono().get(
+      "/cron",
+      withVercelCron(f.name(), (c: Context) => c.json({ path: c.req.path }), options()),
+    );
+    expect(await (await app.request(delivery())).json()).toEqual({ path: "/cron" });
+    expect(await (await app.request(delivery())).json()).toMatchObject({ outcome: "skipped" });
+    expect((await app.request("/cron")).status).toBe(401);
+  });
+
+  it("of h3 has failed if it sets the status 500 and returns data", async () => {
+    const job = f.name();
+    const handler = (event: { req: Request; res: { status?: number } }) => {
+      event.res.status = 500;
+      return { ok: false };
+    };
+    expect(await withVercelCron(job, handler, options())({ req: delivery(), res: {} })).toEqual({
+      ok: false,
+    });
+    expect(await stateOf(job)).toBe("failed");
+  });
+
+  it("throws its own error to its framework, after one try", async () => {
+    const [job, handler] = [f.name(), vi.fn(fails("no rows"))];
+    await expect(withVercelCron(job, handler, options())(delivery())).rejects.toThrow("no rows");
+    expect([await stateOf(job), handler.mock.calls.length]).toEqual(["failed", 1]);
+  });
+
+  it("answers with the function's result, also to a duplicate, and succeeds with one that is not JSON", async () => {
+    const route = vercelCron(f.name(), () => ({ removed: 7, bytes: 10n }), options());
+    for (const outcome of ["ran", "skipped"])
+      expect(await (await route(delivery())).json()).toMatchObject({
+        outcome,
+        result: { removed: 7, bytes: "10" },
+      });
+    const circle: unknown[] = [];
+    circle.push(circle);
+    const answer = await vercelCron(f.name(), () => circle, options())(delivery());
+    expect([answer.status, await answer.text()]).toEqual([200, expect.stringContaining("is left out")]);
+  });
+
+  it("is a preview by the process's variables, also if env has only its own", async () => {
+    vi.stubEnv("VERCEL_ENV", "preview");
+    const answer = await vercelCron("report", () => {}, { ...options(), namespace: f.name() })(delivery());
+    expect(await answer.json()).toMatchObject({ job: "report@preview" });
+  });
+
+  it("tells a start by hand that looks like a late delivery what to do, and that works", async () => {
+    const fn = vi.fn();
+    const route = vercelCron(f.name(), fn, options());
+    await route(delivery());
+    await goTo(Date.now() + 6 * HOUR_MS);
+    const refused = await route(delivery());
+    expect([refused.status, await refused.text()]).toEqual([
+      409,
+      expect.stringContaining("without the headers"),
+    ]);
+    expect((await route(delivery({}))).status).toBe(200);
+    expect(fn).toHaveBeenCalledTimes(2);
+  });
+
+  it("takes a backup trigger with the schedule's name and expression for the scheduled run", async () => {
+    const fn = vi.fn();
+    const route = vercelCron(f.name(), fn, options());
+    const backup = { "x-vercel-schedule-name": "nightly", "x-vercel-schedule-expression": NIGHTLY };
+    await route(delivery({ ...backup, "x-vercel-schedule-scheduled-at": new Date().toISOString() }));
+    await goTo(Date.now() + 30 * MINUTE_MS);
+    expect((await route(delivery(backup))).status).toBe(200);
+    expect(fn).toHaveBeenCalledOnce();
+    // Vercel leaves out the next night.
+    await goTo(Date.now() + DAY_MS);
+    await route(delivery(backup));
+    expect(fn).toHaveBeenCalledTimes(2);
+  });
+
+  it("in cron.run, as for QStash, has failed with a 500, and answerFor answers with that", async () => {
+    const { cron } = cronClient(f);
+    const run = { job: f.name(), occurrence: "msg_1" };
+    const response = new Response("later", { status: 503 });
+    await expect(cron.run(run, () => response)).rejects.toMatchObject({ response });
+    expect(answerFor(await cron.run({ ...run, throwOnFailure: false }, () => response))).toBe(response);
+    expect(await cron.run(run, () => new Response())).toMatchObject({ outcome: "ran", attempt: 3 });
+  });
+});

@@ -1,0 +1,179 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { restStore } from "../../../packages/sdk/core/index.ts";
+import { DAY_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import { type CloudflareContext, cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { cronClient, fails } from "../client.ts";
+import { goTo } from "./time.ts";
+
+// The `scheduled` handlers that Workers have before they are wrapped.
+
+const [MINUTELY, NIGHTLY] = ["* * * * *", "0 0 * * *"];
+const work = (ms: number) => goTo(Date.now() + ms);
+const midnight = () => Math.ceil(Date.now() / DAY_MS) * DAY_MS;
+
+/** Like the native classes, it has its members on the prototype, and they need their own object. */
+class Controller {
+  readonly #fired: readonly [string, number];
+  #mayRetry = true;
+  constructor(cron: string) {
+    this.#fired = [cron, Date.now()];
+  }
+  get cron() {
+    return this.#fired[0];
+  }
+  get scheduledTime() {
+    return this.#fired[1];
+  }
+  get mayRetry() {
+    return this.#mayRetry;
+  }
+  noRetry() {
+    this.#mayRetry = false;
+  }
+}
+
+onEveryEngine("an existing Worker", (f) => {
+  const env = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
+  const fire = (scheduled: ReturnType<typeof cloudflareCron>, cron = MINUTELY) =>
+    scheduled(new Controller(cron), env(), { waitUntil: () => {} });
+  const stateOf = async (job: string) => (await cronClient(f).cron.status({ prefix: job })).jobs[0]?.state;
+  beforeEach(() => void vi.spyOn(console, "info").mockImplementation(() => {}));
+  afterEach(() => void vi.restoreAllMocks());
+
+  it("gets its controller, its env and its ctx", async () => {
+    class Context {
+      readonly #props = { tenant: "a" };
+      waitUntil() {}
+      readProps() {
+        return this.#props;
+      }
+    }
+    const seen: unknown[] = [];
+    async function scheduled(event: Omit<Controller, "mayRetry">, given: object, ctx: Context) {
+      seen.push(event.cron, event.scheduledTime, given, ctx.readProps());
+      event.noRetry();
+    }
+    const controller = new Controller(MINUTELY);
+    await cloudflareCron(f.name(), scheduled)(controller, env(), new Context());
+    expect(seen).toEqual([MINUTELY, controller.scheduledTime, env(), { tenant: "a" }]);
+    expect(controller.mayRetry).toBe(false);
+  });
+
+  it("finds the database in the option env, and still passes the Worker's to the function", async () => {
+    const fn = vi.fn();
+    await cloudflareCron(f.name(), fn, { env: env() })(new Controller(MINUTELY), "own", { waitUntil() {} });
+    expect(fn.mock.calls[0]?.[1]).toBe("own");
+  });
+
+  it("has failed if work of waitUntil fails, also work that such work has passed on", async () => {
+    const job = f.name();
+    const purge = vi.fn(() => work(200).then(fails("the table is locked")));
+    const scheduled = cloudflareCron(job, (_controller, _env, { waitUntil }) => {
+      waitUntil(work(200).then(() => waitUntil(purge())));
+    });
+    await goTo(midnight());
+    await expect(fire(scheduled)).rejects.toThrow("the table is locked");
+    expect(await stateOf(job)).toBe("failed");
+    await expect(fire(scheduled)).rejects.toThrow("the table is locked");
+    expect(purge).toHaveBeenCalledTimes(2);
+  });
+
+  it("holds its lock until all work of waitUntil has ended, also after the handler has thrown", async () => {
+    const steps: string[] = [];
+    const scheduled = cloudflareCron(f.name(), (_controller, _env, ctx: CloudflareContext) => {
+      steps.push("began");
+      ctx.waitUntil(work(90_000).then(() => steps.push("ended")));
+      throw new Error("down");
+    });
+    await Promise.allSettled([fire(scheduled), work(MINUTE_MS).then(() => fire(scheduled))]);
+    expect(steps).toEqual(["began", "ended", "began", "ended"]);
+  });
+
+  it("has failed if it returns the 500 of its own route", async () => {
+    const job = f.name();
+    await expect(fire(cloudflareCron(job, () => new Response(null, { status: 500 })))).rejects.toThrow("500");
+    expect(await stateOf(job)).toBe("failed");
+  });
+
+  it.each([1000, 35_000, 4 * MINUTE_MS - 1000])(
+    "that crashes after %i ms loses no later run of a job for every minute, and logs why it waits",
+    async (crashMs) => {
+      const job = f.name();
+      let hasCrashed = false;
+      const dying = restStore({
+        url: f.gateway.url,
+        token: TOKEN,
+        fetch: (...request) => (hasCrashed ? new Promise(() => {}) : fetch(...request)),
+      });
+      const start = midnight();
+      await goTo(start);
+      const crashed = fire(cloudflareCron(job, () => new Promise(() => {}), { store: dying })).catch(
+        () => {},
+      );
+      await work(crashMs);
+      hasCrashed = true;
+      const delaysMs: number[] = [];
+      const scheduled = cloudflareCron(
+        job,
+        ({ scheduledTime }) => void delaysMs.push(Date.now() - scheduledTime),
+      );
+      const minutes = [0, 1, 2, 3].map((i) => start + (Math.ceil(crashMs / MINUTE_MS) + i) * MINUTE_MS);
+      await Promise.all(minutes.map((minute) => goTo(minute).then(() => fire(scheduled))));
+      expect(delaysMs).toHaveLength(4);
+      expect(Math.max(...delaysMs)).toBeLessThan(100_000);
+      expect(delaysMs.filter((ms) => ms > 1000).length).toBeLessThanOrEqual(2);
+      expect(console.info).toHaveBeenCalledWith(
+        expect.stringMatching(/If that run has crashed, .* in \d+ s/),
+      );
+      await crashed;
+    },
+  );
+
+  it("may choose a short ttlMs", async () => {
+    await expect(fire(cloudflareCron(f.name(), () => {}, { ttlMs: 10_000 }))).resolves.toBeUndefined();
+  });
+
+  describe("with several jobs", () => {
+    it("runs a quick job beside a slow one, and keeps the failure of each", async () => {
+      const [sync, report] = [f.name(), f.name()];
+      const quick = vi.fn();
+      const scheduled = cloudflareCron({
+        [sync]: { schedule: MINUTELY, run: quick },
+        [report]: { schedule: "0  0 * * *", run: () => work(10 * MINUTE_MS).then(fails("no rows")) },
+      });
+      const start = midnight();
+      await goTo(start);
+      const slow = expect(fire(scheduled, NIGHTLY)).rejects.toThrow("no rows");
+      await work(100);
+      await Promise.all([fire(scheduled), fire(scheduled)]);
+      expect([quick.mock.calls.length, Date.now() - start < 5000]).toEqual([1, true]);
+      await slow;
+      await fire(scheduled);
+      expect([await stateOf(sync), await stateOf(report)]).toEqual(["succeeded", "failed"]);
+    });
+
+    it("runs all jobs of a trigger, each with its options, and repeats only those that failed", async () => {
+      const [good, bad, worse] = [vi.fn(), vi.fn(fails("bad")), vi.fn(fails("worse"))];
+      const jobs = {
+        [f.name()]: { schedule: NIGHTLY, run: bad },
+        [f.name()]: { schedule: NIGHTLY, run: worse, attempts: 3 },
+        [f.name()]: { schedule: NIGHTLY, run: good },
+      };
+      await goTo(midnight());
+      for (let i = 0; i < 2; i++)
+        await expect(fire(cloudflareCron(jobs, { attempts: 2 }), NIGHTLY)).rejects.toThrow(
+          /2 jobs failed.*bad.*worse/,
+        );
+      expect([good, bad, worse].map(({ mock }) => mock.calls.length)).toEqual([1, 2, 3]);
+    });
+
+    it("refuses a trigger that no job has, and a job without a trigger", async () => {
+      const scheduled = cloudflareCron({ report: { schedule: NIGHTLY, run: () => expect.unreachable() } });
+      await expect(fire(scheduled)).rejects.toThrow(/no job .* has the trigger .* report has "0 0/);
+      await expect(fire(scheduled, "")).rejects.toThrow("names no trigger");
+      for (const jobs of [{}, [], { report: () => {} }, { report: { run: () => {} } }])
+        expect(() => cloudflareCron(jobs as never)).toThrow("each job with its trigger");
+    });
+  });
+});
