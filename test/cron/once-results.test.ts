@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { describe, expect, it, vi } from "vitest";
 import type { OnceOptions } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
@@ -33,6 +34,13 @@ onEveryEngine("the result of once", (f) => {
     ["a row with a Date and a BigInt", { id: 2n ** 70n, at: [new Date(5)], note: undefined }],
     ["a Map of Sets", new Map([[new Date(1), new Set([1n, undefined])]])],
     ["bytes", { raw: Uint8Array.of(0, 255), buffer: Buffer.from("ü") }],
+    ["an ArrayBuffer", Uint8Array.of(1, 2, 255).buffer],
+    ["typed arrays", [Float32Array.of(0.5, -1), BigInt64Array.of(-2n), Uint8ClampedArray.of(7)]],
+    [
+      "a part of a larger buffer",
+      [new DataView(Uint8Array.of(1, 2, 3).buffer, 1, 1), Int16Array.of(1, 2, 3).subarray(1)],
+    ],
+    ["bytes beside other types", new Map([[new Date(0), { empty: new ArrayBuffer(0), none: undefined }]])],
     ["numbers that JSON lacks", [Number.NaN, Number.NEGATIVE_INFINITY]],
     ["a URL", { at: new URL("https://example.com/a") }],
     ["text that looks like a Date", "1970-01-01T00:00:00.000Z"],
@@ -40,6 +48,14 @@ onEveryEngine("the result of once", (f) => {
   ])("is the same for the first call and its repetition: %s", async (_, result) => {
     const results = (await twice(() => result)).map((outcome) => "result" in outcome && outcome.result);
     expect(results).toEqual([result, result]);
+  });
+
+  it("can be 700 kB of bytes", async () => {
+    const bytes = randomBytes(700_000);
+    for (const outcome of await twice(() => bytes))
+      expect("result" in outcome && Buffer.isBuffer(outcome.result) && bytes.equals(outcome.result)).toBe(
+        true,
+      );
   });
 
   it("has the fields of a class but not its methods, in the first call too", async () => {
@@ -58,7 +74,7 @@ onEveryEngine("the result of once", (f) => {
     ["too long", "x".repeat(99), /101 characters of JSON, of at most 100/],
     ["cyclic", cyclic, /contains itself/],
     ["a function", () => 1, /not data/],
-    ["a Response", new Response("{}"), /a Response/],
+    ["a Response inside another value", [new Response("{}")], /a Response/],
     ["an Error", { error: new TypeError("declined") }, /a TypeError/],
   ])("is dropped if it is %s, and no call fails", async (_, result, why) => {
     expect(await twice(() => result, { maxResultLength: 100 })).toMatchObject([
@@ -70,9 +86,8 @@ onEveryEngine("the result of once", (f) => {
   it.each<[string, NonNullable<OnceOptions<{ seconds: number }>["keepForMs"]>, number]>([
     ["a number", 5000, 5000],
     ["a function of the result", ({ seconds }) => seconds * 1000, 60_000],
-    ["a function whose time is too short", () => -5, 1000],
-    ["a function that returns no number", () => Number.NaN, DAY_MS],
-    ["a function that throws", () => JSON.parse(""), DAY_MS],
+    ["a function whose time is too short", () => 5, 1000],
+    ["a function whose time is too long", () => Number.POSITIVE_INFINITY, 366 * DAY_MS],
   ])("is kept for as long as keepForMs says: %s", async (_, keepForMs, expectedMs) => {
     const key = f.name();
     await cronClient(f).once(key, () => ({ seconds: 60 }), { keepForMs });

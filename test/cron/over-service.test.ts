@@ -6,6 +6,7 @@ import { createCron, createCronOver, createOnceOver } from "../../packages/sdk/c
 import { onceChannel } from "../../packages/sdk/cron/store/keys.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { gate } from "../support/order.ts";
+import { slowly } from "./once-clients.ts";
 
 // The same jobs over the lock service, for handlers without the database's token.
 
@@ -151,6 +152,37 @@ describe("jobs over the lock service", () => {
     const once = createOnceOver({ commands: { ...commands, look }, locks: client });
     expect(await once(key, () => "ran", { shareFailure: true }).catch(String)).toBe(await failing);
     expect(await service.beside.inspect(`once:${key}`)).toMatchObject({ holders: [] });
+  });
+
+  it("once shares a result that is not kept, is looked at, and forgets the result that is meant", async () => {
+    const key = service.name();
+    const { once } = cronOf();
+    const fn = vi.fn(slowly(() => new Date(5)));
+    const shared = await Promise.all([1, 2].map(() => cronOf().once(key, fn, { keepForMs: 0 })));
+    expect([shared.map(({ result }) => result), fn.mock.calls.length]).toEqual([
+      [new Date(5), new Date(5)],
+      1,
+    ]);
+    await once(key, () => Uint16Array.of(7));
+    expect(await once.peek(key)).toEqual({ state: "remembered", result: Uint16Array.of(7) });
+    const forgetIf = (meant: number) =>
+      once.forget<Uint16Array>(key, { onlyIf: ([first]) => first === meant });
+    expect([await forgetIf(8), await forgetIf(7), await once.peek(key)]).toEqual([
+      false,
+      true,
+      { state: "free" },
+    ]);
+  });
+
+  it("once records a failure whose response is too long for a request", async () => {
+    const key = service.name();
+    const { once } = cronOf();
+    const outcome = await once(key, () => new Response("x".repeat(20_000), { status: 502 }));
+    expect(outcome).toMatchObject({ recorded: true, result: { status: 502 } });
+    expect(await once.peek(key)).toMatchObject({
+      state: "failed",
+      error: { message: expect.stringContaining("502") },
+    });
   });
 
   it("a result that is too long for a request is not stored, but the success is", async () => {

@@ -45,3 +45,8 @@ export function checkOneOf<T extends string>(what: string, value: unknown, known
   if (found === undefined) throw invalid(`${what} must be ${known.map((one) => `"${one}"`).join(" or ")}.`);
   return found;
 }
+
+/** An empty fingerprint matches every other one. */
+export function fingerprintsDiffer(one: string, other: string): boolean {
+  return one !== "" && other !== "" && one !== other;
+}

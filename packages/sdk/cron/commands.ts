@@ -91,10 +91,11 @@ export interface FinishAsk {
   readonly result: string | null;
   /** JSON that says which values of the result are not what JSON makes of them. Stored and returned as it is. */
   readonly resultTypes?: string;
-  /** False: the result could not be stored. */
+  /** False: the result could not be stored, or is in a notation that earlier versions cannot read. */
   readonly remembered: boolean;
   readonly error: string | null;
   readonly lockAtMostForMs: number;
+  /** 0 only for a success of `once`: its result then goes to the calls that wait, and the next call runs again. */
   readonly keepForMs: number;
   readonly host: string | null;
   readonly metadata: Json | null;
@@ -118,6 +119,18 @@ export interface TaskRecord {
   readonly result: string | null;
   readonly remembered: boolean;
   readonly error: string | null;
+  /** Set for a key of `once`, if results were requested. Earlier services omit it. */
+  readonly once?: OnceDetails;
+}
+
+/** What `once` needs of a record besides the result. */
+export interface OnceDetails {
+  /** The fencing token of the latest attempt. */
+  readonly fence: number;
+  /** As in `FinishAsk`. */
+  readonly resultTypes?: string;
+  /** Set if the result is not kept. It is only for the calls that waited for this attempt, with this fingerprint. */
+  readonly shared?: { readonly attempt: number; readonly fingerprint: string };
 }
 
 /** One line of a job's history. */
@@ -176,6 +189,8 @@ export interface ForgetAsk {
   readonly once: string;
   /** The same in all repetitions of the request, so that they do not forget a later result. */
   readonly id: string;
+  /** The fencing token of the attempt whose result is meant. Another result stays. Default: any result. */
+  readonly fence?: number;
 }
 
 /** Commands on the state of jobs and tasks. */
@@ -203,8 +218,11 @@ export interface CronCommands {
   ): Promise<Reopened>;
   /** Deletes a job's schedule and history. The records of its occurrences stay. Returns false for an unknown job. */
   removeJob?(ask: { readonly job: string }, options: RunOptions): Promise<boolean>;
-  /** Forgets the result, the attempts and the fingerprint of a key of `once`. Returns false if it is running. */
+  /** Forgets the result, the attempts and the fingerprint of a key of `once`. Returns false if they stay. */
   forget?(ask: ForgetAsk, options: RunOptions): Promise<boolean>;
   /** Subscribes to the channel on which `finish` announces the end of an attempt of `once`. Without it, calls poll. */
   readonly subscribe?: Subscribe | undefined;
 }
+
+/** The commands on single tasks. They are all that `once` needs. */
+export type TaskCommands = Pick<CronCommands, "begin" | "finish" | "look" | "forget" | "subscribe">;

@@ -10,7 +10,7 @@ import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
-import type { CronCommands, SkipReason, Task } from "./commands.ts";
+import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands.ts";
 import { type InspectsLocks, inspectLocks, type LockState } from "./store/job-histories.ts";
 import { storeCommands } from "./store/store-commands.ts";
 
@@ -75,8 +75,8 @@ export interface OwnDatabase {
 }
 
 /** What all calls of a client share. */
-export interface Context {
-  readonly commands: CronCommands;
+export interface Context<Commands = CronCommands> {
+  readonly commands: Commands;
   /** Jobs need exclusive locks only, so these may be fewer than those of a backend. */
   readonly locks: Pick<Mutexes, "acquire" | "tryAcquire"> & InspectsLocks;
   /** Set if this client has created its locks. Those that a caller passes may be elsewhere. */
@@ -87,10 +87,22 @@ export interface Context {
   readonly background: (work: Promise<unknown>) => void;
 }
 
+/** The context of `once`. It has no commands on jobs, which would bring the parser of schedules into its bundle. */
+export type TaskContext = Context<TaskCommands>;
+
 const CLIENT_OPTIONS: readonly string[] = ["host", "onEvent", "waitUntil", "clock"];
 
 /** The context of a client over a store. `maker` is the public function that was called. */
 export function storeContext(maker: string, options: CronOptions): Context {
+  return contextWith(maker, options, storeCommands);
+}
+
+/** The same with the commands that the client needs. */
+export function contextWith<Commands extends TaskCommands>(
+  maker: string,
+  options: CronOptions,
+  createCommands: (store: Store, namespace: string, locks?: InspectsLocks) => Commands,
+): Context<Commands> {
   const store = chooseStore(maker, options);
   const {
     store: _store,
@@ -106,7 +118,7 @@ export function storeContext(maker: string, options: CronOptions): Context {
   if (locks !== undefined && !("store" in options))
     throw invalid(`${maker} needs a store beside locks: theirs.`);
   const namespace = chooseNamespace(maker, store, given);
-  const commands = namespace.bind((name) => storeCommands(store, name, locks));
+  const commands = namespace.bind((name) => createCommands(store, name, locks));
   if (locks !== undefined) return createContext(maker, { commands, locks }, rest);
   const { host: _, ...lockOptions } = rest;
   const mutexes = createMutexesFor(maker, { store, namespace: given, ...lockOptions });
@@ -124,11 +136,11 @@ export function backendContext(maker: string, backend: CronBackend, options: Cro
   return createContext(maker, backend, checkKnown(options, CLIENT_OPTIONS, `${maker} option`));
 }
 
-function createContext(
+function createContext<Commands>(
   maker: string,
-  { commands, locks }: Pick<Context, "commands" | "locks">,
+  { commands, locks }: Pick<Context<Commands>, "commands" | "locks">,
   { host, onEvent, waitUntil, clock = systemClock }: CronClientOptions,
-): Context {
+): Context<Commands> {
   checkClock(clock);
   checkFunction("onEvent", onEvent);
   checkFunction("waitUntil", waitUntil);

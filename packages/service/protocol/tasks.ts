@@ -94,11 +94,18 @@ export const beginAnswer = z
 export const finishBody = z
   .strictObject({
     ...attempt,
+    keepForMs: z
+      .union([z.literal(0), attempt.keepForMs])
+      .describe("0 only for a success of `once`: its result goes to the calls that wait, and is not kept."),
     state: z.enum(["succeeded", "failed", "abandoned", "withdrawn"]),
     result,
     resultTypes,
     remembered: z.boolean(),
     error: z.string().max(LIMITS.errorLength).nullable(),
+  })
+  .refine(({ keepForMs, task, state }) => keepForMs > 0 || ("once" in task && state === "succeeded"), {
+    path: ["keepForMs"],
+    message: "can be 0 only for a success of once.",
   })
   .openapi("FinishTask");
 
@@ -110,11 +117,22 @@ export const forgetBody = z
   .strictObject({
     once: text(LIMITS.keyLength),
     id: token.describe("A new one for each call, and the same when it is repeated."),
+    fence: z
+      .int()
+      .min(1)
+      .optional()
+      .describe("Forget only the result of the attempt with this fencing token."),
   })
   .openapi("ForgetTask");
 
 export const forgetAnswer = z
-  .object({ forgotten: z.boolean().describe("False while a call with this key is running.") })
+  .object({
+    forgotten: z
+      .boolean()
+      .describe(
+        "False while a call with this key is running, or if the result is not the one that is meant.",
+      ),
+  })
   .openapi("TaskForgotten");
 
 export const lookBody = z
@@ -123,6 +141,17 @@ export const lookBody = z
     results: z.boolean().default(false),
   })
   .openapi("LookAtTasks");
+
+const onceDetails = z
+  .object({
+    fence: z.int().describe("The fencing token of the latest attempt."),
+    resultTypes,
+    shared: z
+      .object({ attempt: z.int(), fingerprint: z.string() })
+      .optional()
+      .describe("Set if the result is not kept, and is only for the calls that waited for this attempt."),
+  })
+  .describe("Set for a key of `once`, if results were requested.");
 
 export const lookAnswer = z
   .object({
@@ -141,6 +170,7 @@ export const lookAnswer = z
           result,
           remembered: z.boolean(),
           error: z.string().nullable(),
+          once: onceDetails.optional(),
         })
         .nullable(),
     ),

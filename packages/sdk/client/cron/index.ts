@@ -1,4 +1,5 @@
 import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
+import { TASK_LIMITS } from "../../cron/check.ts";
 import type {
   BeginAsk,
   BeginReply,
@@ -13,12 +14,13 @@ import { fits, pagePath, segment } from "../requests.ts";
 import type { Answer } from "../transport.ts";
 
 /**
- * Returns the commands for the state of jobs over the lock service, for `createCronOver` and `createOnceOver` of
- * `holdfast/cron`. Cron handlers then need no database token. Does no I/O.
+ * Returns the commands for the state of jobs over the lock service, for `createCronOver` and `createOnceOver`.
+ * Cron handlers then need no database token. Does no I/O.
  *
  * A result must fit into a request of 16 KiB. A longer one is not stored, and later deliveries only learn of the
  * success. The key needs `locks:acquire` for names with the prefix `cron:<job>` (for `once`: `once:<key>`),
- * `locks:read` for histories, and `locks:admin` for `force` and `remove`.
+ * `locks:admin` for `force` and `remove`, and `locks:read` for histories. `once` needs `locks:read` for `peek`,
+ * `onlyIf` and `shareFailure`, and to share a result that is not kept.
  *
  * @throws HoldfastError `invalid-argument` for a client that `createClient` did not create.
  * @example
@@ -52,11 +54,16 @@ export function cronCommands(client: Client): CronCommands {
         throw new HoldfastError("refused", "the result is too large for a request to the lock service.", {
           reason: "too-large",
         });
-      return send(ask).catch((error: unknown) => {
-        // An earlier service refuses `resultTypes`. The success matters more: without it, the work is done again.
-        if (resultTypes !== undefined && hasCode(error, "invalid-argument")) return send(plain);
+      // An earlier service refuses a `keepForMs` of 0, and the first ones `resultTypes` too. The success matters more:
+      // without it, the work is done again.
+      const keepForMs = Math.max(ask.keepForMs, TASK_LIMITS.keepForMs.min);
+      const sendInstead = (body: FinishAsk, differs: boolean) => (error: unknown) => {
+        if (differs && hasCode(error, "invalid-argument")) return send(body);
         throw error;
-      });
+      };
+      return send(ask)
+        .catch(sendInstead({ ...ask, keepForMs }, keepForMs !== ask.keepForMs))
+        .catch(sendInstead({ ...plain, keepForMs }, resultTypes !== undefined));
     },
     look: (ask, options) =>
       transport.call({ path: "v1/tasks/look", body: ask }, options, (answer) => {

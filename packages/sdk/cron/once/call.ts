@@ -1,35 +1,42 @@
 import { hasCode } from "../../core/errors.ts";
 import { leave } from "../../core/lease/held-lease.ts";
-import type { Context } from "../context.ts";
-import { runAttempt } from "../run/attempt.ts";
-import type { Finish } from "../run/record.ts";
+import type { TaskContext } from "../context.ts";
 import { MAX_STALE_LEASES, mismatchError, unknownStateError } from "../run/start.ts";
-import type { OnceOutcome, OncePlan, OnceRun } from "./options.ts";
-import { outcomeOfRepetition, outcomeOfRun, resultStorer, sharedFailure } from "./outcome.ts";
+import { answerOf, recreateThrow } from "../run/thrown-success.ts";
+import type { Succeeded } from "../store/once-commands.ts";
+import { recreateFailure } from "./failure.ts";
+import type { OncePlan } from "./options.ts";
+import type { OnceOutcome, OnceRun, OnceSkipped } from "./outcome.ts";
 import type { Busy, Start, TryStart } from "./requests.ts";
+import { runOnce } from "./run.ts";
+import { decode } from "./stored-result.ts";
 import type { Wait } from "./wait.ts";
 
 /** One call of `once`: try to start, wait while another call runs, and then run or return what it has left. */
 export async function callOnce<T>(
-  context: Context,
+  context: TaskContext,
   plan: OncePlan<T>,
   tryStart: TryStart,
   wait: Wait,
   fn: (run: OnceRun) => T | Promise<T>,
-): Promise<OnceOutcome<T>> {
+): Promise<OnceOutcome<T> | OnceSkipped> {
   const start = await startWhenFree(plan, tryStart, wait).finally(wait.close);
   switch (start.state) {
     case "began":
       try {
-        const started = { ...start, finish: withoutErrorIfCancelled(start.finish, plan.signal) };
-        return outcomeOfRun(await runAttempt(context, plan, started, fn, resultStorer(plan)));
+        return await runOnce(context, plan, start, fn);
       } finally {
         await leave(start.lease);
       }
     case "succeeded":
       return outcomeOfRepetition(plan, start);
-    case "failed":
-      throw sharedFailure(start.error);
+    case "failed": {
+      const failure = recreateFailure(start);
+      if (failure instanceof Error) throw failure;
+      return { outcome: "remembered", result: failure as T };
+    }
+    case "busy":
+      return { outcome: "skipped", retryAfterMs: start.freeInMs };
     case "mismatch":
       throw mismatchError(plan);
     case "stale":
@@ -37,12 +44,14 @@ export async function callOnce<T>(
   }
 }
 
-/** The error of a cancelled call concerns its caller alone. With no error to share, a waiting call runs next. */
-function withoutErrorIfCancelled(finish: Finish, signal: AbortSignal | undefined): Finish {
-  return (record, options) => finish(signal?.aborted ? { ...record, error: null } : record, options);
+function outcomeOfRepetition<T>(plan: OncePlan<T>, stored: Succeeded): OnceOutcome<T> {
+  const decoded = decode<T>(stored);
+  if (!("thrown" in decoded)) return { outcome: "remembered", ...decoded };
+  plan.rethrow?.(answerOf(decoded.thrown));
+  throw recreateThrow(decoded.thrown);
 }
 
-async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Promise<Exclude<Start, Busy>> {
+async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Promise<Start> {
   let busy: Busy | undefined;
   let awaitedAttempt = 0;
   let staleLeases = 0;
@@ -53,9 +62,9 @@ async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Pr
       throw error;
     });
     if (start.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
-    if (start.state !== "busy") return start;
+    if (start.state !== "busy" || plan.skipsIfRunning) return start;
     busy = start;
-    if (plan.shareFailure) awaitedAttempt ||= busy.attempt;
+    if (plan.shares) awaitedAttempt ||= busy.attempt;
     await wait.pause(busy);
   }
 }

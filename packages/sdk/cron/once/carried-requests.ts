@@ -4,7 +4,7 @@ import { randomToken } from "../../core/commands/target.ts";
 import type { AcquireArguments } from "../../core/commands/work.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
-import type { Context, OwnDatabase } from "../context.ts";
+import type { OwnDatabase, TaskContext } from "../context.ts";
 import { beginWait } from "../run/patience.ts";
 import { type Finish, finishCommand, withdraw } from "../run/record.ts";
 import { leaseOptions, unknownStateError } from "../run/start.ts";
@@ -14,7 +14,7 @@ import type { Start, TryStart } from "./requests.ts";
 
 /** Begins with the grant and finishes with the release: one request each. */
 export function startWithLock(
-  context: Context,
+  context: TaskContext,
   locks: OwnDatabase["locks"],
   commands: OnceCommands,
   plan: OncePlan,
@@ -36,7 +36,14 @@ export function startWithLock(
   }
 
   async function tryStart(call: OnceCallId, awaitedAttempt: number): Promise<Start> {
-    const ask = { ...call, lockAtMostForMs, keepForMs, fingerprint, awaitedAttempt };
+    const ask = {
+      ...call,
+      lockAtMostForMs,
+      keepForMs,
+      fingerprint,
+      awaitedAttempt,
+      shareFailure: plan.shareFailure,
+    };
     let holder = { freeInMs: 0, heldForMs: 0 };
     async function send(...[target, claim, terms, mode, maxWaiters, run]: AcquireArguments) {
       const options = { ...run, ...whileWaiting() };

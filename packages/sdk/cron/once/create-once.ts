@@ -1,32 +1,54 @@
 import { carriesWork } from "../../core/client/work.ts";
-import { randomToken } from "../../core/commands/target.ts";
-import { invalid, withLock } from "../../core/errors.ts";
+import { invalid } from "../../core/errors.ts";
 import {
   backendContext,
-  type Context,
   type CronBackend,
   type CronClientOptions,
   type CronOptions,
-  storeContext,
+  contextWith,
+  type TaskContext,
 } from "../context.ts";
 import { withNamedErrors } from "../run/name-errors.ts";
-import { taskLock } from "../store/keys.ts";
 import { onceCommands } from "../store/once-commands.ts";
+import { taskCommands } from "../store/task-commands.ts";
 import { callOnce } from "./call.ts";
 import { startWithLock } from "./carried-requests.ts";
-import { checkKey, type OnceCall, type OncePlan, parseOnce } from "./options.ts";
+import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
+import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome.ts";
+import { type ForgetOptions, forget, peek } from "./records.ts";
 import { SEPARATE_REQUESTS_PER_TRY, startSeparately } from "./separate-requests.ts";
 import { createWaits } from "./wait.ts";
 
 /** Runs a function once for a key, and remembers its result. */
 export interface Once extends OnceCall {
   /**
+   * With `whenRunning: "skip"`, a call that meets a running one resolves at once, with the outcome `skipped`. All else
+   * is as in a call without that option.
+   */
+  <T>(
+    key: string,
+    fn: (run: OnceRun) => T | Promise<T>,
+    options: SkippingOnceOptions<T>,
+  ): Promise<OnceOutcome<T> | OnceSkipped>;
+  /**
+   * Returns what is known of a key, without running or waiting. One request, and up to two more while a call runs. The
+   * answer may be outdated when it arrives, so only `once` itself decides whether work is done.
+   *
+   * @throws HoldfastError `unavailable` if the store does not answer; `refused` if the lock service is too old for it.
+   */
+  peek<T = unknown>(key: string): Promise<OnceState<T>>;
+  /**
    * Forgets the result and the fingerprint of a key, so that the next call runs again. One request.
    *
-   * @returns false if a call is running, or has crashed less than `lockAtMostForMs` ago. Nothing is changed then.
+   * @returns false if a call is running, or has crashed less than `lockAtMostForMs` ago, or if the result is not the one
+   * that `onlyIf` means. Nothing is changed then.
    * @throws HoldfastError `unavailable` if the store does not answer. The key may have been forgotten.
+   * @example
+   * ```ts
+   * await once.forget<Token>("token:crm", { onlyIf: (token) => token.access_token === rejected });
+   * ```
    */
-  forget(key: string): Promise<boolean>;
+  forget<T = unknown>(key: string, options?: ForgetOptions<T>): Promise<boolean>;
 }
 
 /**
@@ -40,7 +62,7 @@ export interface Once extends OnceCall {
  * ```
  */
 export function createOnce(options: CronOptions = {}): Once {
-  return onceOver(storeContext("createOnce", options));
+  return onceOver(contextWith("createOnce", options, taskCommands));
 }
 
 /**
@@ -52,31 +74,33 @@ export function createOnceOver(backend: CronBackend, options: CronClientOptions 
   return onceOver(backendContext("createOnceOver", backend, options));
 }
 
-function onceOver(context: Context): Once {
+function onceOver(context: TaskContext): Once {
   const { clock, commands } = context;
   const { createTryStart, requestsPerTry } = chooseRequests(context);
   const createWait = createWaits(clock, commands.subscribe, requestsPerTry);
 
-  const once: OnceCall = async (key, fn, options = {}) => {
+  async function once<T>(
+    key: string,
+    fn: (run: OnceRun) => T | Promise<T>,
+    options: Partial<SkippingOnceOptions<T>> = {},
+  ) {
     if (typeof fn !== "function") throw invalid("once needs a function: once(key, fn).");
     const plan = parseOnce(key, options);
     return withNamedErrors(plan, fn, (work) =>
       callOnce(context, plan, createTryStart(plan), createWait(plan), work),
     );
-  };
-
-  async function forget(key: string): Promise<boolean> {
-    const ask = { once: checkKey(key), id: randomToken(clock) };
-    if (!commands.forget) throw invalid("once.forget needs a backend whose commands include forget.");
-    return commands
-      .forget(ask, {})
-      .catch((error: unknown) => Promise.reject(withLock(error, [taskLock(ask)])));
   }
 
-  return Object.assign(once, { forget });
+  const methods: Pick<Once, "peek" | "forget"> = {
+    peek: (key) => peek(context, key),
+    // `keys.map(once.forget)` passes an index.
+    forget: (key, options) => forget(context, key, typeof options === "number" ? {} : (options ?? {})),
+  };
+  // Only a call with `whenRunning` can be skipped.
+  return Object.assign(once, methods) as Once;
 }
 
-function chooseRequests(context: Context) {
+function chooseRequests(context: TaskContext) {
   const { database } = context;
   if (!database || !carriesWork(database.locks)) {
     const createTryStart = (plan: OncePlan) => startSeparately(context, plan);

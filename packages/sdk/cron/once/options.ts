@@ -1,27 +1,34 @@
 import { checkFlag, checkKnown } from "../../core/check.ts";
-import { checkFunction, checkText, DAY_MS, TASK_LIMITS } from "../check.ts";
+import { warnOnce } from "../../core/warn.ts";
+import { checkFunction, checkOneOf, checkText, TASK_LIMITS } from "../check.ts";
 import { COMMON, type CommonOptions, parsePlan } from "../run/options.ts";
-import type { Attempt, Plan } from "../run/plan.ts";
+import type { Plan } from "../run/plan.ts";
 import type { ThrownAnswer } from "../run/thrown-success.ts";
+import { type KeepRule, parseKeepRule } from "./keeping.ts";
+import type { OnceOutcome, OnceRun } from "./outcome.ts";
 
 /** The options of one call of `once`. */
 export interface OnceOptions<T = unknown> extends CommonOptions {
   /**
    * How long to remember the result. A later call runs again. 1,000 to 31,622,400,000 ms (366 days); default
-   * 86,400,000 (24 h). A function gets the result, and its answer is limited to that range. If it throws or returns no
-   * number, the default applies.
+   * 86,400,000 (24 h). With 0, only the calls that have waited for this one get its result, and the next call runs
+   * again. The database holds the result for a minute for them. A lock service of an earlier version keeps it for a second.
+   *
+   * A function gets the result. An answer of 0 or less means 0, and any other is limited to that range. If it throws, or
+   * returns `NaN` or no number, the result is not kept and the call rejects with `invalid-argument`.
    */
   readonly keepForMs?: number | ((result: T) => number);
   /** How long to wait while another call runs. 0 does not wait. At most 2,147,483,647 ms; default 10,000. */
   readonly waitMs?: number;
   /**
-   * If the run that this call waits for fails: reject with the name and message of its error, instead of running the
-   * function. Default false.
+   * If the run that this call waits for fails: reject with an `Error` that has the `name`, `message`, `code`,
+   * `status` and `statusCode` of its error, instead of running the function. If that run returned a `Response` from 500
+   * on, this call gets a copy as its result. The failure of a call that was cancelled is not shared. Default false.
    */
   readonly shareFailure?: boolean;
   /**
    * Identifies the request, for example as its hash. While the key runs or is remembered, it is refused for a different
-   * one. 1 to 128 UTF-16 units.
+   * one, with `kind-mismatch`. 1 to 128 UTF-16 units.
    */
   readonly fingerprint?: string;
   /**
@@ -31,36 +38,25 @@ export interface OnceOptions<T = unknown> extends CommonOptions {
   readonly rethrow?: (answer: ThrownAnswer) => never;
 }
 
-/** The argument of the function. */
-export type OnceRun = Attempt;
-
-/** What a call of `once` returns: the result, and how the call came by it. */
-export type OnceOutcome<T> = {
-  /** The same for every call: a copy of what the function returned. */
-  readonly result: T;
+/** The options of a call of `once` that may be turned away. */
+export interface SkippingOnceOptions<T = unknown> extends OnceOptions<T> {
   /**
-   * Set if the result could not be stored: why not. The function does not run again. Only the call that ran it has the
-   * result; for the others, `result` is `undefined`.
+   * What to do while another call with this key runs. `skip` resolves at once, with the outcome `skipped`. `wait`, which
+   * is the default, waits for its result for `waitMs`.
    */
-  readonly resultDropped?: string;
-} & (
-  | /** This call ran the function. `recorded: false`: the store does not know, so a later call may run it again. */ {
-      readonly outcome: "ran";
-      readonly fence: number;
-      readonly recorded: boolean;
-    }
-  | /** Another call ran it. */ { readonly outcome: "remembered" }
-);
+  readonly whenRunning: "skip" | "wait";
+}
 
 /**
  * Runs the function for a key, unless a call has already succeeded, and returns the new or the stored result. Calls
- * that come while it runs wait, and get the result together. If a run throws, or crashes and its lease expires, the
- * next call runs again.
+ * that come while it runs wait, and get the result together. If a run throws, returns a `Response` with a status
+ * of 500 or more, or crashes and its lease expires, the next call runs again.
  *
  * @throws The function's error. A framework's redirect or 404 counts as a success, and later calls throw it too.
  * @throws LockTimeoutError if another call still runs after `waitMs`.
  * @throws HoldfastError `kind-mismatch` if the key was used with another fingerprint; `invalid-argument` for invalid
  * options; `unavailable` if the store does not answer. In these cases the function has not run.
+ * @throws HoldfastError `invalid-argument` after the function has run, if `keepForMs` names no time for its result.
  * @throws LockLostError, or the reason of `signal`.
  */
 export type OnceCall = <T>(
@@ -74,10 +70,14 @@ export interface OncePlan<T = never> extends Plan {
   readonly key: string;
   readonly shareFailure: boolean;
   readonly rethrow: OnceOptions["rethrow"];
-  keepResultForMs(result: T): number;
+  readonly keeping: KeepRule<T>;
+  readonly skipsIfRunning: boolean;
+  /** Whether the call takes what an attempt leaves only for those who waited: its error, or a result that is not kept. */
+  readonly shares: boolean;
 }
 
-const KNOWN: readonly (keyof OnceOptions)[] = [
+const KNOWN: readonly (keyof SkippingOnceOptions)[] = [
+  "whenRunning",
   "keepForMs",
   "waitMs",
   "shareFailure",
@@ -86,19 +86,30 @@ const KNOWN: readonly (keyof OnceOptions)[] = [
 ];
 const DEFAULT_RESULT_LENGTH = 1_000_000;
 
-export function checkKey(key: unknown): string {
-  return checkText("key", key, TASK_LIMITS.keyLength);
+/** What a template makes of a missing header or field, between separators. */
+const MISSING_VALUE = /(?:^|[^\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?:$|[^\p{L}\p{N}])/u;
+
+/** A key such as `order:null` may be meant, as for the first page of a list. So it is only warned of. */
+export function checkKey(given: unknown): string {
+  const key = checkText("key", given, TASK_LIMITS.keyLength);
+  const [, word] = MISSING_VALUE.exec(key) ?? [];
+  if (word !== undefined)
+    warnOnce(
+      `a key of once contains "${word.replace(/ \w+/, " …")}". If it was made from a missing header or field, unrelated ` +
+        "calls share that key and get each other's result. Check the value before you call once.",
+    );
+  return key;
 }
 
 /** @throws HoldfastError `invalid-argument` before any request. */
-export function parseOnce<T>(key: string, options: OnceOptions<T>): OncePlan<T> {
+export function parseOnce<T>(key: string, options: Partial<SkippingOnceOptions<T>>): OncePlan<T> {
   const given = checkKnown(options, [...KNOWN, ...COMMON], "once option");
-  const { keepForMs: keep = DAY_MS, waitMs = 10_000, maxResultLength = DEFAULT_RESULT_LENGTH } = given;
+  const { waitMs = 10_000, maxResultLength = DEFAULT_RESULT_LENGTH, whenRunning = "wait" } = given;
   const { fingerprint, shareFailure = false, rethrow } = given;
   if (fingerprint !== undefined) checkText("fingerprint", fingerprint, TASK_LIMITS.fingerprintLength);
   checkFunction("rethrow", rethrow);
-  const keepForMs = typeof keep === "function" ? DAY_MS : keep;
-  const terms = { ...given, keepForMs, waitMs, maxResultLength };
+  const keeping = parseKeepRule(given.keepForMs);
+  const terms = { ...given, keepForMs: keeping.recordMs, waitMs, maxResultLength };
   const plan = parsePlan({ once: checkKey(key) }, terms, TASK_LIMITS.keepForMs.min);
   return {
     ...plan,
@@ -106,18 +117,8 @@ export function parseOnce<T>(key: string, options: OnceOptions<T>): OncePlan<T> 
     key,
     shareFailure: checkFlag("shareFailure", shareFailure),
     rethrow,
-    keepResultForMs: (result) => (typeof keep === "function" ? askHowLong(keep, result) : keep),
+    keeping,
+    skipsIfRunning: checkOneOf("whenRunning", whenRunning, ["skip", "wait"]) === "skip",
+    shares: shareFailure || keeping.mayBeZero,
   };
-}
-
-/** The work is done by now, so a mistake in `keep` must not fail the call. */
-function askHowLong<T>(keep: (result: T) => number, result: T): number {
-  const { min, max } = TASK_LIMITS.keepForMs;
-  try {
-    const ms = keep(result);
-    if (typeof ms === "number" && !Number.isNaN(ms)) return Math.min(Math.max(Math.floor(ms), min), max);
-  } catch {
-    // The default applies.
-  }
-  return DAY_MS;
 }

@@ -1,43 +1,56 @@
-import type { StoreResult } from "../run/attempt.ts";
-import type { AttemptEnding } from "../run/plan.ts";
-import { decodeResult, encodeResult } from "../run/result.ts";
-import { recreateThrow, type StoredThrow, ThrownSuccess } from "../run/thrown-success.ts";
-import type { OnceOutcome, OncePlan } from "./options.ts";
-import type { Succeeded } from "./requests.ts";
+import type { Attempt } from "../run/plan.ts";
+import type { ThrownAnswer } from "../run/thrown-success.ts";
 
-/** In the place of a result's types: the result describes a redirect or 404 that the function has thrown. */
-const THROWN = '"thrown"';
+/** The argument of the function that `once` runs. */
+export type OnceRun = Attempt;
 
-export function resultStorer<T>(plan: OncePlan<T>): StoreResult<T> {
-  return (result) => {
-    if (result instanceof ThrownSuccess) return { json: JSON.stringify(result.stored), types: THROWN };
-    return { ...encodeResult(result, plan.maxResultLength), keepForMs: plan.keepResultForMs(result) };
-  };
+/** How a call of `once` has ended: it ran the function, or got the result of another call. */
+export type OnceOutcome<T> = {
+  /**
+   * The same for every call: a copy of what the function returned. It can contain JSON's types, `undefined`, `Date`,
+   * `BigInt`, `Map`, `Set`, `URL`, `ArrayBuffer`, typed arrays and `Buffer`. An instance of another class becomes its
+   * `toJSON()` or its fields.
+   *
+   * The whole result can also be a `Response`. Its body is read before the call resolves, and each call gets a response
+   * of its own. Only the call that ran the function gets its `Set-Cookie`. A `text/event-stream` is not stored.
+   */
+  readonly result: T;
+  /**
+   * Set if the result could not be stored: why not. The function does not run again. Only the call that ran it has the
+   * result; for the others, `result` is `undefined`.
+   */
+  readonly resultDropped?: string;
+} & (
+  | /** This call ran the function. `recorded: false`: the store does not know, so a later call may run it again. */ {
+      readonly outcome: "ran";
+      readonly fence: number;
+      readonly recorded: boolean;
+    }
+  | /** Another call ran it. */ { readonly outcome: "remembered" }
+);
+
+/** A call with `whenRunning: "skip"` has met another call that is running. That one may still fail. */
+export interface OnceSkipped {
+  readonly outcome: "skipped";
+  readonly result?: undefined;
+  /** The milliseconds until the other call's lease ends, unless it is renewed. A crash is over by then. */
+  readonly retryAfterMs: number;
 }
 
-/** The outcome for the call that ran the function. It gets the stored result too, so that all calls get the same. */
-export function outcomeOfRun<T>(ending: AttemptEnding<T | ThrownSuccess>): OnceOutcome<T> {
-  if (ending.state === "failed") throw ending.error;
-  const { result, stored, fence, recorded } = ending;
-  if (result instanceof ThrownSuccess) throw result.thrown;
-  if (stored.refusal !== undefined)
-    return { outcome: "ran", result, fence, recorded, resultDropped: stored.refusal };
-  return { outcome: "ran", result: decodeResult(stored.json, stored.types) as T, fence, recorded };
-}
-
-export function outcomeOfRepetition<T>(plan: OncePlan<T>, stored: Succeeded): OnceOutcome<T> {
-  if (!stored.remembered)
-    return { outcome: "remembered", result: undefined as T, resultDropped: "it was too long, or not data" };
-  if (stored.resultTypes !== THROWN)
-    return { outcome: "remembered", result: decodeResult(stored.result, stored.resultTypes) as T };
-  const thrown = decodeResult(stored.result) as StoredThrow;
-  const { status, location } = thrown;
-  plan.rethrow?.({ status, ...(location !== undefined && { location }) });
-  throw recreateThrow(thrown);
-}
-
-/** Returns an error with the name and message of one that is stored as "name: message". */
-export function sharedFailure(text: string): Error {
-  const [, name = "Error", message = text] = /^(\w+): (.*)$/s.exec(text) ?? [];
-  return Object.assign(new Error(message), { name });
-}
+/** What `once.peek` knows of a key. */
+export type OnceState<T = unknown> =
+  | /** A call has succeeded. The fields are those that a repetition would get. */ {
+      readonly state: "remembered";
+      readonly result: T;
+      readonly resultDropped?: string;
+      /** Set in the place of a result if the function ended with a framework's redirect or 404. */
+      readonly thrown?: ThrownAnswer;
+    }
+  | /** The latest call has failed, with an error or a response. The next one runs again. */ {
+      readonly state: "failed";
+      readonly error: Error | Response;
+    }
+  | /**
+   * `running`: a call is running. `interrupted`: the latest call was cut off, as by a crash, and the next one runs
+   * again. `free`: the key is new, has expired or was forgotten.
+   */ { readonly state: "running" | "interrupted" | "free" };

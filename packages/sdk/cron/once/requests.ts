@@ -1,5 +1,5 @@
-import type { BeginReply } from "../commands.ts";
 import type { StartedAttempt } from "../run/attempt.ts";
+import type { Failed, Succeeded } from "../store/once-commands.ts";
 
 /** Another call holds the key's lock. */
 export interface Busy {
@@ -13,22 +13,17 @@ export interface Busy {
   readonly heldForMs: number;
 }
 
-export type Succeeded = Pick<
-  Extract<BeginReply, { state: "succeeded" }>,
-  "state" | "result" | "resultTypes" | "remembered"
->;
-
 export type Start =
   | (StartedAttempt & { readonly state: "began" })
   | Succeeded
   | Busy
   /** The awaited attempt, or a later one, has failed. */
-  | { readonly state: "failed"; readonly error: string }
+  | Failed
   | { readonly state: "mismatch" | "stale" };
 
 /**
  * Starts an attempt at the key, or returns why not. Does not wait.
  *
- * @param awaitedAttempt - The attempt whose failure ends the call, or 0 for none.
+ * @param awaitedAttempt - The attempt that the call has waited for, or 0 for none. See `OncePlan.shares`.
  */
 export type TryStart = (awaitedAttempt: number) => Promise<Start>;

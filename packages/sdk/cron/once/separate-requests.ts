@@ -1,52 +1,64 @@
+import { hasCode } from "../../core/errors.ts";
 import { type Lease, LockTimeoutError } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
+import { fingerprintsDiffer } from "../check.ts";
 import type { TaskRecord } from "../commands.ts";
-import type { Context } from "../context.ts";
+import type { TaskContext } from "../context.ts";
 import { createStartRequests, leaseOptions, type Refusal, unknownStateError } from "../run/start.ts";
+import type { Failed, Succeeded } from "../store/once-commands.ts";
 import type { OncePlan } from "./options.ts";
+import { asSucceeded } from "./records.ts";
 import type { Start, TryStart } from "./requests.ts";
 
 /** The most requests of one try: ask, read the record, acquire. */
 export const SEPARATE_REQUESTS_PER_TRY = 3;
 
 /** Starts with one request for each step, where the lock cannot carry work: over the lock service, or a quorum. */
-export function startSeparately(context: Context, plan: OncePlan): TryStart {
+export function startSeparately(context: TaskContext, plan: OncePlan): TryStart {
   const { commands, locks } = context;
   const requests = createStartRequests(context, plan);
 
   async function readRecord(): Promise<TaskRecord | null> {
-    const { records } = await commands.look(
-      { tasks: [plan.ask.task], results: false },
-      { signal: plan.signal },
-    );
-    return records[0] ?? null;
-  }
-
-  /** The awaited attempt may have failed, and released the lock, just after its record was read. */
-  async function beginUnlessFailed(lease: Lease, awaitedAttempt: number) {
-    const failure = awaitedAttempt > 0 ? findFailure(await readRecord(), awaitedAttempt) : undefined;
-    return failure ?? requests.begin(lease, 1, false);
+    try {
+      const { records } = await commands.look(
+        { tasks: [plan.ask.task], results: true },
+        { signal: plan.signal },
+      );
+      return records[0] ?? null;
+    } catch (error) {
+      // A key of the lock service may lack the right to read. The call then runs next, which is always allowed.
+      if (!plan.shareFailure && hasCode(error, "unauthorized")) return null;
+      throw error;
+    }
   }
 
   async function beginUnder(lease: Lease, awaitedAttempt: number): Promise<Start> {
-    const reply = await beginUnlessFailed(lease, awaitedAttempt).catch(async (error: unknown) => {
-      await leave(lease);
-      throw error;
-    });
-    if (reply.state === "began") return reply;
-    await leave(lease);
-    return reply.state === "failed" ? reply : finalAnswer(reply);
+    let start: Start | undefined;
+    try {
+      // The awaited attempt may have ended, and released the lock, just after its record was read.
+      const shared = awaitedAttempt > 0 ? findShared(plan, await readRecord(), awaitedAttempt) : undefined;
+      if (shared) return shared;
+      const reply = await requests.begin(lease, 1, false);
+      start = reply.state === "began" ? reply : finalAnswer(reply);
+      return start;
+    } finally {
+      if (start?.state !== "began") await leave(lease);
+    }
   }
 
   return async (awaitedAttempt) => {
     const known = await requests.askOnArrival();
     if (known.state !== "running" && known.state !== "busy") return finalAnswer(known);
     const isRunning = known.state === "running";
-    const record = plan.shareFailure ? await readRecord() : null;
-    const failure = findFailure(record, awaitedAttempt);
-    if (failure) return failure;
+    const needsRecord = plan.shares && !plan.skipsIfRunning;
+    // A call that finds the key free reads its record only if the lock then turns out to be taken.
+    const readsFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
+    let record = readsFirst ? await readRecord() : null;
+    const shared = findShared(plan, record, awaitedAttempt);
+    if (shared) return shared;
     const lease = await locks.acquire(plan.lockName, { ...leaseOptions(plan), waitMs: 0 }).catch(asBusy);
     if (!(lease instanceof LockTimeoutError)) return beginUnder(lease, awaitedAttempt);
+    if (needsRecord && !readsFirst) record = await readRecord();
     const attempt = (record?.attempt ?? 0) + (record?.state === "running" ? 0 : 1);
     return { state: "busy", attempt, isRunning, freeInMs: lease.freeInMs, heldForMs: lease.heldForMs };
   };
@@ -57,13 +69,23 @@ function asBusy(error: unknown): LockTimeoutError {
   throw error;
 }
 
-/** A running attempt of `once` keeps the error of the one before it. */
-function findFailure(record: TaskRecord | null, awaitedAttempt: number) {
+/** What the awaited attempt, or a later one, has left for the calls that waited. The next attempt keeps it. */
+function findShared(
+  plan: OncePlan,
+  record: TaskRecord | null,
+  awaitedAttempt: number,
+): Succeeded | Failed | undefined {
   if (!record || awaitedAttempt === 0) return undefined;
-  const { state, attempt, error } = record;
-  if (error === null || state === "succeeded") return undefined;
+  const { state, attempt, error, once } = record;
+  if (once?.shared) {
+    const { shared } = once;
+    const isForThisCall =
+      shared.attempt >= awaitedAttempt && !fingerprintsDiffer(shared.fingerprint, plan.ask.fingerprint);
+    return isForThisCall ? asSucceeded(record, once) : undefined;
+  }
+  if (!plan.shareFailure || error === null || state === "succeeded") return undefined;
   const hasFailed = state === "running" ? attempt > awaitedAttempt : attempt >= awaitedAttempt;
-  return hasFailed ? ({ state: "failed", error } as const) : undefined;
+  return hasFailed ? { state: "failed", error, details: record.result } : undefined;
 }
 
 function finalAnswer(refusal: Refusal): Start {

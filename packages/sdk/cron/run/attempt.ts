@@ -4,7 +4,7 @@ import { type Clock, HoldfastError, type Lease } from "../../core/index.ts";
 import { beginWork } from "../../core/lease/begin-work.ts";
 import { keepAlive } from "../../core/lease/held-lease.ts";
 import { TASK_LIMITS } from "../check.ts";
-import type { Context } from "../context.ts";
+import type { TaskContext } from "../context.ts";
 import type { Attempt, AttemptEnding, Plan } from "./plan.ts";
 import { type EndRecord, type Finish, NO_RESULT, recordEnd, WITHDRAWN, withdraw } from "./record.ts";
 import type { StoredResult } from "./result.ts";
@@ -32,7 +32,7 @@ export type Failure = Extract<AttemptEnding<never>, { state: "failed" }>;
  * that the function has never run.
  */
 export async function runAttempt<T>(
-  context: Context,
+  context: TaskContext,
   plan: Plan,
   started: StartedAttempt,
   fn: (run: Attempt) => T | Promise<T>,
@@ -56,7 +56,7 @@ export async function runAttempt<T>(
 }
 
 async function runAndRecord<T>(
-  context: Context,
+  context: TaskContext,
   plan: Plan,
   started: StartedAttempt,
   fn: (run: Attempt) => T | Promise<T>,

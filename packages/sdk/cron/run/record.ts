@@ -4,7 +4,7 @@ import type { Clock, Lease, RunOptions } from "../../core/index.ts";
 import { leaveAfter } from "../../core/lease/held-lease.ts";
 import { FINISHED_WAIT_MS, keepTrying } from "../../core/store/retry.ts";
 import type { FinishAsk, FinishReply } from "../commands.ts";
-import type { Context } from "../context.ts";
+import type { TaskContext } from "../context.ts";
 import type { Plan } from "./plan.ts";
 
 /** How an attempt ended. */
@@ -19,7 +19,7 @@ export const WITHDRAWN: EndRecord = { ...NO_RESULT, state: "withdrawn" };
 
 /** Returns the `finish` command for one attempt. */
 export function finishCommand(
-  { commands, host }: Context,
+  { commands, host }: TaskContext,
   { ask }: Plan,
   fence: number,
   round: number,
@@ -43,7 +43,7 @@ const UNANSWERED: RecordedEnd = { state: undefined, wasTooLarge: false };
  * repeated in the background for one TTL. The lease is kept meanwhile, so that no other call runs the function again.
  */
 export async function recordEnd(
-  { clock, background }: Context,
+  { clock, background }: TaskContext,
   ttlMs: number,
   lease: Lease,
   finish: Finish,
@@ -78,7 +78,7 @@ const WITHDRAW_FOR_MS = 30_000;
 
 /** Cancels, in the background, an attempt that the store may have started although the function never ran. */
 export function withdraw(
-  { clock, background }: Context,
+  { clock, background }: TaskContext,
   send: (options: RunOptions) => Promise<unknown>,
 ): void {
   background(keepTrying(clock, WITHDRAW_FOR_MS, send, { background: true }));

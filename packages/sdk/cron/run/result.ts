@@ -1,4 +1,5 @@
 import { HoldfastError } from "../../core/index.ts";
+import { FIRST_NOTATION, type Notation, WHOLE_NOTATION } from "./codecs.ts";
 
 // A result is stored as JSON. Values that JSON would change, such as a Date or a BigInt, are listed beside it with
 // their paths and types. So earlier versions, which do not know the list, still read plain JSON.
@@ -15,113 +16,113 @@ export interface StoredResult {
 
 type Path = readonly (string | number)[];
 
-interface Codec {
-  matches(value: unknown): boolean;
-  /** Returns a value that is encoded in turn. */
-  encode(value: never): unknown;
-  decode(encoded: never): unknown;
-}
-
-const CODECS: Readonly<Record<string, Codec>> = {
-  undefined: { matches: (value) => value === undefined, encode: () => undefined, decode: () => undefined },
-  number: {
-    matches: (value) => typeof value === "number" && !Number.isFinite(value),
-    encode: String,
-    decode: Number,
-  },
-  bigint: { matches: (value) => typeof value === "bigint", encode: String, decode: BigInt },
-  Date: {
-    matches: (value) => value instanceof Date,
-    encode: (date: Date) => date.toJSON(),
-    decode: (text: string | null) => new Date(text ?? Number.NaN),
-  },
-  URL: { matches: (value) => value instanceof URL, encode: String, decode: (text: string) => new URL(text) },
-  Map: {
-    matches: (value) => value instanceof Map,
-    encode: (map: Map<unknown, unknown>) => [...map],
-    decode: (entries: [unknown, unknown][]) => new Map(entries),
-  },
-  Set: {
-    matches: (value) => value instanceof Set,
-    encode: (set: Set<unknown>) => [...set],
-    decode: (values: unknown[]) => new Set(values),
-  },
-  Buffer: {
-    matches: (value) => nodeBuffer()?.isBuffer(value) === true,
-    encode: (buffer: { toJSON(): unknown }) => buffer.toJSON(),
-    decode: ({ data }: { data: number[] }) => (nodeBuffer() ?? Uint8Array).from(data),
-  },
-  Uint8Array: {
-    matches: (value) => value instanceof Uint8Array,
-    encode: (bytes: Uint8Array) => [...bytes],
-    decode: (bytes: number[]) => Uint8Array.from(bytes),
-  },
-};
-
-/** Only where the runtime has it. */
-function nodeBuffer(): { isBuffer(value: unknown): boolean; from(bytes: number[]): Uint8Array } | undefined {
-  return Reflect.get(globalThis, "Buffer");
-}
-
 /** Never throws: the work is done, whatever it has returned. */
-export function encodeResult(result: unknown, maxLength: number): StoredResult {
+export function encodeResult(result: unknown, maxLength: number, notation = FIRST_NOTATION): StoredResult {
   if (result === undefined) return { json: null };
-  const walk: Walk = { typed: [], parents: new Set(), values: 0, maxLength };
+  const codecs = Object.entries(notation);
+  const walk: Walk = {
+    codecs,
+    path: [],
+    typed: [],
+    parents: new Set(),
+    length: 0,
+    typesLength: 1,
+    maxLength,
+  };
   let json: string | undefined;
   try {
-    json = JSON.stringify(toJsonValue(result, [], walk));
+    json = JSON.stringify(toJsonValue(result, walk));
   } catch (error) {
-    return { json: null, refusal: error instanceof Error ? error.message : "it cannot be read" };
+    return refusalFor(error);
   }
   if (json === undefined) return { json: null, refusal: "it is not data" };
-  const types = walk.typed.length > 0 ? JSON.stringify(walk.typed) : undefined;
   if (json.length > maxLength)
     return { json: null, refusal: `it has ${json.length} characters of JSON, of at most ${maxLength}` };
-  if (types !== undefined && types.length > MAX_TYPES_LENGTH)
-    return { json: null, refusal: "it has too many values that are not JSON" };
-  return { json, types };
+  return { json, types: walk.typed.length > 0 ? `[${walk.typed.join()}]` : undefined };
+}
+
+export function refusalFor(error: unknown): StoredResult {
+  return { json: null, refusal: error instanceof Error ? error.message : "it cannot be read" };
 }
 
 const MAX_TYPES_LENGTH = 1_000_000;
 
-/** The state of one pass through a result. */
+/**
+ * The state of one pass through a result. The pass ends at the limits: reading a large result to its end would block
+ * the thread, and with it the renewal of the lease.
+ */
 interface Walk {
-  /** From the inside out, which is the order in which the values can be restored. */
-  readonly typed: [Path, string][];
+  readonly codecs: readonly [string, Notation[string]][];
+  /** Where the current value is. */
+  readonly path: Path[number][];
+  /** Paths with their types, as JSON. From the inside out, which is the order in which the values can be restored. */
+  readonly typed: string[];
   readonly parents: Set<unknown>;
   readonly maxLength: number;
-  /** The values without parts so far. Each takes at least one character. */
-  values: number;
+  /** The values so far take at least this many characters. */
+  length: number;
+  typesLength: number;
 }
 
-function toJsonValue(value: unknown, path: Path, walk: Walk): unknown {
-  // Reading a large result to its end would block the thread, and with it the renewal of the lease.
+function toJsonValue(value: unknown, walk: Walk): unknown {
   if (isPlainValue(value)) {
-    if (++walk.values > walk.maxLength)
-      throw new Error(`it has more than ${walk.maxLength} characters of JSON`);
+    count(walk, typeof value === "string" ? value.length + 1 : 1);
     return value;
   }
-  const { typed, parents } = walk;
-  if (parents.has(value)) throw new Error("it contains itself");
-  const inner = (part: unknown, partPath: Path) => {
-    parents.add(value);
-    const encoded = toJsonValue(part, partPath, walk);
-    parents.delete(value);
-    return encoded;
-  };
-  const [type, codec] = Object.entries(CODECS).find(([, { matches }]) => matches(value)) ?? [];
+  if (walk.parents.has(value)) throw new Error("it contains itself");
+  walk.parents.add(value);
+  const encoded = encodeByType(value, walk);
+  walk.parents.delete(value);
+  return encoded;
+}
+
+function encodeByType(value: unknown, walk: Walk): unknown {
+  const [type, codec] = walk.codecs.find(([, { matches }]) => matches(value)) ?? [];
   if (type !== undefined && codec) {
-    const encoded = value === undefined ? undefined : inner(codec.encode(value as never), path);
-    typed.push([path, type]);
+    checkRoom(walk, codec.minLength?.(value as never) ?? 0);
+    const encoded = value === undefined ? undefined : toJsonValue(codec.encode(value as never), walk);
+    noteType(walk, type);
     return encoded;
   }
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return Array.from(value, (part, i) => inner(part, [...path, i]));
+  if (Array.isArray(value)) {
+    count(walk, 2);
+    return Array.from(value, (part, i) => encodePart(i, part, walk));
+  }
   const { toJSON } = value as { toJSON?: unknown };
   const data: unknown = typeof toJSON === "function" ? toJSON.call(value) : value;
-  if (data !== value) return inner(data, path);
+  if (data !== value) return toJsonValue(data, walk);
   if (hidesItsContent(value)) throw new Error(`it contains a ${className(value)}`);
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, inner(part, [...path, key])]));
+  count(walk, 2);
+  return Object.fromEntries(
+    Object.keys(value).map((key) => [key, encodePart(key, Reflect.get(value, key), walk)]),
+  );
+}
+
+function encodePart(key: string | number, part: unknown, walk: Walk): unknown {
+  walk.path.push(key);
+  const encoded = toJsonValue(part, walk);
+  walk.path.pop();
+  // JSON leaves out a field without a value.
+  const hasValue = !["undefined", "function", "symbol"].includes(typeof encoded);
+  if (typeof key === "string" && hasValue) count(walk, key.length + '"":'.length);
+  return encoded;
+}
+
+function count(walk: Walk, characters: number): void {
+  checkRoom(walk, characters);
+  walk.length += characters;
+}
+
+function checkRoom({ length, maxLength }: Walk, characters: number): void {
+  if (length + characters > maxLength) throw new Error(`it has more than ${maxLength} characters of JSON`);
+}
+
+function noteType(walk: Walk, type: string): void {
+  const entry = JSON.stringify([walk.path, type]);
+  walk.typed.push(entry);
+  walk.typesLength += entry.length + 1;
+  if (walk.typesLength > MAX_TYPES_LENGTH) throw new Error("it has too many values that are not JSON");
 }
 
 function isPlainValue(value: unknown): boolean {
@@ -160,7 +161,7 @@ function restore(root: object, path: Path, type: string): void {
   const parent: object = path.slice(0, -1).reduce(own, root);
   const key = path.at(-1) ?? "";
   // A type of a later version stays JSON.
-  if (!Object.hasOwn(CODECS, type)) return;
-  const value = CODECS[type]?.decode(own(parent, key) as never);
+  if (!Object.hasOwn(WHOLE_NOTATION, type)) return;
+  const value = WHOLE_NOTATION[type]?.decode(own(parent, key) as never);
   Object.defineProperty(parent, key, { value, enumerable: true, writable: true, configurable: true });
 }

@@ -1,7 +1,7 @@
 import { randomToken } from "../../core/commands/target.ts";
 import { type AcquireOptions, HoldfastError, type Lease } from "../../core/index.ts";
 import type { BeginAsk, BeginReply } from "../commands.ts";
-import type { Context } from "../context.ts";
+import type { TaskContext } from "../context.ts";
 import type { StartedAttempt } from "./attempt.ts";
 import { beginWait, patienceFor } from "./patience.ts";
 import type { Plan } from "./plan.ts";
@@ -25,7 +25,7 @@ export interface StartRequests {
   begin(lease: Lease, round: number, isFinal: boolean): Promise<Began | Refusal>;
 }
 
-export function createStartRequests(context: Context, plan: Plan): StartRequests {
+export function createStartRequests(context: TaskContext, plan: Plan): StartRequests {
   const { clock, commands, host } = context;
   const { ask, waits, signal } = plan;
   const request = { ...ask, host, id: randomToken(clock), held: false };

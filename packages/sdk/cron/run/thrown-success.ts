@@ -81,6 +81,10 @@ function isRedirect(status: unknown): status is number {
   return typeof status === "number" && status >= 300 && status <= 308;
 }
 
+export function answerOf({ status, location }: StoredThrow): ThrownAnswer {
+  return { status, ...(location !== undefined && { location }) };
+}
+
 /** Returns what a repetition throws, so that its caller goes where the first one went. */
 export function recreateThrow(stored: StoredThrow): unknown {
   const { status, location } = stored;

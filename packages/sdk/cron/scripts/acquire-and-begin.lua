@@ -4,8 +4,8 @@
 -- KEYS  the five keys of the lock, then the task
 -- ARGV  the five of the locks' acquire.lua, then see `args`
 -- reply {{"skipped"}, answer}: the lock was not needed. The answer is
---         {"succeeded", 1 if the result is stored, result, its types}
---         | {"failed", error}: the awaited attempt, or a later one
+--         {"succeeded", 1 if the result is stored, result, its types}: it is remembered, or shared
+--         | {"failed", error, its details}: the awaited attempt, or a later one
 --         | {"mismatch"}: the key has another fingerprint
 --         | {"newer"}: the record has a later version's format
 --       | {the reply of acquire.lua, {"began", now, attempt, 1 if an earlier attempt was cut off}}
@@ -28,21 +28,33 @@ local args = {
   lock_at_most_ms = tonumber(ARGV[7]),
   keep_ms = tonumber(ARGV[8]),
   fingerprint = ARGV[9],
-  -- The number of the attempt that this call has been waiting for, and whose error it shares; 0 for none.
+  -- The number of the attempt that this call has been waiting for; 0 for none.
   awaited_attempt = tonumber(ARGV[10]),
+  -- Whether the call ends with that attempt's error, instead of running next.
+  shares_failure = ARGV[11] == '1',
 }
 
 local ttl_ms = Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
 local task = Task.create_or_read(KEYS[6], ttl_ms)
 if not task then return { { 'skipped' }, { 'newer' } } end
 
--- It checks the error and not the state, since an attempt that threw after losing its lease is "abandoned".
-local function has_awaited_attempt_failed()
-  if args.awaited_attempt == 0 then return false end
-  if (task.error or '') == '' then return false end
-  -- While an attempt is running, the error is that of the attempt before it.
-  if task.state == 'running' then return task.attempts > args.awaited_attempt end
-  return task.attempts >= args.awaited_attempt
+local function has_awaited_attempt_ended()
+  return args.awaited_attempt > 0 and Task.ended_attempt(task) >= args.awaited_attempt
+end
+
+local function describe_result()
+  return { 'succeeded', task.result_stored, task.result, Task.types_of_result(task) }
+end
+
+-- What a call gets only because it has waited. Returns nil if there is nothing.
+local function find_shared_answer()
+  if Task.has_shared_result(task) then
+    if Task.has_other_fingerprint(task, args.fingerprint) then return nil end
+    return describe_result()
+  end
+  -- It checks the error and not the state, since an attempt that threw after losing its lease is "abandoned".
+  if not args.shares_failure or (task.error or '') == '' then return nil end
+  return { 'failed', task.error, task.result or '' }
 end
 
 -- Returns nil if the call needs the lock.
@@ -52,10 +64,8 @@ local function find_answer()
   if Task.has_other_fingerprint(task, args.fingerprint) and not Task.is_free(task) then
     return { 'mismatch' }
   end
-  if task.state == 'succeeded' then
-    return { 'succeeded', task.result_stored, task.result, task.result_types or '' }
-  end
-  if has_awaited_attempt_failed() then return { 'failed', task.error } end
+  if task.state == 'succeeded' then return describe_result() end
+  if has_awaited_attempt_ended() then return find_shared_answer() end
   return nil
 end
 

@@ -1,8 +1,9 @@
 -- Forgets the result and the fingerprint of a key of `once`, unless it is running.
 --
 -- KEYS  1 the task
--- ARGV  1 the id of the call
+-- ARGV  1 the id of the call  2 the fencing token of the attempt whose result is meant; 0 for any
 -- reply {"forgotten" | "running", now}
+--       | {"other", now}: the latest attempt is not the one that is meant
 --       | {"newer", now}: the record has a later version's format
 --
 -- One step, since an attempt could start between two.
@@ -12,6 +13,7 @@ local Recent = require('locks.recent')
 local Task = require('jobs.task')
 
 local call_id = ARGV[1]
+local meant_fence = tonumber(ARGV[2])
 
 local now = Clock.now()
 local task = Task.read(KEYS[1])
@@ -21,6 +23,7 @@ local forgotten_by = task.forgotten_by or Recent.EMPTY
 if Recent.has(forgotten_by, call_id) then return { 'forgotten', now } end
 if task.state == 'running' and now < task.deadline then return { 'running', now } end
 if task.state and task.state ~= 'idle' then
+  if meant_fence > 0 and task.fence ~= meant_fence then return { 'other', now } end
   -- The record stays, with a later round, so that delayed requests of the forgotten attempt are stale.
   Task.write(task, {
     state = 'idle',

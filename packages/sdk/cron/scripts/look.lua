@@ -4,7 +4,8 @@
 -- ARGV  1 "1" to include results
 -- reply {now, task, ...}, where a task is
 --       {state, attempts, start time, end time, deadline, "1" if the result is stored, error, result,
---       fencing token, round, lock}
+--       fencing token, round, lock, the result's types, fingerprint,
+--       the number of the attempt whose result is only shared, or 0}
 --       | {}: there is no record
 --       | {"newer"}: the record has a later version's format
 --
@@ -18,8 +19,12 @@ local with_results = ARGV[1] == '1'
 local function describe_task(task)
   if not task then return { 'newer' } end
   if not task.state then return {} end
-  local result = ''
-  if with_results then result = task.result or '' end
+  local result, result_types = '', ''
+  if with_results then
+    result, result_types = task.result or '', Task.types_of_result(task)
+  end
+  local shared_attempt = 0
+  if Task.has_shared_result(task) then shared_attempt = task.shared_attempt end
   return {
     task.state,
     task.attempts,
@@ -32,6 +37,9 @@ local function describe_task(task)
     Form.digits(task.fence),
     task.round,
     task.lock or '',
+    result_types,
+    task.fingerprint or '',
+    shared_attempt,
   }
 end
 

@@ -19,20 +19,28 @@ export type OnceCallId = Pick<BeginAsk, "task" | "id">;
 
 export type OnceBeginAsk = OnceCallId &
   Pick<BeginAsk, "lockAtMostForMs" | "keepForMs" | "fingerprint"> & {
-    /** The attempt whose failure ends the call, or 0 for none. */
+    /** The attempt that the call has waited for, or 0 for none. The call gets a result of it that is not kept. */
     readonly awaitedAttempt: number;
+    /** Whether the failure of that attempt ends the call. */
+    readonly shareFailure: boolean;
   };
+
+export interface Succeeded extends Pick<FinishAsk, "result" | "resultTypes" | "remembered"> {
+  readonly state: "succeeded";
+}
+
+export interface Failed {
+  readonly state: "failed";
+  readonly error: string;
+  /** What the attempt has stored in the place of a result: JSON that describes its failure. */
+  readonly details: string | null;
+}
 
 export type OnceBeginReply =
   | { readonly state: "began"; readonly now: number; readonly attempt: number; readonly interrupted: boolean }
-  | {
-      readonly state: "succeeded";
-      readonly result: string | null;
-      readonly resultTypes?: string;
-      readonly remembered: boolean;
-    }
+  | Succeeded
   | { readonly state: "busy"; readonly attempt: number; readonly isRunning: boolean }
-  | { readonly state: "failed"; readonly error: string }
+  | Failed
   | { readonly state: "mismatch" | "stale" };
 
 export type OnceFinishAsk = Pick<
@@ -61,7 +69,14 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
   const scripts = workScripts(store, namespace, emit);
   return {
     async acquireAndBegin(ask, ...acquire) {
-      const args = [ask.id, ask.lockAtMostForMs, ask.keepForMs, ask.fingerprint, ask.awaitedAttempt];
+      const args = [
+        ask.id,
+        ask.lockAtMostForMs,
+        ask.keepForMs,
+        ask.fingerprint,
+        ask.awaitedAttempt,
+        Number(ask.shareFailure),
+      ];
       const keys = taskKeys(namespace, ask.task);
       const { lock, work } = await scripts.acquire({ script: acquireAndBeginScript, keys, args }, ...acquire);
       return { lock, work: decodeBegin(work) };
@@ -112,8 +127,10 @@ function decodeBegin(reply: Reply): OnceBeginReply {
       const [attempt, isRunning] = fields;
       return { state, attempt: decodeWhole(attempt), isRunning: isRunning === 1 };
     }
-    case "failed":
-      return { state, error: text(fields[0]) || "Error" };
+    case "failed": {
+      const [error, details] = fields;
+      return { state, error: text(error) || "Error", details: text(details) || null };
+    }
     case "mismatch":
     case "stale":
       return { state };

@@ -4,6 +4,7 @@ import type {
   BeginReply,
   FinishReply,
   JobHistory,
+  OnceDetails,
   Reopened,
   RunRecord,
   SkipReason,
@@ -81,7 +82,7 @@ export function decodeReopen(reply: Reply): Reopened {
 
 export function decodeForget(reply: Reply): boolean {
   const [state] = list(reply);
-  if (state === "forgotten" || state === "running") return state === "forgotten";
+  if (state === "forgotten" || state === "running" || state === "other") return state === "forgotten";
   throw state === "newer" ? newerFormat() : garbage();
 }
 
@@ -94,6 +95,7 @@ export interface FoundTask {
   /** The fencing token of that run, and the lock that it holds. */
   readonly fence: number;
   readonly lock: TaskLock;
+  readonly once: OnceDetails;
 }
 
 export function decodeLook(
@@ -108,13 +110,19 @@ export function decodeLook(
 
 function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
   if (fields.length === 0) return null;
-  const [state, attempt, started, ended, lasts, kept, fault, result, fence, round, lock] = fields;
+  const [state, attempt, started, ended, lasts, kept, fault, result, fence, round, lock, ...more] = fields;
+  const [types, fingerprint, shared] = more;
   const known = TASK_STATES.find((one) => one === state) ?? "unknown";
   const dead = known === "running" && now >= whole(lasts);
   return {
     runId: `${fence}.${round}`,
     fence: maybeWhole(fence) ?? 0,
     lock: lock === "task" ? lock : "job",
+    once: {
+      fence: maybeWhole(fence) ?? 0,
+      ...(types && { resultTypes: text(types) }),
+      ...(shared && { shared: { attempt: whole(shared), fingerprint: text(fingerprint) } }),
+    },
     record: {
       state: dead ? "abandoned" : known,
       attempt: maybeWhole(attempt) ?? 0,

@@ -1,33 +1,16 @@
-import { storedChannel } from "../../core/commands/channels.ts";
-import { subscribeTo } from "../../core/commands/connection.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import { checkNamespace } from "../../core/names.ts";
 import { checkKeepsValues } from "../../core/store/adapters.ts";
-import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
+import type { CronCommands, JobHistory, Reopened, Task } from "../commands.ts";
 import { listedForMs } from "../schedule/retention.ts";
-import {
-  beginScript,
-  finishScript,
-  forgetScript,
-  removeJobScript,
-  reopenScript,
-} from "../scripts.generated.ts";
+import { removeJobScript, reopenScript } from "../scripts.generated.ts";
 import { isCronStore } from "./cron-store.ts";
 import { createReader, type InspectsLocks, type Reader, type RunScript } from "./job-histories.ts";
 import { createJobList, isThere } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
-import { jobKeys, onceChannel, taskKeys, taskLock } from "./keys.ts";
-import {
-  decodeBegin,
-  decodeFinish,
-  decodeForget,
-  decodeRemoveJob,
-  decodeReopen,
-  type FoundJob,
-  isUnlisted,
-  newerFormat,
-  type RunDetails,
-} from "./replies.ts";
+import { jobKeys, taskKeys } from "./keys.ts";
+import { decodeRemoveJob, decodeReopen, type FoundJob, newerFormat } from "./replies.ts";
+import { type Listing, scriptRunner, taskScripts } from "./task-commands.ts";
 
 /**
  * Creates the commands for a store. A service can offer them to clients that must not access the store. Does no I/O.
@@ -44,34 +27,10 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
   const run = scriptRunner(store);
   const reader = createReader(store, namespace, locks, run);
   const list = createJobList(store, namespace, run);
+  const listing: Listing = { listedForMs, add: list.add, noteFailure: list.noteFailure };
 
   return {
-    async begin(ask, options) {
-      const listedMs = listedForMs(ask);
-      const reply = await run(
-        beginScript,
-        taskKeys(namespace, ask.task),
-        beginArguments(ask, listedMs),
-        options,
-      );
-      const begun = decodeBegin(reply);
-      const { task, keepForMs, lockAtMostForMs } = ask;
-      if ("job" in task && isUnlisted(reply))
-        await list.add([task.job], Math.max(keepForMs, lockAtMostForMs, listedMs), options);
-      return begun;
-    },
-    async finish(ask, options) {
-      const { task, state, fence, round } = ask;
-      const reply = decodeFinish(
-        await run(finishScript, taskKeys(namespace, task), finishArguments(namespace, ask), options),
-      );
-      if ("job" in task && state === "failed") await list.noteFailure(task.job, `${fence}.${round}`, options);
-      return reply;
-    },
-    async look({ tasks, results }, options) {
-      const { now, found } = await reader.tasks(tasks, results, options);
-      return { now, records: found.map((task) => task?.record ?? null) };
-    },
+    ...taskScripts(store, namespace, reader, listing),
     async history({ job, limit }, options) {
       const [found] = await readJobs(reader, [job], limit, options);
       if (!found || found.unknown) throw newerFormat();
@@ -90,70 +49,11 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
     reopen: async ({ force, ...task }, options) => reopen(reader, run, namespace, { task, force }, options),
     removeJob: async ({ job }, options) =>
       decodeRemoveJob(await run(removeJobScript, jobKeys(namespace, job), [], options)),
-    forget: async ({ once, id }, options) =>
-      decodeForget(await run(forgetScript, taskKeys(namespace, { once }), [id], options)),
-    subscribe: subscribeTo(store, namespace),
   };
 }
 
 function toHistory({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
   return history;
-}
-
-function beginArguments(ask: BeginAsk, listedMs: number): unknown[] {
-  return [
-    ask.fence,
-    ask.round,
-    ask.lock,
-    ask.attempts,
-    ask.lockAtMostForMs,
-    ask.lockAtLeastForMs,
-    ask.keepForMs,
-    ask.scheduledAt ?? "-",
-    ask.schedule ?? "",
-    ask.timeZone ?? "",
-    encodeDetails(ask.task, ask.host, ask.metadata, null),
-    ask.fingerprint,
-    ask.id,
-    ...[ask.held, ask.ends.running, ask.ends.busy].map(Number),
-    readOccurrenceId(ask.task),
-    listedMs,
-    ask.missedAfterMs ?? 0,
-  ];
-}
-
-function finishArguments(namespace: string, ask: FinishAsk): unknown[] {
-  return [
-    ask.fence,
-    ask.round,
-    ask.state,
-    ask.result ?? "",
-    Number(ask.remembered),
-    ask.error ?? "",
-    ask.keepForMs,
-    encodeDetails(ask.task, ask.host, ask.metadata, ask.error),
-    ask.lockAtMostForMs,
-    ask.resultTypes ?? "",
-    "once" in ask.task ? storedChannel(namespace, onceChannel(taskLock(ask.task))) : "",
-  ];
-}
-
-function readOccurrenceId(task: Task): string {
-  return "once" in task ? "" : task.occurrence;
-}
-
-function encodeDetails(
-  task: Task,
-  host: string | null,
-  metadata: RunDetails["metadata"],
-  error: string | null,
-): string {
-  return JSON.stringify({
-    occurrence: readOccurrenceId(task),
-    ...(host !== null && { host }),
-    ...(metadata !== null && { metadata }),
-    ...(error !== null && { error }),
-  });
 }
 
 /**
@@ -188,8 +88,4 @@ async function reopen(
   return decodeReopen(
     await run(reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
   );
-}
-
-function scriptRunner(store: Store): RunScript {
-  return (script, keys, args, options) => store.run(script, keys, args.map(String), options);
 }

@@ -7,6 +7,7 @@ import {
   compareAttempts,
   discountAttempt,
   findTask,
+  hasSharedResult,
   newTask,
   runId,
   runningKeepMs,
@@ -44,6 +45,7 @@ export function judgeEnding(
   if (order < 0) return "stale";
   if (order > 0) return task.state === "succeeded" ? "stale" : "new";
   if (task.state === ending.state) return "repeated";
+  if (task.state === "idle" && ending.state === "succeeded" && hasSharedResult(task)) return "repeated";
   // If the attempt has ended in another way, only a success counts, since its work is done.
   return task.state === "running" || ending.state === "succeeded" ? "new" : "ignored";
 }
@@ -57,11 +59,18 @@ interface Ending
   readonly state: "succeeded" | "failed" | "abandoned";
 }
 
+/** A result that is not kept stays this long for the calls that have waited for it. */
+const SHARED_FOR_MS = 60_000;
+
+/** A success that is kept for 0 ms leaves the task idle, so that the next call runs again. */
 export function recordEnding(step: Step, task: TaskState, ending: Ending, endedAt: number): void {
   const { state, fence, round, result, resultTypes, remembered, error } = ending;
   Object.assign(task, { state, latest: { fence, round }, endedAt, result, resultTypes, remembered, error });
   task.attempts = Math.max(task.attempts, 1);
-  saveTask(step, task, ending.keepForMs);
+  const isShared = ending.keepForMs === 0;
+  if (isShared)
+    Object.assign(task, { state: "idle", sharedAttempt: task.attempts, wasInterrupted: false, error: null });
+  saveTask(step, task, isShared ? SHARED_FOR_MS : ending.keepForMs);
 }
 
 function recordInJob(step: Step, ask: FinishAsk & Ending, countsFor: number): void {

@@ -1,6 +1,7 @@
 import type { AcquireMode } from "../../core/commands/lease-commands.ts";
 import type { Claim } from "../../core/commands/target.ts";
 import type { AcquiredWith, ReleasedWith } from "../../core/commands/work.ts";
+import { fingerprintsDiffer } from "../../cron/check.ts";
 import type { FinishReply } from "../../cron/commands.ts";
 import type {
   OnceBeginAsk,
@@ -17,8 +18,10 @@ import { judgeEnding, notifyWaiters, recordEnding } from "./finish.ts";
 import {
   compareAttempts,
   discountAttempt,
+  endedAttempt,
   findTask,
   hasOtherFingerprint,
+  hasSharedResult,
   newTask,
   runningKeepMs,
   saveTask,
@@ -48,17 +51,16 @@ export function acquireAndBegin(
   return { lock, work: { state: "busy", attempt: isRunning ? task.attempts : task.attempts + 1, isRunning } };
 }
 
-function findAnswer(
-  task: TaskState,
-  { fingerprint, awaitedAttempt }: OnceBeginAsk,
-): OnceBeginReply | undefined {
-  const { state, attempts, result, resultTypes, remembered, error } = task;
-  if (hasOtherFingerprint(task, fingerprint)) return { state: "mismatch" };
-  if (state === "succeeded") return { state, result, remembered, ...(resultTypes && { resultTypes }) };
-  if (awaitedAttempt === 0 || error === null) return undefined;
-  // A running attempt keeps the error of the one before it: another call was quicker, and has begun the next.
-  const failedAttempt = state === "running" ? attempts - 1 : attempts;
-  return failedAttempt >= awaitedAttempt ? { state: "failed", error } : undefined;
+function findAnswer(task: TaskState, ask: OnceBeginAsk): OnceBeginReply | undefined {
+  const { result, resultTypes, remembered, error } = task;
+  const succeeded = { state: "succeeded", result, remembered, ...(resultTypes && { resultTypes }) } as const;
+  if (hasOtherFingerprint(task, ask.fingerprint)) return { state: "mismatch" };
+  if (task.state === "succeeded") return succeeded;
+  // The rest is only for calls that have waited. Another call may have been quicker, and have begun the next attempt.
+  if (ask.awaitedAttempt === 0 || endedAttempt(task) < ask.awaitedAttempt) return undefined;
+  if (hasSharedResult(task))
+    return fingerprintsDiffer(task.fingerprint, ask.fingerprint) ? undefined : succeeded;
+  return ask.shareFailure && error !== null ? { state: "failed", error, details: result } : undefined;
 }
 
 function begin(step: Step, task: TaskState, ask: OnceBeginAsk, fence: number): OnceBeginReply {
@@ -91,8 +93,8 @@ export function finishAndRelease(
   const isHeld = lock !== undefined && findOwnLease(lock, lease)?.fence === lease.fence;
   const verdict = isHeld ? "new" : judgeEnding(task, ending);
   if (verdict === "new" && ending.state !== "withdrawn") {
-    recordEnding(step, task, { ...ending, state: ending.state }, ask.endedAt);
     task.attempts = ask.attempt;
+    recordEnding(step, task, { ...ending, state: ending.state }, ask.endedAt);
   }
   const wasHeld = release(step, lease.name, lease);
   notifyWaiters(step, ask.task);

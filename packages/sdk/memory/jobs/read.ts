@@ -1,8 +1,8 @@
-import type { JobHistory, JobPage, RunRecord, Task, TaskRecord } from "../../cron/commands.ts";
+import type { JobHistory, JobPage, OnceDetails, RunRecord, Task, TaskRecord } from "../../cron/commands.ts";
 import type { Step } from "../database.ts";
 import { copyJson, hasStarted, histories } from "./history.ts";
 import { jobs } from "./job.ts";
-import { findTask, runId, type TaskState } from "./task.ts";
+import { findTask, hasSharedResult, runId, type TaskState } from "./task.ts";
 
 /** A killed process records no end. This says whether an attempt that is recorded as running is over. */
 export type HasEnded = (task: TaskState) => boolean;
@@ -11,9 +11,26 @@ export function look(step: Step, id: Task, withResult: boolean, hasEnded: HasEnd
   const task = findTask(step, id);
   if (!task) return null;
   const { state, attempts: attempt, startedAt, remembered, error } = task;
-  const record = { attempt, startedAt, result: withResult ? task.result : null, remembered, error };
+  const details = withResult && "once" in id && { once: describeOnce(task) };
+  const record = {
+    attempt,
+    startedAt,
+    result: withResult ? task.result : null,
+    remembered,
+    error,
+    ...details,
+  };
   if (state !== "running") return { ...record, state, endedAt: task.endedAt };
   return { ...record, state: hasEnded(task) ? "abandoned" : "running", endedAt: null };
+}
+
+function describeOnce(task: TaskState): OnceDetails {
+  const { latest, resultTypes, sharedAttempt: attempt, fingerprint } = task;
+  return {
+    fence: latest.fence,
+    ...(resultTypes && (task.state === "succeeded" || hasSharedResult(task)) && { resultTypes }),
+    ...(hasSharedResult(task) && { shared: { attempt, fingerprint } }),
+  };
 }
 
 /** A job with its latest runs. The latest run that started and the latest that ended follow, if they are older. */

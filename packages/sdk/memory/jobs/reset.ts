@@ -22,12 +22,13 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
 
 const MAX_FORGETTING_CALLS = 16;
 
-/** Forgets a key of `once`. Returns false if it is running. */
-export function forget(step: Step, { once, id }: ForgetAsk): boolean {
+/** Forgets a key of `once`. Returns false if it is running, or has another result than the one that is meant. */
+export function forget(step: Step, { once, id, fence }: ForgetAsk): boolean {
   const task = findTask(step, { once });
   // A repeated request must not forget a later result.
   if (!task || task.state === "idle" || task.forgottenBy.includes(id)) return true;
   if (task.state === "running" && step.now < task.deadline) return false;
+  if (fence !== undefined && task.latest.fence !== fence) return false;
   task.forgottenBy = [id, ...task.forgottenBy].slice(0, MAX_FORGETTING_CALLS);
   // With a later round, delayed requests of the forgotten attempt are stale.
   task.latest = { ...task.latest, round: task.latest.round + 1 };

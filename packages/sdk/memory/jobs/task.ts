@@ -1,3 +1,4 @@
+import { fingerprintsDiffer } from "../../cron/check.ts";
 import type { BeginAsk, Task, TaskLock } from "../../cron/commands.ts";
 import { chooseLockName } from "../../cron/store/keys.ts";
 import { openTable, type Step } from "../database.ts";
@@ -16,7 +17,7 @@ export interface AttemptId {
 
 export interface TaskState {
   readonly id: Task;
-  /** `idle`: no attempt counts. There was none, it was withdrawn, or the task was reopened or forgotten. */
+  /** `idle`: no attempt counts. There was none, it was withdrawn, the task was reopened or forgotten, or its result is not kept. */
   state: "running" | "succeeded" | "failed" | "abandoned" | "idle";
   attempts: number;
   /** The latest attempt. Requests of earlier ones are stale. */
@@ -25,6 +26,8 @@ export interface TaskState {
   begunBy: string | undefined;
   /** For `once`: the latest calls that have forgotten the key, newest first. */
   forgottenBy: readonly string[];
+  /** For `once`: the latest attempt whose result is not kept, and only goes to the calls that waited for it; or 0. */
+  sharedAttempt: number;
   lock: TaskLock;
   startedAt: number | null;
   endedAt: number | null;
@@ -83,7 +86,16 @@ function taskKey(id: Task): string {
 export function hasOtherFingerprint(task: TaskState, fingerprint: string): boolean {
   const isFree =
     "once" in task.id && (task.state === "failed" || task.state === "idle") && !task.wasInterrupted;
-  return !isFree && task.fingerprint !== "" && fingerprint !== "" && task.fingerprint !== fingerprint;
+  return !isFree && fingerprintsDiffer(task.fingerprint, fingerprint);
+}
+
+/** The number of the latest attempt that has ended. The task's result and error are that attempt's. */
+export function endedAttempt({ state, attempts }: TaskState): number {
+  return state === "running" ? attempts - 1 : attempts;
+}
+
+export function hasSharedResult(task: TaskState): boolean {
+  return task.sharedAttempt > 0 && task.sharedAttempt === endedAttempt(task);
 }
 
 export function startAttempt(
@@ -91,6 +103,8 @@ export function startAttempt(
   ask: Pick<BeginAsk, "fence" | "round" | "lock" | "lockAtMostForMs" | "fingerprint">,
   now: number,
 ): void {
+  // A shared result lasts through one more attempt, and must not pass for the result of another request.
+  if (!hasSharedResult(task) || task.fingerprint !== ask.fingerprint) task.sharedAttempt = 0;
   task.wasInterrupted ||= task.state === "abandoned";
   task.state = "running";
   task.attempts++;
@@ -132,6 +146,7 @@ export function newTask(id: Task): TaskState {
     latest: { fence: 0, round: 0 },
     begunBy: undefined,
     forgottenBy: [],
+    sharedAttempt: 0,
     lock: "job",
     startedAt: null,
     endedAt: null,

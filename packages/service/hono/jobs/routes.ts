@@ -1,4 +1,5 @@
 import type { Store } from "../../../sdk/core/index.ts";
+import type { ForgetAsk } from "../../../sdk/cron/commands.ts";
 import {
   type CronCommands,
   jobStatus,
@@ -37,7 +38,10 @@ export const jobHandlers = {
   },
   forgetTask: async (c, { body }) => {
     checkName(c, taskLock(body));
-    return c.json({ forgotten: (await cronCommands(c).forget?.(body, timeLimits())) === true }, 200);
+    return c.json(
+      { forgotten: (await cronCommands(c).forget?.(body as ForgetAsk, timeLimits())) === true },
+      200,
+    );
   },
   lookAtTasks: async (c, { body: { tasks, results } }) => {
     for (const task of tasks) checkName(c, taskLock(task));

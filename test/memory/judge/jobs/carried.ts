@@ -4,9 +4,14 @@ import { claimOf, type Delivery, describe, type Ending, type JobMove, withLease 
 
 // The requests of `once` that travel with the grant and the release of its lock.
 
-export function acquireAndBegin(delivery: Delivery, ttlMs: number, awaitedAttempt: number): JobMove {
+export function acquireAndBegin(
+  delivery: Delivery,
+  ttlMs: number,
+  awaitedAttempt: number,
+  shareFailure: boolean,
+): JobMove {
   const { task, id, lockAtMostForMs, keepForMs, fingerprint } = delivery;
-  const ask = { task, id, lockAtMostForMs, keepForMs, fingerprint, awaitedAttempt };
+  const ask = { task, id, lockAtMostForMs, keepForMs, fingerprint, awaitedAttempt, shareFailure };
   const terms = { ...UNQUEUED, ttlMs };
   return {
     text: `${id} locks for ${ttlMs} ms and begins: ${describe(ask)}`,

@@ -74,7 +74,7 @@ class Drawer {
     const delivery = this.#delivery();
     if ("once" in delivery.task && random.chance(0.7)) return this.#carriedPlan(delivery);
     const rounds = random.pick([[1], [1], [1, 2]]).flatMap((round) => {
-      const ending = drawEnding(random);
+      const ending = drawEnding(random, delivery.task);
       // A run that was given up may still succeed.
       const late = ending.state === "abandoned" && random.chance(0.5) ? [LATE_SUCCESS] : [];
       const finishes = [ending, ...late].map((one) => moves.finish(delivery, round, one));
@@ -89,11 +89,13 @@ class Drawer {
       delivery,
       random.pick([100, 2000, 30_000]),
       random.pick([0, 0, 1, 2]),
+      random.chance(0.7),
     );
-    const ending = drawEnding(random);
+    const ending = drawEnding(random, delivery.task);
     if (ending.state === "withdrawn")
       return [begin, carried.withdrawStart(delivery), moves.release(delivery)];
-    return [begin, carried.finishAndRelease(delivery, ending)];
+    const forget = random.chance(0.3) ? [moves.forgetResultOf(delivery)] : [];
+    return [begin, carried.finishAndRelease(delivery, ending), ...forget];
   }
 
   #delivery(): Delivery {
@@ -143,12 +145,17 @@ function drawOptions(random: Random): Options {
   };
 }
 
-function drawEnding(random: Random): Ending {
+function drawEnding(random: Random, task: Task): Ending {
   const none = { result: null, remembered: true, error: null };
   return drawWeighted<Ending>(random, [
     [2, { ...none, state: "succeeded", result: `{"rows":${random.whole(1, 99)}}` }],
     [1, { ...none, state: "succeeded", result: '"2030-01-01"', resultTypes: '["Date"]' }],
     [1, LATE_SUCCESS],
+    [
+      "once" in task ? 4 : 0,
+      { ...none, state: "succeeded", result: '"not kept"', resultTypes: '["URL"]', keepForMs: 0 },
+    ],
+    ["once" in task ? 2 : 0, { ...none, state: "failed", error: "refused", result: '{"status":400}' }],
     [6, { ...none, state: "failed", error: `error "${random.whole(1, 99)}"` }],
     [2, { ...none, state: "abandoned", error: "its lease was lost" }],
     [2, { ...none, state: "withdrawn" }],

@@ -9,7 +9,8 @@ export type JobMove = Move<JobTrial>;
 /** One call of `cron.run` or `once`: what all its requests have in common. */
 export type Delivery = Omit<BeginAsk, "fence" | "round" | "held" | "ends">;
 
-export type Ending = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error">;
+export type Ending = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
+  Partial<Pick<FinishAsk, "keepForMs">>;
 
 export function claimOf({ id }: Delivery) {
   return { attempt: id, owner: `owner-of-${id}` };
@@ -86,6 +87,14 @@ export function reset(task: Task, force: boolean): JobMove {
         "once" in task ? cron.forget?.({ ...task, id }, {}) : cron.reopen?.({ ...task, force }, {}),
       )),
   };
+}
+
+/** Forgets the result of one delivery, and no other. */
+export function forgetResultOf(delivery: Delivery): JobMove {
+  const { task, id } = delivery;
+  return withLease(delivery, "has its result forgotten", (trial, fence) =>
+    trial.send(async ({ cron }) => "once" in task && cron.forget?.({ ...task, id, fence }, {})),
+  );
 }
 
 export const removeJob: JobMove = {

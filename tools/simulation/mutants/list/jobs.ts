@@ -29,9 +29,9 @@ export const JOBS: Mistakes = {
     },
     "result-after-state": {
       what: "A success is written in two steps, and the script may be stopped between them.",
-      find: "  Task.set_ttl(task, ending.keep_ms)\n",
+      find: "  Task.write(task, changes)\n",
       replace:
-        "  Task.set_ttl(task, ending.keep_ms)\n  Task.write(task, { state = ending.state, fence = ending.fence, round = ending.round, ended_at = 1, result = '', result_stored = 1 })\n",
+        "  Task.write(task, { state = ending.state, fence = ending.fence, round = ending.round, ended_at = 1, result = '', result_stored = 1 })\n  Task.write(task, changes)\n",
       primitive: "cron",
       seed: 1,
     },

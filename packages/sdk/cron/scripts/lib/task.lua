@@ -14,7 +14,10 @@ local Task = {}
 -- A record outlives the latest possible end of its attempt by this long.
 local TASK_SPARE_MS = 60000
 
--- `idle`: no attempt counts, since the only one was withdrawn or the task was reopened.
+-- A result that is not kept stays this long for the calls that have waited for it.
+local SHARED_FOR_MS = 60000
+
+-- `idle`: no attempt counts. The only one was withdrawn, the task was reopened, or its result is not kept.
 local TASK_STATES = { 'running', 'succeeded', 'failed', 'abandoned', 'idle' }
 
 local TASK_FIELDS = {
@@ -28,6 +31,10 @@ local TASK_FIELDS = {
   Hash.text('begun_by', 'call'),
   -- For `once`: the latest calls that have forgotten the key (forget.lua).
   Hash.text('forgotten_by', 'forgotten'),
+  -- For `once`: the latest attempt whose result is not kept, and only goes to the calls that waited for it.
+  Hash.number('shared_attempt', 'shared', 0),
+  -- The types of that result. Earlier versions would leave them in `result_types`, beside a later result.
+  Hash.text('shared_types', 'sharedtypes'),
   Hash.number('started_at', 'started'),
   Hash.number('ended_at', 'ended'),
   -- When the latest attempt must have ended.
@@ -43,7 +50,8 @@ local TASK_FIELDS = {
   -- 1 if an attempt before the latest one was cut off.
   Hash.number('interrupted', 'interrupted', 0),
   Hash.text('fingerprint', 'print'),
-  -- The result as JSON, the types of its values that are not JSON, and 1 if it could be stored.
+  -- The result as JSON, the types of its values that are not JSON, and 1 if it could be stored. After a
+  -- failure of `once`, the result describes the error.
   Hash.text('result', 'result'),
   Hash.text('result_types', 'types'),
   Hash.number('result_stored', 'kept'),
@@ -118,10 +126,27 @@ function Task.has_other_fingerprint(task, fingerprint)
   return stored ~= '' and fingerprint ~= '' and stored ~= fingerprint
 end
 
+-- The number of the latest attempt that has ended. The record's result and error are that attempt's.
+function Task.ended_attempt(task)
+  if task.state == 'running' then return task.attempts - 1 end
+  return task.attempts
+end
+
+function Task.has_shared_result(task)
+  return task.shared_attempt > 0 and task.shared_attempt == Task.ended_attempt(task)
+end
+
+-- Returns the types of the result that is remembered or shared, or "".
+function Task.types_of_result(task)
+  if task.state == 'succeeded' then return task.result_types or '' end
+  if Task.has_shared_result(task) then return task.shared_types end
+  return ''
+end
+
 -- Returns the fields of an attempt that starts now. `error` is not among them: calls of `once` that waited
 -- for the previous attempt still need it. `start`: { fence, round, lock, lock_at_most_ms, fingerprint }.
 function Task.next_attempt(task, start)
-  return {
+  local attempt = {
     state = 'running',
     attempts = task.attempts + 1,
     fence = start.fence,
@@ -132,6 +157,10 @@ function Task.next_attempt(task, start)
     interrupted = Form.flag(Task.was_interrupted(task)),
     fingerprint = start.fingerprint,
   }
+  -- A shared result lasts through one more attempt, and must not pass for the result of another request.
+  local still_shares = Task.has_shared_result(task) and start.fingerprint == task.fingerprint
+  if task.shared_attempt > 0 and not still_shares then attempt.shared_attempt = 0 end
+  return attempt
 end
 
 -- Says what to do with a report of how an attempt ended. `ending`: { fence, round, state }.
@@ -152,14 +181,18 @@ function Task.judge_ending(task, ending)
     return 'new'
   end
   if task.state == ending.state then return 'repeated' end
+  if task.state == 'idle' and ending.state == 'succeeded' and Task.has_shared_result(task) then
+    return 'repeated'
+  end
   if task.state == 'running' or ending.state == 'succeeded' then return 'new' end
   return 'ignored'
 end
 
--- Commits how an attempt ended. `ending` has the fields below, and `keep_ms`.
+-- Commits how an attempt ended. `ending` has the fields below, and `keep_ms`. A success that is kept for
+-- 0 ms leaves the task idle, so that the next call runs again, whatever its version.
 function Task.record_ending(task, ending)
-  Task.set_ttl(task, ending.keep_ms)
-  Task.write(task, {
+  local ttl_ms = ending.keep_ms
+  local changes = {
     state = ending.state,
     attempts = ending.attempts,
     fence = ending.fence,
@@ -169,7 +202,18 @@ function Task.record_ending(task, ending)
     result_types = ending.result_types,
     result_stored = ending.result_stored,
     error = ending.error,
-  })
+  }
+  if ending.keep_ms == 0 then
+    ttl_ms = SHARED_FOR_MS
+    changes.state = 'idle'
+    changes.shared_attempt = ending.attempts
+    changes.shared_types = ending.result_types
+    changes.result_types = ''
+    changes.interrupted = 0
+    changes.error = ''
+  end
+  Task.set_ttl(task, ttl_ms)
+  Task.write(task, changes)
 end
 
 -- Returns the state and the number of attempts without the latest one, which never ran.

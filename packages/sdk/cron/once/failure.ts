@@ -1,0 +1,49 @@
+import { decodeResult, type StoredResult } from "../run/result.ts";
+import type { Failed } from "../store/once-commands.ts";
+
+// A failed attempt leaves its error as a text, which every version reads. Its details are in the place of a result,
+// where earlier versions do not look. Other fields of an error are not stored: they often contain the request, with its
+// secrets.
+
+const FIELDS = ["name", "message", "code", "status", "statusCode"];
+const MAX_FIELD_LENGTH = 4096;
+
+interface Details {
+  /** Set if the function has returned a response from 500 on. */
+  readonly response?: StoredResult;
+}
+
+export function describeError(error: unknown): string | null {
+  try {
+    return JSON.stringify(pickFields(error));
+  } catch {
+    // A getter has thrown.
+    return null;
+  }
+}
+
+/** Of a response that cannot be stored, the status remains. */
+export function describeResponse(response: Response, { json, types }: StoredResult): string | null {
+  return json === null
+    ? describeError(response)
+    : JSON.stringify({ response: { json, types } } satisfies Details);
+}
+
+function pickFields(error: unknown): Record<string, string | number> {
+  const fields: Record<string, string | number> = {};
+  for (const name of FIELDS) {
+    const value: unknown = Object(error)[name];
+    if (typeof value === "string") fields[name] = value.slice(0, MAX_FIELD_LENGTH);
+    if (typeof value === "number") fields[name] = value;
+  }
+  return fields;
+}
+
+/** Returns the like of what the attempt threw, or the response with which it failed. */
+export function recreateFailure({ error, details: json }: Failed): Error | Response {
+  const details = (decodeResult(json) ?? {}) as Details;
+  if (details.response) return decodeResult(details.response.json, details.response.types) as Response;
+  const [, name = "Error", message = error] = /^(\w+): (.*)$/s.exec(error) ?? [];
+  const fields = { name, message, ...pickFields(details) };
+  return Object.assign(new Error(fields.message), fields);
+}

@@ -1,0 +1,95 @@
+import { checkKnown } from "../../core/check.ts";
+import { randomToken } from "../../core/commands/target.ts";
+import { HoldfastError, invalid, withLock } from "../../core/errors.ts";
+import { checkFunction } from "../check.ts";
+import type { OnceDetails, TaskRecord } from "../commands.ts";
+import type { TaskContext } from "../context.ts";
+import { answerOf } from "../run/thrown-success.ts";
+import { taskLock } from "../store/keys.ts";
+import type { Succeeded } from "../store/once-commands.ts";
+import { newerFormat } from "../store/replies.ts";
+import { recreateFailure } from "./failure.ts";
+import { checkKey } from "./options.ts";
+import type { OnceState } from "./outcome.ts";
+import { decode } from "./stored-result.ts";
+
+// Reads and forgets what is known of a key, without running anything.
+
+/** The options of `once.forget`. */
+export interface ForgetOptions<T = unknown> {
+  /**
+   * Gets the remembered result, and says whether it is the one to forget. A result that another call has stored
+   * meanwhile stays. The function is not called without a result. It takes a second request. Default: any result.
+   */
+  readonly onlyIf?: (result: T) => boolean;
+}
+
+export async function peek<T>(context: TaskContext, key: string): Promise<OnceState<T>> {
+  return describe(await read(context, checkKey(key)));
+}
+
+export async function forget<T>(
+  context: TaskContext,
+  key: string,
+  options: ForgetOptions<T>,
+): Promise<boolean> {
+  const { clock, commands } = context;
+  const ask = { once: checkKey(key), id: randomToken(clock) };
+  const { onlyIf } = checkKnown(options, ["onlyIf"], "once.forget option");
+  checkFunction("onlyIf", onlyIf);
+  if (!commands.forget) throw invalid("once.forget needs a backend whose commands include forget.");
+  if (!onlyIf) return naming(key, commands.forget(ask, {}));
+
+  const record = await read(context, key);
+  const known = describe<T>(record);
+  if (!record || known.state !== "remembered") return known.state !== "running";
+  if (known.thrown || known.resultDropped !== undefined) return false;
+  const isMeant: unknown = onlyIf(known.result);
+  // A promise would count as true, and forget every result.
+  if (isMeant instanceof Promise) throw invalid("onlyIf must return true or false, not a promise.");
+  if (!isMeant) return false;
+  return naming(key, commands.forget({ ...ask, fence: detailsOf(record).fence }, {}));
+}
+
+async function read({ commands }: TaskContext, key: string): Promise<TaskRecord | null> {
+  const { records } = await naming(key, commands.look({ tasks: [{ once: key }], results: true }, {}));
+  return records[0] ?? null;
+}
+
+function describe<T>(record: TaskRecord | null): OnceState<T> {
+  if (record === null) return { state: "free" };
+  const { state, error } = record;
+  switch (state) {
+    case "succeeded": {
+      const decoded = decode<T>(asSucceeded(record, detailsOf(record)));
+      if (!("thrown" in decoded)) return { state: "remembered", ...decoded };
+      return { state: "remembered", result: undefined as T, thrown: answerOf(decoded.thrown) };
+    }
+    case "failed":
+      // A call that was cancelled leaves no error.
+      if (error === null) return { state: "free" };
+      return { state, error: recreateFailure({ state, error, details: record.result }) };
+    case "running":
+      return { state };
+    case "abandoned":
+      return { state: "interrupted" };
+    case "idle":
+      return { state: "free" };
+    case "unknown":
+      throw newerFormat();
+  }
+}
+
+export function asSucceeded({ result, remembered }: TaskRecord, { resultTypes }: OnceDetails): Succeeded {
+  return { state: "succeeded", result, remembered, ...(resultTypes !== undefined && { resultTypes }) };
+}
+
+/** Without them, a `Date` would be returned as text. */
+function detailsOf({ once }: TaskRecord): OnceDetails {
+  if (once) return once;
+  throw new HoldfastError("refused", "the lock service is too old for once.peek and onlyIf: upgrade it.");
+}
+
+function naming<T>(key: string, request: Promise<T>): Promise<T> {
+  return request.catch((error: unknown) => Promise.reject(withLock(error, [taskLock({ once: key })])));
+}

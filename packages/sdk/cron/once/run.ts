@@ -1,0 +1,100 @@
+import { hasCode } from "../../core/errors.ts";
+import type { TaskContext } from "../context.ts";
+import { runAttempt, type StartedAttempt } from "../run/attempt.ts";
+import { FailedResponse, isFailedResponse, isResponse } from "../run/failed-response.ts";
+import type { EndRecord, Finish } from "../run/record.ts";
+import { decodeResult } from "../run/result.ts";
+import { ThrownSuccess } from "../run/thrown-success.ts";
+import { describeError, describeResponse } from "./failure.ts";
+import type { Keeping } from "./keeping.ts";
+import type { OncePlan } from "./options.ts";
+import type { OnceOutcome, OnceRun } from "./outcome.ts";
+import { type EncodedResult, encode, encodeThrown } from "./stored-result.ts";
+
+/** What the function has returned, ready to be stored. */
+interface Returned<T> extends Keeping {
+  readonly value: T;
+  readonly encoded: EncodedResult;
+}
+
+/** Runs the function of the call that has the key's lock, and leaves its result or its failure for the others. */
+export async function runOnce<T>(
+  context: TaskContext,
+  plan: OncePlan<T>,
+  started: StartedAttempt,
+  fn: (run: OnceRun) => T | Promise<T>,
+): Promise<OnceOutcome<T>> {
+  let returned: Returned<T> | undefined;
+  let failure: string | null = null;
+  let recorded = false;
+
+  /** The body of a response is read here, while the lease is still renewed. */
+  async function work(run: OnceRun): Promise<Returned<T>> {
+    let value: T;
+    try {
+      value = await fn(run);
+    } catch (error) {
+      failure = describeError(error);
+      throw error;
+    }
+    const encoded = await encode(value, plan.maxResultLength, run.lease.signal);
+    if (isFailedResponse(value)) {
+      failure = describeResponse(value, encoded);
+      throw new FailedResponse(value);
+    }
+    returned = { value, encoded, ...plan.keeping.of(value) };
+    return returned;
+  }
+
+  const store = (result: Returned<T> | ThrownSuccess) =>
+    result instanceof ThrownSuccess
+      ? { ...encodeThrown(result), keepForMs: plan.keeping.withoutResultMs }
+      : { ...result.encoded, keepForMs: result.keepForMs };
+
+  const finish: Finish = async (record, options) => {
+    const send = (complete: EndRecord) => started.finish(complete, options);
+    const state = await (record.state === "succeeded"
+      ? recordSuccess(send, record, returned?.encoded)
+      : recordFailure(send, record, failure, plan.signal));
+    recorded = state === "recorded";
+    return state;
+  };
+
+  const ending = await runAttempt(context, plan, { ...started, finish }, work, store);
+  const ran = { outcome: "ran", fence: started.lease.fence, recorded } as const;
+  if (ending.state === "failed") {
+    if (ending.error instanceof FailedResponse) return { ...ran, result: ending.error.response as T };
+    throw ending.error;
+  }
+  const { result, stored } = ending;
+  if (result instanceof ThrownSuccess) throw result.thrown;
+  if (result.mistake) throw result.mistake;
+  if (stored.refusal !== undefined) return { ...ran, result: result.value, resultDropped: stored.refusal };
+  // This call gets a copy too, so that all calls get the same. Only its own response has its cookies.
+  const copy = isResponse(result.value) ? result.value : decodeResult(stored.json, stored.types);
+  return { ...ran, result: copy as T };
+}
+
+type Send = (record: EndRecord) => ReturnType<Finish>;
+
+async function recordSuccess(send: Send, record: EndRecord, encoded: EncodedResult | undefined) {
+  const state = await send(encoded?.needsWholeNotation ? { ...record, remembered: false } : record);
+  // After a result that is not kept, the next attempt may begin before a repetition of this request arrives.
+  return record.keepForMs === 0 ? "recorded" : state;
+}
+
+async function recordFailure(
+  send: Send,
+  record: EndRecord,
+  details: string | null,
+  signal: AbortSignal | undefined,
+) {
+  // The error of a cancelled call concerns its caller alone. With no error to share, a waiting call runs next.
+  if (signal?.aborted) return send({ ...record, error: null });
+  try {
+    return await send({ ...record, result: details });
+  } catch (error) {
+    if (hasCode(error, "refused") && error.reason === "too-large") return send(record);
+    throw error;
+  }
+}

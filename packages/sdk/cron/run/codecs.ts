@@ -1,0 +1,128 @@
+import { type Bytes, fromBase64, nodeBuffer, toBase64 } from "./bytes.ts";
+
+/** Turns one type of value that JSON lacks into something that JSON has, and back. */
+export interface Codec {
+  matches(value: unknown): boolean;
+  /** At least this many characters of JSON, for values that are costly to encode. */
+  minLength?(value: never): number;
+  /** Returns a value that is encoded in turn. */
+  encode(value: never): unknown;
+  decode(encoded: never): unknown;
+}
+
+/** Codecs by the name that is stored with their values. The first one that matches is used. */
+export type Notation = Readonly<Record<string, Codec>>;
+
+const size = (collection: { size: number }) => collection.size;
+const byteLength = (bytes: Bytes) => bytes.byteLength;
+
+/** The notation that earlier versions read, too. Its bytes are lists of numbers, at up to four characters each. */
+export const FIRST_NOTATION: Notation = {
+  undefined: { matches: (value) => value === undefined, encode: () => undefined, decode: () => undefined },
+  number: {
+    matches: (value) => typeof value === "number" && !Number.isFinite(value),
+    encode: String,
+    decode: Number,
+  },
+  bigint: { matches: (value) => typeof value === "bigint", encode: String, decode: BigInt },
+  Date: {
+    matches: (value) => value instanceof Date,
+    encode: (date: Date) => date.toJSON(),
+    decode: (text: string | null) => new Date(text ?? Number.NaN),
+  },
+  URL: { matches: (value) => value instanceof URL, encode: String, decode: (text: string) => new URL(text) },
+  Map: {
+    matches: (value) => value instanceof Map,
+    minLength: size,
+    encode: (map: Map<unknown, unknown>) => [...map],
+    decode: (entries: [unknown, unknown][]) => new Map(entries),
+  },
+  Set: {
+    matches: (value) => value instanceof Set,
+    minLength: size,
+    encode: (set: Set<unknown>) => [...set],
+    decode: (values: unknown[]) => new Set(values),
+  },
+  Buffer: {
+    matches: isBuffer,
+    minLength: byteLength,
+    encode: (buffer: { toJSON(): unknown }) => buffer.toJSON(),
+    decode: ({ data }: { data: number[] }) => toBuffer(data),
+  },
+  Uint8Array: {
+    matches: (value) => value instanceof Uint8Array,
+    minLength: byteLength,
+    encode: (bytes: Uint8Array) => [...bytes],
+    decode: (bytes: number[]) => Uint8Array.from(bytes),
+  },
+};
+
+/** A response whose body has been read. It is decoded as a `Response`. */
+export class ReadResponse {
+  readonly init: ResponseInit;
+  readonly body: Uint8Array<ArrayBuffer> | null;
+
+  constructor(init: ResponseInit, body: Uint8Array<ArrayBuffer> | null) {
+    this.init = init;
+    this.body = body;
+  }
+}
+
+const VIEWS = [
+  "Uint8Array",
+  "Uint8ClampedArray",
+  "Uint16Array",
+  "Uint32Array",
+  "BigUint64Array",
+  "Int8Array",
+  "Int16Array",
+  "Int32Array",
+  "BigInt64Array",
+  "Float16Array",
+  "Float32Array",
+  "Float64Array",
+  "DataView",
+];
+
+/** The whole notation: it also has responses, and all kinds of bytes, in base64. */
+export const WHOLE_NOTATION: Notation = /* @__PURE__ */ wholeNotation();
+
+function wholeNotation(): Notation {
+  const views = VIEWS.map((name) => {
+    const view = (bytes: Uint8Array) => new (Reflect.get(globalThis, name))(bytes.buffer);
+    return [`base64 ${name}`, inBase64(isOfClass(name), view)];
+  });
+  return {
+    Response: {
+      matches: (value) => value instanceof ReadResponse,
+      encode: ({ init, body }: ReadResponse) => ({ ...init, body }),
+      decode: ({ body, ...init }: ResponseInit & Pick<ReadResponse, "body">) => new Response(body, init),
+    } satisfies Codec,
+    "base64 ArrayBuffer": inBase64(isOfClass("ArrayBuffer"), (bytes) => bytes.buffer),
+    "base64 Buffer": inBase64(isBuffer, toBuffer),
+    ...Object.fromEntries(views),
+    ...FIRST_NOTATION,
+  };
+}
+
+function inBase64(matches: Codec["matches"], restore: (bytes: Uint8Array) => unknown): Codec {
+  return {
+    matches,
+    minLength: byteLength,
+    encode: toBase64,
+    decode: (text: string) => restore(fromBase64(text)),
+  };
+}
+
+/** By its tag, since a sandbox, as of a test runner, has classes of its own. */
+function isOfClass(name: string): Codec["matches"] {
+  return (value) => (value as { [Symbol.toStringTag]?: string } | undefined)?.[Symbol.toStringTag] === name;
+}
+
+function isBuffer(value: unknown): boolean {
+  return nodeBuffer()?.isBuffer(value) === true;
+}
+
+function toBuffer(bytes: ArrayLike<number>): Uint8Array {
+  return nodeBuffer()?.from(bytes) ?? Uint8Array.from(bytes);
+}

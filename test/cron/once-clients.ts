@@ -1,0 +1,22 @@
+import { describe } from "vitest";
+import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { createOnce, type Once } from "../../packages/sdk/cron/once/index.ts";
+import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
+
+/**
+ * Declares tests for both ways in which `once` reaches its records: with the requests of its lock, and with requests of
+ * their own, as over the lock service. `connect` creates a client like a separate process.
+ */
+export function inBothWays(title: string, tests: (connect: () => Once, f: Fixture) => void): void {
+  onEveryEngine(title, (f) => {
+    const store = () => restStore({ url: f.gateway.url, token: TOKEN });
+    describe("with the lock's requests", () => tests(() => createOnce({ store: store() }), f));
+    describe("with separate requests", () =>
+      tests(() => createOnce({ store: store(), locks: createLocks({ store: store() }) }), f));
+  });
+}
+
+/** A function that takes long enough for other calls to arrive and wait. */
+export function slowly<T>(work: () => T): () => Promise<T> {
+  return () => new Promise((resolve) => setTimeout(resolve, 300)).then(work);
+}

@@ -1,0 +1,98 @@
+import { expect, it, vi } from "vitest";
+import { inBothWays, slowly } from "./once-clients.ts";
+
+inBothWays("a Response as the result of once", (connect, f) => {
+  async function twice(create: () => Response | Promise<Response>, maxResultLength = 10_000) {
+    const [key, fn] = [f.name(), vi.fn(create)];
+    const call = () => connect()(key, fn, { maxResultLength });
+    const outcomes = [await call(), await call()] as const;
+    expect(fn).toHaveBeenCalledOnce();
+    return outcomes;
+  }
+
+  it("can be read by every call, and only the first gets its cookie", async () => {
+    const headers = { location: "/orders/7", "set-cookie": "session=secret" };
+    const [first, again] = await twice(() => Response.json({ id: 7 }, { status: 201, headers }));
+    for (const { result } of [first, again])
+      expect([result.status, result.headers.get("location"), await result.json()]).toEqual([
+        201,
+        "/orders/7",
+        { id: 7 },
+      ]);
+    expect([first, again].map(({ result }) => result.headers.get("set-cookie"))).toEqual([
+      "session=secret",
+      null,
+    ]);
+  });
+
+  it.each([204, 304, 404, 499])("is remembered with the status %i and no body", async (status) => {
+    const [, again] = await twice(() => new Response(null, { status }));
+    expect([again.result.status, again.result.body]).toEqual([status, null]);
+  });
+
+  it("keeps its bytes, and no longer claims a compression that fetch has undone", async () => {
+    const fetched = new Response(Uint8Array.of(0, 255), {
+      headers: { "content-encoding": "gzip", "content-length": "22" },
+    });
+    const [, again] = await twice(() =>
+      Object.defineProperty(fetched, "url", { value: "https://origin.test" }),
+    );
+    expect([...again.result.headers]).toEqual([]);
+    expect(new Uint8Array(await again.result.arrayBuffer())).toEqual(Uint8Array.of(0, 255));
+  });
+
+  it("that never ends is read only up to the limit, and its first caller gets it from the start", async () => {
+    let parts = 0;
+    const endless = new ReadableStream({ pull: (body) => body.enqueue(new Uint8Array(1000).fill(++parts)) });
+    const [first, again] = await twice(() => new Response(endless));
+    expect(parts).toBeLessThan(20);
+    expect((await first.result.body?.getReader().read())?.value?.[0]).toBe(1);
+    expect(again).toMatchObject({ result: undefined, resultDropped: expect.any(String) });
+  });
+
+  it.each<[string, () => Response | Promise<Response>, RegExp]>([
+    [
+      "is a stream of events",
+      () => new Response(new ReadableStream(), { headers: { "content-type": "text/event-stream" } }),
+      /events/,
+    ],
+    [
+      "breaks off",
+      () => new Response(new ReadableStream({ pull: (body) => body.error(new Error("reset")) })),
+      /reset/,
+    ],
+    [
+      "has been read",
+      async () => {
+        const response = new Response("text");
+        await response.text();
+        return response;
+      },
+      /has been read/,
+    ],
+  ])("is dropped if it %s, and the work is not repeated", async (_, create, why) => {
+    const [first] = await twice(create);
+    expect(first).toMatchObject({ recorded: true, resultDropped: expect.stringMatching(why) });
+  });
+
+  it("from 500 on is returned, and the next call runs again", async () => {
+    const key = f.name();
+    const failed = await connect()(key, () => new Response("try later", { status: 500 }));
+    expect([failed.outcome, failed.result.status, await failed.result.text()]).toEqual([
+      "ran",
+      500,
+      "try later",
+    ]);
+    expect(await connect()(key, ({ attempt }) => attempt)).toMatchObject({ outcome: "ran", result: 2 });
+  });
+
+  it.each([
+    [false, 3],
+    [true, 1],
+  ])("from 500 on, with shareFailure: %s, three calls run %i times", async (shareFailure, runs) => {
+    const [key, fn] = [f.name(), vi.fn(slowly(() => new Response("down", { status: 503 })))];
+    const outcomes = await Promise.all([1, 2, 3].map(() => connect()(key, fn, { shareFailure })));
+    for (const { result } of outcomes) expect([result.status, await result.text()]).toEqual([503, "down"]);
+    expect(fn).toHaveBeenCalledTimes(runs);
+  });
+});
