@@ -43,6 +43,20 @@ function queue({ batches = true } = {}) {
 }
 
 describe("cleanup", () => {
+  it.each([1, { failures: 1, isResent: false }])(
+    "works with a program's own scheduler, which passes %j",
+    async (failures) => {
+      const alone = vi.fn(async (_options: RunOptions) => {});
+      const cleanUp = createCleanUp({
+        clock,
+        background() {},
+        scheduler: { add: (task) => void task.send([task as never], failures), delete() {}, answered() {} },
+      });
+      await cleanUp.add(30_000, [{ name: "a", claim: { attempt: "attempt", owner: "owner" } }], alone);
+      expect(alone).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ budgetMs: 2000 }));
+    },
+  );
+
   it("sends a task at once, and those that are added together in one request", async () => {
     const { send, add } = queue();
     await add();
