@@ -177,7 +177,7 @@ export const CLIENT: Mistakes = {
     },
     "claim-relied-on-for-the-ttl": {
       what: "A wake-up counts as a grant for the whole TTL.",
-      find: "if (ttlMs > claimMs || leaseMs < ttlMs || sendAcquire) return undefined;",
+      find: "if (ttlMs > claimMs || leaseMs < ttlMs || needsReply) return undefined;",
       replace: "",
     },
     "late-wake-up-is-a-grant": {
