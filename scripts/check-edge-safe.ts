@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { InputOptions, Plugin } from "rolldown";
 import { parseSync } from "rolldown/utils";
 import { bundled } from "./bundle.ts";
-import { ENTRIES, FOR_NODE } from "./package/entries.ts";
+import { ENTRIES, FOR_NODE, FOR_NODE_SERVERS } from "./package/entries.ts";
 
 // What runs at the edge must load where Node's modules and globals do not exist. It must also do nothing on import:
 // Workers limit that work, and bundlers drop unused code only if it has no effects.
@@ -155,7 +155,7 @@ function bundle(
 
 if (process.argv[1] === import.meta.filename) {
   for (const [entry, source] of Object.entries(ENTRIES)) {
-    if (FOR_NODE.has(entry)) continue;
+    if (FOR_NODE.has(entry) || FOR_NODE_SERVERS.has(entry)) continue;
     const problems = [
       ...(await packageProblems(ROOT, [entry])),
       ...(await codeProblems([join(ROOT, "packages", source)])),

@@ -14,6 +14,9 @@ export const ENTRIES: Readonly<Record<string, string>> = {
   "./redis/node-redis": "sdk/redis/node-redis/index.ts",
   "./web-locks": "sdk/web-locks/index.ts",
   "./once": "sdk/cron/once/index.ts",
+  "./idempotency": "sdk/idempotency/index.ts",
+  "./idempotency/express": "sdk/idempotency/express/index.ts",
+  "./idempotency/fastify": "sdk/idempotency/fastify/index.ts",
   "./cron": "sdk/cron/index.ts",
   "./cron/platforms": "sdk/cron/platforms/index.ts",
   "./client": "sdk/client/index.ts",
@@ -39,6 +42,12 @@ export const FOR_NODE: ReadonlySet<string> = new Set([
   "./testing/contract",
   "./testing/simulation",
   "./gateway",
+]);
+
+/** These need Node too, but share their files with the others: stores and errors pass between them. */
+export const FOR_NODE_SERVERS: ReadonlySet<string> = new Set([
+  "./idempotency/express",
+  "./idempotency/fastify",
 ]);
 
 /** Entries that exist only as ES modules, like libraries that they need. */

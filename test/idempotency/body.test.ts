@@ -166,4 +166,34 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
     const send = async () => (await app.request("/orders", { method: "POST", headers })).json();
     expect([await send(), await send()]).toEqual([{ run: 1 }, { run: 1 }]);
   });
+
+  it.each([
+    ["POST", "/orders/7", "ALL", "*"],
+    ["POST", "/orders/7", "POST", "*"],
+    ["POST", "/orders/7", "ALL", "/orders/7"],
+    ["POST", "/orders/7", "POST", "/orders/:id"],
+    ["POST", "/orders/:id", "POST", "/orders/:id/*"],
+    ["POST", "/orders/:id{[0-9]+}", "POST", "/orders/:name"],
+    ["ALL", "/orders/*", "POST", "*"],
+  ])(
+    "is not that of a handler which takes next: %s %s, followed by %s %s",
+    async (method, path, ...later) => {
+      let runs = 0;
+      const app = new Hono().on(method, path, idempotent(), (c, _next) => c.json({ run: ++runs }, 402));
+      app.on(later[0], later[1], (c) => c.text("a later route", 404));
+      const headers = byAnn();
+      const send = async () => (await app.request("/orders/7", { method: "POST", headers })).json();
+      expect([await send(), await send()]).toEqual([{ run: 1 }, { run: 1 }]);
+    },
+  );
+
+  it("may be refused by a middleware that declares no parameters", async () => {
+    const wrapped: MiddlewareHandler = (...args) => throwing(...args);
+    const app = new Hono().use(idempotent()).use("/orders/:kind", wrapped).post("/orders/:type", take);
+    const headers = byAnn();
+    const send = async (postcode: string) =>
+      (await app.request("/orders/new", { method: "POST", headers, body: JSON.stringify({ postcode }) }))
+        .status;
+    expect([await send("1011"), await send("10115")]).toEqual([422, 201]);
+  });
 });

@@ -1,4 +1,5 @@
 import { type Context, Hono } from "hono";
+import { every } from "hono/combine";
 import { streamText } from "hono/streaming";
 import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
@@ -34,6 +35,32 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     app.network.clear();
     expect((await app.send()).status).toBe(201);
   });
+
+  it.each([
+    [503, "the app"],
+    [200, "the app"],
+    [503, "a mounted app"],
+    [503, "every()"],
+  ] as const)(
+    "keeps its key free if onError rewords the 503 of a lockRoute as a %i, in %s",
+    async (status, place) => {
+      const network = faultyFetch();
+      const database = { url: fixture.gateway.url, token: TOKEN };
+      const guard = idempotency({ store: restStore(database) });
+      const lock = lockRoute(fixture.name(), { store: restStore({ ...database, fetch: network.fetch }) });
+      const pay = vi.fn(async (c: Context) => c.text("paid", 201));
+      const routes = new Hono().onError((_, c) => c.text("sorry", status));
+      if (place === "every()") routes.post("/pay", every(guard, lock, pay));
+      else routes.post("/pay", guard, lock, pay);
+      const app = place === "a mounted app" ? new Hono().route("/", routes) : routes;
+      const request = { method: "POST", headers: byAnn() };
+      network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+      expect(await (await app.request("/pay", request)).text()).toBe("sorry");
+      network.clear();
+      expect(await (await app.request("/pay", request)).text()).toBe("paid");
+      expect(pay).toHaveBeenCalledOnce();
+    },
+  );
 
   /** A request has begun, its process has lost the store, and the key's lease has expired. */
   async function afterCrash(options: AppOptions["options"]) {

@@ -1,4 +1,5 @@
-import type { Context } from "hono";
+import type { Context, Next } from "hono";
+import type { RouterRoute } from "hono/types";
 
 /** Keeps work alive after the response, with `waitUntil` where the runtime needs it. */
 export function inBackground(c: Context): (work: Promise<unknown>) => void {
@@ -23,27 +24,16 @@ export function waitUntilOf(c: Context): ((work: Promise<unknown>) => void) | un
   }
 }
 
-/** `Promise.withResolvers`, which Node 20 lacks. */
-export function withResolvers<T = void>() {
-  let resolve: (value: T | PromiseLike<T>) => void = () => {};
-  const promise = new Promise<T>((settle) => {
-    resolve = settle;
-  });
-  return { promise, resolve };
-}
+/** A middleware or a handler, and its route, as the router keeps them for all requests. */
+export type RouterEntry = [call: (c: Context, next: Next) => unknown, route: RouterRoute];
 
-export interface MatchedRoute {
-  readonly path: string;
-  /** Handlers of Hono have one parameter, middleware has a second one: `next`. */
-  readonly handler: (...args: never[]) => unknown;
-}
-
-/** `matchedRoutes` of `hono/route` needs the app's own copy of Hono: each has its own symbol for the routes. */
-export function matchedRoutes({ req }: Context): readonly MatchedRoute[] {
-  const request = req as unknown as Record<symbol, [[[unknown, MatchedRoute], unknown][]] | undefined>;
+/** `hono/route` cannot be used: it has only copies, and each copy of Hono has its own symbol for the match. */
+export function matchedEntries({ req }: Context): readonly RouterEntry[] {
+  const request = req as unknown as Record<symbol, unknown>;
   for (const key of Object.getOwnPropertySymbols(Object.getPrototypeOf(req))) {
-    const [matched] = Array.isArray(request[key]) ? request[key] : [];
-    if (Array.isArray(matched)) return matched.map(([[, route]]) => route);
+    const match = request[key];
+    if (Array.isArray(match) && Array.isArray(match[0]))
+      return match[0].map(([entry]: [RouterEntry]) => entry);
   }
   return [];
 }

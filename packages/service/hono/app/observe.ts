@@ -4,7 +4,7 @@ import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
 import { auditRefusal } from "../accounts/audit.ts";
 import { noteUse } from "../accounts/key-uses.ts";
 import { checkSometimes } from "../alerts/check.ts";
-import { matchedRoutes } from "../context.ts";
+import { matchedEntries } from "../context.ts";
 import { processSometimes } from "../history/processing.ts";
 import type { ServiceContext, ServiceEnv } from "../instance/context.ts";
 import { toProblem, unexpected } from "../instance/errors.ts";
@@ -64,7 +64,7 @@ function describeFailure(error: Error | undefined): {
 
 /** Returns the route's pattern as in the API's description. It ends with `*` if no route matched. */
 function findRoute(c: ServiceContext): string {
-  const paths = matchedRoutes(c).map(({ path }) => path);
+  const paths = matchedEntries(c).map(([, { path }]) => path);
   const exact = paths.find((candidate) => !candidate.endsWith("*"));
   const path = exact ?? (paths[0] ?? "*").replace(/\/v1\/\*$/, (rest) => c.get("route") ?? rest);
   return path.replace(/:(\w+)(?:\{[^}]*\})?/g, "{$1}");

@@ -1,15 +1,11 @@
-import { sleep, systemClock } from "../../../sdk/core/clock.ts";
-import type { Bytes } from "../bodies.ts";
-import { withResolvers } from "../context.ts";
-import { briefly } from "./connection.ts";
+import { type Bytes, discardRest } from "../../../sdk/idempotency/bodies.ts";
+import { briefly } from "../../../sdk/idempotency/time-limit.ts";
+import { withResolvers } from "../../../sdk/idempotency/with-resolvers.ts";
 
 // The work that writes a response has ended when the body has. Cancelling the body would hide that end: the callbacks
 // of Hono's streams go on after it. So a body that nobody wants is read to its end, too.
 
 type Body = ReadableStream<Bytes>;
-
-/** A body that is always ready would otherwise starve all timers, also those of the lease. */
-const CHUNKS_BETWEEN_PAUSES = 64;
 
 /** `cancelled`: the work may go on. `unknown`: others have taken the body. */
 export type BodyEnd = "ended" | "cancelled" | "unknown";
@@ -61,18 +57,6 @@ function findBody(response: Response): Body | null {
     return response.body;
   } catch {
     return null;
-  }
-}
-
-async function discardRest(reader: ReadableStreamDefaultReader<Bytes>, lost: AbortSignal): Promise<void> {
-  const cancel = () => void reader.cancel(lost.reason).catch(() => {});
-  if (lost.aborted) return cancel();
-  lost.addEventListener("abort", cancel, { once: true });
-  try {
-    for (let chunks = 1; !(await reader.read()).done; chunks++)
-      if (chunks % CHUNKS_BETWEEN_PAUSES === 0) await sleep(systemClock, 0);
-  } catch {
-    // An error ends the body, too.
   }
 }
 

@@ -1,9 +1,7 @@
+export type { RefusalCode } from "../../../sdk/idempotency/problem.ts";
+export { isFinal } from "../../../sdk/idempotency/remember.ts";
+export type { IdempotentRun } from "../../../sdk/idempotency/run.ts";
 export type { StoreOptions } from "./connection.ts";
-export {
-  type IdempotencyVariables,
-  type IdempotentRun,
-  idempotency,
-} from "./idempotency.ts";
-export { type IdempotencyOptions, isFinal } from "./idempotency-options.ts";
+export { type IdempotencyOptions, type IdempotencyVariables, idempotency } from "./idempotency.ts";
 export { type LockRouteOptions, type LockRouteVariables, lockRoute, type RouteLocks } from "./lock-route.ts";
-export { Refusal, type RefusalCode } from "./refusal.ts";
+export { Refusal } from "./refusal.ts";

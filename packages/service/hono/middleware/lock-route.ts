@@ -5,14 +5,21 @@ import { invalid } from "../../../sdk/core/errors.ts";
 import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
 import { beginWork } from "../../../sdk/core/lease/begin-work.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";
-import { isStream, readUpTo } from "../bodies.ts";
-import { waitUntilOf, withResolvers } from "../context.ts";
+import { isStream, readUpTo } from "../../../sdk/idempotency/bodies.ts";
+import {
+  CONNECTION_OPTIONS,
+  type ConnectionOptions,
+  clientFor,
+} from "../../../sdk/idempotency/connection.ts";
+import { problemFor, responseToDisconnected } from "../../../sdk/idempotency/problem.ts";
+import { briefly, checkTimeout, withTimeout } from "../../../sdk/idempotency/time-limit.ts";
+import { withResolvers } from "../../../sdk/idempotency/with-resolvers.ts";
+import { waitUntilOf } from "../context.ts";
 import { discardBody, endingWith, isTaken, watchEnd } from "./body-end.ts";
-import { briefly, clientFor, type DefaultStoreOptions, type StoreOptions } from "./connection.ts";
+import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
 import { type Handling, startHandling } from "./follow/handling.ts";
 import { realContext } from "./follow/mounted.ts";
-import { dropAnswer, refusalFor, responseToDisconnected } from "./refusal.ts";
-import { checkTimeout, withTimeout } from "./time-limit.ts";
+import { asRefusal, dropAnswer, refusalBeforeHandler } from "./refusal.ts";
 
 interface Settings {
   /** The lease time. Renewed until the response has ended. 10 to 86,400,000 ms; default 30,000. */
@@ -38,7 +45,7 @@ export interface RouteLocks {
 export type LockRouteOptions<E extends Env = Env> = Settings &
   (
     | StoreOptions<E>
-    | DefaultStoreOptions
+    | DefaultStoreOptions<E>
     | {
         /** Existing locks instead of a store, such as those of the lock service. */
         readonly locks: RouteLocks | ((c: Context<E>) => RouteLocks);
@@ -52,7 +59,7 @@ export interface LockRouteVariables {
   lease: Lease;
 }
 
-const KNOWN = ["store", "namespace", "locks", "ttlMs", "waitMs", "timeoutMs", "maxHoldMs"];
+const KNOWN = [...CONNECTION_OPTIONS, "locks", "ttlMs", "waitMs", "timeoutMs", "maxHoldMs"];
 const DAY_MS = 86_400_000;
 /** Shorter responses are collected first, so that the lock is free when their last byte arrives. */
 const COLLECTED_BYTES = 65_536;
@@ -61,7 +68,11 @@ const COLLECTED_BYTES = 65_536;
  * Runs the following handlers for one request at a time per name. The lock is released before the last byte of the
  * response is sent, so a caller with the response finds the lock free. If the store is silent by then, the response is
  * sent within a second, and releasing continues. If a timeout answers first, or the caller leaves a stream, the lock is
- * held until the handler and its response body have ended.
+ * held until the handler and its response body have ended. Where other middleware hides that end, as by dropping a
+ * stream, it is held for `maxHoldMs`.
+ *
+ * A caller that leaves a stream does not cancel it, so end an endless stream on `c.req.raw.signal`. Of a response that is
+ * not marked as a stream, as `streamText` and `streamSSE` do, the first 64 KB are collected before they are sent.
  *
  * It throws a Refusal, which Hono returns as a problem (RFC 9457) unless `app.onError` changes that: 409 with
  * Retry-After while another request holds the lock, 503 if the store is unavailable or the lock was lost while the
@@ -93,9 +104,9 @@ export function lockRoute<E extends Env = Env>(
     try {
       lease = await locksFor(context).acquire(chosen, { ...terms, signal: c.req.raw.signal });
     } catch (error) {
-      const disconnectedResponse = responseToDisconnected(c, error);
+      const disconnectedResponse = responseToDisconnected(c.req.raw, error);
       if (disconnectedResponse) return disconnectedResponse;
-      throw refusalFor(error, "held");
+      throw refusalBeforeHandler(problemFor(error, "held"));
     }
     const release = releaseOnce(c, lease);
     // A timeout in front has answered while this request waited. The caller will try again.
@@ -112,7 +123,7 @@ export function lockRoute<E extends Env = Env>(
       dropAnswer(c)
         ?.body?.cancel()
         .catch(() => {});
-      throw refusalFor(error, "held");
+      throw asRefusal(problemFor(error, "held"));
     }
   };
 }
@@ -130,7 +141,7 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     handling = await beginWork(lease, () => startHandling(c, next));
   } catch (error) {
     await release();
-    throw refusalFor(error, "held");
+    throw refusalBeforeHandler(problemFor(error, "held"));
   }
   const { answeredEarly, ended, returned } = handling;
   // Work whose end cannot be seen keeps the lock for `maxHoldMs`.
@@ -149,7 +160,7 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
     void releaseAfterUnsent();
-    throw error;
+    throw asRefusal(error);
   });
   // The caller has its response. An `idempotency` in front takes its copy only after this middleware has returned.
   if (!end || end.isOvertaken) {
@@ -171,8 +182,10 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
 }
 
 function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E>) => RouteLocks {
-  if (options.store !== undefined || !("locks" in options))
-    return clientFor("lockRoute", options, createMutexes);
+  if (options.store !== undefined || !("locks" in options)) {
+    const client = clientFor("lockRoute", options as ConnectionOptions<[c: Context<E>]>, createMutexes);
+    return (c) => client([c], platformOf(c));
+  }
   const { locks } = options;
   if (typeof locks === "function") return locks;
   if (typeof locks?.acquire !== "function")

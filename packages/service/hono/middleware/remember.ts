@@ -1,26 +1,21 @@
 import type { Context } from "hono";
-import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "./answer.ts";
-import { discardBody } from "./body-end.ts";
+import { freesKey, type StoreRules, type Verdict } from "../../../sdk/idempotency/remember.ts";
+import {
+  INTERRUPTED,
+  readResponse,
+  type StoredParts,
+  type StoredResponse,
+} from "../../../sdk/idempotency/stored-response.ts";
+import { discardBody, watchEnd } from "./body-end.ts";
 import type { HandlingEnd } from "./follow/handling.ts";
-import { Refusal } from "./refusal.ts";
+import { isRefusalBeforeHandler, Refusal } from "./refusal.ts";
 
-// Decides what an Idempotency-Key remembers of a request. Once the handler has begun, only the handler's own response
-// frees the key, and never one below 400.
+// Finds the response that a key remembers: `c.res`, unless the caller has got another one than the handler's.
 
-export interface StoreRules extends StoredParts {
-  readonly remember: (response: Response) => boolean;
-}
-
-export interface Verdict {
-  /** `undefined`: nothing was done, and the key is free. */
-  readonly stored: StoredResponse | undefined;
+interface Choice {
+  readonly stored: Verdict;
   /** Why the body of the caller's response could not be read. */
   readonly bodyError?: unknown;
-}
-
-/** Whether the app allows a handler to run again although nobody knows what it has done, as after a 500. */
-export function repeatsAfterCutOff({ remember }: StoreRules): boolean {
-  return asksToForget(remember, new Response(null, { status: 500 }));
 }
 
 /** Never rejects: an error inside `once` would free the key. */
@@ -29,7 +24,8 @@ export async function chooseWhatToStore(
   end: HandlingEnd,
   rules: StoreRules,
   lost: AbortSignal,
-): Promise<Verdict> {
+): Promise<Choice> {
+  if (isRefusalBeforeHandler(end.error)) return { stored: undefined };
   const isSent = !end.isOvertaken && !end.hasRejected;
   if (wasNothingDone(end, rules) && !(isSent && c.res.status < 400)) return { stored: undefined };
   if (!isSent) return { stored: await readOwnResponse(end, rules, lost) };
@@ -37,7 +33,7 @@ export async function chooseWhatToStore(
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
   try {
     const response = c.res;
-    const { stored, unread } = await readResponse(response, rules);
+    const { stored, unread } = await readResponse(response, rules, watchEnd);
     // A timeout has answered while the body was read.
     if (c.res !== response) return { stored: await finishUnsent(stored, unread, lost) };
     if (unread !== response) c.res = unread;
@@ -47,21 +43,12 @@ export async function chooseWhatToStore(
   }
 }
 
-function wasNothingDone(end: HandlingEnd, { remember }: StoreRules): boolean {
+function wasNothingDone(end: HandlingEnd, rules: StoreRules): boolean {
   const { ownFailure, hasHandlerBegun, mayStillRun } = end;
   if (ownFailure === undefined || mayStillRun) return false;
   // A validator has refused the request. The caller may correct it.
   if (!hasHandlerBegun && ownFailure.status < 500) return true;
-  return asksToForget(remember, ownFailure);
-}
-
-function asksToForget(remember: StoreRules["remember"], response: Response): boolean {
-  try {
-    return !remember(response);
-  } catch {
-    // A bug in `remember` does not say that nothing was done.
-    return false;
-  }
+  return freesKey(ownFailure, rules);
 }
 
 /** For a caller that got another response. A retry gets the handler's. */
@@ -74,7 +61,7 @@ async function readOwnResponse(
   // If a middleware has thrown, it may have meant to withhold the handler's response.
   if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
-    const { stored, unread } = await readResponse(ownResponse.clone(), parts);
+    const { stored, unread } = await readResponse(ownResponse.clone(), parts, watchEnd);
     // Otherwise this copy would buffer all that is read of the original.
     unread.body?.cancel().catch(() => {});
     return await finishUnsent(stored, ownResponse, lost);

@@ -38,6 +38,21 @@ function watchResponses(c: Context): Set<Listener> {
   return all;
 }
 
+const dispatches = new WeakMap<Context, number>();
+
+/** Counts the functions that Hono has started. It sets `routeIndex` for each, also for those inside `every()`. */
+export function countDispatches(c: Context): number {
+  if (dispatches.has(c)) return dispatches.get(c) ?? 0;
+  let { routeIndex } = c.req;
+  function set(index: number): void {
+    routeIndex = index;
+    dispatches.set(c, countDispatches(c) + 1);
+  }
+  Object.defineProperty(c.req, "routeIndex", { get: () => routeIndex, set });
+  dispatches.set(c, 0);
+  return 0;
+}
+
 /** Copies the response to a late error. Hono makes it `c.res`, so it may still be sent in place of the timeout's. */
 export function copyErrorResponse(response: Response): Response {
   if (isTaken(response)) return response;

@@ -1,15 +1,14 @@
 import type { Context, Next } from "hono";
-import { withResolvers } from "../../context.ts";
+import { withResolvers } from "../../../../sdk/idempotency/with-resolvers.ts";
 import {
-  beginRun,
+  type Head,
   isHttpException,
   isSameResponse,
-  noteEnd,
   noteError,
-  noteMountedEnd,
   noteResponse,
+  type StepRun,
 } from "./step-run.ts";
-import { observeLaterSteps, type Step } from "./steps.ts";
+import { observeLaterSteps } from "./steps.ts";
 
 // Follows the work behind `idempotency` or `lockRoute` to its end, and finds the handler's own response.
 //
@@ -29,7 +28,9 @@ export interface HandlingEnd {
   /** The response of the innermost step that ran, or what `onError` made of its error. `undefined`: not known. */
   readonly ownResponse: Response | undefined;
   /** Status and headers with which that step itself has reported a failure, if it has. */
-  readonly ownFailure: Response | undefined;
+  readonly ownFailure: Head | undefined;
+  /** What that step has thrown. */
+  readonly error: unknown;
   /** Whether the handler has begun. If not, that step is a middleware, such as a validator. */
   readonly hasHandlerBegun: boolean;
   /** Whether the caller got another response, such as that of a timeout. `c.res` must then be left alone. */
@@ -53,49 +54,19 @@ export function startHandling(c: Context, next: Next): Handling {
   let isAnsweredEarly = false;
   let hasRejected = false;
 
-  const hasLaterSteps = observeLaterSteps(c, observe);
   // Until a later step begins, only what is combined with this middleware runs. If none follows, that is the handler.
-  let innermost = beginRun(c, { takesNext: true, isLast: !hasLaterSteps });
+  let innermost = observeLaterSteps(c, { open, isAnsweredEarly: () => isAnsweredEarly });
   const first = innermost;
 
-  async function observe(step: Step, run: (next: Next) => unknown, given: Next): Promise<unknown> {
-    const current = beginRun(c, step, innermost.isHandler);
-    innermost = current;
-    const errorBefore = c.error;
+  function open(run?: StepRun): () => void {
+    innermost = run ?? innermost;
     openCalls++;
-    async function runStep(): Promise<unknown> {
-      try {
-        return await run(() => follow(given));
-      } catch (error) {
-        errorsBehind.add(error);
-        noteError(c, current, error);
-        throw error;
-      }
-    }
-    try {
-      // An error below is not the step's. Its end then stays unknown.
-      const result = await runStep();
-      if (step.mounted) noteMountedEnd(c, current, step.mounted, errorBefore);
-      // After an early answer, `c.res` is not the response of a step that returns none.
-      else if (result || !isAnsweredEarly) noteEnd(c, current, result, errorBefore);
-      // A mounted step answers its own errors, so they are not thrown here.
-      if (current.thrown) errorsBehind.add(current.thrown.error);
+    return () => {
+      if (run?.thrown) errorsBehind.add(run.thrown.error);
       // No response has been given yet, so none was replaced.
-      if (!c.finalized) errorsBehind.add(c.error);
-      return result;
-    } finally {
+      else if (run && !c.finalized) errorsBehind.add(c.error);
       closeCall();
-    }
-  }
-
-  /** A call of `next` outlasts the next step, until `onError` has answered its error. */
-  async function follow(given: Next): Promise<void> {
-    openCalls++;
-    try {
-      await given();
-    } finally {
-      closeCall();
-    }
+    };
   }
 
   /** Whether `onError` has answered in place of this response, for a timeout in front. */
@@ -109,14 +80,15 @@ export function startHandling(c: Context, next: Next): Handling {
   function closeCall(): void {
     openCalls--;
     if (openCalls > 0) return;
-    const { response, failure, isHandler, isLate, mayBeCombined, thrown } = innermost;
+    const { response, failure, isHandler, isLate, isCombined, thrown } = innermost;
     ended.resolve({
       ownResponse: response,
       ownFailure: failure,
+      error: thrown?.error,
       hasHandlerBegun: isHandler,
       isOvertaken: isAnsweredEarly || isLate || isReplaced(response),
       hasRejected,
-      mayStillRun: mayBeCombined && isHttpException(thrown?.error),
+      mayStillRun: isCombined() && isHttpException(thrown?.error),
       isResponseHidden: isHandler && !response && !thrown,
     });
   }
@@ -126,7 +98,7 @@ export function startHandling(c: Context, next: Next): Handling {
     try {
       await next();
       // The response of a handler that is combined with this middleware cannot be told from that of others.
-      if (!innermost.isHandler && innermost === first && c.finalized) noteResponse(first, c.res, false);
+      if (!innermost.isHandler && innermost === first && c.finalized) noteResponse(c, first, c.res);
     } catch (error) {
       hasRejected = true;
       if (innermost === first) noteError(c, first, error);

@@ -38,12 +38,6 @@ export function readOwnStatus(c: Context): number {
   return openCalls.get(c)?.at(-1)?.status ?? 200;
 }
 
-/** Whether `onError` has set this status, and has not given its response yet. */
-export function isStatusOfError(c: Context, status: number): boolean {
-  const latest = openCalls.get(c)?.at(-1);
-  return latest?.isForError === true && latest.status === status;
-}
-
 export function isErrorUnanswered(c: Context): boolean {
   return c.error !== undefined && !c.finalized;
 }

@@ -1,16 +1,15 @@
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
-import { copyErrorResponse, onResponse } from "./context-writes.ts";
+import { copyErrorResponse, countDispatches, onResponse } from "./context-writes.ts";
 import { readHeaders } from "./late-headers.ts";
-import { isErrorUnanswered, isStatusOfError } from "./late-status.ts";
-import type { MountedEnd } from "./mounted.ts";
-import type { Step } from "./steps.ts";
+import { isErrorUnanswered } from "./late-status.ts";
 
 /** What is known about a step that has begun. */
 export interface StepRun {
+  /** Whether it counts as the handler, and not as a middleware in front of one. */
   readonly isHandler: boolean;
-  /** Whether it may be several in one, as made by `every()`. */
-  readonly mayBeCombined: boolean;
+  /** Whether it is the handler and others in one, as made by `every()`. */
+  isCombined(): boolean;
   /** Whether a Retry-After was set before it began. Hono copies that header into its response. */
   readonly inheritsRetryAfter: boolean;
   /** Whether another response was given before its own. */
@@ -19,18 +18,15 @@ export interface StepRun {
   /** Its response, or what `onError` made of its error. */
   response?: Response | undefined;
   /** Status and headers of the failure that it has reported itself. A copy, since others may change the response. */
-  failure?: Response | undefined;
+  failure?: Head | undefined;
 }
 
-type Head = Pick<Response, "status" | "headers">;
+export type Head = Pick<Response, "status" | "headers">;
 
-export function beginRun(c: Context, { takesNext, isLast }: Step, isBehindHandler = false): StepRun {
-  return {
-    isHandler: isBehindHandler || isLast || !takesNext,
-    mayBeCombined: isLast && takesNext,
-    inheritsRetryAfter: hasRetryAfter(c),
-    isLate: false,
-  };
+export function beginRun(c: Context, isHandler: boolean): StepRun {
+  const dispatches = countDispatches(c);
+  const isCombined = () => isHandler && countDispatches(c) > dispatches;
+  return { isHandler, isCombined, inheritsRetryAfter: hasRetryAfter(c), isLate: false };
 }
 
 export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
@@ -38,27 +34,18 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
     const response = result as Response;
     // Hono drops a response if there is one already. The step may have set that one itself.
     run.isLate = c.finalized && !isSameResponse(response, c.res);
-    noteResponse(run, response, (run.isLate || isErrorUnanswered(c)) && hasRetryAfter(c));
-    if (isStatusOfError(c, response.status)) run.failure = undefined;
+    noteResponse(c, run, response, isErrorUnanswered(c));
   } else if (c.finalized && c.error === errorBefore) {
     // A step that is several in one returns nothing. `c.res` may then be a timeout's, which must not free the key.
-    if (run.mayBeCombined) run.response = c.res;
-    else noteResponse(run, c.res, false);
+    if (run.isCombined()) run.response = c.res;
+    else noteResponse(c, run, c.res);
   }
 }
 
-export function noteMountedEnd(c: Context, run: StepRun, end: MountedEnd, errorBefore: unknown): void {
-  const { response, isLate, thrown } = end;
-  if (response) {
-    run.isLate = isLate;
-    noteResponse(run, response, (isLate || end.isDuringOtherError === true) && hasRetryAfter(c));
-    if (end.hasStatusOfOtherError) run.failure = undefined;
-  } else {
-    noteEnd(c, run, undefined, errorBefore);
-  }
-  if (!thrown) return;
-  run.thrown = thrown;
-  if (run.isHandler) noteFailure(run, describeError(thrown.error), false);
+/** A mounted step answers its own errors, so this may be the response to one. */
+export function noteMountedResponse(c: Context, run: StepRun, response: Response): void {
+  noteResponse(c, run, response, !run.thrown && isErrorUnanswered(c));
+  if (run.thrown && run.isHandler) noteFailure(c, run, describeError(run.thrown.error));
 }
 
 /**
@@ -68,29 +55,27 @@ export function noteMountedEnd(c: Context, run: StepRun, end: MountedEnd, errorB
 export function noteError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
   run.isLate = c.finalized;
-  const mayInherit = run.isLate && hasRetryAfter(c);
-  noteFailure(run, describeError(error, readHeaders(c)), mayInherit);
+  noteFailure(c, run, describeError(error, readHeaders(c)));
   const stop = onResponse(c, (given) => {
     stop();
     // Hono 5 wraps what is not an Error.
     if (c.error !== error && c.error?.cause !== error) return;
     const response = run.isLate ? copyErrorResponse(given) : given;
     if (run.isHandler) run.response = response;
-    else noteResponse(run, response, mayInherit);
+    else noteResponse(c, run, response);
   });
 }
 
-/** @param mayInherit - Whether a Retry-After may be that of a response which was given while the step ran. */
-export function noteResponse(run: StepRun, response: Response, mayInherit: boolean): void {
+/** @param isDuringOtherError - Its status and headers may then be those that `onError` has set for that error. */
+export function noteResponse(c: Context, run: StepRun, response: Response, isDuringOtherError = false): void {
   run.response = response;
-  noteFailure(run, response, mayInherit);
+  noteFailure(c, run, isDuringOtherError && response.status >= 400 ? describeError(undefined) : response);
 }
 
-function noteFailure(run: StepRun, { status, headers }: Head, mayInherit: boolean): void {
-  // The `Response` of @hono/node-server does not copy the headers that it is given.
-  const init = { status, headers: new Headers(headers) };
-  run.failure = status >= 400 && status < 600 ? new Response(null, init) : undefined;
-  if (mayInherit || run.inheritsRetryAfter) run.failure?.headers.delete("retry-after");
+function noteFailure(c: Context, run: StepRun, { status, headers }: Head): void {
+  run.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
+  // It may be that of a response which was given while the step ran.
+  if (run.inheritsRetryAfter || (run.isLate && hasRetryAfter(c))) run.failure?.headers.delete("retry-after");
 }
 
 /**

@@ -1,7 +1,10 @@
 import type { Context, Next } from "hono";
+import type { RouterRoute } from "hono/types";
 import { invalid } from "../../../../sdk/core/errors.ts";
+import { matchedEntries, type RouterEntry } from "../../context.ts";
 import { runWithOwnHeaders, separateHeaders } from "./late-headers.ts";
-import { type MountedEnd, runMounted } from "./mounted.ts";
+import { runMounted } from "./mounted.ts";
+import { beginRun, noteEnd, noteError, type StepRun } from "./step-run.ts";
 
 // How the middleware follows a request through Hono. A step is a middleware or a handler that matches the request.
 //
@@ -9,75 +12,78 @@ import { type MountedEnd, runMounted } from "./mounted.ts";
 // response that it gives later. Hono has no hook for that. So the later steps are wrapped where the router keeps them,
 // once. The wrapper only calls the step, unless a request has an observer.
 
-type StepFunction = (c: Context, next: Next) => unknown;
-
-export interface Step {
-  /** Whether it takes `next`, as middleware does. */
-  readonly takesNext: boolean;
-  /** Whether no step matches after it. */
-  readonly isLast: boolean;
-  /** Only in a mounted app with its own `onError`, where a step always returns `c.res`. Complete at its end. */
-  readonly mounted?: MountedEnd | undefined;
+export interface StepObserver {
+  /** A step, or a call of its `next`, has begun. Returns the function to call at its end. */
+  open(run?: StepRun): () => void;
+  /** Whether a middleware in between has answered while the work goes on. */
+  isAnsweredEarly(): boolean;
 }
 
-/** Calls `run` with `next`, or with a function that wraps `next`, and returns its result. */
-export type StepObserver = (step: Step, run: (next: Next) => unknown, next: Next) => Promise<unknown>;
-
-/** A function and its route, as the router keeps them for all requests. */
-type Entry = [call: StepFunction, route: { readonly handler: StepFunction }];
-
-const wrapped = new WeakSet<Entry>();
-const observers = new WeakMap<Context, readonly Observation[]>();
-
-interface Observation {
-  readonly observer: StepObserver;
-  readonly last: Entry | undefined;
-}
+const wrapped = new WeakSet<RouterEntry>();
+const observers = new WeakMap<Context, readonly StepObserver[]>();
 
 /**
- * Passes each step of this request after the current one through the observer.
+ * Reports each step of this request after the current one to the observer.
  *
- * @returns whether there is such a step.
+ * @returns the run of the current step.
  * @throws HoldfastError `invalid-argument` if this version of Hono keeps its steps in another way.
  */
-export function observeLaterSteps(c: Context, observer: StepObserver): boolean {
-  const later = matchedEntries(c).slice(c.req.routeIndex + 1);
+export function observeLaterSteps(c: Context, observer: StepObserver): StepRun {
+  const entries = matchedEntries(c);
+  if (entries.length === 0)
+    throw invalid("the middleware cannot follow the handlers of this version of Hono. Use Hono 4.10 to 5.");
   separateHeaders(c);
-  for (const entry of later) if (!wrapped.has(entry)) wrap(entry);
-  observers.set(c, [...(observers.get(c) ?? []), { observer, last: later.at(-1) }]);
-  return later.length > 0;
+  for (const entry of entries.slice(c.req.routeIndex + 1)) if (!wrapped.has(entry)) wrap(entry);
+  observers.set(c, [...(observers.get(c) ?? []), observer]);
+  return beginRun(c, isHandler(c));
 }
 
-/** `hono/route` cannot be used: it has only copies, and each copy of Hono has its own symbol for the match. */
-function matchedEntries({ req }: Context): readonly Entry[] {
-  const request = req as unknown as Record<symbol, unknown>;
-  for (const key of Object.getOwnPropertySymbols(Object.getPrototypeOf(req))) {
-    const match = request[key];
-    if (Array.isArray(match) && Array.isArray(match[0])) return match[0].map(([entry]: [Entry]) => entry);
-  }
-  throw invalid("the middleware cannot follow the handlers of this version of Hono. Use Hono 4.10 to 5.");
-}
-
-function wrap(entry: Entry): void {
-  const [call, { handler }] = entry;
-  const original = unmounted(handler);
-  const takesNext = original.length > 1;
-  entry[0] = (c, next) => {
-    const observations = observers.get(c);
-    if (!observations) return call(c, next);
-    const mounted = original === handler ? undefined : { isLate: false };
-    const callStep = (given: Next) => (mounted ? runMounted(c, call, given, mounted) : call(c, given));
-    let run = (given: Next): unknown => runWithOwnHeaders(c, callStep, given);
-    for (const { observer, last } of observations) {
-      const inner = run;
-      run = (given) => observer({ takesNext, mounted, isLast: entry === last }, inner, given);
-    }
-    return run(next);
-  };
+function wrap(entry: RouterEntry): void {
+  const original: RouterEntry = [...entry];
+  entry[0] = (c, next) => (observers.has(c) ? runStep(c, original, next) : original[0](c, next));
   wrapped.add(entry);
 }
 
-function unmounted(handler: StepFunction): StepFunction {
-  const { __COMPOSED_HANDLER: inner } = handler as { __COMPOSED_HANDLER?: StepFunction };
-  return inner ? unmounted(inner) : handler;
+async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next): Promise<unknown> {
+  const all = observers.get(c) ?? [];
+  const run = beginRun(c, isHandler(c));
+  const errorBefore = c.error;
+  const isMounted = "__COMPOSED_HANDLER" in handler;
+  const callStep = (given: Next) => (isMounted ? runMounted(c, call, given, run) : call(c, given));
+
+  async function observed<T>(work: () => Promise<T>, begun?: StepRun): Promise<T> {
+    const closes = all.map((observer) => observer.open(begun));
+    try {
+      return await work();
+    } finally {
+      for (const close of closes) close();
+    }
+  }
+
+  return observed(async () => {
+    // A call of `next` outlasts the next step, until `onError` has answered its error.
+    const result = await runWithOwnHeaders(c, callStep, () => observed(next)).catch((error: unknown) => {
+      noteError(c, run, error);
+      throw error;
+    });
+    // A mounted step always returns `c.res`. After an early answer, that is not the response of a step that has none.
+    const own = isMounted ? undefined : result;
+    if (!run.response && (own || !all.some((observer) => observer.isAnsweredEarly())))
+      noteEnd(c, run, own, errorBefore);
+    return result;
+  }, run);
+}
+
+/** The current step is a middleware if a later one could be reached in no other way than through its `next`. */
+function isHandler(c: Context): boolean {
+  const [current, ...later] = matchedEntries(c).slice(c.req.routeIndex);
+  return !later.some(([, route]) => current && covers(current[1], route));
+}
+
+/** Whether a route matches every request that another one does. Both match the current request. */
+function covers({ method, path }: RouterRoute, other: RouterRoute): boolean {
+  if (method !== "ALL" && method !== other.method) return false;
+  if (other.path.endsWith("*") && !path.endsWith("*")) return false;
+  const others = other.path.split("/");
+  return path.split("/").every((part, i) => part === others[i] || /^(\*|:\w+)$/.test(part));
 }

@@ -1,6 +1,5 @@
-import { isStream, readUpTo } from "../bodies.ts";
-import { watchEnd } from "./body-end.ts";
-import { Refusal } from "./refusal.ts";
+import { type Bytes, isStream, readUpTo } from "./bodies.ts";
+import { Problem } from "./problem.ts";
 
 /**
  * A stored response, or the reason why it was not stored. A format that earlier versions must not replay has a
@@ -33,14 +32,19 @@ export interface StoredParts {
   readonly maxAnswerBytes: number;
 }
 
-/** Reads a response. `unread` replaces it for the caller, even if it is a stream or too large to store. */
+/**
+ * Reads a response. `unread` replaces it for the caller, even if it is a stream or too large to store.
+ *
+ * @param watch - Gets the body if that is going to be read, and returns the one to read in its place.
+ */
 export async function readResponse(
   response: Response,
   { keepHeaders, maxAnswerBytes }: StoredParts,
+  watch = (body: ReadableStream<Bytes>) => body,
 ): Promise<{ readonly stored: StoredResponse; readonly unread: Response }> {
   const { status } = response;
   if (isStream(response)) return { stored: { status, notKept: "streamed" }, unread: response };
-  const body = await readUpTo(response.body && watchEnd(response.body), maxAnswerBytes);
+  const body = await readUpTo(response.body && watch(response.body), maxAnswerBytes);
   const tooLarge = { status, notKept: "too-large" } as const;
   if ("longer" in body) return { stored: tooLarge, unread: new Response(body.longer, response) };
   // 204 and similar responses must have no body, not even an empty one.
@@ -70,31 +74,31 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
 /** Stored if the handler has begun, but its response is not known. Earlier versions return this status. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
-/** @throws Refusal 409 if the response was not stored. */
+/** @throws Problem 409 if the response was not stored. */
 export function replay(kept: StoredResponse): Response {
   const { version = 1 } = kept as { readonly version?: unknown };
   if (version !== 1)
-    throw new Refusal(
+    throw new Problem(
       "answer-not-kept",
       "The request with this key was completed. A newer version of Holdfast stored its response, which this version cannot read.",
     );
   if ("notKept" in kept) {
     if (kept.notKept === "interrupted")
-      throw new Refusal(
+      throw new Problem(
         "answer-not-kept",
         "The first request with this key was interrupted, so it may or may not have taken effect. It is not repeated. " +
           "Check whether it took effect, and use a new key if not.",
       );
     // This is stored when the stream begins.
     if (kept.notKept === "streamed")
-      throw new Refusal(
+      throw new Problem(
         "answer-not-kept",
         `The request with this key got a stream with status ${kept.status}, which cannot be repeated. ` +
           "It is not known whether the stream was completed. Check whether the request took effect.",
       );
     const why = kept.notKept === "too-large" ? "was too large to store" : "was not stored";
     const withStatus = kept.status > 0 ? ` with status ${kept.status}` : "";
-    throw new Refusal(
+    throw new Problem(
       "answer-not-kept",
       `The request with this key was completed${withStatus}. Its response ${why}, so it cannot be repeated.`,
     );

@@ -1,23 +1,41 @@
-import type { Context, Env } from "hono";
-import { checkKnown, checkWhole } from "../../../sdk/core/check.ts";
-import { invalid } from "../../../sdk/core/errors.ts";
-import type { OnceCall, OnceOptions } from "../../../sdk/cron/once/options.ts";
-import type { DefaultStoreOptions, StoreOptions } from "./connection.ts";
-import { callerOf } from "./fingerprint.ts";
-import type { StoreRules } from "./remember.ts";
+import { checkFlag, checkKnown, checkWhole } from "../core/check.ts";
+import { invalid } from "../core/errors.ts";
+import { checkFunction } from "../cron/check.ts";
+import type { OnceCall, OnceOptions } from "../cron/once/options.ts";
+import { CONNECTION_OPTIONS, type ConnectionOptions } from "./connection.ts";
+import { isFinal, type StoreRules } from "./remember.ts";
 import { checkTimeout } from "./time-limit.ts";
 
-interface Settings<E extends Env> {
+type OwnKey = string | number | null | undefined;
+
+/**
+ * How requests are identified, and what is stored for them. `Args` are the arguments of the handler, which the functions
+ * among these options get too.
+ */
+export interface RequestRules<Args extends readonly unknown[], KeyArgs extends readonly unknown[] = Args> {
   /**
-   * Whether POST and PATCH need a key. Without one they get a 400, or if this is false, they run unprotected. Default
-   * true.
+   * Returns the key of a request, such as the id of a webhook's event or a hidden field of a form. It may read the body,
+   * and the handler can read that again. It runs before the database is asked, so it is the place to check a signature:
+   * a request for which it returns nothing gets a 400, and one for which it throws fails with that error. Default: the
+   * `Idempotency-Key` header.
+   */
+  readonly key?: (...args: KeyArgs) => OwnKey | Promise<OwnKey>;
+  /**
+   * Whether POST and PATCH need a key, and with the option `key` also PUT and DELETE. Without one they get a 400, or if
+   * this is false, they run unprotected. GET, HEAD and OPTIONS always do. Default true.
    */
   readonly required?: boolean;
   /**
    * Identifies the caller, who sees only responses to their own keys. Default: the `Authorization` header, and an
-   * error without one. If that changes between two tries, use the user's id instead.
+   * error without one. If that changes between two tries, use the user's id instead. Keys and callers are
+   * stored as SHA-256.
    */
-  readonly scope?: (c: Context<E>) => string | Promise<string>;
+  readonly scope?: (...args: Args) => string | Promise<string>;
+  /**
+   * Whether a request that has the key of an earlier one, but another body, gets a 422. Set it to false for webhooks,
+   * whose senders may change the body between two deliveries of one event. Default true.
+   */
+  readonly compareBody?: boolean;
   /** Request headers that distinguish requests, besides method, path, query and body. Default `content-type`. */
   readonly fingerprintHeaders?: readonly string[];
   /** Response headers to store, besides those that describe the body. Default `location`. Never `set-cookie`. */
@@ -25,7 +43,8 @@ interface Settings<E extends Env> {
   /**
    * Whether to store the handler's response. Otherwise the key is free and the next try runs the handler again, so
    * return `false` only if nothing was done. Responses below 400 are always stored. It gets status and headers. A handler
-   * that was cut off, or threw anything but an `HTTPException`, counts as a 500. Default {@link isFinal}.
+   * that was cut off, or threw anything but a response or its framework's HTTP error, counts as a 500. If the handler
+   * can safely run again, use `({ ok }) => ok`. Default {@link isFinal}.
    */
   readonly remember?: (response: Response) => boolean;
   /**
@@ -48,32 +67,28 @@ interface Settings<E extends Env> {
   readonly ttlMs?: number;
   /**
    * How long the caller waits for the handler. Then it gets a 504, the handler goes on, and a retry gets its response.
-   * 1 to 86,400,000 ms; default no limit.
+   * Cloudflare ends the handler 30 seconds after that 504. 1 to 86,400,000 ms; default no limit.
    */
   readonly timeoutMs?: number;
   /**
-   * The longest time for a handler. Then `c.var.idempotency.signal` aborts, and the request counts as cut off. Default
+   * The longest time for a handler. Then the `signal` of its run aborts, and the request counts as cut off. Default
    * 300,000 ms.
    */
   readonly lockAtMostForMs?: number;
 }
 
-/** The store for responses, and how requests are identified. */
-export type IdempotencyOptions<E extends Env = Env> = Settings<E> &
-  (
-    | StoreOptions<E>
-    | DefaultStoreOptions
-    | {
-        /** An existing `once` of `holdfast/cron` instead of a store. */
-        readonly once: (c: Context<E>) => OnceCall;
-        readonly store?: undefined;
-      }
-  );
+/** The options of `idempotent`. The functions among them get the arguments of the handler. */
+export interface IdempotentOptions<Args extends readonly unknown[], KeyArgs extends readonly unknown[] = Args>
+  extends RequestRules<Args, KeyArgs>,
+    ConnectionOptions<Args> {
+  /** Returns an existing `once` to use instead of a store, such as that of the lock service. */
+  readonly once?: (...args: Args) => OnceCall;
+}
 
 /** The options, with their defaults. */
-export interface CheckedOptions<E extends Env> extends StoreRules {
+export interface CheckedOptions extends StoreRules {
   readonly required: boolean;
-  readonly scope: NonNullable<Settings<E>["scope"]>;
+  readonly compareBody: boolean;
   readonly documentation: string | undefined;
   readonly maxRequestBytes: number;
   readonly fingerprintHeaders: readonly string[];
@@ -84,19 +99,10 @@ export interface CheckedOptions<E extends Env> extends StoreRules {
 }
 
 const KNOWN = [
-  ...[
-    "store",
-    "namespace",
-    "timeoutMs",
-    "once",
-    "required",
-    "scope",
-    "fingerprintHeaders",
-    "keepHeaders",
-    "remember",
-  ],
-  ...["maxRequestBytes", "maxAnswerBytes", "waitMs", "keepForMs", "ttlMs", "lockAtMostForMs"],
-  "documentation",
+  ...[...CONNECTION_OPTIONS, "once"],
+  ...["key", "required", "scope", "compareBody", "fingerprintHeaders", "keepHeaders", "remember"],
+  ...["documentation", "maxRequestBytes", "maxAnswerBytes"],
+  ...["waitMs", "keepForMs", "ttlMs", "timeoutMs", "lockAtMostForMs"],
 ];
 const MAX_REQUEST_BYTES = 104_857_600;
 const MAX_ANSWER_BYTES = 524_288;
@@ -104,23 +110,12 @@ const MAX_ANSWER_BYTES = 524_288;
 /** How long a handler has to stop after its time limit. Its caller waits meanwhile. */
 const GRACE_MS = 1000;
 
-/** Errors that are returned before anything was done. A retry can succeed, for example later or with other rights. */
-const NOTHING_DONE = [401, 403, 408, 409, 421, 423, 425, 429];
-
-/**
- * The default of `remember`: stores all responses except 401, 403, 408, 409, 421, 423, 425, 429 and errors with
- * Retry-After. A 500 is stored too, as Stripe does, since nobody knows what the handler did before it failed.
- */
-export function isFinal({ status, headers }: Response): boolean {
-  if (status < 400) return true;
-  return !NOTHING_DONE.includes(status) && !headers.has("retry-after");
-}
-
 /** @throws HoldfastError `invalid-argument`. Durations are checked where they are used. */
-export function checkIdempotency<E extends Env>(options: IdempotencyOptions<E>): CheckedOptions<E> {
-  checkKnown(options, KNOWN, "idempotency option");
+export function checkOptions(maker: string, options: IdempotentOptions<never>): CheckedOptions {
+  checkKnown(options, KNOWN, `${maker} option`);
   const { required = true, remember = isFinal, documentation } = options;
-  const scope = options.scope ?? callerOf;
+  const { key, scope, compareBody = true } = options;
+  for (const [name, value] of Object.entries({ key, scope, remember })) checkFunction(name, value);
   const { fingerprintHeaders = ["content-type"], keepHeaders = ["location"] } = options;
   const { maxRequestBytes = 1_048_576, maxAnswerBytes = 65_536 } = options;
   const { waitMs = 0, keepForMs = 86_400_000, ttlMs = 30_000, lockAtMostForMs = 300_000 } = options;
@@ -132,7 +127,7 @@ export function checkIdempotency<E extends Env>(options: IdempotencyOptions<E>):
     throw invalid("keepHeaders: cookies are never stored.");
   return {
     required,
-    scope,
+    compareBody: checkFlag("compareBody", compareBody),
     remember,
     documentation,
     maxRequestBytes,

@@ -1,0 +1,65 @@
+import { sleep, systemClock } from "../core/clock.ts";
+
+export type Bytes = Uint8Array<ArrayBuffer>;
+type Stream = ReadableStream<Bytes>;
+
+/** A complete body, or if it was too long, a stream of all of it. */
+type Taken = { readonly whole: Bytes } | { readonly longer: Stream };
+
+export async function readUpTo(body: Stream | null, maxBytes: number): Promise<Taken> {
+  const chunks: Bytes[] = [];
+  let length = 0;
+  if (body) {
+    const reader = body.getReader();
+    for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      chunks.push(read.value);
+      length += read.value.length;
+      if (length <= maxBytes) continue;
+      reader.releaseLock();
+      return { longer: resumed(chunks, body) };
+    }
+  }
+  return { whole: new Uint8Array(await new Blob(chunks).arrayBuffer()) };
+}
+
+function resumed(chunks: readonly Bytes[], body: Stream): Stream {
+  const read = chunks.values();
+  let rest: ReadableStreamDefaultReader<Bytes> | undefined;
+  return new ReadableStream({
+    async pull(controller) {
+      const next = read.next();
+      if (next.done) rest ??= body.getReader();
+      const { done, value } = (await rest?.read()) ?? next;
+      if (done || value === undefined) controller.close();
+      else controller.enqueue(value);
+    },
+    cancel: (reason) => (rest ?? body).cancel(reason),
+  });
+}
+
+const STREAMED = /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
+
+/** Whether a response is sent in pieces over time, so that it must not be collected first. */
+export function isStream({ headers }: Response): boolean {
+  // Hono's streamText and streamSSE set this header to chunked.
+  return STREAMED.test(headers.get("content-type") ?? "") || headers.has("transfer-encoding");
+}
+
+/** A body that is always ready would otherwise starve all timers, also those of the lease. */
+const CHUNKS_BETWEEN_PAUSES = 64;
+
+/** Reads a body that nobody wants to its end, so that the work that writes it does not stall. Never rejects. */
+export async function discardRest(
+  reader: ReadableStreamDefaultReader<Bytes>,
+  lost: AbortSignal,
+): Promise<void> {
+  const cancel = () => void reader.cancel(lost.reason).catch(() => {});
+  if (lost.aborted) return cancel();
+  lost.addEventListener("abort", cancel, { once: true });
+  try {
+    for (let chunks = 1; !(await reader.read()).done; chunks++)
+      if (chunks % CHUNKS_BETWEEN_PAUSES === 0) await sleep(systemClock, 0);
+  } catch {
+    // An error ends the body, too.
+  }
+}

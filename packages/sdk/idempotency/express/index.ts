@@ -1,0 +1,45 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { checkHandler, createGuard } from "../guard.ts";
+import { handleOnNode, type NodeHandler, type NodeOptions, type ParsedRequest } from "../node/handle.ts";
+
+export { idempotentRun } from "../run.ts";
+
+type Request = IncomingMessage & ParsedRequest;
+
+/**
+ * Makes a handler or a router of Express 4 or 5 run once for each `Idempotency-Key`, with the rules and the options of
+ * `idempotent` in `holdfast/idempotency`. The functions among the options get `request` and `response`.
+ *
+ * Put authentication and a body parser in front. Requests are compared by `request.body`, so files that a parser keeps
+ * elsewhere are not compared. If the handler fails, the response of your error handler is stored. Only an error of the
+ * package http-errors can free the key with its status.
+ *
+ * @throws HoldfastError `invalid-argument` for invalid options. It is passed to `next` if the caller cannot be identified,
+ * or if no parser has read the body.
+ * @example
+ * ```ts
+ * app.post("/orders", express.json(), idempotent(async (request, response) => {
+ *   response.status(201).json(await createOrder(request.body));
+ * }));
+ * ```
+ */
+export function idempotent<Handler extends NodeHandler>(
+  handler: Handler,
+  options: NoInfer<NodeOptions<Handler>> = {},
+): Handler {
+  checkHandler(handler);
+  const guard = createGuard<[Request, ServerResponse]>("idempotent", options);
+
+  function wrapped(request: Request, response: ServerResponse, next: (error?: unknown) => void): void {
+    handleOnNode(guard, {
+      args: [request, response],
+      request,
+      response,
+      headers: response.getHeaders(),
+      async callHandler(passOn) {
+        await handler(request, response, (error?: unknown) => passOn(error, () => next(error)));
+      },
+    }).catch((error: unknown) => next(error || new Error("The handler has rejected without an error.")));
+  }
+  return wrapped as Handler;
+}

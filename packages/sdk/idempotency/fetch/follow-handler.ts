@@ -1,0 +1,57 @@
+import { isResponse } from "../../cron/run/failed-response.ts";
+import { asThrownSuccess } from "../../cron/run/thrown-success.ts";
+import { discardRest, isStream } from "../bodies.ts";
+import type { Work } from "../handle-once.ts";
+import { freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
+import { readResponse } from "../stored-response.ts";
+import { afterCollecting } from "../time-limit.ts";
+import { cloneOf } from "./copies.ts";
+
+/** Finds what the key remembers of a handler that has been called. */
+export function followHandler(result: Promise<Response>, rules: StoreRules, lost: AbortSignal): Work {
+  const ended = result.catch(responseForThrown);
+  let isAbandoned = false;
+
+  async function chooseWhatToStore(response: Response | undefined): Promise<Verdict> {
+    if (!isResponse(response)) return verdictAfterCutOff(rules);
+    if (freesKey(response, rules)) return undefined;
+    const { stored, unread } = await readResponse(isStream(response) ? response : cloneOf(response), rules);
+    // Otherwise the clone would buffer all that is read of the original.
+    if (unread !== response) unread.body?.cancel().catch(() => {});
+    if (!isAbandoned || !("notKept" in stored)) return stored;
+    if (response.body) await discardRest(response.body.getReader(), lost);
+    return verdictAfterCutOff(rules);
+  }
+
+  return {
+    verdict: ended.then(chooseWhatToStore).catch(() => verdictAfterCutOff(rules)),
+    mustNotWait: afterCollecting(ended.catch(() => {})),
+    abandon() {
+      isAbandoned = true;
+    },
+  };
+}
+
+/** Next's `unauthorized()` and `forbidden()`. */
+const NEXT_HTTP_ERROR = /^NEXT_HTTP_ERROR_FALLBACK;(\d+)$/;
+
+/** Frameworks let a handler respond by throwing. Returns `undefined` for any other error. */
+function responseForThrown(thrown: unknown): Response | undefined {
+  // A response with a URL came from `fetch`: throwing it reports a failed request.
+  if (isResponse(thrown)) return thrown.url === "" ? thrown : undefined;
+  const { digest, status, body, type, data, init } = Object(thrown);
+  // React Router's `data()`.
+  if (type === "DataWithResponseInit") return Response.json(data, init ?? {});
+  // SvelteKit's `error()`. Its class is not an error, and has exactly these fields.
+  if (isOfOwnClass(thrown) && Object.keys(thrown).sort().join() === "body,status")
+    return Response.json(body, { status });
+  const [, nextStatus] = NEXT_HTTP_ERROR.exec(digest) ?? [];
+  if (nextStatus) return new Response(null, { status: Number(nextStatus) });
+  const redirect = asThrownSuccess(thrown)?.stored;
+  const headers = redirect?.location === undefined ? {} : { location: redirect.location };
+  return redirect && new Response(null, { status: redirect.status, headers });
+}
+
+function isOfOwnClass(value: unknown): value is object {
+  return value instanceof Object && !(value instanceof Error) && value.constructor !== Object;
+}

@@ -1,0 +1,71 @@
+import { checkHandler, createGuard } from "../guard.ts";
+import type { IdempotentOptions } from "../options.ts";
+import { Problem } from "../problem.ts";
+import { describeBody } from "../request.ts";
+import { setRun } from "../run.ts";
+import { platformOf, requestOf, type WithPlainRequest, withRequest } from "./arguments.ts";
+import { copyRequest, readBytes } from "./copies.ts";
+import { followHandler } from "./follow-handler.ts";
+
+/**
+ * Makes a fetch handler run once for each `Idempotency-Key`. The handler keeps its arguments, of which the first is a
+ * `Request`, as in Workers, Next.js, Deno and Bun, or has one as `request`, as in SvelteKit and Remix.
+ *
+ * The first response is stored, and a repeated request gets its status, body and selected headers, with
+ * `Idempotent-Replayed: true`. A response that says that nothing was done frees the key: see {@link isFinal}. A handler
+ * that was cut off or has thrown an error does not run again, unless `remember` allows it. What it throws reaches the
+ * framework unchanged. A redirect or an HTTP error that it throws in its framework's way counts as its response.
+ *
+ * The caller may get a problem (RFC 9457) in place of the response, whose `code` is one of these:
+ *
+ * - 400 `key-missing`, or `key-malformed` unless the header has 1 to 255 characters, quoted or bare
+ * - 409 `in-progress`, with Retry-After, while the first request runs
+ * - 409 `answer-not-kept` if the first request was cut off, or its response was too large or a stream. Streams are
+ *   responses with `Transfer-Encoding`, server-sent events and lines of JSON
+ * - 413 `body-too-large`
+ * - 422 `key-reused` if the key was used for another request
+ * - 503 `unavailable` or `lost`, with Retry-After, if the store does not answer or the lease was lost
+ * - 504 `timeout` after `timeoutMs`
+ *
+ * @throws HoldfastError `invalid-argument` for invalid options. The wrapped handler rejects with it if the caller cannot
+ * be identified, or if the body has been read before.
+ * @example
+ * ```ts
+ * export const POST = idempotent(async (request: Request) => Response.json(await createOrder(await request.json())));
+ * ```
+ */
+export function idempotent<
+  // biome-ignore lint/suspicious/noExplicitAny: a handler without parameters gets these, and is called with a request
+  Args extends [any, ...any[]] = [request: Request],
+  Result extends Response | Promise<Response> = Response,
+  This = unknown,
+>(
+  handler: (this: This, ...args: Args) => Result,
+  options: NoInfer<IdempotentOptions<Args, WithPlainRequest<Args>>> = {},
+): (this: This, ...args: Args) => Promise<Awaited<Result> | Response> {
+  checkHandler(handler);
+  const guard = createGuard("idempotent", options as IdempotentOptions<Args>);
+
+  return async function (...args) {
+    const request = requestOf(args);
+    const callHandler = async () => (await handler.apply(this, args)) as Response;
+    let ownResponse: Promise<Response> | undefined;
+
+    const outcome = await guard({
+      request,
+      args,
+      platform: platformOf(args),
+      readBody: async (maxBytes) => describeBody(request, await readBytes(request, maxBytes)),
+      argsWithCopy: async (maxBytes) => withRequest(args, await copyRequest(request, maxBytes)),
+      start(run, rules) {
+        setRun(request, run);
+        ownResponse = callHandler();
+        return followHandler(ownResponse, rules, run.signal);
+      },
+    }).catch((error: unknown) => {
+      if (error instanceof Problem) return error.toResponse();
+      throw error;
+    });
+    return typeof outcome === "string" ? (ownResponse ?? callHandler()) : outcome;
+  };
+}

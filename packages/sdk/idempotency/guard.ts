@@ -1,0 +1,102 @@
+import { createBackground } from "../core/background.ts";
+import { invalid } from "../core/errors.ts";
+import { createOnce } from "../cron/once/index.ts";
+import type { OnceCall } from "../cron/once/options.ts";
+import { clientFor, type Platform } from "./connection.ts";
+import { digest } from "./digest.ts";
+import { fingerprintsOf } from "./fingerprint.ts";
+import { type Handled, type Handler, handleOnce } from "./handle-once.ts";
+import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } from "./key.ts";
+import { checkOptions, type IdempotentOptions } from "./options.ts";
+import { Problem } from "./problem.ts";
+import type { RequestBody } from "./request.ts";
+
+// The protocol of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header), for all frameworks. This file
+// identifies a request, and handle-once.ts runs it. An adapter only describes its request and starts its handler.
+
+/** One request, as an adapter describes it. */
+export interface Exchange<Args> extends Handler {
+  /** The arguments of the handler, for the functions among the options. */
+  readonly args: Args;
+  readonly platform: Platform;
+  /**
+   * Reads the body, so that the handler can still read it.
+   *
+   * @throws Problem 413 if it is longer.
+   */
+  readBody(maxBytes: number): Promise<RequestBody>;
+  /** Returns the arguments for the option `key`. Only for adapters whose request can be read once. */
+  argsWithCopy?(maxBytes: number): Promise<Args>;
+}
+
+/**
+ * `unguarded`: the request needs no key, and the adapter calls its handler as usual.
+ *
+ * @throws Problem for the caller.
+ */
+export type Guard<Args> = (exchange: Exchange<Args>) => Promise<Handled | "unguarded">;
+
+const SAFE_METHODS = ["GET", "HEAD", "OPTIONS", "TRACE"];
+const METHODS_NEEDING_KEY = ["POST", "PATCH"];
+const NOT_COMPARED: RequestBody = { bytes: /* @__PURE__ */ new Uint8Array(), fields: [] };
+
+/**
+ * @param maker - The public function that was called.
+ * @throws HoldfastError `invalid-argument` for invalid options.
+ */
+export function createGuard<Args extends readonly unknown[]>(
+  maker: string,
+  options: IdempotentOptions<Args>,
+): Guard<Args> {
+  const settings = checkOptions(maker, options);
+  const onceFor = onceClients(maker, options);
+  const { required, maxRequestBytes } = settings;
+
+  async function findKey({ request, args, argsWithCopy }: Exchange<Args>): Promise<string | undefined> {
+    if (options.key) {
+      const key = checkOwnKey(await options.key(...((await argsWithCopy?.(maxRequestBytes)) ?? args)));
+      // With any method: the function may have refused a signature.
+      if (key === undefined && required) throw new Problem("key-missing", "This request has no valid key.");
+      return key;
+    }
+    const header = request.headers.get("idempotency-key");
+    if (header !== null) return parseIdempotencyKey(header);
+    if (!required || !METHODS_NEEDING_KEY.includes(request.method)) return undefined;
+    const detail = "This operation needs an Idempotency-Key header, such as a new UUID in double quotes.";
+    throw new Problem("key-missing", detail);
+  }
+
+  async function guard(exchange: Exchange<Args>): Promise<Handled | "unguarded"> {
+    const { request, args, platform } = exchange;
+    const key = SAFE_METHODS.includes(request.method) ? undefined : await findKey(exchange);
+    if (key === undefined) return "unguarded";
+    const caller = options.scope ? await options.scope(...args) : callerByAuthorization(request.headers);
+    const name = `http:${await digest([checkCaller(caller), key])}`;
+    const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
+    const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
+    const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);
+    const once = onceFor(args, platform);
+    return handleOnce({ key, name, fingerprints }, exchange, { once, background, settings });
+  }
+
+  return (exchange) =>
+    guard(exchange).catch((error: unknown) => {
+      throw error instanceof Problem ? error.describedBy(settings.documentation) : error;
+    });
+}
+
+function onceClients<Args extends readonly unknown[]>(
+  maker: string,
+  options: IdempotentOptions<Args>,
+): (args: Args, platform: Platform) => OnceCall {
+  if (options.store !== undefined || !("once" in options)) return clientFor(maker, options, createOnce);
+  const { once } = options;
+  if (typeof once !== "function") throw invalid("once must be a function: () => once.");
+  return (args) => once(...args);
+}
+
+/** @throws HoldfastError `invalid-argument`, as when a wrapper is used like a middleware. */
+export function checkHandler(handler: unknown): void {
+  if (typeof handler !== "function")
+    throw invalid("idempotent needs the handler as its first argument: idempotent(handler, options).");
+}

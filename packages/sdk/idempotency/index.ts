@@ -1,0 +1,4 @@
+export { idempotent } from "./fetch/idempotent.ts";
+export type { IdempotentOptions } from "./options.ts";
+export { isFinal } from "./remember.ts";
+export { type IdempotentRun, idempotentRun } from "./run.ts";

@@ -1,0 +1,78 @@
+import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
+import type { Guard } from "../guard.ts";
+import type { IdempotentOptions } from "../options.ts";
+import { Problem } from "../problem.ts";
+import { setRun } from "../run.ts";
+import { withResolvers } from "../with-resolvers.ts";
+import { type CallHandler, followHandler, type NodeWork } from "./follow-handler.ts";
+import { outputOf } from "./recording.ts";
+import { describeParsed, headOf } from "./request.ts";
+import { readAnswer, send, sendInstead } from "./send.ts";
+
+/** No framework is imported. The route that a handler is passed to gives it its types. */
+// biome-ignore lint/suspicious/noExplicitAny: any other type would have to agree with those of the framework
+export type NodeHandler = (...args: any[]) => unknown;
+
+/** The options, whose functions get the request and the response of the handler. */
+export type NodeOptions<Handler extends NodeHandler> = IdempotentOptions<
+  [request: Parameters<Handler>[0], response: Parameters<Handler>[1]]
+>;
+
+/** One request of a framework that is built on Node's HTTP server. */
+export interface NodeExchange<Args> {
+  /** The framework's request and response. */
+  readonly args: Args;
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+  /** The headers that have been set before the handler. */
+  readonly headers: OutgoingHttpHeaders;
+  readonly callHandler: CallHandler;
+}
+
+/** What Express and Fastify have in their requests. */
+export interface ParsedRequest {
+  readonly originalUrl: string;
+  readonly body?: unknown;
+}
+
+/** Settles like the handler. If that does not run, it resolves to `undefined` when the caller has been answered. */
+export async function handleOnNode<Args extends readonly [ParsedRequest, unknown]>(
+  guard: Guard<Args>,
+  { args, request, response, headers, callHandler }: NodeExchange<Args>,
+): Promise<unknown> {
+  const [parsed] = args;
+  const head = headOf(request, parsed.originalUrl, response);
+  const output = outputOf(response);
+  const started = withResolvers<unknown>();
+  let work: NodeWork | undefined;
+
+  async function answer(): Promise<unknown> {
+    const outcome = await guard({
+      request: head,
+      args,
+      platform: {},
+      readBody: async (maxBytes) => describeParsed(request, head, parsed.body, maxBytes),
+      isAnswered: () => response.headersSent,
+      start(run, rules) {
+        setRun(parsed, run);
+        work = followHandler(callHandler, response, output, rules);
+        // The framework has to see the handler's end before there can be a response to store.
+        started.resolve(work.result);
+        return work;
+      },
+    }).catch((error: unknown) => {
+      if (error instanceof Problem) return error.toResponse();
+      work?.release();
+      throw error;
+    });
+    if (outcome === "unguarded") return callHandler((_, next) => next());
+    if (outcome !== "answered") {
+      const ours = await readAnswer(outcome, headers);
+      if (!response.headersSent) (work ? sendInstead : send)(response, output, ours);
+    }
+    work?.release();
+    return work?.result;
+  }
+
+  return Promise.race([started.promise, answer()]);
+}

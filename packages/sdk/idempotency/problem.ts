@@ -1,0 +1,100 @@
+import { HoldfastError, LockTimeoutError } from "../core/errors.ts";
+
+const PROBLEMS = {
+  "key-missing": [400, "Idempotency-Key is missing"],
+  "key-malformed": [400, "Idempotency-Key is malformed"],
+  "in-progress": [409, "A request is outstanding for this Idempotency-Key"],
+  "answer-not-kept": [409, "The response for this Idempotency-Key was not stored"],
+  "body-too-large": [413, "Content too large"],
+  "key-reused": [422, "Idempotency-Key is already used"],
+  held: [409, "The resource is locked by another request"],
+  lost: [503, "The lock was lost"],
+  unavailable: [503, "The lock store did not answer"],
+  timeout: [504, "The request is taking too long"],
+} as const;
+
+/** Why a request was refused, or its response discarded. */
+export type RefusalCode = keyof typeof PROBLEMS;
+
+const MIN_PAUSE_S = 1;
+/** Runs usually end long before their lease, which is renewed. */
+const MAX_PAUSE_S = 5;
+
+/** The link for APIs without their own documentation of the header. */
+const DRAFT = "https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/";
+
+export interface ProblemExtras {
+  readonly retryAfterS?: number;
+  readonly cause?: unknown;
+  readonly type?: string;
+  readonly link?: string;
+}
+
+/** Why a request does not get its handler's response. Each adapter sends it in the way of its framework. */
+export class Problem extends Error {
+  readonly code: RefusalCode;
+  readonly extras: ProblemExtras;
+
+  constructor(code: RefusalCode, detail: string, extras: ProblemExtras = {}) {
+    super(detail);
+    this.code = code;
+    this.extras = extras;
+  }
+
+  get status() {
+    return PROBLEMS[this.code][0];
+  }
+
+  /** Returns this problem with a link to the page that explains it. */
+  describedBy(documentation: string | undefined): Problem {
+    const links = documentation
+      ? {
+          link: documentation,
+          type: documentation.includes("#") ? documentation : `${documentation}#${this.code}`,
+        }
+      : { link: DRAFT };
+    return new Problem(this.code, this.message, { ...this.extras, ...links });
+  }
+
+  /** Returns it as `application/problem+json` (RFC 9457). */
+  toResponse(): Response {
+    const { code, message: detail } = this;
+    const [status, title] = PROBLEMS[code];
+    const { retryAfterS, type, link } = this.extras;
+    const body = { type: type ?? `urn:holdfast:problem:${code}`, title, status, code, detail };
+    const headers = new Headers({
+      "content-type": "application/problem+json",
+      "content-language": "en",
+      "cache-control": "no-store",
+    });
+    if (retryAfterS !== undefined) headers.set("retry-after", String(retryAfterS));
+    if (link !== undefined) headers.set("link", `<${link}>; rel="describedby"; type="text/html"`);
+    return new Response(JSON.stringify(body), { status, headers });
+  }
+}
+
+/** @param busy - The code if another request has the lock. Errors that are not about the lock are returned unchanged. */
+export function problemFor(error: unknown, busy: "in-progress" | "held"): unknown {
+  if (error instanceof LockTimeoutError) {
+    const retryAfterS = Math.min(Math.max(Math.ceil(error.freeInMs / 1000), MIN_PAUSE_S), MAX_PAUSE_S);
+    const detail =
+      busy === "held"
+        ? "Another request has the lock. Try again later."
+        : "The first request with this key is still running. Try again later, with the same key.";
+    return new Problem(busy, detail, { retryAfterS, cause: error });
+  }
+  if (!(error instanceof HoldfastError)) return error;
+  const again = { retryAfterS: MIN_PAUSE_S, cause: error };
+  const lost = "The lock was lost before the request was completed, so it may or may not have taken effect.";
+  if (error.code === "lost") return new Problem("lost", lost, again);
+  if (error.code !== "unavailable") return error;
+  return new Problem("unavailable", "The lock store could not be reached in time.", again);
+}
+
+/** Returns an empty response for a caller that has disconnected while it waited. The status 499 is that of nginx. */
+export function responseToDisconnected(
+  { signal }: Pick<Request, "signal">,
+  error: unknown,
+): Response | undefined {
+  return signal.aborted && error === signal.reason ? new Response(null, { status: 499 }) : undefined;
+}

@@ -1,0 +1,47 @@
+import { INTERRUPTED, type StoredParts, type StoredResponse } from "./stored-response.ts";
+
+// Decides what a key remembers of a request. Once the handler has begun, only the handler's own response frees the key,
+// and never one below 400.
+
+export interface StoreRules extends StoredParts {
+  readonly remember: (response: Response) => boolean;
+}
+
+/** What a key remembers. `undefined`: nothing, so the key is free. */
+export type Verdict = StoredResponse | undefined;
+
+/** Errors that are returned before anything was done. A retry can succeed, for example later or with other rights. */
+const NOTHING_DONE = [401, 403, 408, 409, 421, 423, 425, 429];
+
+/**
+ * The default of `remember`: stores all responses except 401, 403, 408, 409, 421, 423, 425, 429 and errors with
+ * Retry-After. A 500 is stored too, as Stripe does, since nobody knows what the handler did before it failed.
+ */
+export function isFinal({ status, headers }: Response): boolean {
+  if (status < 400) return true;
+  return !NOTHING_DONE.includes(status) && !headers.has("retry-after");
+}
+
+/** Whether this response of the handler lets the next request with its key run. */
+export function freesKey(
+  { status, headers }: Pick<Response, "status" | "headers">,
+  { remember }: StoreRules,
+): boolean {
+  try {
+    // A copy without the body, which belongs to the caller.
+    return status >= 400 && !remember(new Response(null, { status, headers: new Headers(headers) }));
+  } catch {
+    // A bug in `remember` does not say that nothing was done.
+    return false;
+  }
+}
+
+/** Whether the app allows a handler to run again although nobody knows what it has done, as after a 500. */
+export function repeatsAfterCutOff(rules: StoreRules): boolean {
+  return freesKey({ status: 500, headers: new Headers() }, rules);
+}
+
+/** For a handler that has ended without a whole response. */
+export function verdictAfterCutOff(rules: StoreRules): Verdict {
+  return repeatsAfterCutOff(rules) ? undefined : INTERRUPTED;
+}

@@ -1,0 +1,49 @@
+import type { Bytes } from "./bodies.ts";
+import { sha256 } from "./digest.ts";
+import { Problem } from "./problem.ts";
+
+/** What is needed of a request besides its body. A `Request` has it. */
+export interface RequestHead {
+  readonly method: string;
+  readonly url: string;
+  readonly headers: Pick<Headers, "get">;
+  /** Aborts when the caller disconnects. */
+  readonly signal: AbortSignal;
+}
+
+/** The body of a request. For multipart forms also the fields, since the bytes differ with each attempt. */
+export interface RequestBody {
+  readonly bytes: Bytes;
+  readonly fields?: readonly unknown[];
+}
+
+export function isMultipart({ headers }: RequestHead): boolean {
+  return /^multipart\/form-data\b/i.test(headers.get("content-type") ?? "");
+}
+
+/** Adds the fields to the bytes of a multipart form. */
+export async function describeBody(request: RequestHead, bytes: Bytes): Promise<RequestBody> {
+  if (!isMultipart(request)) return { bytes };
+  const headers = { "content-type": request.headers.get("content-type") ?? "" };
+  const form = await new Response(bytes, { headers }).formData().catch(() => {});
+  return form ? { bytes, fields: await fieldsOf(form) } : { bytes };
+}
+
+type Field = readonly [name: string, value: string | FileDigest];
+type FileDigest = readonly [name: string, type: string, sha256: string];
+
+export async function fieldsOf(form: FormData): Promise<Field[]> {
+  return Promise.all(
+    [...form].map(async ([name, value]): Promise<Field> => {
+      if (typeof value === "string") return [name, value];
+      return [name, [value.name, value.type, await sha256(new Uint8Array(await value.arrayBuffer()))]];
+    }),
+  );
+}
+
+export function bodyTooLarge(maxBytes: number): Problem {
+  return new Problem(
+    "body-too-large",
+    `A request with an Idempotency-Key may have at most ${maxBytes} bytes.`,
+  );
+}

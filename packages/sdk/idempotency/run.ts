@@ -1,0 +1,24 @@
+import type { OnceRun } from "../cron/once/outcome.ts";
+
+/** The run of a handler for a key. */
+export interface IdempotentRun extends OnceRun {
+  /** The key of the request. Pass it on to a provider that takes one. */
+  readonly key: string;
+}
+
+const runs = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
+
+/**
+ * Returns the run that a request belongs to, since a wrapped handler gets no further argument. It has the `key`, a
+ * `signal` that aborts if the lease is lost, and a `fence` for guarded writes.
+ *
+ * @param request - The request that the handler has got.
+ * @returns `undefined` for a request without a key.
+ */
+export function idempotentRun(request: object): IdempotentRun | undefined {
+  return runs.get(request);
+}
+
+export function setRun(request: object, run: IdempotentRun): void {
+  runs.set(request, run);
+}

@@ -1,0 +1,45 @@
+import { checkMs } from "../core/check.ts";
+import { atMost, sleep, systemClock } from "../core/clock.ts";
+import { DAY_MS } from "../core/limits.ts";
+import { Problem } from "./problem.ts";
+
+/** @throws HoldfastError `invalid-argument`. */
+export function checkTimeout(timeoutMs: number | undefined): number | undefined {
+  return timeoutMs === undefined ? undefined : checkMs("timeoutMs", timeoutMs, 1, DAY_MS);
+}
+
+/**
+ * Settles like the work.
+ *
+ * @throws Problem 504 after `timeoutMs`. The work goes on.
+ */
+export async function withTimeout<T>(timeoutMs: number | undefined, work: Promise<T>): Promise<T> {
+  if (timeoutMs === undefined) return work;
+  const settled = new AbortController();
+  const timeUp = sleep(systemClock, timeoutMs, settled.signal).then(() => {
+    const detail = `The request was not completed within ${timeoutMs} ms. It is still running, and may take effect.`;
+    throw new Problem("timeout", detail);
+  });
+  try {
+    return await Promise.race([work, timeUp]);
+  } finally {
+    settled.abort();
+  }
+}
+
+/** How long a response waits for the store after the work is done, so that its caller has it within a second. */
+const PATIENCE_MS = 700;
+
+/** Resolves when the work has settled, or soon without it. The work continues. */
+export async function briefly(work: Promise<unknown>): Promise<void> {
+  await atMost(systemClock, PATIENCE_MS, work, undefined).catch(() => {});
+}
+
+/** A body that is not whole after this time is being streamed, and its caller must see it arrive. */
+const COLLECT_MS = 50;
+
+/** Resolves when a response that has begun must not be held back any longer. */
+export async function afterCollecting(begun: Promise<unknown>): Promise<void> {
+  await begun;
+  await sleep(systemClock, COLLECT_MS);
+}

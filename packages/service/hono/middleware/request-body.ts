@@ -1,0 +1,33 @@
+import type { Context } from "hono";
+import { HoldfastError } from "../../../sdk/core/errors.ts";
+import type { Bytes } from "../../../sdk/idempotency/bodies.ts";
+import { bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../../../sdk/idempotency/request.ts";
+import { takeBody } from "../bodies.ts";
+
+/** Reads the body. Later handlers can read it again. */
+export async function readBody(c: Context, maxBytes: number): Promise<RequestBody> {
+  const { formData, arrayBuffer, text } = c.req.bodyCache;
+  // For a form that was already parsed, Hono would create new bytes with a new boundary each time.
+  if (formData && !arrayBuffer && !text)
+    return { bytes: new Uint8Array(), fields: await fieldsOf(await formData) };
+  const bytes = c.req.raw.bodyUsed ? await readAgain(c) : await takeBody(c, maxBytes);
+  if (bytes === undefined || bytes.length > maxBytes) {
+    c.req.raw.body?.cancel().catch(() => {});
+    throw bodyTooLarge(maxBytes);
+  }
+  return describeBody(c.req.raw, bytes);
+}
+
+/** Returns a body that another middleware has read, such as a validator. Hono caches what was read with `c.req`. */
+async function readAgain(c: Context): Promise<Bytes> {
+  try {
+    return new Uint8Array(await c.req.arrayBuffer());
+  } catch (cause) {
+    throw new HoldfastError(
+      "invalid-argument",
+      "idempotency: the body was already read from c.req.raw, and cannot be read again. Read it with c.req, such as " +
+        "c.req.json(), or from c.req.raw.clone(), or add idempotency earlier.",
+      { cause },
+    );
+  }
+}

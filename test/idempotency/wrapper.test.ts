@@ -1,0 +1,221 @@
+import { createHmac } from "node:crypto";
+import { Hono } from "hono";
+import { expect, expectTypeOf, it, vi } from "vitest";
+import { faultyFetch } from "../../packages/dev/testing/index.ts";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/idempotency/index.ts";
+import { idempotency } from "../../packages/service/hono/middleware/index.ts";
+import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { byAnn, told } from "./app.ts";
+
+// What only the wrapper around a fetch handler does. forms/ has the cases that all forms share.
+
+const PATIENCE = { timeout: 15_000, interval: 100 };
+
+function requests(init: RequestInit = {}): (changes?: RequestInit) => Request {
+  const headers = byAnn();
+  return (changes) =>
+    new Request("http://app/orders", { method: "POST", headers, body: "{}", ...init, ...changes });
+}
+
+/** As SvelteKit's `error()` and `redirect()` throw them. */
+class HttpError {
+  status: number;
+  body = { message: "no" };
+  constructor(status: number) {
+    this.status = status;
+  }
+}
+class Redirect {
+  status = 303;
+  location = "/paid";
+}
+const nextError = (digest: string) => Object.assign(new Error("next"), { digest });
+
+onEveryEngine("idempotent", (fixture) => {
+  const variables = () => ({ UPSTASH_REDIS_REST_URL: fixture.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
+
+  function wrap(
+    handler: (request: Request) => Response | Promise<Response>,
+    options: IdempotentOptions<[Request]> = {},
+  ) {
+    const network = faultyFetch();
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN, fetch: network.fetch });
+    const runs = vi.fn(handler);
+    return { runs, network, handle: idempotent(runs, { store, ...options }) };
+  }
+
+  it("passes on the very arguments, `this` and response, and uses a Worker's env and ctx", async () => {
+    const response = new Response("paid", { headers: { "set-cookie": "a=1" } });
+    const fetch = vi.fn(
+      async (request: Request, _env: object, _context: { waitUntil(work: unknown): void }) => {
+        expect([await request.text(), idempotentRun(request)?.key]).toEqual([
+          "{}",
+          request.headers.get("idempotency-key"),
+        ]);
+        return response;
+      },
+    );
+    const worker = { fetch: idempotent(fetch) };
+    const args = [requests()(), variables(), { waitUntil: vi.fn() }] as const;
+    expect(await worker.fetch(...args)).toBe(response);
+    expect(await response.text()).toBe("paid");
+    for (const [i, argument] of args.entries()) expect(fetch.mock.calls[0]?.[i]).toBe(argument);
+    expect(fetch.mock.contexts[0]).toBe(worker);
+    expect(args[2].waitUntil).toHaveBeenCalled();
+  });
+
+  it("keeps the types of the handler, and gives them to the options", async () => {
+    type Event = { request: Request; locals: { user: string }; platform: { env: object } };
+    const handler: (event: Event) => Promise<Response> = idempotent(
+      ({ locals }) => new Response(locals.user),
+      {
+        scope: ({ locals }) => locals.user,
+        env: ({ platform }) => platform.env,
+      },
+    );
+    const request = requests();
+    const send = async (user: string) =>
+      (await handler({ request: request(), locals: { user }, platform: { env: variables() } })).text();
+    expect([await send("ann"), await send("bob")]).toEqual(["ann", "bob"]);
+    expectTypeOf(idempotent(async (request) => new Response(request.url))).parameters.toEqualTypeOf<
+      [request: Request]
+    >();
+    const withoutParameters = idempotent(() => new Response(), { env: variables(), scope: ({ url }) => url });
+    expect((await withoutParameters(request())).status).toBe(200);
+  });
+
+  it("obeys HOLDFAST_NAMESPACE in env", async () => {
+    const runs = vi.fn((_: Request) => new Response());
+    const request = requests();
+    for (const HOLDFAST_NAMESPACE of ["staging", "production", "staging"])
+      await idempotent(runs, { env: { ...variables(), HOLDFAST_NAMESPACE } })(request());
+    expect(runs).toHaveBeenCalledTimes(2);
+  });
+
+  it.each<[string, () => unknown, string]>([
+    ["Next's redirect()", () => nextError("NEXT_REDIRECT;replace;/paid;307;"), "307 /paid"],
+    ["Next's notFound()", () => nextError("NEXT_HTTP_ERROR_FALLBACK;404"), "404 "],
+    ["Next's unauthorized()", () => nextError("NEXT_HTTP_ERROR_FALLBACK;401"), "runs again"],
+    ["SvelteKit's redirect()", () => new Redirect(), "303 /paid"],
+    ["SvelteKit's error(402)", () => new HttpError(402), '402 {"message":"no"}'],
+    ["SvelteKit's error(429)", () => new HttpError(429), "runs again"],
+    ["a response, as in Remix", () => new Response("declined", { status: 402 }), "402 declined"],
+    [
+      "React Router's data()",
+      () => ({ type: "DataWithResponseInit", data: 1, init: { status: 402 } }),
+      "402 1",
+    ],
+    [
+      "an error with the status of another request",
+      () => Object.assign(new Error(), { status: 429 }),
+      "cut off",
+    ],
+    ["an object with a status", () => ({ status: 429, body: "" }), "cut off"],
+    ["nothing", () => undefined, "cut off"],
+  ])("passes on what the handler throws: %s", async (_, create, expected) => {
+    const thrown = create();
+    const { handle } = wrap(() => Promise.reject(thrown));
+    const request = requests();
+    await expect(handle(request())).rejects.toBe(thrown);
+    const again = await handle(request()).catch(() => undefined);
+    const seen = again && `${again.status} ${again.headers.get("location") ?? (await again.text())}`;
+    expect(seen?.replace(/^409 .*may or may not.*/, "cut off") ?? "runs again").toBe(expected);
+  });
+
+  it("answers 504 after timeoutMs, and a retry gets the late response", async () => {
+    const { opened, open } = gate();
+    const { handle, runs } = wrap(() => opened.then(() => new Response("paid")), {
+      timeoutMs: 50,
+      waitMs: 10_000,
+    });
+    const request = requests();
+    expect(await told(await handle(request()))).toBe("504 timeout");
+    open();
+    expect([await (await handle(request())).text(), runs.mock.calls.length]).toEqual(["paid", 1]);
+  });
+
+  it("does not hold back a body that is written slowly, and replays it when it is whole", async () => {
+    const { readable, writable } = new TransformStream<string, string>();
+    const writer = writable.getWriter();
+    const { handle } = wrap(() => new Response(readable.pipeThrough(new TextEncoderStream())));
+    const request = requests();
+    const first = await handle(request());
+    expect(await told(await handle(request()))).toMatch(/^409 in-progress/);
+    // The caller leaves.
+    void first.body?.cancel();
+    await writer.write("paid");
+    await writer.close();
+    await vi.waitFor(async () => expect(await (await handle(request())).text()).toBe("paid"), PATIENCE);
+  });
+
+  it.each([
+    ["is not repeated", {}, 409],
+    ["is repeated if the user says that it is safe", { remember: ({ ok }: Response) => ok }, 201],
+  ])("what was cut off %s", async (_, options, status) => {
+    const begun = gate();
+    const crashed = wrap(() => new Promise(begun.open), { ttlMs: 800, ...options });
+    const request = requests();
+    const first = crashed.handle(request());
+    await begun.opened;
+    disconnect(crashed.network);
+    expect(await told(await first)).toBe("503 lost, retry after 1 s");
+    const other = wrap(() => new Response(null, { status: 201 }), { waitMs: 5000, ...options });
+    expect((await other.handle(request())).status).toBe(status);
+  });
+
+  it("replays what the Hono middleware has stored", async () => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const request = requests();
+    await new Hono().post("/orders", idempotency({ store }), (c) => c.text("by Hono")).request(request());
+    expect(await (await wrap(() => new Response("again")).handle(request())).text()).toBe("by Hono");
+  });
+
+  it("takes a webhook's id from its body, and a forged request neither uses up nor reads the key", async () => {
+    const sign = (body: string) => createHmac("sha256", "secret").update(body).digest("hex");
+    const statuses = [500, 200];
+    const { handle, runs, network } = wrap(
+      async (request) => new Response(await request.text(), { status: statuses.shift() ?? 0 }),
+      {
+        async key(request) {
+          const body = await request.text();
+          return request.headers.get("signature") === sign(body) ? JSON.parse(body).id : undefined;
+        },
+        scope: () => "sender",
+        compareBody: false,
+        remember: ({ ok }) => ok,
+      },
+    );
+    const id = crypto.randomUUID();
+    function deliver(delivery: number, signature?: string, method = "POST"): Promise<Response> {
+      const body = JSON.stringify({ id, delivery });
+      return handle(
+        new Request("http://app/", { method, body, headers: { signature: signature ?? sign(body) } }),
+      );
+    }
+    for (const method of ["POST", "PUT"])
+      expect(await told(await deliver(0, "forged", method))).toBe("400 key-missing");
+    expect(network.requests).toEqual([]);
+    expect([(await deliver(1)).status, (await deliver(2)).status]).toEqual([500, 200]);
+    expect(await (await deliver(3)).json()).toEqual({ id, delivery: 2 });
+    expect(await told(await deliver(2, "forged"))).toBe("400 key-missing");
+    expect(runs).toHaveBeenCalledTimes(2);
+  });
+
+  it("says what is wrong before it asks the store", async () => {
+    const { handle, network } = wrap(() => new Response());
+    const read = requests()();
+    await read.text();
+    await expect(handle(read)).rejects.toThrow(/already read.*request\.clone\(\)/);
+    await expect(handle(requests({ headers: { "idempotency-key": "k" } })())).rejects.toThrow("option scope");
+    await expect(handle({ headers: {} } as never)).rejects.toThrow("holdfast/idempotency/express");
+    expect(network.requests).toEqual([]);
+    await expect(
+      wrap(() => new Response(), { key: () => ({}) as never }).handle(requests()()),
+    ).rejects.toThrow("key must return");
+    expect(() => idempotent({} as never)).toThrow("idempotent(handler, options)");
+    expect(() => wrap(() => new Response(), { scope: "ann" as never })).toThrow("scope");
+    expect(() => wrap(() => new Response(), { env: {} })).toThrow("store or env");
+  });
+});
