@@ -3,9 +3,18 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// The recipes of docs/guides/recipes.md, as printed, under virtual time. Those for Workers are in worker-recipes.test.ts.
+// The modules that the guides show, as printed, under virtual time. Those for Workers are in worker-recipes.test.ts.
 
-const { path } = modulesOf(["docs/guides/recipes.md"]);
+const GUIDES = [
+  "token-refresh",
+  "webhook",
+  "queue-consumer",
+  "without-the-lock",
+  "leader",
+  "debounce",
+  "limit-concurrency",
+];
+const { path } = modulesOf(GUIDES.map((guide) => `docs/guides/${guide}.md`));
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const LAMBDA_EXAMPLE = join(import.meta.dirname, "../../examples/aws-lambda/src/handler.ts");
 const HOUR_MS = 3_600_000;
@@ -39,6 +48,35 @@ onEveryEngine("recipes", (f) => {
     expect(await ask()).toEqual(Array(4).fill("token-1"));
     await sleep(60_000);
     expect(await ask()).toEqual(Array(4).fill("token-2"));
+  });
+
+  it("a revoked token is refreshed once, although its 401s arrive one after the other", async () => {
+    const processes = [await load("token.ts"), await load("token.ts")];
+    await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
+    let [fetched, refused] = [0, 0];
+    const refresh = async () => ({ access_token: `token-${++fetched}`, expires_in: 3600 });
+    const toDatabase = fetch;
+    vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
+      if (url !== "https://crm.test") return toDatabase(url, init);
+      if (new Headers(init.headers).get("authorization") !== "Bearer token-1") return new Response("ok");
+      await sleep(++refused * 1000);
+      return new Response(null, { status: 401 });
+    });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const calls = [0, 1, 0, 1, 0, 1].map((i) => processes[i].callApi("https://crm.test", refresh));
+    expect((await Promise.all(calls)).map(({ status }) => status)).toEqual(Array(6).fill(200));
+    expect({ refused, fetched }).toEqual({ refused: 6, fetched: 2 });
+  });
+
+  it("a webhook that is delivered while it runs gets a 409 at once, and later a 200", async () => {
+    const { handleEvent } = await load("webhook.ts");
+    const [event, fulfil] = [{ id: f.name() }, vi.fn(() => sleep(20_000))];
+    const first = handleEvent(event, fulfil);
+    await sleep(1000);
+    const duplicate = await Promise.race([handleEvent(event, fulfil), sleep(1000)]);
+    const answers = [duplicate, await first, await handleEvent(event, fulfil)];
+    expect(answers.map((answer) => answer?.status)).toEqual([409, 200, 200]);
+    expect(fulfil).toHaveBeenCalledOnce();
   });
 
   it("a webhook is fulfilled once over three days of deliveries, and again after a failure", async () => {

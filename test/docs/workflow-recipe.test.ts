@@ -4,7 +4,7 @@ import { modulesOf } from "./page-modules.ts";
 
 // The recipe for Workflows where it takes minutes, under virtual time. worker-recipes.test.ts runs it in workerd.
 
-const { path } = modulesOf(["docs/guides/recipes.md"]);
+const { path } = modulesOf(["docs/guides/workflow-lock.md"]);
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const IMPORT_URL = "https://importer.test";
 

@@ -7,9 +7,9 @@ import { serve } from "../support/serve.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 
-// The recipes of docs/guides/recipes.md for Workers, as printed, with workerd's own queues and Workflows.
+// The modules that the guides show for Workers, as printed, with workerd's own queues and Workflows.
 
-const { write } = modulesOf(["docs/guides/recipes.md"]);
+const { write } = modulesOf(["docs/guides/queue-consumer.md", "docs/guides/workflow-lock.md"]);
 const TOKEN = "test-token";
 const PATIENCE = { timeout: 30_000, interval: 50 };
 
