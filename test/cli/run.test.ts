@@ -29,6 +29,18 @@ onRealEngine("holdfast run", (fixture) => {
   const ran = async (job: string) =>
     (await history(job)).map(({ state, attempt, error }) => ({ state, attempt, error }));
 
+  it("does not exit before a success is recorded that an outage holds up", async () => {
+    const job = fixture.name();
+    const running = cli.start([...run(job), "--", "sh", "-c", "echo ready; cat"]);
+    await running.says("ready");
+    const until = Date.now() + 6000;
+    const when = () => Date.now() < until;
+    fixture.gateway.faults.inject({ action: "status", status: 503, times: Number.POSITIVE_INFINITY, when });
+    running.child.stdin?.end();
+    expect(await running.ended).toMatchObject({ code: 0, err: expect.stringContaining("recorded yet") });
+    expect(await ran(job)).toMatchObject([{ state: "succeeded" }]);
+  });
+
   it("passes the run's details to the command", async () => {
     const job = fixture.name();
     const { out } = await cli.run([...run(job, "one"), "--", "env"]);

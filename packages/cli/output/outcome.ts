@@ -24,7 +24,8 @@ export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] 
     );
   if (outcome.outcome === "ran" && !outcome.recorded)
     messages.push(
-      "the command succeeded, but that could not be recorded; another delivery may run it again.",
+      "the command succeeded, but that could not be recorded yet. If the database does not answer before the lease " +
+        "ends, another delivery may run it again.",
     );
   return messages;
 }
