@@ -66,7 +66,7 @@ export function cloudflareCron<
  *
  * `run.signal` aborts 5 seconds before Cloudflare ends the trigger after 15 minutes. The default `ttlMs` is one and a
  * half times the time until the trigger fires again, and at most 5 minutes. A short run takes about 6 subrequests, and
- * a run of 15 minutes about 15, or 36 if its trigger fires every minute. Waiting for another run takes up to 12 more.
+ * a run of 15 minutes about 13, or 34 if its trigger fires every minute. Waiting for another run takes about 10 more.
  *
  * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
  * @example

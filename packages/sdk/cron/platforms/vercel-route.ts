@@ -8,7 +8,8 @@ import { createDelivery } from "./vercel-delivery.ts";
  * `withVercelCron`. Does no I/O.
  *
  * The route takes a `Request`, Node's `(req, res)`, or the event of SvelteKit, Astro, Nuxt or Hono. It answers 401
- * unless the request has `CRON_SECRET` as its bearer token, and finds that and the database in `env` or in the process.
+ * unless the request has `CRON_SECRET` as its bearer token. It finds the database in the option `env`, or without that
+ * option in the variables of the process; for `CRON_SECRET` it looks in both.
  * A request that names no schedule is a start by hand, and runs. A preview's job is `<job>@preview/<branch>`.
  *
  * A `Response` that the function returns or writes is the answer, and a failure if its status is 500 or more. Otherwise
