@@ -45,8 +45,10 @@ export { type HealthOptions, type QuorumStore, quorumStore } from "./quorum/quor
 export type { AcksOptions } from "./store/acks.ts";
 export type { StoreTiming } from "./store/create-store.ts";
 export {
+  type Answer,
   type CommandReply,
   createScriptRunner,
+  exchange,
   isBusy,
   KEY_LOCKING,
   parseRetryPolicy,
@@ -62,7 +64,6 @@ export {
   within,
   withRetries,
 } from "./store/deprecated.ts";
-export { type Answer, exchange } from "./store/exchange.ts";
 export type { RestStoreOptions } from "./store/rest-store.ts";
 export { restStore } from "./store/rest-store.ts";
 export type { RetryPolicy } from "./store/retry.ts";

@@ -14,6 +14,10 @@ export {
 } from "./create-store.ts";
 export {
   /** @deprecated Import it from `holdfast/store`. */
+  type Answer,
+  /** @deprecated Import it from `holdfast/store`. */
+  exchange,
+  /** @deprecated Import it from `holdfast/store`. */
   retryAfterMs,
 } from "./exchange.ts";
 export type {
