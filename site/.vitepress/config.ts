@@ -45,11 +45,12 @@ export default defineConfig({
     logo: "/icon.svg",
     nav: [
       { text: "Manual", link: "/contents" },
-      { text: "Reference", link: "/reference/" },
+      { text: "Reference", link: "/reference/overview", activeMatch: "^/reference/" },
       { text: manifest.version, link: "/changelog" },
     ],
     sidebar: readSidebar(),
-    socialLinks: repository ? [{ icon: "github", link: repository }] : [],
+    outline: [2, 3],
+    ...(repository && { socialLinks: [{ icon: "github", link: repository }] }),
     footer: {
       message: `MIT licence. For coding agents: <a href="${base}llms.txt" target="_self">llms.txt</a>`,
     },

@@ -23,7 +23,8 @@ export function writePage(path: string, content: string | Buffer): void {
 export function pageOf(file: string): string {
   if (file === "README.md") return "index.md";
   if (file === "docs/README.md") return "contents.md";
-  if (/^docs\/.*\.md$/.test(file)) return file.slice("docs/".length).replace(/README\.md$/, "index.md");
+  // Not `index.md`: the plugin for llms.txt would move that out of its folder, and break its links.
+  if (/^docs\/.*\.md$/.test(file)) return file.slice("docs/".length).replace(/README\.md$/, "overview.md");
   if (/^[^/]*\.md$/.test(file)) return file.toLowerCase();
   // VitePress takes brackets in a path for parameters, and a link with an extension for a download.
   return `source/${file.replace(/[^\w/-]+/g, "-")}.md`;

@@ -39,7 +39,9 @@ export function writeManual(reference: Reference): void {
       return page ? `[${label}](./${posix.relative(from, page)}${page.includes("#") ? "" : anchor})` : label;
     });
     const more =
-      file === REFERENCE_INDEX ? `\n[All imports](./${posix.basename(API)}/index.md) lists the rest.\n` : "";
+      file === REFERENCE_INDEX
+        ? `\n[All imports](./${posix.basename(API)}/overview.md) lists the rest.\n`
+        : "";
     return linked.replace(TEST_MARK, "") + more;
   }
 

@@ -2,9 +2,9 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import {
   Application,
-  type Context,
   Converter,
-  type DeclarationReflection,
+  DeclarationReflection,
+  PageEvent,
   type ProjectReflection,
   ReflectionKind,
   Renderer,
@@ -15,6 +15,13 @@ import type { PluginOptions } from "typedoc-plugin-markdown";
 import { deprecatedExports } from "../../scripts/package/deprecated.ts";
 import { type Entry, entries } from "./entries.ts";
 import { API, PAGES, ROOT, writePage } from "./folders.ts";
+import {
+  exportsOf,
+  hideInheritance,
+  listCombinedOptions,
+  nameAsImported,
+  removeDeprecated,
+} from "./shape.ts";
 
 /** The page and anchor of each public name, such as `createLocks` or `RequestOptions.ttlMs`. */
 export type Reference = ReadonlyMap<string, string>;
@@ -42,7 +49,7 @@ const OPTIONS: TypeDocOptions & PluginOptions & { internalModule: string } = {
   sort: ["source-order"],
   sortEntryPoints: false,
   groupOrder: ["Functions", "Classes", "Variables", "Interfaces", "Type Aliases", "*"],
-  entryFileName: "index",
+  entryFileName: "overview",
   hidePageHeader: true,
   hideBreadcrumbs: true,
   pageTitleTemplates: { member: "{name}", module: "{name}" },
@@ -60,38 +67,38 @@ export async function writeReference(): Promise<Reference> {
   rmSync(PAGES, { recursive: true, force: true });
   const app = await Application.bootstrapWithPlugins(OPTIONS);
   app.converter.on(Converter.EVENT_CREATE_DECLARATION, nameAsImported);
+  app.converter.on(Converter.EVENT_CREATE_DECLARATION, listCombinedOptions);
   // Before the plugin adds the types that the remaining names need.
   app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => removeDeprecated(project), Infinity);
   const project = await app.convert();
   if (!project) throw new Error("TypeDoc could not read the sources.");
+  hideInheritance(project);
+  app.renderer.on(PageEvent.END, addImport);
   let reference: Reference = new Map();
   app.renderer.on(Renderer.EVENT_END, () => {
     reference = addressesOf(project, app.renderer.router as Router);
   });
   await app.generateOutputs(project);
   if (app.logger.hasErrors()) throw new Error("TypeDoc could not write the reference.");
-  writePage(`${API}/index.md`, importsPage());
+  writePage(`${API}/overview.md`, importsPage());
   writePage(`${API}/deprecated.md`, deprecatedPage());
   return reference;
 }
 
-/** TypeDoc would name a module after its source file. */
-function nameAsImported(context: Context, module: DeclarationReflection): void {
-  if (!module.kindOf(ReflectionKind.Module)) return;
-  const file = context.getSymbolFromReflection(module)?.declarations?.[0]?.getSourceFile().fileName;
-  module.name = entries.find(({ source }) => source === join(file ?? ""))?.name ?? module.name;
-}
-
-function removeDeprecated(project: ProjectReflection): void {
-  for (const { name, source } of entries)
-    for (const old of exportsOf(project, name).filter(({ name }) => deprecatedExports(source).has(name)))
-      project.removeReflection(old);
-  for (const member of project.getReflectionsByKind(ReflectionKind.SomeMember))
-    if (member.isDeprecated()) project.removeReflection(member);
-}
-
-function exportsOf(project: ProjectReflection, entry: string): DeclarationReflection[] {
-  return project.children?.find(({ name }) => name === entry)?.children ?? [];
+/** Says below the title of a page where its name is imported from. */
+function addImport(page: PageEvent): void {
+  const { model } = page;
+  if (!(model instanceof DeclarationReflection) || model.kindOf(ReflectionKind.Module)) return;
+  const entry = model.parent?.name;
+  const keyword = model.kindOf([ReflectionKind.Interface, ReflectionKind.TypeAlias])
+    ? "import type"
+    : "import";
+  const names = model.name === "default" ? "…" : `{ ${model.name} }`;
+  const line =
+    entry === UNEXPORTED
+      ? "This is part of other types, and cannot be imported."
+      : `\`${keyword} ${names} from "${entry}"\``;
+  page.contents = page.contents?.replace(/^# .*\n/, (title) => `${title}\n${line}\n`) ?? "";
 }
 
 function addressesOf(project: ProjectReflection, router: Router): Reference {
@@ -111,7 +118,7 @@ function addressesOf(project: ProjectReflection, router: Router): Reference {
 }
 
 function importsPage(): string {
-  const list = (some: Entry[]) => some.map(({ name }) => `- [\`${name}\`](./${name}/index.md)`).join("\n");
+  const list = (some: Entry[]) => some.map(({ name }) => `- [\`${name}\`](./${name}/overview.md)`).join("\n");
   return `# All imports
 
 These pages are generated from the JSDoc that your editor shows too.

@@ -49,7 +49,7 @@ function imports(): Item[] {
   const links = (forExtending: boolean) =>
     entries
       .filter(({ isForExtending }) => isForExtending === forExtending)
-      .map(({ name }) => ({ text: name, link: `/${API}/${name}/index.md` }));
+      .map(({ name }) => ({ text: name, link: `/${API}/${name}/overview.md` }));
   return [
     ...links(false),
     { text: "For extending Holdfast", collapsed: true, items: links(true) },

@@ -62,8 +62,8 @@ describe("the reference", () => {
   });
 
   it("lists deprecated names apart", () => {
-    expect(read("reference/api/holdfast/index.html")).not.toContain("createScriptRunner");
-    expect(read("reference/api/holdfast/commands/index.html")).not.toContain("checkFlag");
+    expect(read("reference/api/holdfast/overview.html")).not.toContain("createScriptRunner");
+    expect(read("reference/api/holdfast/commands/overview.html")).not.toContain("checkFlag");
     expect(read("reference/api/deprecated.html")).toMatch(/createScriptRunner.*checkFlag/s);
   });
 });
@@ -138,7 +138,7 @@ describe("in Chromium", () => {
   });
 
   it("a name in a page leads to its description", async () => {
-    const page = await open("reference/");
+    const page = await open("reference/overview.html");
     await page.locator("main").getByRole("link", { name: "RequestOptions", exact: true }).click();
     await page.getByRole("heading", { name: "ttlMs" }).waitFor(SOON);
     expect(await page.locator("main").textContent()).toContain("30,000");

@@ -2,6 +2,13 @@
 import { computed, onMounted, onUnmounted } from "vue";
 import { createScene, TTL_MS } from "./scene.ts";
 
+const EACH_CLIENT = `// What each client does:
+await locks.request("invoice:42", async (lease) => {
+  const invoice = await guard.get("invoice:42", lease);
+  const changed = await slowWork(invoice);
+  await guard.set("invoice:42", changed, lease);
+});`;
+
 const { view, start, addClient, pauseHolder, killHolder } = createScene();
 const holderState = computed(() => view.holder && (view.stopped[view.holder.name] ?? "working"));
 const paused = computed(() =>
@@ -55,9 +62,12 @@ onUnmounted(() => stop());
         <p v-for="name in paused" :key="name" class="warning">{{ name }} is paused, and still means to write.</p>
       </div>
     </div>
-    <ol class="log" aria-label="What has happened, latest first">
-      <li v-for="line in view.log" :key="line.id" :class="line.tone">{{ line.text }}</li>
-    </ol>
+    <div class="below">
+      <ol class="log" aria-label="What has happened, latest first">
+        <li v-for="line in view.log" :key="line.id" :class="line.tone">{{ line.text }}</li>
+      </ol>
+      <pre tabindex="0"><code>{{ EACH_CLIENT }}</code></pre>
+    </div>
   </section>
 </template>
 

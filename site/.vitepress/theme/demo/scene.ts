@@ -30,6 +30,8 @@ export function createScene() {
   });
   let clients = 0;
   let lines = 0;
+  /** The client that began to work last. The view learns of a handover a moment later. */
+  let working = "";
 
   function say(text: string, tone: Tone = "plain"): void {
     view.log = [{ id: ++lines, text, tone }, ...view.log].slice(0, LOG_LINES);
@@ -39,6 +41,7 @@ export function createScene() {
     const locks = createLocks({ store, clock });
     const guard = createGuard({ store, clock });
     const work = async (lease: Lease) => {
+      working = name;
       await guard.get(LOCK, lease);
       await sleep(WORK_MS);
       const { outcome } = await guard.set(LOCK, name, lease);
@@ -84,7 +87,7 @@ export function createScene() {
   }
 
   async function pauseHolder(): Promise<void> {
-    const name = view.holder?.name ?? "";
+    const name = working;
     view.stopped[name] = "paused";
     say(`${name} is paused for ${PAUSE_MS / 1000} seconds, and cannot renew its lease.`, "warning");
     await machines.get(name)?.pause(PAUSE_MS);
@@ -92,7 +95,7 @@ export function createScene() {
   }
 
   function killHolder(): void {
-    const name = view.holder?.name ?? "";
+    const name = working;
     view.stopped[name] = "killed";
     say(`${name} is killed, and never releases the lock.`, "warning");
     machines.get(name)?.kill();
