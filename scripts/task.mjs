@@ -134,7 +134,9 @@ function perform(task, rest) {
     ["node", "scripts/require-node.mjs"],
     ...(needs.length > 0 ? [["node", "scripts/system-packages.ts", ...needs]] : []),
     ...(built ? [[...TURBO, ...BUILDS[built], "--output-logs=errors-only"]] : []),
-    ...(site ? [["npm", "ci", "--prefix", "site", "--ignore-scripts", "--prefer-offline"]] : []),
+    ...(site
+      ? [["npm", "install", "--prefix", "site", "--no-save", "--ignore-scripts", "--prefer-offline"]]
+      : []),
     [program, ...args, ...rest],
   ];
   for (const [command = "", ...parts] of steps) {

@@ -1,5 +1,11 @@
 import { join } from "node:path";
-import { type Context, DeclarationReflection, type ProjectReflection, ReflectionKind } from "typedoc";
+import {
+  type Context,
+  DeclarationReflection,
+  type ProjectReflection,
+  ReflectionFlag,
+  ReflectionKind,
+} from "typedoc";
 import ts from "typescript";
 import { deprecatedExports } from "../../scripts/package/deprecated.ts";
 import { entries } from "./entries.ts";
@@ -22,11 +28,18 @@ export function listCombinedOptions(context: Context, alias: DeclarationReflecti
   const converter = context.converter as unknown as {
     convertSymbol(scope: Context, member: ts.Symbol): void;
   };
-  for (const member of (type.isUnion() ? type.types : [type]).flatMap((part) => part.getProperties())) {
+  const variants = type.isUnion() ? type.types : [type];
+  for (const member of variants.flatMap((variant) => variant.getProperties())) {
     // `store?: undefined` is no option. It only excludes one from a member of a union.
     const isExcluded = checker.getTypeOfSymbol(member).getNonNullableType().flags & ts.TypeFlags.Never;
-    if (!isExcluded && !alias.getChildByName([member.name]))
-      converter.convertSymbol(context.withScope(alias), member);
+    if (isExcluded || alias.getChildByName([member.name])) continue;
+    converter.convertSymbol(context.withScope(alias), member);
+    const isRequiredIn = (variant: ts.Type) => {
+      const same = variant.getProperty(member.name);
+      return same && !(same.flags & ts.SymbolFlags.Optional);
+    };
+    if (!variants.every(isRequiredIn))
+      alias.getChildByName([member.name])?.setFlag(ReflectionFlag.Optional, true);
   }
 }
 

@@ -18,10 +18,16 @@ const asInReadme = () =>
     "../holdfast",
     repository(),
   );
+const WITH_OUR_NODE = ["env", `PATH=${process.env.PATH}`] as const;
 const fromGit = () => `git+file://${repository()}`;
 it.each<[string, () => [string, ...string[]]]>([
   ["npm, from a clone, as the README prints it", () => ["sh", "-c", asInReadme()]],
   ["npm, from git", () => ["npm", "install", fromGit()]],
+  // npm 12 needs a newer Node than the machine may have.
+  [
+    "npm 12, from git",
+    () => [...WITH_OUR_NODE, "npx", "--yes", "npm@12.2.3", "install", "--allow-git=all", fromGit()],
+  ],
   ["yarn 1, from git", () => ["npx", "--yes", "yarn@1.22.22", "add", fromGit()]],
   ["bun, from git", () => ["npx", "--yes", "bun@1.4.5", "add", "--trust", fromGit()]],
   ["pnpm 12, from a file", () => ["npx", "--yes", "pnpm@12.21.0", "add", file()]],

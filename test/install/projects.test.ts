@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { lockService } from "../../packages/service/hono/index.ts";
@@ -16,12 +16,10 @@ import {
   typedProgram,
   usePackage,
 } from "./projects.ts";
-import { startRegistry } from "./registry.ts";
 
 // The package in typical projects.
 
 const { shelf, file, newProject } = usePackage();
-const manifest = JSON.parse(readFileSync("package.json", "utf8"));
 
 /** A compiler that finds no types for one of these fails. */
 const everyEntry = Object.keys(ENTRIES)
@@ -91,21 +89,6 @@ describe("bundled", () => {
   });
 
   it.each(Object.entries(bundlerCases))("%s", (_, bundle) => bundle(project));
-});
-
-it("a release, to a registry on this machine", async () => {
-  await using registry = await startRegistry();
-  await using project = await newProject();
-  await project.write({ "package.json": { private: true }, ".npmrc": registry.npmrc });
-  await project.run("git", "clone", "--quiet", "--no-local", process.cwd(), "release");
-  await project.write({ "release/.npmrc": registry.npmrc });
-  const { version } = manifest;
-  // What the workflow runs. Only a workflow can sign the package.
-  const repository = "https://example.com/team/holdfast";
-  await project.run("node", "release/scripts/publish.mjs", `v${version}`, repository);
-  await project.run("npm", "install", "holdfast");
-  expect(await project.run("npm", "view", "holdfast", "repository.url")).toContain(repository);
-  expect(await project.run("npx", "--no-install", "holdfast", "--version")).toContain(version);
 });
 
 it("types: a client made by openapi-typescript", async () => {

@@ -29,6 +29,7 @@ export async function startRegistry() {
   const answer = await register(url, ended);
   const { token } = (await answer.json()) as { token: string };
   return {
+    url,
     /** Settings for npm, with the right to publish. */
     npmrc: `registry=${url}\n//127.0.0.1:${port}/:_authToken=${token}\n`,
     async [Symbol.asyncDispose]() {

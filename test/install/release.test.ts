@@ -1,0 +1,57 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, expect, it, vi } from "vitest";
+import manifest from "../../package.json" with { type: "json" };
+import { Project } from "./projects.ts";
+import { startRegistry } from "./registry.ts";
+
+// The steps of a release in CONTRIBUTING.md, against a registry on this machine. Only a workflow can sign the package.
+
+vi.setConfig({ testTimeout: 20 * 60_000, hookTimeout: 20 * 60_000 });
+const REPOSITORY = "https://example.com/team/holdfast";
+const TAG = `v${manifest.version}`;
+
+let project: Project;
+let toRegistry: string;
+beforeAll(async () => {
+  const stack = new AsyncDisposableStack();
+  const registry = stack.use(await startRegistry());
+  project = stack.use(await Project.create({}));
+  toRegistry = `--registry=${registry.url}`;
+  await project.run("git", "clone", "--quiet", "--no-local", process.cwd(), "release");
+  await project.write({ "package.json": { private: true }, "publisher.npmrc": registry.npmrc });
+  return () => stack.disposeAsync();
+});
+
+const asPublisher = () => [toRegistry, `--userconfig=${join(project.folder, "publisher.npmrc")}`];
+const publish = (tag: string, address: string) =>
+  project.run("node", "release/scripts/publish.mjs", tag, address, ...asPublisher());
+const view = (field: string) => project.run("npm", "view", toRegistry, "holdfast", field);
+
+it("refuses a wrong tag, a missing address, and a plain npm publish", async () => {
+  await expect(publish("v99.0.0", REPOSITORY)).rejects.toThrow(
+    `package.json has version ${manifest.version}`,
+  );
+  await expect(publish(TAG, "")).rejects.toThrow("address of the repository");
+  await expect(project.run("npm", "publish", "./release", ...asPublisher())).rejects.toThrow(
+    "Nothing was published.",
+  );
+});
+
+it("publishes a version whose README links its tag, and then a prerelease that nobody gets by accident", async () => {
+  await publish(TAG, `${REPOSITORY}.git`);
+  expect(await project.run("git", "-C", "release", "status", "--porcelain")).toBe("");
+  await project.run("npm", "pkg", "set", "--prefix=release", "version=99.0.0-rc.1");
+  await publish("v99.0.0-rc.1", REPOSITORY);
+  expect(await view("dist-tags.next")).toContain("99.0.0-rc.1");
+
+  await project.run("npm", "install", toRegistry, "holdfast");
+  expect(await project.run("npx", "--no-install", "holdfast", "--version")).toContain(manifest.version);
+  expect(await view("repository.url")).toContain(`git+${REPOSITORY}.git`);
+  const installed = (file: string) =>
+    readFileSync(join(project.folder, "node_modules/holdfast", file), "utf8");
+  expect(installed("README.md")).toContain(`](${REPOSITORY}/blob/${TAG}/docs/guarantees.md)`);
+  expect(installed("README.md")).not.toMatch(/\]\((?!https:|#)/);
+  for (const page of ["README.md", "docs/start/install.md"])
+    expect(installed(page)).toContain("\nnpm install holdfast\n");
+});
