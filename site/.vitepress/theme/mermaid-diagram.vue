@@ -9,12 +9,23 @@ const failure = ref("");
 
 async function draw() {
   const { default: mermaid } = await import("mermaid");
+  const isPhone = innerWidth < 640;
   mermaid.initialize({
     startOnLoad: false,
     suppressErrorRendering: true,
     theme: isDark.value ? "dark" : "neutral",
     fontFamily: getComputedStyle(document.body).fontFamily,
-    sequence: { mirrorActors: false, wrap: true, width: 170, actorMargin: 40, diagramMarginX: 10 },
+    sequence: {
+      mirrorActors: false,
+      wrap: true,
+      width: isPhone ? 115 : 170,
+      height: 44,
+      actorMargin: isPhone ? 25 : 50,
+      diagramMarginX: 10,
+    },
+    themeVariables: isDark.value
+      ? {}
+      : { noteBkgColor: "#e0f5f2", noteTextColor: "#333", noteBorderColor: "#14a394" },
   });
   try {
     const id = `diagram-${Math.random().toString(36).slice(2)}`;
@@ -37,9 +48,7 @@ onMounted(() => watch([isDark, () => props.source], draw, { immediate: true }));
   margin: 20px 0;
   overflow-x: auto;
 }
-/* On a phone it scrolls sideways, since its text would be too small to read. */
 .diagram svg {
-  min-width: 480px;
   margin: auto;
 }
 </style>

@@ -3,10 +3,10 @@ import { computed, onMounted, onUnmounted } from "vue";
 import { createScene, TTL_MS } from "./scene.ts";
 
 const EACH_CLIENT = `// What each client does:
-await locks.request("invoice:42", async (lease) => {
-  const invoice = await guard.get("invoice:42", lease);
+await locks.request("invoice:42", async ({ fence }) => {
+  const invoice = await guard.get("invoice:42", { fence });
   const changed = await slowWork(invoice);
-  await guard.set("invoice:42", changed, lease);
+  await guard.set("invoice:42", changed, { fence });
 });`;
 
 const { view, start, addClient, pauseHolder, killHolder } = createScene();

@@ -40,14 +40,15 @@ export function createScene() {
   async function takeTurns(name: string, { store, clock, sleep }: Machine): Promise<never> {
     const locks = createLocks({ store, clock });
     const guard = createGuard({ store, clock });
-    const work = async (lease: Lease) => {
+    const work = async ({ fence }: Lease) => {
       working = name;
-      await guard.get(LOCK, lease);
+      await guard.get(LOCK, { fence });
       await sleep(WORK_MS);
-      const { outcome } = await guard.set(LOCK, name, lease);
+      // Without the signal of the lease, which would stop a late write before it reaches the guard.
+      const { outcome } = await guard.set(LOCK, name, { fence });
       if (outcome === "stale")
         return say(`${name} writes too late, and is refused: its token is old.`, "refused");
-      view.invoice = { name, fence: lease.fence };
+      view.invoice = { name, fence };
       say(`${name} writes the invoice.`, "good");
     };
     for (;;) {
