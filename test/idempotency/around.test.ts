@@ -376,6 +376,27 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).headers.get("idempotent-replayed"), runs.count]).toEqual(["true", 1]);
   });
 
+  it("asks the option key of a second registration, which may refuse a signature", async () => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const signed = idempotency({ store, key: () => undefined }) as MiddlewareHandler;
+    const { runs, send } = payments((guard) => [guard, signed]);
+    expect([await told(await send()), runs.count]).toEqual(["400 key-missing", 0]);
+  });
+
+  it("a timeout that is combined with the handler does not free the key, whatever route follows", async () => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const pay = vi.fn(() => pause(600).then(() => new Response("paid")));
+    const app = new Hono().post(
+      "/pay",
+      idempotency({ store }),
+      every(timeout(200, new HTTPException(408)), pay),
+    );
+    app.all("*", (c) => c.text("no such page", 404));
+    const request = { method: "POST", headers: byAnn() };
+    for (let i = 0; i < 2; i++) await app.request("/pay", request);
+    expect(pay).toHaveBeenCalledOnce();
+  });
+
   it("inside every(), which passes errors on, a failed payment is not repeated", async () => {
     const fails: MiddlewareHandler = async (_, next) => {
       await next();

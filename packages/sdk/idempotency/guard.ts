@@ -9,7 +9,7 @@ import { type Handled, type Handler, handleOnce } from "./handle-once.ts";
 import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } from "./key.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
-import type { RequestBody } from "./request.ts";
+import { declaresBody, type RequestBody } from "./request.ts";
 
 // The protocol of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header), for all frameworks. This file
 // identifies a request, and handle-once.ts runs it. An adapter only describes its request and starts its handler.
@@ -53,6 +53,8 @@ export function createGuard<Args extends readonly unknown[]>(
   const { required, maxRequestBytes } = settings;
 
   async function findKey({ request, args, argsWithCopy }: Exchange<Args>): Promise<string | undefined> {
+    // Express parses the body of a GET too, and must not get it past a `key` that checks signatures.
+    if (SAFE_METHODS.includes(request.method) && !(options.key && declaresBody(request))) return undefined;
     if (options.key) {
       const key = checkOwnKey(await options.key(...((await argsWithCopy?.(maxRequestBytes)) ?? args)));
       // With any method: the function may have refused a signature.
@@ -68,7 +70,7 @@ export function createGuard<Args extends readonly unknown[]>(
 
   async function guard(exchange: Exchange<Args>): Promise<Handled | "unguarded"> {
     const { request, args, platform } = exchange;
-    const key = SAFE_METHODS.includes(request.method) ? undefined : await findKey(exchange);
+    const key = await findKey(exchange);
     if (key === undefined) return "unguarded";
     const caller = options.scope ? await options.scope(...args) : callerByAuthorization(request.headers);
     const name = `http:${await digest([checkCaller(caller), key])}`;

@@ -22,7 +22,7 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
   readonly key?: (...args: KeyArgs) => OwnKey | Promise<OwnKey>;
   /**
    * Whether POST and PATCH need a key, and with the option `key` also PUT and DELETE. Without one they get a 400, or if
-   * this is false, they run unprotected. GET, HEAD and OPTIONS always do. Default true.
+   * this is false, they run unprotected. GET, HEAD and OPTIONS need none. Default true.
    */
   readonly required?: boolean;
   /**

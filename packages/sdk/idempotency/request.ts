@@ -17,6 +17,10 @@ export interface RequestBody {
   readonly fields?: readonly unknown[];
 }
 
+export function declaresBody({ headers }: RequestHead): boolean {
+  return Number(headers.get("content-length")) > 0 || headers.get("transfer-encoding") !== null;
+}
+
 export function isMultipart({ headers }: RequestHead): boolean {
   return /^multipart\/form-data\b/i.test(headers.get("content-type") ?? "");
 }

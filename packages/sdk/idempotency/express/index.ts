@@ -1,8 +1,9 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { checkHandler, createGuard } from "../guard.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions, type ParsedRequest } from "../node/handle.ts";
+import { idempotentRun } from "../run.ts";
 
-export { idempotentRun } from "../run.ts";
+export { idempotentRun };
 
 type Request = IncomingMessage & ParsedRequest;
 
@@ -31,7 +32,9 @@ export function idempotent<Handler extends NodeHandler>(
   const guard = createGuard<[Request, ServerResponse]>("idempotent", options);
 
   function wrapped(request: Request, response: ServerResponse, next: (error?: unknown) => void): void {
-    handleOnNode(guard, {
+    // A router and its route may both be wrapped. The option `key` may check a signature, so it is never passed over.
+    const isGuarded = idempotentRun(request) !== undefined && !options.key;
+    handleOnNode(isGuarded ? async () => "unguarded" : guard, {
       args: [request, response],
       request,
       response,

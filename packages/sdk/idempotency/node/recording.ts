@@ -51,29 +51,22 @@ export function record(
       },
     });
     hasBegun = true;
-    onBegin(
-      new Response(WITHOUT_BODY.includes(status) ? null : stream, {
-        status,
-        headers: headersOf(target, given),
-      }),
-    );
+    const headers = headersOf(target, given);
+    onBegin(new Response(WITHOUT_BODY.includes(status) ? null : stream, { status, headers }));
   }
 
   function add(chunk: unknown, encoding: unknown): void {
     begin();
     // Copies, since the handler may use its buffer again.
     if (chunk instanceof Uint8Array) body?.enqueue(new Uint8Array(chunk));
-    if (typeof chunk === "string")
-      body?.enqueue(
-        new Uint8Array(Buffer.from(chunk, typeof encoding === "string" ? (encoding as "utf8") : "utf8")),
-      );
+    if (typeof chunk !== "string") return;
+    const bytes = Buffer.from(chunk, typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8");
+    body?.enqueue(new Uint8Array(bytes));
   }
 
   methods.writeHead = (...args) => {
-    begin(
-      args[0] as number,
-      args.slice(1).find((arg) => typeof arg === "object"),
-    );
+    const headers = args.find((argument) => typeof argument === "object");
+    begin(args[0] as number, headers);
     return output.writeHead(...args);
   };
   methods.write = (...args) => {

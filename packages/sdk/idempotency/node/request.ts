@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { invalid } from "../../core/errors.ts";
-import { bodyTooLarge, isMultipart, type RequestBody, type RequestHead } from "../request.ts";
+import { bodyTooLarge, declaresBody, isMultipart, type RequestBody, type RequestHead } from "../request.ts";
 
 /** @param path - With its query, as the caller has sent it. */
 export function headOf(
@@ -32,7 +32,7 @@ export function describeParsed(
 ): RequestBody {
   const length = Number(head.headers.get("content-length"));
   if (length > maxBytes) throw bodyTooLarge(maxBytes);
-  const hasBody = length > 0 || head.headers.get("transfer-encoding") !== null;
+  const hasBody = declaresBody(head);
   // Express 4 sets the body to `{}` if no parser takes it.
   if (hasBody && !request.readableEnded && Object.keys(parsed ?? {}).length === 0)
     throw invalid(

@@ -57,8 +57,9 @@ export function idempotency<E extends Env = Env>(
   const guard = createGuard<[c: Context<E>]>("idempotency", options as RequestRules<[c: Context<E>]>);
 
   return async (given, next) => {
-    // If the middleware is registered twice, for all routes and for this one, the first one handles the key.
-    if (given.get("idempotency") !== undefined) return next();
+    // If the middleware is registered twice, for all routes and for this one, the first one handles the header.
+    // The option `key` may check a signature, so it is never passed over.
+    if (given.get("idempotency") !== undefined && !options.key) return next();
     try {
       return await handle(guard, realContext(given) as unknown as Context<E>, next);
     } catch (error) {

@@ -38,19 +38,15 @@ function watchResponses(c: Context): Set<Listener> {
   return all;
 }
 
-const dispatches = new WeakMap<Context, number>();
-
-/** Counts the functions that Hono has started. It sets `routeIndex` for each, also for those inside `every()`. */
-export function countDispatches(c: Context): number {
-  if (dispatches.has(c)) return dispatches.get(c) ?? 0;
-  let { routeIndex } = c.req;
+/** `every()` sets `routeIndex` to that of its step again for each of its parts. Replaces the previous listener. */
+export function onPartOfStep({ req }: Context, listener: () => void): void {
+  const ofStep = req.routeIndex;
+  let current = ofStep;
   function set(index: number): void {
-    routeIndex = index;
-    dispatches.set(c, countDispatches(c) + 1);
+    current = index;
+    if (index === ofStep) listener();
   }
-  Object.defineProperty(c.req, "routeIndex", { get: () => routeIndex, set });
-  dispatches.set(c, 0);
-  return 0;
+  Object.defineProperty(req, "routeIndex", { get: () => current, set, configurable: true });
 }
 
 /** Copies the response to a late error. Hono makes it `c.res`, so it may still be sent in place of the timeout's. */

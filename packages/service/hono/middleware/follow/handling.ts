@@ -88,7 +88,7 @@ export function startHandling(c: Context, next: Next): Handling {
       hasHandlerBegun: isHandler,
       isOvertaken: isAnsweredEarly || isLate || isReplaced(response),
       hasRejected,
-      mayStillRun: isCombined() && isHttpException(thrown?.error),
+      mayStillRun: isCombined && isHttpException(thrown?.error),
       isResponseHidden: isHandler && !response && !thrown,
     });
   }

@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
-import { copyErrorResponse, countDispatches, onResponse } from "./context-writes.ts";
+import { copyErrorResponse, onPartOfStep, onResponse } from "./context-writes.ts";
 import { readHeaders } from "./late-headers.ts";
 import { isErrorUnanswered } from "./late-status.ts";
 
@@ -9,7 +9,7 @@ export interface StepRun {
   /** Whether it counts as the handler, and not as a middleware in front of one. */
   readonly isHandler: boolean;
   /** Whether it is the handler and others in one, as made by `every()`. */
-  isCombined(): boolean;
+  isCombined: boolean;
   /** Whether a Retry-After was set before it began. Hono copies that header into its response. */
   readonly inheritsRetryAfter: boolean;
   /** Whether another response was given before its own. */
@@ -24,9 +24,11 @@ export interface StepRun {
 export type Head = Pick<Response, "status" | "headers">;
 
 export function beginRun(c: Context, isHandler: boolean): StepRun {
-  const dispatches = countDispatches(c);
-  const isCombined = () => isHandler && countDispatches(c) > dispatches;
-  return { isHandler, isCombined, inheritsRetryAfter: hasRetryAfter(c), isLate: false };
+  const run = { isHandler, isCombined: false, inheritsRetryAfter: hasRetryAfter(c), isLate: false };
+  onPartOfStep(c, () => {
+    run.isCombined = isHandler;
+  });
+  return run;
 }
 
 export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
@@ -37,7 +39,7 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
     noteResponse(c, run, response, isErrorUnanswered(c));
   } else if (c.finalized && c.error === errorBefore) {
     // A step that is several in one returns nothing. `c.res` may then be a timeout's, which must not free the key.
-    if (run.isCombined()) run.response = c.res;
+    if (run.isCombined) run.response = c.res;
     else noteResponse(c, run, c.res);
   }
 }
