@@ -1,3 +1,4 @@
+import { createHmac } from "node:crypto";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -88,6 +89,23 @@ onEveryEngine("recipes", (f) => {
       if (day < 3) await sleep(24 * HOUR_MS);
     }
     expect(fulfil).toHaveBeenCalledTimes(2);
+  });
+
+  it("a webhook's route fulfils a signed event once, and a forged one neither uses up nor reads its key", async () => {
+    vi.stubEnv("WEBHOOK_SECRET", "secret");
+    const { POST } = await load("webhook-route.ts");
+    const fulfilled = vi.spyOn(console, "log").mockImplementation(() => {});
+    onTestFinished(() => fulfilled.mockRestore());
+    const id = f.name();
+    async function deliver(delivery: number, secret: string): Promise<number> {
+      const body = JSON.stringify({ id, delivery });
+      const headers = { "x-signature": createHmac("sha256", secret).update(body).digest("hex") };
+      return (await POST(new Request("https://shop.test/webhook", { method: "POST", headers, body }))).status;
+    }
+    expect([await deliver(1, "guessed"), await deliver(1, "secret")]).toEqual([400, 200]);
+    await sleep(72 * HOUR_MS);
+    expect([await deliver(2, "secret"), await deliver(1, "guessed")]).toEqual([200, 400]);
+    expect(fulfilled).toHaveBeenCalledOnce();
   });
 
   it("a queue consumer logs why it puts a message back", async () => {

@@ -1,0 +1,43 @@
+import { createOnce } from "holdfast/once";
+import { redirect } from "next/navigation";
+import { connection } from "next/server";
+import { Suspense } from "react";
+
+const once = createOnce();
+
+async function buy(form: FormData) {
+  "use server";
+  // React sends the second click after the first has ended, so a lock would be free by then. `once` remembers.
+  const { result } = await once(`buy:${form.get("key")}`, async () => {
+    const body = JSON.stringify({ item: form.get("item") });
+    const order = await fetch(`${process.env.SHOP_URL}/orders`, { method: "POST", body });
+    return order.text();
+  });
+  redirect(`/buy?order=${result}`);
+}
+
+interface Props {
+  readonly searchParams: Promise<{ readonly item?: string; readonly order?: string }>;
+}
+
+export default function Page(props: Props) {
+  return (
+    <Suspense>
+      <Form {...props} />
+    </Suspense>
+  );
+}
+
+async function Form({ searchParams }: Props) {
+  // Each visitor needs a key of their own, so this must not be rendered at build time.
+  await connection();
+  const { item = "book", order } = await searchParams;
+  if (order) return <p>Thank you for order {order}.</p>;
+  return (
+    <form action={buy}>
+      <input type="hidden" name="key" value={crypto.randomUUID()} />
+      <input type="hidden" name="item" value={item} />
+      <button type="submit">Buy</button>
+    </form>
+  );
+}
