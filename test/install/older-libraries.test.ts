@@ -1,0 +1,83 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, describe, expect, it } from "vitest";
+import { lockProgram, type Project, usePackage } from "./projects.ts";
+
+// The package in a project that has other versions of the libraries which some of its entries use.
+
+const { file, newProject } = usePackage();
+
+const dependencies = { "@upstash/redis": "1.28.4", ioredis: "4.28.5", redis: "4.7.0", zod: "3.23.8" };
+const devDependencies = { vitest: "2.1.9" };
+
+const read = (project: Project, name: string) => readFileSync(join(project.folder, name), "utf8");
+
+describe("with npm", () => {
+  let project: Project;
+  /** The installed packages, and whether an install for production leaves each out. */
+  const installed = () =>
+    Object.entries<{ version: string; dev?: true }>(JSON.parse(read(project, "package-lock.json")).packages)
+      .filter(([path]) => path !== "")
+      .map(([path, { version, dev }]) => `${path}@${version}${dev ? " (development)" : ""}`);
+  let before: string[];
+  beforeAll(async () => {
+    project = await newProject();
+    await project.write({
+      "package.json": { private: true, dependencies: { ...dependencies, hono: "4.0.0" }, devDependencies },
+    });
+    await project.run("npm", "install", "--ignore-scripts");
+    before = installed();
+    await project.run("npm", "install", "--ignore-scripts", file());
+    return () => project[Symbol.asyncDispose]();
+  });
+
+  it("nothing but the package is added, also for production", () => {
+    expect(installed().filter((one) => !one.startsWith("node_modules/holdfast@"))).toEqual(before);
+  });
+
+  it("locks work", async () => {
+    await project.write({ "lock.mjs": lockProgram('import { createLocks, restStore } from "holdfast";') });
+    expect(await project.run("node", "lock.mjs")).toMatch(/^fence \d+$/m);
+  });
+
+  it.each([
+    ['await import("holdfast/hono")', "need zod 4"],
+    ['require("holdfast/hono")', "need zod 4"],
+    ['await import("holdfast/protocol")', "need zod 4"],
+    ['require("holdfast/redis").nodeRedisStore(require("redis").createClient())', "node-redis 5 or newer"],
+    [
+      'require("holdfast/upstash").upstashStore(require("@upstash/redis").Redis.fromEnv())',
+      "1.34.5 or newer",
+    ],
+  ])("%s names the version that it needs", async (use, needs) => {
+    await project.write({
+      "use.cjs": `(async () => { ${use} })().catch((error) => console.log(error.message));`,
+    });
+    expect(await project.run("node", "use.cjs")).toContain(needs);
+  });
+
+  it("the command line connects with the project's ioredis", async () => {
+    const command = [
+      "HOLDFAST_REDIS_URL=redis://127.0.0.1:1",
+      "UPSTASH_REDIS_REST_URL=",
+      "UPSTASH_REDIS_REST_TOKEN=",
+    ];
+    await expect(project.run("env", ...command, "npx", "--no-install", "holdfast", "ls")).rejects.toThrow(
+      "cannot be reached (ECONNREFUSED)",
+    );
+  });
+});
+
+describe.each([
+  ["pnpm", "pnpm@12.21.0", ["--lockfile-only", "--strict-peer-dependencies"], "pnpm-lock.yaml"],
+  ["yarn", "@yarnpkg/cli-dist@4.18.1", ["--mode=update-lockfile"], "yarn.lock"],
+])("with %s", (_, manager, flags, lockFile) => {
+  it("no version is in conflict, and the package does not bring a test runner into production", async () => {
+    await using project = await newProject();
+    await project.write({ "package.json": { private: true, dependencies, devDependencies } });
+    const said = await project.run("npx", "--yes", manager, "add", `holdfast@file:${file()}`, ...flags);
+    expect(said).not.toMatch(/unmet peer|doesn't satisfy/i);
+    expect(read(project, lockFile)).toMatch(/holdfast@file/);
+    expect(read(project, lockFile)).not.toMatch(/holdfast@file.*vitest/);
+  });
+});
