@@ -328,6 +328,9 @@ importers:
       '@hono/node-server':
         specifier: 2.1.8
         version: 2.1.8(hono@4.13.19)
+      '@types/express':
+        specifier: 5.0.5
+        version: 5.0.5
       '@types/node':
         specifier: 24.19.2
         version: 24.19.2
@@ -352,9 +355,15 @@ importers:
       cluster-key-slot:
         specifier: 1.1.2
         version: 1.1.2
+      express:
+        specifier: 5.3.0
+        version: 5.3.0(supports-color@10.2.2)
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
+      fastify:
+        specifier: 5.12.8
+        version: 5.12.8
       holdfast:
         specifier: workspace:*
         version: link:..

@@ -57,7 +57,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "test/{browser,cli,client,dashboard,platforms,service}/**/*.test.ts",
       "test/cron/{over-service,platforms/*}.test.ts",
       "test/fenced-writes/durable-object.test.ts",
-      "test/idempotency/{lock-route,workerd}.test.ts",
+      "test/idempotency/{lock-route,workerd,forms/*}.test.ts",
     ],
   },
   /** What developers use: the built packages, `npm start`, the code in the documents, and the programs that measure. */

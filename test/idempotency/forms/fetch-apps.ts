@@ -1,0 +1,74 @@
+import { Hono } from "hono";
+import { idempotent } from "../../../packages/sdk/idempotency/index.ts";
+import { idempotency } from "../../../packages/service/hono/middleware/index.ts";
+
+// The routes of examples/next, in each shape that a fetch handler has.
+
+type Env = { readonly SHOP_URL: string };
+type Fetch = (request: Request, env: Env, context?: never) => Response | Promise<Response>;
+
+async function order(request: Request, { SHOP_URL }: Env): Promise<Response> {
+  const placed = await fetch(`${SHOP_URL}/orders`, { method: "POST", body: await request.text() });
+  const headers = { "content-type": placed.headers.get("content-type") ?? "application/json" };
+  return new Response(placed.body, { status: placed.status, headers });
+}
+
+async function checkOut(form: FormData, { SHOP_URL }: Env): Promise<Response> {
+  const placed = await fetch(`${SHOP_URL}/orders`, {
+    method: "POST",
+    body: JSON.stringify({ item: form.get("item") }),
+  });
+  return new Response(null, {
+    status: 303,
+    headers: { location: `${SHOP_URL}/thanks/${await placed.text()}` },
+  });
+}
+
+const FOR_FORMS = { scope: () => "guests", waitMs: 30_000 };
+const keyOf = async (request: Pick<Request, "formData">) => (await request.formData()).get("key")?.toString();
+
+/** `(request, env, ctx)`, as in a Worker. */
+function withRequest(): Fetch {
+  const orders: Fetch = idempotent(order);
+  const checkout: Fetch = idempotent(
+    async (request: Request, env: Env) => checkOut(await request.formData(), env),
+    {
+      ...FOR_FORMS,
+      key: keyOf,
+    },
+  );
+  return (request, ...rest) => (request.url.endsWith("/checkout") ? checkout : orders)(request, ...rest);
+}
+
+/** `({ request, … })`, as in SvelteKit and Remix. The latter may throw its response. */
+function withEvent(): Fetch {
+  type Event = { readonly request: Request; readonly context: Env };
+  const orders = idempotent(({ request, context }: Event) => order(request, context));
+  const checkout = idempotent(
+    async ({ request, context }: Event): Promise<Response> => {
+      throw await checkOut(await request.formData(), context);
+    },
+    { ...FOR_FORMS, key: ({ request }) => keyOf(request) },
+  );
+  return (request, context) =>
+    (request.url.endsWith("/checkout") ? checkout : orders)({ request, context }).catch((thrown: unknown) =>
+      thrown instanceof Error ? Promise.reject(thrown) : (thrown as Response),
+    );
+}
+
+function withHono(): Fetch {
+  return new Hono<{ Bindings: Env }>()
+    .post("/orders", idempotency(), (c) => order(c.req.raw, c.env))
+    .post("/checkout", idempotency({ ...FOR_FORMS, key: (c) => keyOf(c.req) }), async (c) =>
+      checkOut(await c.req.formData(), c.env),
+    ).fetch;
+}
+
+const APPS = { request: withRequest(), event: withEvent(), hono: withHono() };
+
+export default {
+  async fetch(request: Request, env: Env & { readonly SHAPE: keyof typeof APPS }, context?: never) {
+    if (request.method === "GET") return new Response("ready");
+    return APPS[env.SHAPE](request, env, context);
+  },
+};

@@ -1,0 +1,242 @@
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { startChromium } from "../../support/chromium.ts";
+import { TOKEN } from "../../support/fixture.ts";
+import { gate } from "../../support/order.ts";
+import { byAnn } from "../app.ts";
+import { type Database, startDatabase } from "./database.ts";
+import { SERVERS } from "./servers.ts";
+import { accept, type Item, type Respond, type Shop, startShop } from "./shop.ts";
+
+// One table of cases for every form of the wrapper.
+
+const PATIENCE = { timeout: 30_000, interval: 50 };
+const everything = new AsyncDisposableStack();
+let shop: Shop;
+let database: Database;
+let browser: Browser;
+
+beforeAll(async () => {
+  shop = everything.use(await startShop());
+  database = everything.use(await startDatabase());
+  browser = everything.use(await startChromium());
+});
+afterAll(() => everything.disposeAsync());
+
+/** An item whose order is answered only when the test says so. */
+function slowItem(respond: Respond = accept): { readonly item: Item; finish(): void } {
+  const { opened, open } = gate();
+  return { item: shop.add((response, order) => opened.then(() => respond(response, order))), finish: open };
+}
+
+function breakDatabase(): () => void {
+  const mend = () => {
+    database.isDown = false;
+  };
+  database.isDown = true;
+  onTestFinished(mend);
+  return mend;
+}
+
+/** Opens a page, and collects the requests with which it submits its form. */
+async function openForm(url: string): Promise<{ readonly page: Page; readonly posts: readonly unknown[] }> {
+  const page = await browser.newPage();
+  onTestFinished(() => page.close());
+  const posts: unknown[] = [];
+  page.on("request", (request) => request.method() === "POST" && posts.push(request));
+  await page.goto(url, { waitUntil: "networkidle" });
+  return { page, posts };
+}
+
+/** The second click comes while the first one's order is under way. Playwright's own click would wait for that. */
+async function doubleClick(page: Page, item: Item): Promise<void> {
+  const { x = 0, y = 0 } = (await page.getByRole("button").boundingBox()) ?? {};
+  await page.mouse.click(x + 5, y + 5);
+  await item.ordered;
+  await page.mouse.click(x + 5, y + 5);
+}
+
+describe.each(Object.entries(SERVERS))("%s", (form, start) => {
+  const stack = new AsyncDisposableStack();
+  let url: string;
+
+  beforeAll(async () => {
+    const app = await start({
+      UPSTASH_REDIS_REST_URL: database.url,
+      UPSTASH_REDIS_REST_TOKEN: TOKEN,
+      SHOP_URL: shop.url,
+    });
+    stack.defer(app.stop);
+    url = app.url;
+  });
+  afterAll(() => stack.disposeAsync());
+
+  /** Orders the item, with its name as the key. */
+  function post({ name }: Item, init: RequestInit = {}): Promise<Response> {
+    return fetch(`${url}/orders`, {
+      method: "POST",
+      headers: byAnn(name),
+      body: JSON.stringify({ item: name }),
+      ...init,
+    });
+  }
+
+  /** Returns what the caller sees, such as `201 1 replayed` or `409 in-progress`. */
+  async function send(item: Item, init?: RequestInit): Promise<string> {
+    const response = await post(item, init);
+    const isProblem = response.headers.get("content-type") === "application/problem+json";
+    const said = isProblem ? (await response.json()).code : await response.text();
+    return `${response.status} ${said}${response.headers.has("idempotent-replayed") ? " replayed" : ""}`;
+  }
+
+  /** Like a caller that follows Retry-After. */
+  const retry = (item: Item, init?: RequestInit) =>
+    vi.waitFor(async () => {
+      const seen = await send(item, init);
+      expect(seen).not.toMatch(/in-progress|unavailable/);
+      return seen;
+    }, PATIENCE);
+
+  it("replays the first response, to the same caller only", async () => {
+    const item = shop.add();
+    expect([await send(item), await retry(item)]).toEqual(["201 1", "201 1 replayed"]);
+    expect((await post(item)).headers.get("content-type")).toBe("application/json");
+    expect(await send(item, { headers: { ...byAnn(item.name), authorization: "Bearer bob" } })).toBe("201 2");
+  });
+
+  it("runs one of ten requests at once, and answers the others with 409", async () => {
+    const { item, finish } = slowItem();
+    const seen: string[] = [];
+    const sent = Array.from({ length: 10 }, async () => seen.push(await send(item)));
+    await expect.poll(() => seen, PATIENCE).toEqual(Array(9).fill("409 in-progress"));
+    finish();
+    await Promise.all(sent);
+    expect([seen.at(-1), item.orders]).toEqual(["201 1", 1]);
+  });
+
+  it("refuses a request without a key, with a used key, or with a body past the limit", async () => {
+    const item = shop.add();
+    const { "idempotency-key": _, ...withoutKey } = byAnn();
+    const withNote = (length: number) => ({
+      body: JSON.stringify({ item: item.name, note: "x".repeat(length) }),
+    });
+    expect(await send(item, { headers: withoutKey })).toBe("400 key-missing");
+    expect(await send(item, withNote(1_048_576))).toBe("413 body-too-large");
+    expect(await retry(item, withNote(1_000_000))).toBe("201 1");
+    expect([await send(item), item.orders]).toEqual(["422 key-reused", 1]);
+  });
+
+  it("frees the key after a 429, and stores a 500", async () => {
+    const item = shop.add((response, order) =>
+      response.writeHead(order === 1 ? 429 : 500).end(String(order)),
+    );
+    expect([await send(item), await retry(item), await retry(item)]).toEqual([
+      "429 1",
+      "500 2",
+      "500 2 replayed",
+    ]);
+  });
+
+  it("does not repeat a handler that has thrown", async () => {
+    // Not a closed connection, for which Deno's `fetch` sends the order again by itself.
+    const item = shop.add((response) => response.socket?.end("not HTTP\r\n\r\n"));
+    expect(await send(item)).toMatch(/^500 /);
+    // A wrapper around a fetch handler cannot see the 500 that the framework makes of the error.
+    expect(await retry(item)).toMatch(
+      /Hono|Express|Fastify/.test(form) ? /^500 .* replayed$/s : /^409 answer-not-kept$/,
+    );
+    expect(item.orders).toBe(1);
+  });
+
+  it("goes on when the client disconnects, and its retry gets the response", async () => {
+    const { item, finish } = slowItem();
+    const client = new AbortController();
+    const first = post(item, { signal: client.signal });
+    await item.ordered;
+    client.abort();
+    await expect(first).rejects.toThrow();
+    expect(await send(item)).toBe("409 in-progress");
+    finish();
+    expect([await retry(item), item.orders]).toEqual(["201 1 replayed", 1]);
+  });
+
+  it("passes a stream on as it is written, and does not run again for it", async () => {
+    const { opened, open } = gate();
+    const item = shop.add((response) => {
+      response.writeHead(200, { "content-type": "text/event-stream" }).write("data: one\n\n");
+      return opened.then(() => response.end("data: two\n\n"));
+    });
+    const { body } = await post(item);
+    const parts: string[] = [];
+    for await (const part of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+      parts.push(part);
+      open();
+    }
+    expect(parts).toEqual(["data: one\n\n", "data: two\n\n"]);
+    expect([await retry(item), item.orders]).toEqual(["409 answer-not-kept", 1]);
+  });
+
+  it("sends all of a response past the limit, once", async () => {
+    const long = JSON.stringify("x".repeat(300_000));
+    const item = shop.add((response) => response.end(long));
+    expect(await send(item)).toBe(`200 ${long}`);
+    expect([await retry(item), item.orders]).toEqual(["409 answer-not-kept", 1]);
+  });
+
+  it("answers 503 in an outage before the handler and before a replay, and runs once", async () => {
+    const item = shop.add();
+    for (const [orders, afterwards] of [
+      [0, "201 1"],
+      [1, "201 1 replayed"],
+    ]) {
+      const mend = breakDatabase();
+      expect([await send(item), item.orders]).toEqual(["503 unavailable", orders]);
+      mend();
+      expect(await retry(item)).toBe(afterwards);
+    }
+  });
+
+  it("sends the response in an outage that begins during the handler, and stores it afterwards", async () => {
+    const { item, finish } = slowItem();
+    const first = send(item);
+    await item.ordered;
+    const mend = breakDatabase();
+    finish();
+    expect(await first).toBe("201 1");
+    mend();
+    expect([await retry(item), item.orders]).toEqual(["201 1 replayed", 1]);
+  });
+
+  it.each([
+    ["takes the key", 0],
+    ["stores the response", 1],
+  ])("runs once if the reply is lost to the request that %s", async (_, replies) => {
+    const item = shop.add();
+    database.repliesBeforeLoss = replies;
+    expect([await send(item), await retry(item), item.orders]).toEqual(["201 1", "201 1 replayed", 1]);
+    expect(database.repliesBeforeLoss).toBeLessThan(0);
+  });
+
+  it("takes one order for a double click on a form in Chromium, and shows its page", async () => {
+    const { item, finish } = slowItem();
+    const { page, posts } = await openForm(`${shop.url}/form?action=${url}/checkout&item=${item.name}`);
+    await doubleClick(page, item);
+    await expect.poll(() => posts.length, PATIENCE).toBe(2);
+    finish();
+    await page.waitForURL(`${shop.url}/thanks/1`);
+    expect(item.orders).toBe(1);
+  });
+
+  if (form === "Next.js")
+    it("takes one order for a double click on a Server Action in Chromium", async () => {
+      const { item, finish } = slowItem();
+      const { page, posts } = await openForm(`${url}/buy?item=${item.name}`);
+      let answered = 0;
+      page.on("response", (response) => response.request().method() === "POST" && answered++);
+      await doubleClick(page, item);
+      finish();
+      await expect.poll(() => [posts.length, answered], PATIENCE).toEqual([2, 2]);
+      await page.getByText("Thank you for order 1.").waitFor();
+      expect(item.orders).toBe(1);
+    });
+});

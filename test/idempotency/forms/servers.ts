@@ -1,0 +1,52 @@
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { type App, startApp } from "../../platforms/site.ts";
+import { bundleApp } from "../../support/bundle.ts";
+import { deployedCompatibility } from "../../support/worker.ts";
+import { startWorkerd } from "../../support/workerd.ts";
+
+type Env = Record<string, string>;
+
+const sourceOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
+
+/** @param example - The example that has the runtime installed. */
+async function startBundled(
+  example: string,
+  [command = "", ...args]: readonly string[],
+  env: Env,
+): Promise<App> {
+  const folder = await mkdtemp(join(tmpdir(), "holdfast-forms-"));
+  const file = join(folder, "server.mjs");
+  await writeFile(file, await bundleApp(sourceOf("fetch-server.ts"), "node"));
+  const { url, stop } = await startApp(example, command, [...args, file], env);
+  return { url, stop: () => stop().then(() => rm(folder, { recursive: true })) };
+}
+
+async function startWorker(env: Env): Promise<App> {
+  const modules = new Map([["index.js", await bundleApp(sourceOf("fetch-apps.ts"))]]);
+  return startWorkerd({ name: "orders", modules, compatibility: await deployedCompatibility(), env });
+}
+
+const onNode = (env: Env) => startBundled("node-servers", [process.execPath], env);
+const withFramework = (env: Env) =>
+  startApp("node-servers", process.execPath, [sourceOf("node-server.ts")], env);
+
+/** Every form in which a handler runs once, each on a real server. */
+export const SERVERS = {
+  "a fetch handler on Node": (env) => onNode({ ...env, SHAPE: "request" }),
+  "a handler of an event on Node": (env) => onNode({ ...env, SHAPE: "event" }),
+  "Hono on Node": (env) => onNode({ ...env, SHAPE: "hono" }),
+  Express: (env) => withFramework({ ...env, SHAPE: "Express" }),
+  Fastify: (env) => withFramework({ ...env, SHAPE: "Fastify" }),
+  "a plain Worker": (env) => startWorker({ ...env, SHAPE: "request" }),
+  "Hono in a Worker": (env) => startWorker({ ...env, SHAPE: "hono" }),
+  Bun: (env) => startBundled("bun-server", ["bun"], { ...env, SHAPE: "request" }),
+  Deno: (env) =>
+    startBundled("deno-deploy", ["deno", "run", "--allow-net=127.0.0.1", "--allow-env"], {
+      ...env,
+      SHAPE: "request",
+    }),
+  "Next.js": (env) => startApp("next", "next", ["start", "-H", "127.0.0.1"], env),
+} satisfies Record<string, (env: Env) => Promise<App>>;

@@ -1,0 +1,61 @@
+import type { ServerResponse } from "node:http";
+import { text } from "node:stream/consumers";
+import { type Gate, gate } from "../../support/order.ts";
+import { type Serving, serve } from "../../support/serve.ts";
+
+/** An item that no other test orders. The handler of every form passes its order to the shop, and returns the answer. */
+export interface Item {
+  readonly name: string;
+  /** How often a handler has ordered it. */
+  readonly orders: number;
+  /** Resolves when it has been ordered. */
+  readonly ordered: Promise<void>;
+}
+
+/** @param order - The number of the order for this item, from 1. */
+export type Respond = (response: ServerResponse, order: number) => unknown;
+
+export interface Shop extends Serving {
+  add(respond?: Respond): Item;
+}
+
+export const accept: Respond = (response, order) =>
+  response.writeHead(201, { "content-type": "application/json" }).end(String(order));
+
+/** Its page `/form?action=…&item=…` has a form with a new key. */
+export async function startShop(): Promise<Shop> {
+  const items = new Map<string, { orders: number; readonly respond: Respond; readonly begun: Gate }>();
+  const serving = await serve(async (request, response) => {
+    const { pathname, searchParams } = new URL(request.url ?? "/", "http://shop");
+    if (request.method === "GET")
+      return response
+        .writeHead(200, { "content-type": "text/html" })
+        .end(pathname === "/form" ? form(searchParams) : pathname);
+    const item = items.get(JSON.parse(await text(request)).item);
+    if (!item) return response.writeHead(404).end();
+    item.begun.open();
+    return item.respond(response, ++item.orders);
+  });
+
+  function add(respond = accept): Item {
+    const name = crypto.randomUUID();
+    const item = { orders: 0, respond, begun: gate() };
+    items.set(name, item);
+    return {
+      name,
+      ordered: item.begun.opened,
+      get orders() {
+        return item.orders;
+      },
+    };
+  }
+  return { ...serving, add };
+}
+
+function form(query: URLSearchParams): string {
+  return `<form method="post" action="${query.get("action")}">
+    <input type="hidden" name="key" value="${crypto.randomUUID()}">
+    <input type="hidden" name="item" value="${query.get("item")}">
+    <button>Buy</button>
+  </form>`;
+}
