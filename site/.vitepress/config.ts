@@ -1,5 +1,5 @@
 import { env } from "node:process";
-import { defineConfig, type MarkdownRenderer } from "vitepress";
+import { type DefaultTheme, defineConfig, type MarkdownRenderer } from "vitepress";
 import llms from "vitepress-plugin-llms";
 import manifest from "../../package.json" with { type: "json" };
 import { entries } from "../pages/entries.ts";
@@ -10,6 +10,7 @@ import { readSidebar } from "../pages/sidebar.ts";
 // The workflow `site` sets both variables. Without them the site is at the root of its host, and links no repository.
 const base = `${env.SITE_PATH ?? ""}/`.replace(/\/+$/, "/");
 const repository = env.SITE_REPOSITORY;
+const sidebar = readSidebar();
 
 /** Pages that a newcomer who searches should not find first. */
 const RARELY_NEEDED = [
@@ -48,7 +49,7 @@ export default defineConfig({
       { text: "Reference", link: "/reference/overview", activeMatch: "^/reference/" },
       { text: manifest.version, link: "/changelog" },
     ],
-    sidebar: readSidebar(),
+    sidebar,
     outline: [2, 3],
     ...(repository && { socialLinks: [{ icon: "github", link: repository }] }),
     footer: {
@@ -70,7 +71,9 @@ export default defineConfig({
     },
   },
   vite: {
-    plugins: [llms({ injectLLMHint: false, ignoreFilesPerOutput: outOfTheWay() })],
+    plugins: [
+      llms({ injectLLMHint: false, sidebar: sidebar.map(flattened), ignoreFilesPerOutput: outOfTheWay() }),
+    ],
     // The lock on the front page runs the sources.
     resolve: {
       alias: entries.map(({ name, source }) => ({ find: new RegExp(`^${name}$`), replacement: source })),
@@ -82,6 +85,15 @@ export default defineConfig({
     build: { target: "es2022", chunkSizeWarningLimit: 3000 },
   },
 });
+
+/** In `llms.txt`, the links of nested sections would lack the site's path. */
+function flattened(section: DefaultTheme.SidebarItem): DefaultTheme.SidebarItem {
+  const pagesOf = ({ items = [], ...item }: DefaultTheme.SidebarItem): DefaultTheme.SidebarItem[] => [
+    ...(item.link ? [item] : []),
+    ...items.flatMap(pagesOf),
+  ];
+  return { ...section, items: pagesOf(section) };
+}
 
 /** `llms.txt` lists the manual and the entries. The page of an entry links its names. */
 function outOfTheWay() {

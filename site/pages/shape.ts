@@ -44,11 +44,29 @@ export function listCombinedOptions(context: Context, alias: DeclarationReflecti
 }
 
 export function removeDeprecated(project: ProjectReflection): void {
-  for (const { name, source } of entries)
-    for (const old of exportsOf(project, name).filter(({ name }) => deprecatedExports(source).has(name)))
-      project.removeReflection(old);
+  const deprecated = new Set(
+    entries.flatMap(({ name, source }) =>
+      exportsOf(project, name).filter(({ name }) => deprecatedExports(source).has(name)),
+    ),
+  );
+  const current = entries
+    .flatMap(({ name }) => exportsOf(project, name))
+    .filter((one) => !deprecated.has(one));
+  for (const old of deprecated) {
+    const successor = current.find((one) => one.isReference() && one.tryGetTargetReflectionDeep() === old);
+    if (successor) takePlace(old, successor);
+    project.removeReflection(successor ?? old);
+  }
   for (const member of project.getReflectionsByKind(ReflectionKind.SomeMember))
     if (member.isDeprecated()) project.removeReflection(member);
+}
+
+/** TypeDoc describes a name where it is first exported. If it is deprecated only there, its description has to move. */
+function takePlace(described: DeclarationReflection, reference: DeclarationReflection): void {
+  const entry = reference.parent as DeclarationReflection;
+  (described.parent as DeclarationReflection).removeChild(described);
+  Object.assign(described, { parent: entry, name: reference.name });
+  entry.addChild(described);
 }
 
 /** A page lists all members of its type, the basic ones first. Which type has passed them on does not matter to users. */
