@@ -1,0 +1,48 @@
+import { readFileSync } from "node:fs";
+import { Hono } from "hono";
+import { expect, it } from "vitest";
+import { idempotent } from "../../../packages/sdk/idempotency/index.ts";
+import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+import { blocksOf } from "../../docs/markdown.ts";
+import { startChromium } from "../../support/chromium.ts";
+import { gate } from "../../support/order.ts";
+import { serveApp } from "../app.ts";
+
+const GUIDE = "docs/guides/double-click.md";
+
+it("the guide's script for a fetch orders once for a double click, and again for a changed order", async () => {
+  const [script] = blocksOf(
+    "app",
+    GUIDE,
+    readFileSync(new URL(`../../../${GUIDE}`, import.meta.url), "utf8"),
+  );
+  const html = `<form><input name="item"><button>Buy</button></form><output></output><script>${script?.code}</script>`;
+  const bothArrived = gate();
+  const counts = { requests: 0, answers: 0, orders: 0 };
+  async function placeOrder(_: Request): Promise<Response> {
+    const order = ++counts.orders;
+    await bothArrived.opened;
+    return Response.json({ order });
+  }
+  const orders = idempotent(placeOrder, { store: memoryStore(), scope: () => "guests", waitMs: 30_000 });
+  const app = new Hono().get("/", (c) => c.html(html));
+  app.post("/orders", (c) => {
+    if (++counts.requests === 2) bothArrived.open();
+    return orders(c.req.raw);
+  });
+  await using server = await serveApp(app);
+  await using browser = await startChromium();
+  const page = await browser.newPage();
+  await page.goto(server.url);
+  page.on(
+    "response",
+    (response) => response.request().method() === "POST" && response.ok() && counts.answers++,
+  );
+
+  await page.getByRole("button").dblclick();
+  await expect.poll(() => counts, { timeout: 15_000 }).toEqual({ requests: 2, answers: 2, orders: 1 });
+  await page.getByText("Thank you for order 1.").waitFor();
+  await page.getByRole("textbox").fill("another book");
+  await page.getByRole("button").click();
+  await page.getByText("Thank you for order 2.").waitFor();
+});
