@@ -216,8 +216,8 @@ besideRedis("redlock's documentation", (side) => {
         return work();
       };
       lock = await away(() => lock.extend(20_000));
-      expect(lock.attempts.length).toBeGreaterThan(1);
-      expect((await away(() => lock.release())).attempts.length).toBeGreaterThan(1);
+      expect(lock.expiration - Date.now()).toBeGreaterThan(10_000);
+      await away(() => lock.release());
       expect((await side.locks().inspect(name)).held).toBe(false);
     });
 

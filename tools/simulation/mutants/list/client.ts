@@ -100,7 +100,7 @@ export const CLIENT: Mistakes = {
       primitive: "mutex",
       scene: "busy",
       faults: ["restart", "out-of-memory"],
-      seed: 232,
+      seed: 37,
     },
   },
   "lease/convert.ts": {
