@@ -13,7 +13,8 @@ const IMPORTS = {
   '{ Redlock } from "holdfast/compat/redlock"': 53_000,
   '{ createClient } from "holdfast/client"': 32_000,
   '{ createCron } from "holdfast/cron"': 82_000,
-  '{ createOnce } from "holdfast/cron"': 80_000,
+  '{ createOnce } from "holdfast/cron"': 63_500,
+  '{ createOnce } from "holdfast/once"': 60_000,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 

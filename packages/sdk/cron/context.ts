@@ -4,7 +4,7 @@ import { checkClock } from "../core/clock.ts";
 import { invalid } from "../core/errors.ts";
 import { type Emit, emitter, notify } from "../core/events.ts";
 import { type Clock, type LockEvent, type Locks, type Store, systemClock } from "../core/index.ts";
-import { createMutexesFor, type Mutexes } from "../core/kinds/mutexes.ts";
+import { createTaskMutexes, type TaskMutexes } from "../core/kinds/mutexes.ts";
 import { checkKeepsValues } from "../core/store/adapters.ts";
 import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
@@ -70,7 +70,7 @@ export interface CronOptions extends CronClientOptions, StoreOption {
 export interface OwnDatabase {
   readonly store: Store;
   readonly namespace: Namespace;
-  readonly locks: Mutexes;
+  readonly locks: TaskMutexes;
   readonly emit: Emit;
 }
 
@@ -78,7 +78,7 @@ export interface OwnDatabase {
 export interface Context<Commands = CronCommands> {
   readonly commands: Commands;
   /** Jobs need exclusive locks only, so these may be fewer than those of a backend. */
-  readonly locks: Pick<Mutexes, "acquire" | "tryAcquire"> & InspectsLocks;
+  readonly locks: Pick<TaskMutexes, "acquire" | "tryAcquire"> & InspectsLocks;
   /** Set if this client has created its locks. Those that a caller passes may be elsewhere. */
   readonly database?: OwnDatabase;
   readonly clock: Clock;
@@ -121,7 +121,7 @@ export function contextWith<Commands extends TaskCommands>(
   const commands = namespace.bind((name) => createCommands(store, name, locks));
   if (locks !== undefined) return createContext(maker, { commands, locks }, rest);
   const { host: _, ...lockOptions } = rest;
-  const mutexes = createMutexesFor(maker, { store, namespace: given, ...lockOptions });
+  const mutexes = createTaskMutexes(maker, { store, namespace: given, ...lockOptions });
   const inspect = async (name: string) => {
     const [state] = await inspectLocks(store, namespace.current(), [name], {});
     return state as LockState;

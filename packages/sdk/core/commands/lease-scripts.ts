@@ -24,6 +24,25 @@ function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
 export function leaseCommands(store: Store, namespace: string, emit: Emit): LeaseCommandsOfStore {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
+  const values = valueCommands(store, namespace, workScripts(store, namespace, emit, run));
+  return { ...leaseScripts(store, namespace, run), values };
+}
+
+/** The same, but a bundle need not have the commands of `update`. */
+export function leaseCommandsWithoutValues(
+  store: Store,
+  namespace: string,
+  emit: Emit,
+): LeaseCommandsOfStore {
+  if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
+  return leaseScripts(store, namespace, scriptCaller(store, namespace, emit));
+}
+
+function leaseScripts(
+  store: Store,
+  namespace: string,
+  run: ReturnType<typeof scriptCaller>,
+): LeaseCommandsOfStore {
   const slotOf = createSlotLookup(store, namespace);
   // In a cluster, PUBLISH counts only the subscribers of one node.
   const encodeEntry = (target: Target, claim: Claim, terms: AttemptTerms) =>
@@ -91,6 +110,5 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
       return cancelAll(leftovers, options);
     },
     cancelAll,
-    values: valueCommands(store, namespace, workScripts(store, namespace, emit, run)),
   };
 }

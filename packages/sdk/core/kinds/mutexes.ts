@@ -7,7 +7,7 @@ import {
 } from "../client/calls.ts";
 import { type ClientContext, connectToStore, createContext, type LocksOptions } from "../client/context.ts";
 import { allowWork } from "../client/work.ts";
-import { leaseCommands } from "../commands/lease-scripts.ts";
+import { leaseCommands, leaseCommandsWithoutValues } from "../commands/lease-scripts.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
@@ -96,6 +96,21 @@ export function createMutexes(options: LocksOptions = {}): Mutexes {
 export function createMutexesFor(maker: string, options: LocksOptions): Mutexes {
   const connection = connectToStore(maker, options, leaseCommands);
   return mutexes(createContext(connection, options));
+}
+
+/** What jobs and `once` need of exclusive locks. */
+export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
+
+/** Leaves `update` and `request` out of their bundles. The store must keep values. */
+export function createTaskMutexes(maker: string, options: LocksOptions): TaskMutexes {
+  const context = createContext(connectToStore(maker, options, leaseCommandsWithoutValues), options);
+  const close = () => context.closing.close();
+  allowWork({ close }, context);
+  return {
+    acquire: (name, given) => acquireLock(context, mutexTarget(name), given),
+    tryAcquire: (name, given) => tryAcquireLock(context, mutexTarget(name), given),
+    close,
+  };
 }
 
 /** The exclusive locks of a client. */

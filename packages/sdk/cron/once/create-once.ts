@@ -9,8 +9,8 @@ import {
   type TaskContext,
 } from "../context.ts";
 import { withNamedErrors } from "../run/name-errors.ts";
+import { keyCommands } from "../store/key-commands.ts";
 import { onceCommands } from "../store/once-commands.ts";
-import { taskCommands } from "../store/task-commands.ts";
 import { callOnce } from "./call.ts";
 import { startWithLock } from "./carried-requests.ts";
 import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
@@ -62,7 +62,7 @@ export interface Once extends OnceCall {
  * ```
  */
 export function createOnce(options: CronOptions = {}): Once {
-  return onceOver(contextWith("createOnce", options, taskCommands));
+  return onceOver(contextWith("createOnce", options, keyCommands));
 }
 
 /**

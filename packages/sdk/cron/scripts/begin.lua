@@ -1,7 +1,7 @@
--- Starts an attempt at a task under a lease of the task's lock, or returns why it cannot. A call that did not
+-- Starts an attempt at an occurrence under a lease of its lock, or returns why it cannot. A call that did not
 -- get the lock also runs this script, to learn whether it should wait.
 --
--- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
+-- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs
 -- ARGV  see `args`
 -- reply {"began", now, attempt, previous scheduled time or "", 1 if the job must be added to the job list,
 --       1 if an earlier attempt was cut off}
@@ -57,11 +57,7 @@ local args = {
 local now = Clock.now()
 local task = Task.read(KEYS[1])
 if not task then return { 'newer', now } end
-local is_once = #KEYS == 1
-local accepts_any_fingerprint = is_once and Task.is_free(task)
-if Task.has_other_fingerprint(task, args.fingerprint) and not accepts_any_fingerprint then
-  return { 'mismatch', now }
-end
+if Task.has_other_fingerprint(task, args.fingerprint) then return { 'mismatch', now } end
 local job = Job.read(KEYS[2], KEYS[3], KEYS[4])
 local call = { args = args, task = task, job = job }
 
@@ -70,7 +66,7 @@ local call = { args = args, task = task, job = job }
 local function may_still_run()
   if task.state ~= 'running' then return false end
   local caller_has_its_lock = args.fence > 0 and args.lock == task.lock
-  local other_run_had_its_lock = task.lock == 'job' and job and job.fence > task.fence
+  local other_run_had_its_lock = task.lock == 'job' and job.fence > task.fence
   if caller_has_its_lock or other_run_had_its_lock then return false end
   return now < task.deadline
 end
@@ -80,7 +76,7 @@ local function has_no_attempt_left()
 end
 
 local function is_reserved_for_other()
-  return job and job.reserved_until > now and job.reserved_for ~= args.occurrence
+  return job.reserved_until > now and job.reserved_for ~= args.occurrence
 end
 
 local function answer_without_lease()
@@ -100,12 +96,11 @@ local function answer_under_lease()
   if has_no_attempt_left() then return Refuse.as_exhausted(call) end
   if is_reserved_for_other() then return Refuse.as_too_soon(call) end
   local attempt = Start.write_attempt(call)
-  return Start.report(call, attempt, { must_be_listed = job and job.listed_until < now })
+  return Start.report(call, attempt, { must_be_listed = job.listed_until < now })
 end
 
 if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
-local is_job_newer = not is_once and not job
-if is_job_newer then return { 'newer', now } end
+if not job then return { 'newer', now } end
 if task.state == 'running' and Task.is_same_attempt(args, task) then
   -- A repeated request. Its first execution may have been stopped before it updated the job, and the client
   -- has not seen whether it must add the job to the list.

@@ -1,6 +1,6 @@
--- Records the end of an attempt, or withdraws one that never ran.
+-- Records the end of a job's attempt, or withdraws one that never ran.
 --
--- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
+-- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs
 -- ARGV  see `args`
 -- reply {"recorded", now}
 --       | {"stale", now}: a later attempt has started, or another one has succeeded
@@ -10,10 +10,8 @@
 --@acknowledged recorded
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
-local Once = require('jobs.once')
 local Runs = require('jobs.runs')
 local Task = require('jobs.task')
-local Ttl = require('jobs.ttl')
 
 local args = {
   fence = tonumber(ARGV[1]),
@@ -27,8 +25,6 @@ local args = {
   details = ARGV[8],
   lock_at_most_ms = tonumber(ARGV[9]),
   result_types = ARGV[10],
-  -- Where the calls that wait for a key of `once` listen. Empty for a job.
-  channel = ARGV[11],
 }
 
 local now = Clock.now()
@@ -39,31 +35,15 @@ if verdict == 'stale' then return { 'stale', now } end
 -- If the job's record has a later format, it is nil and left alone. The task's record can still be written.
 local job = Job.read(KEYS[2], KEYS[3], KEYS[4])
 
--- Keeps this attempt's token and round, so that a delayed `begin` is refused as stale.
-local function record_withdrawal(state, attempts)
-  Ttl.ensure(task.key, Ttl.HASH, Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms))
-  Task.write(task, { state = state, attempts = attempts, fence = args.fence, round = args.round })
-end
-
-local function withdraw_begun_attempt()
-  local state, earlier_attempts = Task.without_latest_attempt(task)
-  if job then
+local function withdraw_from_job()
+  if Task.is_same_attempt(args, task) then
     Runs.drop(job, { Runs.id(args) })
     if job.fence == args.fence then Job.forget_start(job) end
     -- If an earlier attempt has run, lockAtLeastForMs still counts.
-    if earlier_attempts == 0 and job.fence == args.fence then Job.end_reservation(job) end
-  end
-  record_withdrawal(state, earlier_attempts)
-end
-
--- The start of this attempt has not been recorded, so the task's record describes an earlier one.
-local function withdraw_missing_attempt()
-  if task.state == 'running' then
-    -- The earlier attempt has lost its lease. `begin` would have marked it as abandoned.
+    if task.attempts == 1 and job.fence == args.fence then Job.end_reservation(job) end
+  elseif task.state == 'running' then
+    -- The start of this attempt has not been recorded. It would have marked the earlier one as abandoned.
     Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = now })
-    record_withdrawal('abandoned', task.attempts)
-  else
-    record_withdrawal(task.state or 'idle', task.attempts)
   end
 end
 
@@ -94,11 +74,8 @@ end
 
 if verdict == 'ignored' then return { 'recorded', now } end
 if args.state == 'withdrawn' then
-  if Task.is_same_attempt(args, task) then
-    withdraw_begun_attempt()
-  else
-    withdraw_missing_attempt()
-  end
+  if job then withdraw_from_job() end
+  Task.record_withdrawal(task, args, Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms))
   return { 'recorded', now }
 end
 
@@ -110,5 +87,4 @@ else
   ended_at = task.ended_at
 end
 record_in_job(ended_at)
-if args.channel ~= '' then Once.notify_waiters(args.channel) end
 return { 'recorded', ended_at }

@@ -1,5 +1,5 @@
 -- Cancels the attempt that a call of `once` may have begun with acquire-and-begin.lua, although its function
--- never ran. The call has no reply, so it does not know the fencing token that finish.lua needs.
+-- never ran. The call has no reply, so it does not know the fencing token that finish-once.lua needs.
 --
 -- KEYS  1 the task
 -- ARGV  1 the id of the call

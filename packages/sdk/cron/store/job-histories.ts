@@ -36,16 +36,11 @@ export interface Reader {
   jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
 }
 
-export function createReader(
-  store: Store,
-  namespace: string,
-  locks: InspectsLocks | undefined,
-  run: RunScript,
-): Reader {
+function createBatcher(store: Store, namespace: string) {
   const slotOf = createSlotLookup(store, namespace);
 
   /** Makes a request for up to `most` rows in each slot. A row has the slot of its lock. */
-  async function inScripts<Row, T>(
+  return async function inScripts<Row, T>(
     rows: readonly Row[],
     most: number,
     lockNameFor: (row: Row) => string,
@@ -55,7 +50,16 @@ export function createReader(
       perSlot(store, part, (row) => slotOf(lockNameFor(row)), request),
     );
     return (await Promise.all(parts)).flat();
-  }
+  };
+}
+
+export function createTaskReader(
+  store: Store,
+  namespace: string,
+  locks: InspectsLocks | undefined,
+  run: RunScript,
+): Reader["tasks"] {
+  const inScripts = createBatcher(store, namespace);
 
   async function look(tasks: readonly Task[], results: boolean, options: RunOptions): Promise<FoundTasks> {
     let now = 0;
@@ -69,7 +73,7 @@ export function createReader(
     return { now, found };
   }
 
-  async function readTasks(
+  return async function readTasks(
     tasks: readonly Task[],
     results: boolean,
     options: RunOptions,
@@ -84,8 +88,17 @@ export function createReader(
       return run.record.state === "running" && before && before.runId === run.runId && ended.includes(before);
     };
     return { now, found: found.map((run, i) => (run && hasEnded(run, i) ? asAbandoned(run) : run)) };
-  }
+  };
+}
 
+export function createReader(
+  store: Store,
+  namespace: string,
+  locks: InspectsLocks | undefined,
+  run: RunScript,
+): Reader {
+  const inScripts = createBatcher(store, namespace);
+  const readTasks = createTaskReader(store, namespace, locks, run);
   return {
     tasks: readTasks,
     async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]> {

@@ -1,16 +1,25 @@
 import type { RunOptions, Store } from "../../core/index.ts";
 import { checkNamespace } from "../../core/names.ts";
 import { checkKeepsValues } from "../../core/store/adapters.ts";
-import type { CronCommands, JobHistory, Reopened, Task } from "../commands.ts";
+import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
 import { listedForMs } from "../schedule/retention.ts";
-import { removeJobScript, reopenScript } from "../scripts.generated.ts";
+import { beginScript, finishScript, removeJobScript, reopenScript } from "../scripts.generated.ts";
 import { isCronStore } from "./cron-store.ts";
 import { createReader, type InspectsLocks, type Reader, type RunScript } from "./job-histories.ts";
 import { createJobList, isThere } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
+import { keyCommands, scriptRunner } from "./key-commands.ts";
 import { jobKeys, taskKeys } from "./keys.ts";
-import { decodeRemoveJob, decodeReopen, type FoundJob, newerFormat } from "./replies.ts";
-import { type Listing, scriptRunner, taskScripts } from "./task-commands.ts";
+import {
+  decodeBegin,
+  decodeFinish,
+  decodeRemoveJob,
+  decodeReopen,
+  type FoundJob,
+  isUnlisted,
+  newerFormat,
+  type RunDetails,
+} from "./replies.ts";
 
 /**
  * Creates the commands for a store. A service can offer them to clients that must not access the store. Does no I/O.
@@ -27,10 +36,39 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
   const run = scriptRunner(store);
   const reader = createReader(store, namespace, locks, run);
   const list = createJobList(store, namespace, run);
-  const listing: Listing = { listedForMs, add: list.add, noteFailure: list.noteFailure };
+  const ofKeys = keyCommands(store, namespace, locks);
 
   return {
-    ...taskScripts(store, namespace, reader, listing),
+    ...ofKeys,
+    async begin(ask, options) {
+      const { task, keepForMs, lockAtMostForMs } = ask;
+      if ("once" in task) return ofKeys.begin(ask, options);
+      const listedMs = listedForMs(ask);
+      const reply = await run(
+        beginScript,
+        taskKeys(namespace, task),
+        beginArguments(task, ask, listedMs),
+        options,
+      );
+      const begun = decodeBegin(reply);
+      if (isUnlisted(reply))
+        await list.add([task.job], Math.max(keepForMs, lockAtMostForMs, listedMs), options);
+      return begun;
+    },
+    async finish(ask, options) {
+      const { task, state, fence, round } = ask;
+      if ("once" in task) return ofKeys.finish(ask, options);
+      const reply = decodeFinish(
+        await run(finishScript, taskKeys(namespace, task), finishArguments(task, ask), options),
+      );
+      if (state === "failed") await list.noteFailure(task.job, `${fence}.${round}`, options);
+      return reply;
+    },
+    async look(ask, options) {
+      if (ask.tasks.some((task) => "once" in task)) return ofKeys.look(ask, options);
+      const { now, found } = await reader.tasks(ask.tasks, ask.results, options);
+      return { now, records: found.map((task) => task?.record ?? null) };
+    },
     async history({ job, limit }, options) {
       const [found] = await readJobs(reader, [job], limit, options);
       if (!found || found.unknown) throw newerFormat();
@@ -54,6 +92,59 @@ export function storeCommands(store: Store, namespace = "holdfast", locks?: Insp
 
 function toHistory({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
   return history;
+}
+
+type Occurrence = Extract<Task, { job: string }>;
+
+function beginArguments(task: Occurrence, ask: BeginAsk, listedMs: number): unknown[] {
+  return [
+    ask.fence,
+    ask.round,
+    ask.lock,
+    ask.attempts,
+    ask.lockAtMostForMs,
+    ask.lockAtLeastForMs,
+    ask.keepForMs,
+    ask.scheduledAt ?? "-",
+    ask.schedule ?? "",
+    ask.timeZone ?? "",
+    encodeDetails(task, ask.host, ask.metadata, null),
+    ask.fingerprint,
+    ask.id,
+    ...[ask.held, ask.ends.running, ask.ends.busy].map(Number),
+    task.occurrence,
+    listedMs,
+    ask.missedAfterMs ?? 0,
+  ];
+}
+
+function finishArguments(task: Occurrence, ask: FinishAsk): unknown[] {
+  return [
+    ask.fence,
+    ask.round,
+    ask.state,
+    ask.result ?? "",
+    Number(ask.remembered),
+    ask.error ?? "",
+    ask.keepForMs,
+    encodeDetails(task, ask.host, ask.metadata, ask.error),
+    ask.lockAtMostForMs,
+    ask.resultTypes ?? "",
+  ];
+}
+
+function encodeDetails(
+  task: Occurrence,
+  host: string | null,
+  metadata: RunDetails["metadata"],
+  error: string | null,
+): string {
+  return JSON.stringify({
+    occurrence: task.occurrence,
+    ...(host !== null && { host }),
+    ...(metadata !== null && { metadata }),
+    ...(error !== null && { error }),
+  });
 }
 
 /**

@@ -67,6 +67,8 @@ export function recordEnding(step: Step, task: TaskState, ending: Ending, endedA
   const { state, fence, round, result, resultTypes, remembered, error } = ending;
   Object.assign(task, { state, latest: { fence, round }, endedAt, result, resultTypes, remembered, error });
   task.attempts = Math.max(task.attempts, 1);
+  // An attempt whose start was lost has the number of the one before it, but not its result.
+  task.sharedAttempt = 0;
   const isShared = ending.keepForMs === 0;
   if (isShared)
     Object.assign(task, { state: "idle", sharedAttempt: task.attempts, wasInterrupted: false, error: null });

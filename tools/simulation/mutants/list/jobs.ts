@@ -62,9 +62,9 @@ export const JOBS: Mistakes = {
     },
     "hold-last": {
       what: "Other occurrences are blocked only after the attempt has started.",
-      find: "    reserve_job(args, job)\n  end",
+      find: "  reserve_job(args, job)\n  Task.set_ttl",
       replace:
-        "    Task.set_ttl(task, task_ttl_ms(args))\n    Task.write(task, attempt)\n    reserve_job(args, job)\n  end",
+        "  Task.set_ttl(task, task_ttl_ms(args))\n  Task.write(task, attempt)\n  reserve_job(args, job)\n  Task.set_ttl",
       primitive: "cron",
       seed: 115,
     },

@@ -3,8 +3,8 @@ local Form = require('locks.form')
 
 local Once = {}
 
--- The value of a task's `begun_by`. It includes the fencing token because begin.lua starts attempts without
--- changing `begun_by`: the old value then no longer matches the task's token.
+-- The value of a task's `begun_by`. It includes the fencing token because begin-once.lua starts attempts
+-- without changing `begun_by`: the old value then no longer matches the task's token.
 function Once.encode_begun_by(call_id, fence)
   return call_id .. ' ' .. Form.digits(fence)
 end

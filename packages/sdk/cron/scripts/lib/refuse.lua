@@ -22,7 +22,6 @@ end
 -- Returns when a refused call can start: at `free_at`, after the other occurrences that were refused.
 -- Schedulers deliver again only a few times, so runs that were refused together must not return together.
 local function next_turn(call, free_at)
-  if not call.job then return free_at end
   local others = math.max(Runs.count_refused_occurrences(call.job) - 1, 0)
   return free_at + others * call.args.lock_at_most_ms
 end

@@ -37,7 +37,7 @@ end
 -- the first may queue.
 function Start.claim_arrival(call)
   local args, job = call.args, call.job
-  if not job or args.lock_at_least_ms == 0 then return true end
+  if args.lock_at_least_ms == 0 then return true end
   local is_known_occurrence = call.task.state ~= nil
   if is_known_occurrence then return true end
   if Clock.now() < job.arrival_until then return job.arrival_of == args.occurrence end
@@ -64,7 +64,7 @@ end
 
 -- Returns the latest scheduled time that was started before this one, or "".
 local function find_previous_time(args, job)
-  if not job or not job.latest_time or not args.scheduled_at then return '' end
+  if not job.latest_time or not args.scheduled_at then return '' end
   if job.latest_time >= args.scheduled_at then return '' end
   -- The client reports the times in between as missed. They were not due if the job had another schedule.
   if has_new_schedule(args, job) then return '' end
@@ -85,16 +85,14 @@ function Start.write_attempt(call)
   local attempt = Task.next_attempt(task, args)
   -- Only the first attempt can find the previous time, since it then overwrites `job.latest_time`.
   attempt.previous_time = task.previous_time or find_previous_time(args, job)
-  if job then
-    attempt.error = ''
-    attempt.counts_for = credible_time(args) or attempt.started_at
-    attempt.longest_keep_ms = math.max(task.longest_keep_ms, args.keep_ms)
-    -- A start by hand names no trigger. Keep the stored one, or another would take this run for its own.
-    if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
-    -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
-    -- the other order, another occurrence could start too early.
-    reserve_job(args, job)
-  end
+  attempt.error = ''
+  attempt.counts_for = credible_time(args) or attempt.started_at
+  attempt.longest_keep_ms = math.max(task.longest_keep_ms, args.keep_ms)
+  -- A start by hand names no trigger. Keep the stored one, or another would take this run for its own.
+  if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
+  -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
+  -- the other order, another occurrence could start too early.
+  reserve_job(args, job)
   Task.set_ttl(task, math.max(task_ttl_ms(args), task.longest_keep_ms))
   Task.write(task, attempt)
   return attempt
@@ -126,19 +124,17 @@ end
 -- whether the client is asked to add the job to the job list.
 function Start.report(call, attempt, options)
   local args, job = call.args, call.job
-  local must_be_listed = job ~= nil and options.must_be_listed
-  if job then
-    update_job(args, job, attempt, must_be_listed)
-    local run = {
-      state = 'running',
-      attempt = attempt.attempts,
-      fence = attempt.fence,
-      started_at = attempt.started_at,
-      scheduled_at = args.scheduled_at,
-      details = args.details,
-    }
-    Runs.add(job, Runs.id(attempt), run, history_ttl_ms(args))
-  end
+  local must_be_listed = options.must_be_listed
+  update_job(args, job, attempt, must_be_listed)
+  local run = {
+    state = 'running',
+    attempt = attempt.attempts,
+    fence = attempt.fence,
+    started_at = attempt.started_at,
+    scheduled_at = args.scheduled_at,
+    details = args.details,
+  }
+  Runs.add(job, Runs.id(attempt), run, history_ttl_ms(args))
   return {
     'began',
     Clock.now(),

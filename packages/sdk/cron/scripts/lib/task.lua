@@ -158,7 +158,7 @@ function Task.next_attempt(task, start)
     fingerprint = start.fingerprint,
   }
   -- A shared result lasts through one more attempt, and must not pass for the result of another request.
-  local still_shares = Task.has_shared_result(task) and start.fingerprint == task.fingerprint
+  local still_shares = Task.has_shared_result(task) and start.fingerprint == (task.fingerprint or '')
   if task.shared_attempt > 0 and not still_shares then attempt.shared_attempt = 0 end
   return attempt
 end
@@ -203,6 +203,8 @@ function Task.record_ending(task, ending)
     result_stored = ending.result_stored,
     error = ending.error,
   }
+  -- An attempt whose start was lost has the number of the one before it, but not its result.
+  if task.shared_attempt == ending.attempts then changes.shared_attempt = 0 end
   if ending.keep_ms == 0 then
     ttl_ms = SHARED_FOR_MS
     changes.state = 'idle'
@@ -221,6 +223,19 @@ function Task.without_latest_attempt(task)
   local attempts = task.attempts - 1
   if attempts == 0 then return 'idle', 0 end
   return 'failed', attempts
+end
+
+-- Commits that an attempt never ran. The record keeps its token and round, so that a delayed start is stale.
+function Task.record_withdrawal(task, attempt, ttl_ms)
+  local state, attempts = task.state or 'idle', task.attempts
+  if Task.is_same_attempt(attempt, task) then
+    state, attempts = Task.without_latest_attempt(task)
+  elseif state == 'running' then
+    -- The start of this attempt has not been recorded. The earlier one has lost its lease.
+    state = 'abandoned'
+  end
+  Ttl.ensure(task.key, Ttl.HASH, ttl_ms)
+  Task.write(task, { state = state, attempts = attempts, fence = attempt.fence, round = attempt.round })
 end
 
 return Task

@@ -1,0 +1,47 @@
+-- Records the end of an attempt of `once`, or withdraws one that never ran. It is for an end that cannot
+-- travel with the release of its lock. Any other goes to finish-and-release.lua.
+--
+-- KEYS  1 the task
+-- ARGV  see `ending` and the two below it
+-- reply as from finish.lua, which does the same for a job
+--
+-- One step, so that an attempt cannot overwrite a later one.
+--@acknowledged recorded
+local Clock = require('locks.clock')
+local Once = require('jobs.once')
+local Task = require('jobs.task')
+
+local ending = {
+  fence = tonumber(ARGV[1]),
+  round = tonumber(ARGV[2]),
+  -- "succeeded", "failed", "abandoned" or "withdrawn".
+  state = ARGV[3],
+  result = ARGV[4],
+  result_types = ARGV[5],
+  result_stored = tonumber(ARGV[6]),
+  error = ARGV[7],
+  keep_ms = tonumber(ARGV[8]),
+}
+local lock_at_most_ms = tonumber(ARGV[9])
+local channel = ARGV[10]
+
+local now = Clock.now()
+local task = Task.read(KEYS[1])
+if not task then return { 'newer', now } end
+local verdict = Task.judge_ending(task, ending)
+if verdict == 'stale' then return { 'stale', now } end
+if verdict == 'ignored' then return { 'recorded', now } end
+if ending.state == 'withdrawn' then
+  Task.record_withdrawal(task, ending, Task.running_ttl_ms(ending.keep_ms, lock_at_most_ms))
+  return { 'recorded', now }
+end
+
+ending.ended_at = task.ended_at
+if verdict == 'new' then
+  ending.ended_at = now
+  -- The attempt counts even if its start has not arrived.
+  ending.attempts = math.max(task.attempts, 1)
+  Task.record_ending(task, ending)
+end
+Once.notify_waiters(channel)
+return { 'recorded', ending.ended_at }

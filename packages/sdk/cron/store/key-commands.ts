@@ -1,0 +1,68 @@
+import { storedChannel } from "../../core/commands/channels.ts";
+import { subscribeTo } from "../../core/commands/connection.ts";
+import type { Store } from "../../core/index.ts";
+import type { BeginAsk, FinishAsk, TaskCommands } from "../commands.ts";
+import { beginOnceScript, finishOnceScript, forgetScript } from "../scripts.generated.ts";
+import { isCronStore } from "./cron-store.ts";
+import { createTaskReader, type InspectsLocks, type RunScript } from "./job-histories.ts";
+import { onceChannel, taskKeys, taskLock } from "./keys.ts";
+import { decodeBegin, decodeFinish, decodeForget } from "./replies.ts";
+
+/** Creates the commands for the keys of `once`. They bring no code of jobs into a bundle. Does no I/O. */
+export function keyCommands(store: Store, namespace: string, locks?: InspectsLocks): TaskCommands {
+  if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
+  const run = scriptRunner(store);
+  const readTasks = createTaskReader(store, namespace, locks, run);
+  return {
+    begin: async (ask, options) =>
+      decodeBegin(await run(beginOnceScript, taskKeys(namespace, ask.task), beginArguments(ask), options)),
+    finish: async (ask, options) =>
+      decodeFinish(
+        await run(finishOnceScript, taskKeys(namespace, ask.task), finishArguments(namespace, ask), options),
+      ),
+    async look({ tasks, results }, options) {
+      const { now, found } = await readTasks(tasks, results, options);
+      return {
+        now,
+        records: found.map((key) => key && { ...key.record, ...(results && { once: key.once }) }),
+      };
+    },
+    forget: async ({ once, id, fence = 0 }, options) =>
+      decodeForget(await run(forgetScript, taskKeys(namespace, { once }), [id, fence], options)),
+    subscribe: subscribeTo(store, namespace),
+  };
+}
+
+export function scriptRunner(store: Store): RunScript {
+  return (script, keys, args, options) => store.run(script, keys, args.map(String), options);
+}
+
+function beginArguments(ask: BeginAsk): unknown[] {
+  const { fence, round, lock, attempts, lockAtMostForMs, keepForMs, fingerprint, held, ends } = ask;
+  return [
+    fence,
+    round,
+    lock,
+    attempts,
+    lockAtMostForMs,
+    keepForMs,
+    fingerprint,
+    Number(held),
+    Number(ends.busy),
+  ];
+}
+
+function finishArguments(namespace: string, ask: FinishAsk): unknown[] {
+  return [
+    ask.fence,
+    ask.round,
+    ask.state,
+    ask.result ?? "",
+    ask.resultTypes ?? "",
+    Number(ask.remembered),
+    ask.error ?? "",
+    ask.keepForMs,
+    ask.lockAtMostForMs,
+    storedChannel(namespace, onceChannel(taskLock(ask.task))),
+  ];
+}
