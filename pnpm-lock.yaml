@@ -501,12 +501,18 @@ importers:
       '@johnnymorganz/stylua':
         specifier: 2.5.2
         version: 2.5.2
+      '@types/luaparse':
+        specifier: 0.2.13
+        version: 0.2.13
       '@types/node':
         specifier: 24.19.2
         version: 24.19.2
       knip:
         specifier: 6.44.2
         version: 6.44.2
+      luaparse:
+        specifier: 0.3.1
+        version: 0.3.1
       publint:
         specifier: 0.3.25
         version: 0.3.25
@@ -1298,6 +1304,9 @@ packages:
   '@types/jsesc@2.5.1':
     resolution: {integrity: sha512-9VN+6yxLOPLOav+7PwjZbxiID2bVaeq0ED4qSQmdQTdjnXJSaCVKTR58t15oqH1H5t8Ng2ZX1SabJVoN9Q34bw==}
 
+  '@types/luaparse@0.2.13':
+    resolution: {integrity: sha512-nWs2m9b/zrMcAA2Rs+wTxdIsBkSYMo0+6ko8mpeqS5dhchU3hQN9kZGcSw96n497Vc7kGpDLtSicjdpaUrRAkw==}
+
   '@types/mime@1.3.5':
     resolution: {integrity: sha512-/pyBZWSLD2n0dcHE3hq8s8ZvcETHtEuF+3E7XVt0Ig2nvsVQXdghHVcEkIWjy9A0wKfTn97a/PSDYohKIlnP/w==}
 
@@ -2005,6 +2014,10 @@ packages:
 
   lossless-json@4.3.3:
     resolution: {integrity: sha512-FGFrGArHsv7BRiYOf37ZRieT9HlKw+Kpu9HvtpYjcoOEo8lqNkjny8A2YAfWNWWQC+9pcLIrLZ+IviKJhaHwGQ==}
+
+  luaparse@0.3.1:
+    resolution: {integrity: sha512-b21h2bFEbtGXmVqguHogbyrMAA0wOHyp9u/rx+w6Yc9pW1t9YjhGUsp87lYcp7pFRqSWN/PhFkrdIqKEUzRjjQ==}
+    hasBin: true
 
   magic-string@1.4.5:
     resolution: {integrity: sha512-oLLC2+YvQUfAa+vxoufE/yc1icb87M9iXIRqAoR/2EhE/8cb3SF/+Gi0c2By1B+5Vz2e2vQtUvHiu1+63Znh+w==}
@@ -3375,6 +3388,8 @@ snapshots:
 
   '@types/jsesc@2.5.1': {}
 
+  '@types/luaparse@0.2.13': {}
+
   '@types/mime@1.3.5': {}
 
   '@types/node@24.19.2':
@@ -4038,6 +4053,8 @@ snapshots:
   load-esm@1.0.3: {}
 
   lossless-json@4.3.3: {}
+
+  luaparse@0.3.1: {}
 
   magic-string@1.4.5:
     dependencies:

@@ -1,7 +1,9 @@
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
 import { KEY_LOCKING } from "../../packages/sdk/core/store/store.ts";
-import { assemble, FOLDERS, listScripts, type Part, type ReadFile, readFile } from "./sources.ts";
+import { createLinker } from "./link.ts";
+import { camelCase, joinParts, type Piece } from "./pieces.ts";
+import { FOLDERS, listScripts, type ReadFile, readFile } from "./sources.ts";
 
 const HEADER = "// Made from scripts/**/*.lua by `npm run generate`. Do not edit.\n";
 
@@ -10,68 +12,65 @@ const ACKNOWLEDGED = /^--@acknowledged (\w+)$/m;
 /** The script uses keys that are not in KEYS. */
 const PLAIN = /^--@plain$/m;
 
-interface Assembled {
-  readonly name: string;
+interface Linked {
+  readonly path: string;
   readonly lua: string;
-  readonly parts: readonly Part[];
+  readonly pieces: readonly Piece[];
 }
 
 const sha1 = (text: string) => createHash("sha1").update(text).digest("hex");
-const camelCase = (name: string) => name.replace(/[-.](\w)/g, (_, letter: string) => letter.toUpperCase());
 
 /**
- * The generated files by path. Each folder has one with its scripts, and one with its Lua modules, so that a bundle
- * contains each of these once.
+ * The generated files by path. Each folder has one with its scripts, and one with the pieces of its Lua modules, so that a
+ * bundle contains each of these once.
  */
 export function generate(read: ReadFile = readFile): Map<string, string> {
+  const link = createLinker(read);
+  const paths = Object.values(FOLDERS).flatMap(listScripts);
+  const linked = paths.map((path) => ({ path, parts: link(path) }));
+  const piecesOf = joinParts(linked.map(({ parts }) => parts));
+  const scripts = linked.map(({ path, parts }) => ({ path, lua: read(path), pieces: piecesOf(parts) }));
+
   const files = new Map<string, string>();
-  const modules = new Map<string, string>();
-  for (const folder of Object.values(FOLDERS)) {
-    const scripts = listScripts(folder).map((path) => ({
-      name: posix.basename(path, ".lua"),
-      lua: read(path),
-      parts: assemble(path, read),
-    }));
-    files.set(`${folder}scripts.generated.ts`, scriptsFile(folder, scripts));
-    for (const { module, text } of scripts.flatMap(({ parts }) => parts))
-      if (module) modules.set(module, text);
-  }
   for (const [prefix, folder] of Object.entries(FOLDERS)) {
-    const constants = modulesWith(prefix, modules.keys()).map(
-      (module) => `export const ${camelCase(module)}: string = ${JSON.stringify(modules.get(module))};\n`,
+    const own = scripts.filter(({ path }) => path.startsWith(folder));
+    files.set(`${folder}scripts.generated.ts`, scriptsFile(folder, own));
+    const constants = [...sharedPieces(prefix, scripts)].map(
+      ([name, text]) => `export const ${name}: string = ${JSON.stringify(text)};\n`,
     );
-    if (constants.length > 0) files.set(`${folder}modules.generated.ts`, HEADER + constants.join("\n"));
+    files.set(`${folder}modules.generated.ts`, HEADER + constants.join("\n"));
   }
   return files;
 }
 
-function modulesWith(prefix: string, modules: Iterable<string>): string[] {
-  return [...new Set(modules)].filter((module) => module.startsWith(`${prefix}.`)).sort();
+/** The texts that these scripts take from the modules of a folder, by name. */
+function sharedPieces(prefix: string, scripts: readonly Linked[]): Map<string, string> {
+  const pieces = scripts.flatMap((script) => script.pieces).filter((piece) => piece.prefix === prefix);
+  return new Map(pieces.map(({ name = "", text }) => [name, text]));
 }
 
-function scriptsFile(folder: string, scripts: readonly Assembled[]): string {
+function scriptsFile(folder: string, scripts: readonly Linked[]): string {
   const importLine = (names: readonly string[], path: string) => {
     const from = posix.relative(folder, path).replace(/^(?!\.)/, "./");
     return names.length === 0 ? "" : `import { ${names.join(", ")} } from "${from}";\n`;
   };
   const rules = new Set(scripts.flatMap(({ lua }) => ACKNOWLEDGED.exec(lua)?.[1] ?? []));
-  const modules = scripts.flatMap(({ parts }) => parts.flatMap(({ module }) => module ?? []));
   return [
     HEADER,
     importLine(["type Script", "script"], "core/store/store.ts"),
     importLine([...rules].sort(), `${folder}acknowledged.ts`),
     ...Object.entries(FOLDERS).map(([prefix, other]) =>
-      importLine(modulesWith(prefix, modules).map(camelCase), `${other}modules.generated.ts`),
+      importLine([...sharedPieces(prefix, scripts).keys()], `${other}modules.generated.ts`),
     ),
     ...scripts.map(scriptConstant),
   ].join("");
 }
 
-function scriptConstant({ name, lua, parts }: Assembled): string {
-  const source = parts.map(({ text }) => text).join("");
-  const pieces = parts.map(({ module, text }) => (module ? camelCase(module) : JSON.stringify(text)));
+function scriptConstant({ path, lua, pieces }: Linked): string {
+  const name = posix.basename(path, ".lua");
+  const source = pieces.map(({ text }) => text).join("");
   const values = [name, sha1(source), sha1(KEY_LOCKING + source)].map((text) => JSON.stringify(text));
-  values.push(`() => ${pieces.join(" + ")}`);
+  values.push(`() => ${pieces.map((piece) => piece.name ?? JSON.stringify(piece.text)).join(" + ")}`);
   const rule = ACKNOWLEDGED.exec(lua)?.[1];
   if (PLAIN.test(lua)) values.push("{ plain: true }");
   else if (rule) values.push(`{ acknowledged: ${rule} }`);

@@ -1,4 +1,5 @@
-import { assemble, FOLDERS, listScripts, readFile } from "./sources.ts";
+import { createLinker } from "./link.ts";
+import { FOLDERS, listScripts, readFile } from "./sources.ts";
 
 /**
  * The file and line that became this line of a script, as "path:line: text". On Upstash a script has one more line in
@@ -10,11 +11,11 @@ export function locate(name: string, line: number): string {
   if (!script)
     throw new Error(`there is no script "${name}". Use the name of a .lua file, such as "acquire".`);
   let rest = line;
-  for (const { path, text } of assemble(script, readFile)) {
-    const length = text.split("\n").length - 1;
-    if (path && rest >= 1 && rest <= length)
-      return `packages/sdk/${path}:${rest}: ${readFile(path).split("\n")[rest - 1]?.trim()}`;
-    rest -= length;
+  for (const { origin, text } of createLinker(readFile)(script)) {
+    const found = origin?.lines[rest - 1];
+    if (origin && found)
+      return `packages/sdk/${origin.path}:${found}: ${readFile(origin.path).split("\n")[found - 1]?.trim()}`;
+    rest -= text.split("\n").length - 1;
   }
   throw new Error(`no source file has line ${line} of the script "${name}".`);
 }

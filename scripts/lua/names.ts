@@ -1,0 +1,157 @@
+import type { Chunk, Expression, FunctionDeclaration, Identifier, Node, Statement } from "luaparse";
+
+// Finds out what each name in a Lua file stands for, by Lua's rules of scope.
+
+/** A name at the top of a module: `local name`, or the member `Module.name` of the table that it returns. */
+export interface Reference {
+  readonly module: string;
+  /** `undefined` for the module's table itself. */
+  readonly name: string | undefined;
+  readonly isMember: boolean;
+}
+
+/** What takes the place of the source up to the offset `end`: a short name, or a reference for the linker. */
+export interface Replacement {
+  readonly end: number;
+  readonly by: string | Reference;
+}
+
+type Scope = Map<string, string | Reference>;
+
+const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+/** A letter, then perhaps a number. No keyword and no global of Redis looks like that. */
+export function shortName(index: number): string {
+  return `${LETTERS[index % LETTERS.length]}${Math.floor(index / LETTERS.length) || ""}`;
+}
+
+/** The offsets at which a node begins and ends. The types of the parser lack them. */
+export function rangeOf(node: Node): [number, number] {
+  return (node as Node & { range: [number, number] }).range;
+}
+
+/** The name of the module, if the node is a call of `require`. */
+export function requiredBy(node: Node | undefined): string | undefined {
+  if (node?.type !== "CallExpression" || node.base.type !== "Identifier") return undefined;
+  const [argument] = node.arguments;
+  if (node.base.name !== "require" || argument?.type !== "StringLiteral") return undefined;
+  return argument.raw.slice(1, -1);
+}
+
+/**
+ * Returns the replacements by their offset, and the modules that the file requires.
+ *
+ * @param module - The name of the file, if it is a module.
+ */
+export function resolveNames(chunk: Chunk, module: string | undefined) {
+  const replacements = new Map<number, Replacement>();
+  const required = new Set<string>();
+  const top: Scope = new Map();
+  let scope = top;
+  /** Locals that are visible at the same time get different names. */
+  let localCount = 0;
+
+  const last = chunk.body.at(-1);
+  const returned = last?.type === "ReturnStatement" ? last.arguments[0] : undefined;
+  const tableName = returned?.type === "Identifier" ? returned.name : undefined;
+
+  function replace(node: Node, by: string | Reference | undefined): void {
+    const [start, end] = rangeOf(node);
+    if (by) replacements.set(start, { end, by });
+  }
+
+  function declare(variable: Identifier): void {
+    const name = variable.name === tableName ? undefined : variable.name;
+    const meaning = module && scope === top ? { module, name, isMember: false } : shortName(localCount++);
+    scope.set(variable.name, meaning);
+    replace(variable, meaning);
+  }
+
+  function block(variables: readonly Node[], body: readonly Node[]): void {
+    const outer = { scope, localCount };
+    scope = new Map(scope);
+    for (const variable of variables) if (variable.type === "Identifier") declare(variable);
+    body.forEach(visit);
+    ({ scope, localCount } = outer);
+  }
+
+  function tableOf(node: Expression | undefined): Reference | undefined {
+    const other = requiredBy(node);
+    if (other) {
+      required.add(other);
+      return { module: other, name: undefined, isMember: false };
+    }
+    const meaning = node?.type === "Identifier" ? scope.get(node.name) : undefined;
+    return typeof meaning === "object" && meaning.name === undefined ? meaning : undefined;
+  }
+
+  function visitLocal({ variables, init }: Extract<Statement, { type: "LocalStatement" }>): void {
+    const table = scope === top && requiredBy(init[0]) ? tableOf(init[0]) : undefined;
+    if (table && variables[0]) scope.set(variables[0].name, table);
+    else {
+      init.forEach(visit);
+      variables.forEach(declare);
+    }
+  }
+
+  function visitFunction({ identifier, isLocal, parameters, body }: FunctionDeclaration): void {
+    if (identifier?.type === "Identifier" && isLocal) declare(identifier);
+    else if (identifier) visit(identifier);
+    block(parameters, body);
+  }
+
+  function visitChildren(node: Node): void {
+    for (const child of Object.values(node).flat()) if (child?.type) visit(child);
+  }
+
+  function visit(node: Node): void {
+    switch (node.type) {
+      case "Identifier":
+        replace(node, scope.get(node.name));
+        break;
+      case "MemberExpression": {
+        const table = node.indexer === "." ? tableOf(node.base) : undefined;
+        if (table) replace(node, { module: table.module, name: node.identifier.name, isMember: true });
+        else visit(node.base);
+        break;
+      }
+      case "TableKeyString":
+        visit(node.value);
+        break;
+      case "LocalStatement":
+        visitLocal(node);
+        break;
+      case "FunctionDeclaration":
+        visitFunction(node);
+        break;
+      case "ForNumericStatement":
+        for (const limit of [node.start, node.end, node.step]) if (limit) visit(limit);
+        block([node.variable], node.body);
+        break;
+      case "ForGenericStatement":
+        node.iterators.forEach(visit);
+        block(node.variables, node.body);
+        break;
+      case "IfClause":
+      case "ElseifClause":
+      case "WhileStatement":
+        visit(node.condition);
+        block([], node.body);
+        break;
+      case "ElseClause":
+      case "DoStatement":
+        block([], node.body);
+        break;
+      case "RepeatStatement":
+        // The condition sees the locals of the body.
+        block([], [...node.body, node.condition]);
+        break;
+      default:
+        if (requiredBy(node)) replace(node, tableOf(node as Expression));
+        else visitChildren(node);
+    }
+  }
+
+  chunk.body.forEach(visit);
+  return { replacements, required: [...required] };
+}

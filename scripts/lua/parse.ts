@@ -1,0 +1,90 @@
+import luaparse, { type Node, type Statement as SyntaxStatement } from "luaparse";
+import { type Reference, rangeOf, requiredBy, resolveNames } from "./names.ts";
+
+/** A token without the space around it. A local has its short name already. */
+export interface Word {
+  readonly text: string | Reference;
+  /** Its line in the file. */
+  readonly line: number;
+}
+
+/** A statement at the top of a file. */
+export interface Statement {
+  readonly path: string;
+  readonly words: readonly Word[];
+  /** What it defines, in a module. */
+  readonly defines: readonly Reference[];
+}
+
+export interface LuaFile {
+  /** Without the lines that require a module, and without a module's `return`. */
+  readonly statements: readonly Statement[];
+  readonly required: readonly string[];
+}
+
+const OPTIONS = { luaVersion: "5.1", comments: false, ranges: true } as const;
+
+/** By path and text, since each mutant builds all scripts again, and changes one file. */
+const parsed = new Map<string, LuaFile>();
+
+/** @param module - The name of the file, if it is a module. */
+export function parse(path: string, lua: string, module?: string): LuaFile {
+  const key = `${path}\n${lua}`;
+  try {
+    const file = parsed.get(key) ?? parseAnew(path, lua, module);
+    parsed.set(key, file);
+    return file;
+  } catch (cause) {
+    throw new Error(`packages/sdk/${path}: ${(cause as Error).message}`, { cause });
+  }
+}
+
+function parseAnew(path: string, lua: string, module: string | undefined): LuaFile {
+  const chunk = luaparse.parse(lua, OPTIONS);
+  const { replacements, required } = resolveNames(chunk, module);
+  const tokens = tokensOf(lua);
+
+  function wordsOf(node: Node): Word[] {
+    const words: Word[] = [];
+    let [from, to] = rangeOf(node);
+    for (const { range, line } of tokens) {
+      const [start, end] = range;
+      if (start < from || start >= to) continue;
+      const replacement = replacements.get(start);
+      words.push({ text: replacement?.by ?? lua.slice(start, end), line });
+      from = replacement?.end ?? end;
+    }
+    return words;
+  }
+
+  function definition(node: SyntaxStatement): Statement {
+    const words = wordsOf(node);
+    const targets = targetsOf(node).map((target) => replacements.get(rangeOf(target)[0]));
+    const defines = targets.flatMap((target) => (typeof target?.by === "object" ? [target.by] : []));
+    if (defines.length === 0 || defines.some((name) => name.module !== module))
+      throw new Error(
+        `line ${words[0]?.line}: a module may only define its own names at its top. Move this into a function.`,
+      );
+    // The linker keeps these names in a table, where a name without a value needs no declaration.
+    if (node.type === "LocalStatement" && node.init.length === 0) return { path, words: [], defines };
+    return { path, words: words[0]?.text === "local" ? words.slice(1) : words, defines };
+  }
+
+  const own = chunk.body.filter((node) => !(node.type === "LocalStatement" && requiredBy(node.init[0])));
+  const statements = module
+    ? own.filter(({ type }) => type !== "ReturnStatement").map(definition)
+    : own.map((node) => ({ path, words: wordsOf(node), defines: [] }));
+  return { statements, required };
+}
+
+function targetsOf(node: SyntaxStatement): readonly Node[] {
+  if (node.type === "LocalStatement" || node.type === "AssignmentStatement") return node.variables;
+  return node.type === "FunctionDeclaration" && node.identifier ? [node.identifier] : [];
+}
+
+function tokensOf(lua: string): luaparse.Token[] {
+  const lexer = luaparse.parse(lua, { ...OPTIONS, wait: true });
+  const tokens: luaparse.Token[] = [];
+  for (let token = lexer.lex(); token.range[0] < lua.length; token = lexer.lex()) tokens.push(token);
+  return tokens;
+}

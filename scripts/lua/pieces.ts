@@ -1,0 +1,51 @@
+import type { Part } from "./link.ts";
+
+/** A text of which scripts are put together. One with a `name` is from a module, and is shared. */
+export interface Piece {
+  readonly text: string;
+  readonly name?: string;
+  /** The first part of its module's name. */
+  readonly prefix?: string;
+}
+
+export const camelCase = (name: string) =>
+  name.replace(/[-._](\w)/g, (_, letter: string) => letter.toUpperCase());
+
+const prefixOf = (part: Part) => part.defines?.module.split(".")[0];
+
+/**
+ * Joins parts that follow each other in every script that has one of them, since a bundle pays for each piece that a script
+ * names. The result returns the pieces of one of the scripts.
+ */
+export function joinParts(scripts: readonly (readonly Part[])[]): (script: readonly Part[]) => Piece[] {
+  const before = new Map<Part, Set<Part | undefined>>();
+  const after = new Map<Part, Set<Part | undefined>>();
+  for (const parts of scripts)
+    for (const [i, part] of parts.entries()) {
+      before.set(part, (before.get(part) ?? new Set()).add(parts[i - 1]));
+      after.set(part, (after.get(part) ?? new Set()).add(parts[i + 1]));
+    }
+  const belongTogether = (first: Part, second: Part) => {
+    if (prefixOf(first) !== prefixOf(second)) return false;
+    return !first.defines || (after.get(first)?.size === 1 && before.get(second)?.size === 1);
+  };
+
+  return (parts) => {
+    const groups: [Part, ...Part[]][] = [];
+    for (const [i, part] of parts.entries()) {
+      const previous = parts[i - 1];
+      if (previous && belongTogether(previous, part)) groups.at(-1)?.push(part);
+      else groups.push([part]);
+    }
+    return groups.map(pieceOf);
+  };
+}
+
+/** A piece is named after its first definition. */
+function pieceOf(parts: readonly [Part, ...Part[]]): Piece {
+  const text = parts.map((part) => part.text).join("");
+  const { defines } = parts[0];
+  if (!defines) return { text };
+  const name = camelCase(`${defines.module}${defines.isMember ? "" : ".local"}.${defines.name ?? "table"}`);
+  return { text, name, prefix: prefixOf(parts[0]) as string };
+}

@@ -1,0 +1,79 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { bootValkey, type ValkeyConnection } from "../packages/dev/testing/simulation/valkey.ts";
+import { extendScript } from "../packages/sdk/core/commands/scripts.generated.ts";
+import { createLinker } from "../scripts/lua/link.ts";
+import { locate } from "../scripts/lua/locate.ts";
+import { pathOfModule, readFile } from "../scripts/lua/sources.ts";
+
+const MODULE = "jobs.listing";
+
+let server: ValkeyConnection;
+beforeAll(async () => {
+  server = (await bootValkey(Date.now)).connect();
+});
+
+/** Builds a script. `module` takes the place of one that no other module requires. */
+function build(script: string, module = "local Sample = {}\nreturn Sample"): string {
+  const files = new Map([
+    ["sample.lua", `local Sample = require('${MODULE}')\n${script}`],
+    [pathOfModule(MODULE), module],
+  ]);
+  const parts = createLinker((path) => files.get(path) ?? readFile(path))("sample.lua");
+  return parts.map(({ text }) => text).join("");
+}
+
+const run = (source: string) => server.call("EVAL", source, "0");
+
+describe("the build of a script", () => {
+  it.each([
+    "local x = 1 do local x = x + 1 local y = x end local z = 5 return { x, z }",
+    "local x = 1 local function read() return x end local x = 2 return { read(), x }",
+    "local function sum(n) if n == 0 then return 0 end return n + sum(n - 1) end return sum(4)",
+    "local key = 'k' local t = { key = 1, [key] = 2, key } return { t.key, t[key], t[1] }",
+    "local n = 0 repeat local is_done = n > 2 n = n + 1 until is_done return n",
+    "local i, all = 2, {} for i = i, i + 2 do all[#all + 1] = i end return { i, all }",
+    "local v = { 7, 8 } local sum = 0 for _, v in ipairs(v) do sum = sum + v end return sum",
+    "local len = 'abc' return { len:len(), 1 .. 2, 3 - -1, 'a' .. 0.5, ' -- x  y ' }",
+    "local function rest(_, ...) return 'x' .. ... end return rest(1, 2)",
+    "local Sample = { inner = 3 } return Sample.inner",
+  ])("keeps the meaning of: %s", (lua) => {
+    const expected = run(lua);
+    expect(expected).not.toBeInstanceOf(Error);
+    expect(run(build(lua))).toEqual(expected);
+  });
+
+  const COUNTER = `local Sample = { STEP = 2 }
+    local count
+    local FIRST, UNUSED = 10, 'other'
+    function Sample.next() count = (count or FIRST) + Sample.STEP return count end
+    function Sample.late() return 'late' end
+    function Sample.never() return 'never' end
+    return Sample`;
+
+  it("keeps the state and the constants of a module", () => {
+    expect(run(build("return { Sample.next(), Sample.next(), Sample.STEP }", COUNTER))).toEqual([12, 14, 2]);
+  });
+
+  it("defines only what is used, and only once it is needed", () => {
+    const source = build("if Sample.next() > 0 then return 'early' end\nreturn Sample.late()", COUNTER);
+    expect(source).not.toContain("'never'");
+    expect(source.indexOf("'late'")).toBeGreaterThan(source.indexOf("'early'"));
+  });
+
+  it.each([
+    ["return Sample.misspelled()", undefined, /sample\.lua:2: the module jobs\.listing has no "misspelled"/],
+    ["return Sample[ARGV[1]]", undefined, /sample\.lua:2: .* can only be used as `Module\.name`/],
+    ["return 1", "local Sample = {}\nredis.call('PING')\nreturn Sample", /listing\.lua: line 2: .* function/],
+    ["return 1 +", undefined, /sample\.lua: \[2:\d+\]/],
+  ])("refuses what it cannot link, and says where: %s", (script, module, message) => {
+    expect(() => build(script, module)).toThrow(message);
+  });
+
+  it("lets an error of the server be traced to the line of the source", () => {
+    server.call("SET", "lock", "mutex 1 1 1 1 9999999999999 owner attempt 5 - - - 0 0 0 0 0 -");
+    const keys = ["lock", "lock:queue", "lock:holders", "lock:expiries", "lock:gone"];
+    const error = server.call("EVAL", extendScript.source, "5", ...keys, "attempt", "owner", "no number");
+    const line = Number(/script:(\d+)/.exec(String(error))?.[1]);
+    expect(locate("extend", line)).toMatch(/lib\/holders\.lua:\d+: if holder\.expires_at >= .* ttl_ms then/);
+  });
+});
