@@ -69,8 +69,9 @@ onEveryEngine("an app with two copies of the package", (f) => {
 
 /** A clustered database behind one address: it refuses scripts for several names. */
 const divided: typeof globalThis.fetch = async (url, init) => {
-  const [, , count] = JSON.parse(String(init?.body)) as string[];
-  return Number(count) > 5
+  const [, , count, ...rest] = JSON.parse(String(init?.body)) as string[];
+  const tags = rest.slice(0, Number(count)).map((key) => /\{.*?\}/.exec(key)?.[0]);
+  return new Set(tags).size > 1
     ? Response.json({ error: "CROSSSLOT Keys in request don't hash to the same slot" }, { status: 400 })
     : globalThis.fetch(url, init);
 };

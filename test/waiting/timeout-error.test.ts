@@ -25,7 +25,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     const name = f.name();
     const { locks } = f.client();
     const own = await locks.request(name, () => messageOf(locks.acquire(name, { waitMs: 300 })));
-    expect(own).toMatch(/This client holds it itself.*docs\/errors/);
+    expect(own).toMatch(/This client holds it itself.*docs\/reference\/errors/);
     // The caller may be another request, which nesting would let in.
     expect(own).not.toMatch(/re-entry|within/);
     await using _ = await locks.acquire(name);
