@@ -72,6 +72,15 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     }
   });
 
+  it("shows a watcher who holds a lock", async () => {
+    const [taken, free] = [newLock(), newLock()];
+    const { fence } = (await post(`${taken.path}/acquire`, { waitMs: 0, metadata: "mine" })).json.lease;
+    expect((await post("/v1/watch/once", { names: [taken.name, free.name] })).json.states).toMatchObject([
+      { holders: [{ fence, metadata: "mine" }] },
+      { holders: [] },
+    ]);
+  });
+
   it("a repeated request returns the first one's lease, and can be withdrawn with the client's tokens", async () => {
     const { path } = newLock();
     const body = { waitMs: 0, attemptId: "attempt-of-mine", owner: "owner.1.2" };

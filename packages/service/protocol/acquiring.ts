@@ -15,7 +15,7 @@ import {
 } from "./values.ts";
 
 /** The channel for a client's wake-ups. The client chooses 22 random characters of base64url. */
-const wakeChannel = z
+export const wakeChannel = z
   .string()
   .regex(/^wake:[\w-]{22}$/, "must be wake: and 22 characters of base64url")
   .openapi({ example: "wake:2v0Tq8sYc1LzRaP5dXmK3w" });
@@ -78,7 +78,9 @@ export const acquireBody = z
     steal: z
       .boolean()
       .default(false)
-      .describe("Breaks the current leases and takes the lock, in one step. Needs the scope locks:admin."),
+      .describe(
+        "Breaks the current leases and takes the lock, in one step. Needs the scope locks:take-over or locks:admin.",
+      ),
     inQueue: inQueue.optional(),
   })
   .refine((body) => (body.kind === "semaphore") === (body.permits !== undefined), {

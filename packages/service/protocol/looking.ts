@@ -12,6 +12,7 @@ import {
   moment,
   prefix,
   token,
+  user,
   within,
 } from "./values.ts";
 
@@ -51,7 +52,9 @@ const holding = {
   expiresAt: moment,
 };
 
-const holder = z.object({ ...holding, fence, weight: z.int().min(1) }).openapi("Holder");
+const holder = z
+  .object({ ...holding, user: user.optional(), fence, weight: z.int().min(1) })
+  .openapi("Holder");
 
 const waiter = z
   .object({
@@ -60,6 +63,11 @@ const waiter = z
     weight: z.int().min(1),
     mode: z.string(),
     metadata: metadata.optional(),
+    actor: z
+      .string()
+      .optional()
+      .describe("Who waits through this service, if known: the key's label, or the subject of the JWT."),
+    user: user.optional(),
     since: moment,
     gone: z
       .boolean()

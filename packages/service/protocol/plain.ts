@@ -44,8 +44,11 @@ export interface ProblemBody extends WaitFields {
   fence?: number | undefined;
 }
 
-/** The rights of a key or a JWT: to acquire and release locks, to inspect them, to break them and manage keys. */
-export const SCOPES = ["locks:acquire", "locks:read", "locks:admin"] as const;
+/**
+ * The rights of a key or a JWT: to acquire and release locks, to inspect and watch them, to take one away from its holder,
+ * to break them and manage keys.
+ */
+export const SCOPES = ["locks:acquire", "locks:read", "locks:take-over", "locks:admin"] as const;
 /** A right that a key or a token can have. */
 export type Scope = (typeof SCOPES)[number];
 

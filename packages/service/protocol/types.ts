@@ -6,6 +6,7 @@ import type * as holding from "./holding.ts";
 import type * as jobs from "./jobs.ts";
 import type * as looking from "./looking.ts";
 import type * as tasks from "./tasks.ts";
+import type * as watching from "./watching.ts";
 
 /** Types of the bodies: requests as a client writes them, responses as it reads them. */
 
@@ -92,3 +93,7 @@ export type CreatedKey = z.output<typeof accounts.createdKey>;
 export type Me = z.output<typeof accounts.me>;
 /** One entry of the audit log. */
 export type AuditEntry = z.output<typeof accounts.auditEntry>;
+/** Who holds a lock and who waits for it, as `POST /v1/watch` reports it. */
+export type LockStateBody = z.output<typeof watching.lockState>;
+/** The response of `POST /v1/watch/once`. */
+export type LockStatesBody = z.output<typeof watching.lockStates>;

@@ -86,6 +86,9 @@ export const hash = z
   .string()
   .regex(/^[0-9a-f]{40}$/)
   .describe("SHA-1 of the attempt, in hex. Identifies a holder or waiter, but proves nothing.");
+export const user = z
+  .string()
+  .describe("The claim sub of the JWT that it asked with. Unlike metadata, the service has verified it.");
 export const holderQuery = z.string().trim().min(1).max(100).optional().openapi({
   description:
     "Only what this holder has or had: a name from its metadata such as its host, the label of its key, or the beginning of its hash.",

@@ -16,6 +16,21 @@ test("a lock appears when acquired, and disappears when released", async ({ scen
   await row.waitFor({ state: "detached" });
 });
 
+test("the queue says whose key waits", async ({ scene, visit, page }) => {
+  const { owner } = await scene.acquire("queue:named");
+  const { key } = (await scene.call("POST", "/v1/keys", { label: "importer", scopes: ["locks:acquire"] }))
+    .json;
+  const turn = scene.call("POST", "/v1/locks/queue%3Anamed/acquire", { waitMs: 25_000 }, key);
+  await expect
+    .poll(async () => (await scene.call("GET", "/v1/locks/queue%3Anamed")).json.waiters[0]?.actor, SOON)
+    .toBe("importer");
+  await visit.signIn();
+  await visit.goto("#/locks/queue%3Anamed");
+  await page.locator(".waiters > li").getByText("importer").waitFor();
+  await scene.call("POST", "/v1/locks/queue%3Anamed/release", { owner });
+  await turn;
+});
+
 test("a waiter moves up in the queue, and its hold is in the timeline", async ({ scene, visit, page }) => {
   const first = await scene.acquire("queue:1");
   const second = scene.acquire("queue:1", { waitMs: 20_000, metadata: "second" });

@@ -164,6 +164,8 @@ function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
     prefixes: readPrefixes(issuer, claims, subject),
     maxTtlMs: issuer.maxTtlMs,
     rateLimit: issuer.rateLimit,
+    user: subject,
+    expiresAt: Math.floor((claims.exp ?? 0) * 1000),
   };
 }
 

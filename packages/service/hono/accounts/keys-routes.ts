@@ -26,7 +26,7 @@ const MAX_KEYS = 1000;
 const LISTED_MS = 30 * 86_400_000;
 
 export function me(c: ServiceContext): Response {
-  const { expiresAt: _, scopes, prefixes, ...others } = c.get("principal");
+  const { expiresAt: _, user: _user, scopes, prefixes, ...others } = c.get("principal");
   const { version } = manifest;
   return c.json<Me>({ ...others, scopes: [...scopes], prefixes: [...prefixes], version });
 }
@@ -90,10 +90,14 @@ function tenantFor(c: ServiceContext, named: string | undefined): string | undef
   return named;
 }
 
-/** A principal can manage the keys that it could have created. The operator can manage all keys. */
+/**
+ * A principal can manage the keys that it could have created. The operator can manage all keys. The expiry of a JWT does
+ * not count here: its user gets one after the other, and could otherwise revoke hardly any key.
+ */
 function canManage(principal: Principal, record: KeyRecord): boolean {
   if (principal.via === "operator" && principal.tenant === undefined) return true;
-  return principal.tenant === record.tenant && findMissingRight(principal, record) === undefined;
+  const manager = principal.via === "jwt" ? { ...principal, expiresAt: undefined } : principal;
+  return principal.tenant === record.tenant && findMissingRight(manager, record) === undefined;
 }
 
 async function makeRoom({ var: { service } }: ServiceContext, tenant: string | undefined): Promise<void> {

@@ -9,7 +9,20 @@ import { check } from "../validate.ts";
 /** Checks the principal's rights. Scopes are independent: locks:admin alone can neither acquire nor read locks. */
 
 export function needScope(c: ServiceContext, scope: Scope | undefined): void {
-  if (scope !== undefined && !c.get("principal").scopes.includes(scope)) throw lacksScope(scope);
+  if (scope !== undefined && !hasScope(c.get("principal"), scope)) throw lacksScope(scope);
+}
+
+/** `locks:admin` includes `locks:take-over`, since it may break any lease. */
+function hasScope({ scopes }: Principal, scope: Scope): boolean {
+  return scopes.includes(scope) || (scope === "locks:take-over" && scopes.includes("locks:admin"));
+}
+
+/** A token that is accepted only because clocks may differ still gets a stream of this length. */
+const MIN_STREAM_MS = 1000;
+
+/** How long a stream of this principal may last; `Infinity` without an expiry. */
+export function msUntilExpiry({ expiresAt = Number.POSITIVE_INFINITY }: Principal): number {
+  return Math.max(expiresAt - Date.now(), MIN_STREAM_MS);
 }
 
 /** Names are compared by UTF-16 units, as in the store, without Unicode normalization. */
@@ -25,7 +38,10 @@ export function commonPrefix(one: string, other: string): string[] {
 
 export function checkName(c: ServiceContext, name: string): void {
   if (!mayName(c.get("principal"), name))
-    throw new Problem("forbidden", "The key does not allow names with this prefix.");
+    throw new Problem(
+      "forbidden",
+      "The key does not allow names with this prefix. GET /v1/me lists its prefixes.",
+    );
 }
 
 export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): void {
@@ -38,7 +54,7 @@ type Rights = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" |
 
 /** Returns one of the rights that the principal lacks, in words, or `undefined` if it has them all. */
 export function findMissingRight(principal: Principal, rights: Rights): string | undefined {
-  const scope = rights.scopes.find((wanted) => !principal.scopes.includes(wanted));
+  const scope = rights.scopes.find((wanted) => !hasScope(principal, wanted));
   if (scope !== undefined) return `the scope ${scope}`;
   if (!rights.prefixes.every((prefix) => mayName(principal, prefix))) return "one of the prefixes";
   if (exceeds(rights.maxTtlMs, principal.maxTtlMs)) return `leases of more than ${principal.maxTtlMs} ms`;

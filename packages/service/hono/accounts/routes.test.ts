@@ -47,6 +47,8 @@ const BODIES: Readonly<Record<string, object>> = {
   "POST /v1/leases/withdraw": { ...lease, names: ["mine:1", SECRET] },
   "POST /v1/latches/{name}/count-down": { count: 1 },
   "POST /v1/wake-ups": { channel: latchChannel(SECRET) },
+  "POST /v1/watch": { names: ["mine:1", SECRET] },
+  "POST /v1/watch/once": { names: ["mine:1", SECRET] },
   "POST /v1/tasks/begin": {
     ...run,
     ...{ lock: "task", attempts: 0, lockAtLeastForMs: 0, scheduledAt: null, schedule: null, timeZone: null },
@@ -125,7 +127,9 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
     const tenant = `t${TABLE.findIndex((row) => row.route === route)}`;
     const { status, text } = await walk(route, (await newKey({ tenant })).key);
     expect([200, 201, 204, 404, 409], text).toContain(status);
-    expect(text).not.toMatch(names === "checked" ? /hidden-host/ : /secret|hidden-host|tenant=""/);
+    // The answer repeats the names of the request.
+    const isAskedFor = names === "checked" || route.startsWith("POST /v1/watch");
+    expect(text).not.toMatch(isAskedFor ? /hidden-host/ : /secret|hidden-host|tenant=""/);
   });
 
   test("refuses a revoked key", async () => {

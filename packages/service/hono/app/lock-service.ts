@@ -131,6 +131,9 @@ function allowListedOrigins(): MiddlewareHandler<ServiceEnv> {
     if (listed.length === 0) return next();
     const isListed = (origin: string) =>
       listed.includes(origin) || listed.includes(`${origin.replace(/:\d+$/, "")}:*`);
+    // A page may then see whether it has HTTP/2, over which its tabs need not ration their streams.
+    const origin = c.req.header("origin");
+    if (origin !== undefined && isListed(origin)) c.res.headers.set("timing-allow-origin", origin);
     // Any header may be sent. Tracing adds headers with many names, and none of them gives rights.
     return cors({
       origin: (origin) => (isListed(origin) ? origin : undefined),

@@ -12,6 +12,7 @@ import { inspect, nodes } from "../locks/inspecting.ts";
 import { list } from "../locks/list.ts";
 import { breakLock, resize } from "../locks/operating.ts";
 import { wakeUps } from "../locks/wake-ups.ts";
+import { watch, watchOnce } from "../locks/watch.ts";
 import { metrics } from "../overview/metrics.ts";
 import { overview } from "../overview/overview.ts";
 import { stuck } from "../overview/stuck.ts";
@@ -28,6 +29,8 @@ export function mountRoutes(app: ServiceApp): void {
     nodes,
     health,
     wakeUps,
+    watch,
+    watchOnce,
     ...jobHandlers,
     break: breakLock,
     resize,

@@ -1,6 +1,7 @@
 import { getRuntimeKey } from "hono/adapter";
 import { notify } from "../../../sdk/core/events.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
+import { msUntilExpiry } from "../accounts/rights.ts";
 import { endOnDisconnect } from "../disconnect.ts";
 import type { Handler } from "../instance/context.ts";
 import { databaseProblem } from "../instance/database.ts";
@@ -27,6 +28,7 @@ export const events: Handler<"events"> = async (c, { query }) => {
     wanted: createFilter(c.get("principal"), query),
     after,
     maxReads,
+    timing: { lifetimeMs: Math.min(TIMING.lifetimeMs, msUntilExpiry(c.get("principal"))) },
     request: c.req.raw,
     onTrouble: (error) =>
       notify(onEvent, {

@@ -5,6 +5,7 @@ import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { noteUsage } from "../inventory/lock-index.ts";
 import { inParts } from "../lists.ts";
+import { announcement } from "./announcements.ts";
 import { increments } from "./counters.ts";
 import { EVENT_FIELD } from "./entries.ts";
 
@@ -83,7 +84,7 @@ async function send(context: TenantContext, events: readonly NewEvent[], now: nu
   for (const event of losses) add(keys.latestLosses, event, MAX_LOSSES);
   if (losses.length > 0) pipeline.pexpire(keys.latestLosses, history.keepMs);
   // Only a notification. Followers read the stream, so that no event is missed or repeated.
-  pipeline.publish(keys.events, "1");
+  pipeline.publish(keys.events, announcement(events.map(({ name }) => name)));
   for (const [field, by] of increments(events)) pipeline.hincrby(keys.counters, field, by);
   if (renewalIsDue(context, keys.events, history.keepMs, now)) {
     pipeline.xtrim(keys.events, { strategy: "MINID", exactness: "~", threshold: now - history.keepMs });

@@ -59,6 +59,8 @@ function tenantKeys(service: Service, tenant: string | undefined) {
     latestLosses: key("losses"),
     /** The prefix of the keys that mark recorded losses. */
     losses: key("lost"),
+    /** The prefix of the keys that say whose attempt a holder or waiter is: see locks/callers.ts. */
+    callers: key("caller"),
     /** The names of locks that may be in use: see lock-index.ts. */
     locks: key("locks"),
     /** The state of all jobs, as it was last read: see inventory/jobs.ts. */

@@ -48,12 +48,11 @@ export async function readLocks(context: TenantContext, scan: Scan, shown: Shown
   const readAt = Date.now();
   const index = scan.exact ? undefined : await readIndex(context);
   const names = [...(index?.keys() ?? scan.exact?.get(context.tenant)?.locks ?? [])];
-  const read = context.service.nodes ? surveyNodes : readRecords;
   let known: SeenLock[] = [];
   let readCount = 0;
   for (const part of inParts(names, NAMES_PER_REQUEST)) {
     if (readCount > 0 && !context.db.hasRequests(1)) break;
-    known = known.concat(await read(context, part));
+    known = known.concat(await readNamedLocks(context, part));
     readCount += part.length;
   }
   const inUse = known.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
@@ -65,6 +64,11 @@ export async function readLocks(context: TenantContext, scan: Scan, shown: Shown
   ]);
   const allRead = readCount === names.length && names.length < MAX_LOCKS;
   return { locks, readAt, scannedAt: scan.scannedAt, allRead, complete: allRead && scan.complete };
+}
+
+/** Reads these locks. Unknown names are left out. */
+export function readNamedLocks(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
+  return (context.service.nodes ? surveyNodes : readRecords)(context, names);
 }
 
 async function readRecords(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {

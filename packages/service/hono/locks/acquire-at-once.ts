@@ -10,6 +10,7 @@ import type { ServiceContext } from "../instance/context.ts";
 import { MAX_CANCEL_MS, timeLimits } from "../instance/limits.ts";
 import type { Granted } from "./answers.ts";
 import { busy, ended } from "./answers.ts";
+import { noteCaller } from "./callers.ts";
 import { isNamed } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
 import { acquireFields, type LockRequest } from "./lock-request.ts";
@@ -18,12 +19,14 @@ import { getOutage } from "./outage.ts";
 /**
  * Sends one command to the store.
  *
+ * @param noted - Resolves when the caller has been noted, if that has begun.
  * @returns the grant; a response with the queue entry; or nothing if a single command cannot acquire all names.
  */
 export async function acquireAtOnce(
   c: ServiceContext,
   request: LockRequest,
   claim: Claim,
+  noted: Promise<void> | undefined,
 ): Promise<Granted | Response | undefined> {
   const { body, targets, inQueue, steals } = request;
   const [{ name, kind, mode }] = targets;
@@ -56,6 +59,7 @@ export async function acquireAtOnce(
   if (reply.status === "apart") return undefined;
   if (reply.status === "ended") throw ended(name, isNamed(c, body));
   if (reply.status === "queued") {
+    await (noted ?? noteCaller(c, attempt, request));
     const holderName = nameInMetadata(body.metadata);
     if (inQueue?.waitedMs === 0) record(c, { type: "queued", name, kind, mode, attempt, holderName });
     const { place: position, freeInMs, heldForMs, serverNow: storeTime } = reply;

@@ -7,6 +7,7 @@ import type { ServiceContext } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
 import type { Granted } from "./answers.ts";
 import { ended, tooLong } from "./answers.ts";
+import { noteCaller } from "./callers.ts";
 import { isNamed } from "./claim.ts";
 import { createWaitingLocks } from "./connection.ts";
 import { clientGone, unlessStopping } from "./delivery.ts";
@@ -30,7 +31,9 @@ export async function acquireWaiting(
   const leaving = new AbortController();
   let contended = false;
   const { locks, storeTime } = createWaitingLocks(c, owner, ({ type }) => {
-    contended ||= type === "contended";
+    if (type !== "contended") return;
+    contended = true;
+    void noteCaller(c, attempt, request);
   });
   const workedMs = () => Math.floor(performance.now() - c.get("arrivedAt"));
   const contendedMs = () => (contended ? workedMs() : 0);

@@ -8,6 +8,7 @@ import { timeLimits } from "../instance/limits.ts";
 import { acquireAtOnce } from "./acquire-at-once.ts";
 import { acquireWaiting } from "./acquire-waiting.ts";
 import { ended, leaseBody } from "./answers.ts";
+import { noteCaller } from "./callers.ts";
 import { completeClaim, isNamed, newClaim } from "./claim.ts";
 import { connect } from "./connection.ts";
 import { deliver } from "./delivery.ts";
@@ -23,7 +24,7 @@ import { noteGrant } from "./usage.ts";
 
 export const acquire: Handler<"acquire"> = async (c, { params: { name }, body }) => {
   checkTimes(c, body);
-  if (body.steal) needScope(c, "locks:admin");
+  if (body.steal) needScope(c, "locks:take-over");
   const claim = await (body.inQueue ? completeClaim(c, body) : newClaim(c, body));
   // A steal needs no wait, and a client with a queue entry waits without an open request.
   const waits = body.waitMs > 0 && !body.steal && !body.inQueue;
@@ -45,10 +46,13 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
   const { body, targets } = request;
   const [{ name, kind, mode }] = targets;
   const named = isNamed(c, body);
+  const noted = c.var.principal.via === "jwt" ? noteCaller(c, claim.attempt, request) : undefined;
   // A single command cannot acquire names in different slots, so the SDK acquires them one after the other.
-  const atOnce = waits ? undefined : await acquireAtOnce(c, request, claim);
+  const atOnce = waits ? undefined : await acquireAtOnce(c, request, claim, noted);
   const granted = atOnce ?? (await acquireWaiting(c, request, claim));
   if (granted instanceof Response) return granted;
+  // Watchers that learn of the grant, and a server that checks a save, must find its user.
+  await noted;
 
   const { ttlMs } = body;
   const { rows, claim: owned, remainingMs, contendedMs: waitedMs, before = [] } = granted;

@@ -75,16 +75,24 @@ function agree(inBody: string | undefined, inHeader: string | undefined): string
 const BOUND = /^hf\.[\w-]{16}\.[\w-]{22}$/;
 
 /** For requests that need no owner token: acquire, withdraw, count down. */
-async function boundAttempt({ via, tenant, id }: Principal, attemptId: string): Promise<string> {
-  if (via === "operator") return attemptId;
-  // JSON keeps the parts apart.
-  const start = `hf.${await short(JSON.stringify([via, tenant ?? null, id]), 16)}.`;
+async function boundAttempt(principal: Principal, attemptId: string): Promise<string> {
+  if (principal.via === "operator") return attemptId;
+  const start = await startOfAttempts(principal);
   if (!BOUND.test(attemptId))
     return (
       start + (isElection(attemptId) ? `election-${await short(attemptId, 13)}` : await short(attemptId, 22))
     );
   if (attemptId.startsWith(start)) return attemptId;
   throw unprocessable([{ field: "attemptId", detail: "names an attempt of another key." }]);
+}
+
+export async function isOwnAttempt(principal: Principal, attempt: string): Promise<boolean> {
+  return attempt.startsWith(await startOfAttempts(principal));
+}
+
+async function startOfAttempts({ via, tenant, id }: Principal): Promise<string> {
+  // JSON keeps the parts apart.
+  return `hf.${await short(JSON.stringify([via, tenant ?? null, id]), 16)}.`;
 }
 
 async function short(text: string, length: number): Promise<string> {

@@ -11,6 +11,7 @@ import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, tenantContext } from "../instance/tenant.ts";
 import { Problem } from "../problem.ts";
 import { leaseBody } from "./answers.ts";
+import { keepCaller } from "./callers.ts";
 import { callName, heldClaim } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
 import { noteInUse } from "./usage.ts";
@@ -27,6 +28,7 @@ export const extend: Handler<"extend"> = async (c, { params: { name }, body }) =
     throw new LockLostError(name, body.fence ?? 0, "taken");
   }
   noteInUse(c, [name]);
+  keepCaller(c, claim.attempt, ttlMs);
   const lease = leaseBody({
     rows: [{ name, fence: held.fence }],
     claim,
@@ -131,6 +133,9 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
     c,
     leases.filter((_, i) => remainingMs[i]).map(({ name }) => name),
   );
+  const extended = rows.filter((_, i) => remainingMs[i]);
+  for (const [attempt, ttlMs] of new Map(extended.map((row) => [row.attempt, row.ttlMs])))
+    keepCaller(c, attempt, ttlMs);
   const now = Date.now();
   record(
     c,

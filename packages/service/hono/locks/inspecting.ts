@@ -5,6 +5,7 @@ import { readActors } from "../history/holds.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { tenantContext } from "../instance/tenant.ts";
+import { type Caller, readCallers } from "./callers.ts";
 import { createRequestLocks } from "./connection.ts";
 
 /** Reads the state of locks. Times are by this service's clock. */
@@ -21,17 +22,30 @@ export async function toInspectionBodies(
 ): Promise<InspectionBody[]> {
   const asOf = Date.now();
   const held = locks.filter((lock) => lock.held).map(({ name }) => name);
-  const findActor = await readActors(context, held);
+  const [findActor, callers] = await Promise.all([readActors(context, held), findCallers(context, locks)]);
   return locks.map((lock) => {
     const holders = lock.holders.map((holder) => {
-      return {
-        ...holder,
-        actor: findActor(lock.name, holder.hash),
-        renewedAt: holder.renewedAt ?? holder.since,
-      };
+      const { actor = findActor(lock.name, holder.hash), user } = callers.get(holder.hash) ?? {};
+      return { ...holder, actor, user, renewedAt: holder.renewedAt ?? holder.since };
     });
-    return { ...lock, holders, asOf } as InspectionBody;
+    const waiters = lock.waiters.map((waiter) => {
+      const { actor, user } = callers.get(waiter.hash) ?? {};
+      return { ...waiter, actor, user };
+    });
+    return { ...lock, holders, waiters, asOf } as InspectionBody;
   });
+}
+
+/** Without issuers there are no users, and the history knows the holders. */
+function findCallers(context: TenantContext, locks: readonly Inspection[]): Promise<Map<string, Caller>> {
+  const hasUsers = context.service.options.jwt.length > 0;
+  const people = locks.flatMap(({ holders, waiters }) => [...(hasUsers ? holders : []), ...waiters]);
+  const reading = readCallers(
+    context,
+    people.map(({ hash }) => hash),
+  );
+  // Locks on several nodes can be inspected while the service's own database is down.
+  return context.service.nodes ? reading.catch(() => new Map()) : reading;
 }
 
 export async function nodes(c: ServiceContext): Promise<Response> {

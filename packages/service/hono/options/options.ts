@@ -170,6 +170,8 @@ export interface Principal {
   readonly prefixes: readonly string[];
   readonly maxTtlMs?: number | undefined;
   readonly rateLimit?: { readonly requests: number; readonly windowMs: number } | undefined;
-  /** When the key expires, in ms since the epoch. Keys that it creates expire no later. */
+  /** The claim `sub` of the JWT. */
+  readonly user?: string | undefined;
+  /** When the key or the JWT expires, in ms since the epoch. The keys and streams that it creates end no later. */
   readonly expiresAt?: number | undefined;
 }

@@ -3,6 +3,7 @@ import * as accounts from "../accounts.ts";
 import * as history from "../history.ts";
 import * as holding from "../holding.ts";
 import * as looking from "../looking.ts";
+import * as watching from "../watching.ts";
 import { ALWAYS, body, json, needs, route, stream } from "./parts.ts";
 
 export const operationRoutes = {
@@ -43,6 +44,20 @@ export const operationRoutes = {
     ...needs("locks:acquire", "Streams"),
     request: { body: body(holding.wakeUpsBody) },
     responses: { 200: stream("Server-sent events.") },
+  }),
+  watch: route("post", "/v1/watch", "watchLocks", "Follow who holds and waits for some locks", {
+    description:
+      "Each event `state` contains a LockState: first one for each name, then the event `open`, then one for each change. " +
+      "With `channel`, the data of `open` is that channel if its wake-ups follow as in POST /v1/wake-ups. The stream ends after ten minutes at the latest.",
+    ...needs("locks:read", "Streams"),
+    request: { body: body(watching.watchBody) },
+    responses: { 200: stream("Server-sent events.") },
+  }),
+  watchOnce: route("post", "/v1/watch/once", "readLockStates", "Show who holds and waits for some locks", {
+    description: "What POST /v1/watch begins with, for clients that cannot keep a stream open.",
+    ...needs("locks:read", "Locks"),
+    request: { body: body(watching.watchOnceBody) },
+    responses: { 200: json(watching.lockStates, "The state of each lock.") },
   }),
   events: route("get", "/v1/events", "streamEvents", "Follow the events of locks", {
     description:

@@ -7,6 +7,7 @@ import { Text } from "./text.tsx";
 const SCOPES: readonly (readonly [Scope, string])[] = [
   ["locks:acquire", "acquire and release locks"],
   ["locks:read", "read locks"],
+  ["locks:take-over", "take a lock away from its holder"],
   ["locks:admin", "break locks, manage keys"],
 ];
 const DAY_MS = 86_400_000;
@@ -40,7 +41,8 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
               name="scopes"
               value={scope}
               defaultChecked={scope === "locks:acquire"}
-              disabled={!session.me.scopes.includes(scope)}
+              // Whoever may create keys has locks:admin, which includes locks:take-over.
+              disabled={scope !== "locks:take-over" && !session.me.scopes.includes(scope)}
             />
             <code>{scope}</code> <span class="muted">{about}</span>
           </label>

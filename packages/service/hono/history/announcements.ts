@@ -1,0 +1,21 @@
+// With each write to the history, a message on its channel names the locks that have changed.
+
+/** Says that any lock may have changed. Earlier versions send only this. */
+const ANY = "1";
+/** Subscribers refuse messages that are much longer. */
+const MAX_LENGTH = 16_000;
+
+export function announcement(names: readonly string[]): string {
+  const text = JSON.stringify([...new Set(names)]);
+  return text.length > MAX_LENGTH ? ANY : text;
+}
+
+/** Returns `undefined` if any lock may have changed. */
+export function announcedNames(message: string): readonly string[] | undefined {
+  try {
+    const names: unknown = JSON.parse(message);
+    return Array.isArray(names) ? names : undefined;
+  } catch {
+    return undefined;
+  }
+}

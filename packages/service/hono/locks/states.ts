@@ -1,0 +1,106 @@
+import { storeConnection } from "../../../sdk/core/commands/store-connection.ts";
+import type { LockStateBody } from "../../protocol/index.ts";
+import { attemptHash } from "../digest.ts";
+import type { ServiceContext } from "../instance/context.ts";
+import { timeLimits } from "../instance/limits.ts";
+import { mapPerService } from "../instance/service.ts";
+import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant.ts";
+import { readNamedLocks } from "../inventory/locks.ts";
+import type { SeenLock } from "../inventory/seen-lock.ts";
+import type { Principal } from "../options/options.ts";
+import { type Caller, readCallers } from "./callers.ts";
+
+// Who holds and who waits for many locks. One command reads the records of all of them. Queues and users cost more, so
+// they are read again only when the record of their lock has changed.
+
+/** The most holders, and the most waiters, in a state. */
+const SHOWN = 20;
+/** Some changes leave no trace in the record, such as one waiter in place of another. */
+const REREAD_MS = 600_000;
+
+interface People {
+  readonly holders: readonly Omit<LockStateBody["holders"][number], "isYou">[];
+  readonly waiters: readonly Omit<LockStateBody["waiters"][number], "isYou">[];
+  readonly waiting: number;
+}
+
+interface Details extends People {
+  /** What the record was like when these were read. */
+  readonly version: string;
+  readonly callers: ReadonlyMap<string, Caller>;
+}
+
+const knownDetails = /* @__PURE__ */ mapPerService<Details>(5000);
+
+/** @param changed - Names whose details must be read in any case. */
+export async function readStates(
+  c: ServiceContext,
+  names: readonly string[],
+  changed: ReadonlySet<string> = new Set(),
+): Promise<LockStateBody[]> {
+  const context = tenantContext(c);
+  const locks = names.length === 0 ? [] : await readNamedLocks(context, names);
+  const inUse = locks.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
+  const details = await findDetails(context, inUse, changed);
+  return names.map((name) => toState(name, details.get(name), c.var.principal));
+}
+
+async function findDetails(context: TenantContext, locks: readonly SeenLock[], changed: ReadonlySet<string>) {
+  const known = knownDetails(context.service);
+  const keyOf = (name: string) => `${context.tenant ?? ""} ${name}`;
+  const found = new Map<string, Details>();
+  for (const lock of locks) {
+    const details = known.get(keyOf(lock.name));
+    if (details?.version === versionOf(lock) && !changed.has(lock.name)) found.set(lock.name, details);
+  }
+  const unknown = locks.filter(({ name }) => !found.has(name));
+  const read = await Promise.all(
+    unknown.map(async (lock) => ({ lock, ...(await readPeople(context, lock)) })),
+  );
+  const all = await readCallers(context, read.flatMap(hashesOf));
+  for (const { lock, ...people } of read) {
+    const callers = new Map([...all].filter(([hash]) => hashesOf(people).includes(hash)));
+    const details = { ...people, callers, version: versionOf(lock) };
+    known.set(keyOf(lock.name), details);
+    found.set(lock.name, details);
+  }
+  return found;
+}
+
+const hashesOf = ({ holders, waiters }: People) => [...holders, ...waiters].map(({ hash }) => hash);
+
+/** Stays the same when a lease is renewed. */
+function versionOf({ lastFence, holders, holder, waiting, joinedAt }: SeenLock): string {
+  return [lastFence, holders, holder?.mode, waiting, joinedAt, Math.floor(Date.now() / REREAD_MS)].join();
+}
+
+/** The record is enough for one holder without a queue. Times are by the database's clock, so that they stay the same. */
+async function readPeople(context: TenantContext, lock: SeenLock): Promise<People> {
+  const { attempt, fence, mode = "exclusive", metadata } = lock.holder ?? {};
+  if (lock.holders === 1 && lock.waiting === 0 && attempt !== undefined && fence !== undefined) {
+    const holder = { hash: await attemptHash(attempt), fence, mode, metadata, since: grantedAt(fence) };
+    return { holders: [holder], waiters: [], waiting: 0 };
+  }
+  const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
+  const { holders, waiters, waiting } = await commands.inspect(lock.name, SHOWN, timeLimits());
+  return {
+    holders: holders.map(({ hash, fence, mode, metadata }) => {
+      return { hash, fence, mode, metadata, since: grantedAt(fence) };
+    }),
+    waiters: waiters.map(({ hash, mode, metadata, since }) => ({ hash, mode, metadata, since })),
+    waiting,
+  };
+}
+
+/** The fencing token is approximately the time of the grant, in microseconds. */
+const grantedAt = (fence: number) => Math.floor(fence / 1000);
+
+function toState(name: string, details: Details | undefined, principal: Principal): LockStateBody {
+  const { holders = [], waiters = [], waiting = 0, callers } = details ?? {};
+  const withUser = <Person extends { readonly hash: string }>(person: Person) => {
+    const { actor, user, tookOver } = callers?.get(person.hash) ?? {};
+    const isYou = principal.via === "jwt" && user !== undefined && actor === principal.id;
+    return { ...person, user, isYou, tookOver };
+  };
+  return { name, holders: holders.map(withUser), waiters: waiters.map(withUser), waiting };
+}

@@ -1,0 +1,117 @@
+import { getRuntimeKey } from "hono/adapter";
+import { notify } from "../../../sdk/core/events.ts";
+import type { LockStatesBody } from "../../protocol/index.ts";
+import { mayName, needScope } from "../accounts/rights.ts";
+import { announcedNames } from "../history/announcements.ts";
+import type { Handler, ServiceContext } from "../instance/context.ts";
+import { databaseProblem } from "../instance/database.ts";
+import { tenantContext } from "../instance/tenant.ts";
+import { pause } from "../timing.ts";
+import { connect } from "./connection.ts";
+import { createEventStream, type EventStream } from "./event-stream.ts";
+import { readStates } from "./states.ts";
+
+/** Nothing announces that a lease has expired, or what an SDK does directly. Each read is billed as two commands. */
+export const READ_EVERY_MS = 15_000;
+/** The least time between two reads, however often a lock changes. */
+const PACE_MS = 200;
+/** The stream ends after this time, so that revoked keys lose access. Clients continue with a new one. */
+export const LIFETIME_MS = 600_000;
+/** Of a free Worker's 50 requests, these must be left for one more read. */
+const REQUESTS_PER_READ = 10;
+
+/** `POST /v1/watch/once` */
+export const watchOnce: Handler<"watchOnce"> = async (c, { body: { names } }) =>
+  c.json({ states: await readStates(c, allowedNames(c, names)) } satisfies LockStatesBody, 200);
+
+/** `POST /v1/watch`. It subscribes first and then reads, so that no change is missed. */
+export const watch: Handler<"watch"> = async (c, { body }) => {
+  if (body.channel !== undefined) needScope(c, "locks:acquire");
+  const stream = createEventStream(c);
+  const watcher = new Watcher(c, allowedNames(c, body.names), stream);
+  try {
+    const [channel] = await Promise.all([forwardWakeUps(c, body.channel, stream), watcher.listen()]);
+    await watcher.sendChanges();
+    stream.send("open", channel ?? "");
+  } catch (error) {
+    stream.end();
+    throw error;
+  }
+  return stream.respond(() => watcher.follow());
+};
+
+/** Other names are left out, so that one of them does not stop a whole list. */
+function allowedNames(c: ServiceContext, names: readonly string[]): string[] {
+  return [...new Set(names)].filter((name) => mayName(c.var.principal, name));
+}
+
+/** Returns the channel, unless the store has none. Its waiters poll then. */
+async function forwardWakeUps(c: ServiceContext, channel: string | undefined, stream: EventStream) {
+  const { subscribe } = connect(c);
+  if (channel === undefined || !subscribe) return undefined;
+  const forward = (message: string) => stream.send("wake-up", message);
+  const subscription = await subscribe(channel, forward, stream.ending).catch(() => undefined);
+  void subscription?.closed.then(stream.end);
+  return subscription && channel;
+}
+
+/** Sends the states of some locks to one client, and then those that have changed. */
+class Watcher {
+  readonly #c: ServiceContext;
+  readonly #names: readonly string[];
+  readonly #stream: EventStream;
+  /** The JSON that the client has, by name. */
+  readonly #sent = new Map<string, string>();
+  /** The names that were announced since the last read. */
+  #announced = new Set<string>();
+  #announcement = new AbortController();
+
+  constructor(c: ServiceContext, names: readonly string[], stream: EventStream) {
+    this.#c = c;
+    this.#names = names;
+    this.#stream = stream;
+  }
+
+  /** Without a history, or if the database refuses the subscription, only the regular reads find changes. */
+  async listen(): Promise<void> {
+    const { service, keys } = tenantContext(this.#c);
+    if (!service.options.hasHistory) return;
+    const watched = new Set(this.#names);
+    const hear = (message: string) => {
+      for (const name of announcedNames(message) ?? watched) if (watched.has(name)) this.#announced.add(name);
+      if (this.#announced.size > 0) this.#announcement.abort();
+    };
+    const { ending, end } = this.#stream;
+    const subscription = await service.store.subscribe(keys.events, hear, ending).catch(() => undefined);
+    void subscription?.closed.then(end);
+  }
+
+  async sendChanges(): Promise<void> {
+    const announced = this.#announced;
+    this.#announced = new Set();
+    this.#announcement = new AbortController();
+    for (const state of await readStates(this.#c, this.#names, announced)) {
+      const text = JSON.stringify(state);
+      if (this.#sent.get(state.name) !== text) this.#stream.send("state", text);
+      this.#sent.set(state.name, text);
+    }
+  }
+
+  /** Ends normally after a failure of the database, too, since clients reconnect. */
+  async follow(): Promise<void> {
+    const { db, onEvent, tenant } = tenantContext(this.#c);
+    const { ending, end } = this.#stream;
+    void pause(LIFETIME_MS, ending).then(end);
+    try {
+      while (getRuntimeKey() !== "workerd" || db.hasRequests(REQUESTS_PER_READ)) {
+        await pause(PACE_MS, ending);
+        await pause(READ_EVERY_MS - PACE_MS, AbortSignal.any([ending, this.#announcement.signal]));
+        if (ending.aborted) return;
+        await this.sendChanges();
+      }
+    } catch (error) {
+      const reason = databaseProblem(error).message;
+      notify(onEvent, { type: "trouble", at: Date.now(), during: "following", tenant, reason });
+    }
+  }
+}
