@@ -11,7 +11,8 @@ const IMPORTS = {
   '{ createLocks, quorumStore, restStore } from "holdfast"': 62_000,
   '{ Lock } from "holdfast/compat/upstash-lock"': 44_000,
   '{ Redlock } from "holdfast/compat/redlock"': 53_000,
-  '{ createClient } from "holdfast/client"': 32_000,
+  '{ createClient } from "holdfast/client"': 35_800,
+  '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 39_000,
   '{ createCron } from "holdfast/cron"': 82_000,
   '{ createOnce } from "holdfast/cron"': 63_500,
   '{ createOnce } from "holdfast/once"': 60_000,
@@ -24,6 +25,6 @@ function check(what: string, size: number, max: number): void {
 }
 
 for (const [what, max] of Object.entries(IMPORTS))
-  check(what, await bundledSize(`export ${what};`, import.meta.filename), max);
+  check(what, await bundledSize(`export ${what};`, import.meta.filename, ["react"]), max);
 for (const file of globSync(new URL("../dist/site/assets/dashboard-*.js", import.meta.url).pathname))
   check("the dashboard's script", gzipSync(readFileSync(file)).length, MAX_DASHBOARD_BYTES);

@@ -39,6 +39,12 @@ const KNOWN: Readonly<Record<string, SystemPackage>> = {
     leftOut: "no test runs in a browser.\nThe same scenarios run in every other runtime.",
     install: ["sudo apt-get install chromium", "sudo dnf install chromium", "brew install --cask chromium"],
   },
+  "firefox-esr": {
+    path: firefoxPath,
+    bring: () => installOnDebian("firefox-esr"),
+    leftOut: "the example editor is not tested in Firefox.",
+    install: ["sudo apt-get install firefox-esr", "sudo dnf install firefox", "brew install --cask firefox"],
+  },
 };
 
 const CHROMIUM = [
@@ -50,6 +56,13 @@ const CHROMIUM = [
 /** The absolute path of an installed Chromium, or `null`. */
 export function chromiumPath(): string | null {
   return CHROMIUM.map(findProgram).find((path) => path !== null) ?? null;
+}
+
+const FIREFOX = ["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"];
+
+/** The absolute path of an installed Firefox, or `null`. */
+export function firefoxPath(): string | null {
+  return FIREFOX.map(findProgram).find((path) => path !== null) ?? null;
 }
 
 function reportMissing(name: string, problem: string): void {

@@ -104,7 +104,10 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       const queue = `${name}-queue`;
       const held = await service.beside.acquire(queue, { ttlMs: 60_000 });
       await take(page, name);
+      // Chromium does not keep a page that is left in the few milliseconds in which it asks for the slot of its stream.
+      const listening = page.waitForResponse((response) => response.url().endsWith("/v1/wake-ups"));
       await want(page, queue);
+      await listening;
       await until(queue, { waiting: 1 });
       await page.goto(`${site.url}/elsewhere.html`);
       await until(name, { held: false }, SOON_MS);
@@ -164,26 +167,12 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         expect(await found(name)).toEqual({ held: true, waiting: 0 });
       });
 
-      it("the lock of a killed browser is free after seconds, and a frozen page keeps it longer", async () => {
-        const killed = await startChromium();
-        const leftMs = async () => {
-          const [holder] = (await service.beside.inspect(name)).holders;
-          return holder ? holder.expiresAt - Date.now() : 0;
-        };
-        try {
-          const page = await (await killed.newContext()).newPage();
-          await page.goto(
-            `${site.url}/react.html?${new URLSearchParams({ service: service.url, key: KEY, name, ttl: "" })}`,
-          );
-          await shows(page, `${name} held`);
-          expect(await leftMs()).toBeGreaterThan(0);
-          expect(await leftMs()).toBeLessThanOrEqual(15_000);
-          // Send the event that browsers send, since Chromium's driver does not freeze visible pages.
-          await page.evaluate(() => void document.dispatchEvent(new Event("freeze")));
-          await vi.waitFor(async () => expect(await leftMs()).toBeGreaterThan(100_000), PATIENCE);
-        } finally {
-          await killed.close();
-        }
+      it("a page that crashes blocks its lock for at most 15 s", async () => {
+        const page = await open("react", { name, ttl: "" });
+        await shows(page, `${name} held`);
+        const [holder] = (await service.beside.inspect(name)).holders;
+        expect(holder?.expiresAt).toBeGreaterThan(Date.now());
+        expect(holder?.expiresAt).toBeLessThanOrEqual(Date.now() + 15_000);
       });
 
       it("releases the lock with release(), with another name, and on unmount", async () => {
@@ -217,9 +206,8 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         await context.setOffline(true);
         await shows(page, `${name} lost expired`);
         await page.click("#retry");
-        await shows(page, `${name} failed unavailable`);
+        await shows(page, `${name} offline`);
         await context.setOffline(false);
-        await page.click("#retry");
         await shows(page, `${name} held`);
       });
     });

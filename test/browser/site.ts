@@ -1,9 +1,10 @@
 import { json } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
+import { signToken } from "../client/users.ts";
 import { bundleApp } from "../support/bundle.ts";
 import { type Serving, serve } from "../support/serve.ts";
 
-const PAGES = ["tab", "worker", "react"];
+const PAGES = ["tab", "worker", "react", "lab"];
 
 export interface Site extends Serving {
   /** The latest report of each page. */
@@ -24,11 +25,14 @@ export async function startSite(): Promise<Site> {
   files.set("/elsewhere.html", "<!doctype html><title>elsewhere</title>");
   const reported: Record<string, string> = {};
   const serving = await serve(async (request, response) => {
+    const { pathname: path, searchParams } = new URL(request.url ?? "/", "http://site");
+    if (path === "/token")
+      return response.end(await signToken("ann", { seconds: Number(searchParams.get("seconds")) }));
+    if (searchParams.has("noWorkers")) response.setHeader("content-security-policy", "worker-src 'none'");
     if (request.method === "POST") {
       Object.assign(reported, await json(request));
       return response.writeHead(204).end();
     }
-    const path = new URL(request.url ?? "/", "http://site").pathname;
     const type = path.endsWith(".js") ? "text/javascript" : "text/html";
     const file = files.get(path);
     return response.writeHead(file === undefined ? 404 : 200, { "content-type": type }).end(file ?? "");

@@ -2,7 +2,7 @@ import { type Browser, chromium } from "playwright-core";
 import { chromiumPath } from "../../scripts/system-packages.ts";
 
 /** These also work as root in a container, and prevent requests to the browser's vendor. */
-const FLAGS = [
+export const FLAGS = [
   "--no-sandbox",
   "--disable-gpu",
   "--disable-quic",

@@ -28,6 +28,7 @@ test("a service that is left on costs what docs/guides/service/costs.md says", a
   expect(documented.map(({ what }) => what)).toEqual(measured.map(({ what }) => what));
   for (const [i, { what, billed, maxRequests }] of measured.entries()) {
     expect(maxRequests, what).toBeLessThan(50);
+    if (/\b(tab|page)\b/.test(what)) expect(billed, `${what} fits into the free tier`).toBeLessThan(500_000);
     expect(Math.abs(billed / (documented[i]?.billed ?? 0) - 1), `${what}: ${billed} billed`).toBeLessThan(
       0.04,
     );

@@ -3,7 +3,8 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { type LockServiceOptions, lockService } from "../../packages/service/hono/index.ts";
 import type { CreatedKey, LeaseAnswer } from "../../packages/service/protocol/index.ts";
 import { markdownTable } from "../support/markdown.ts";
-import { type Month, measureMonths } from "./months.ts";
+import type { Month } from "./month.ts";
+import { measureMonths } from "./months.ts";
 
 // `npm run tool -- costs`: prints the tables of docs/guides/service/costs.md.
 

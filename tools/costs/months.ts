@@ -4,13 +4,8 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { slowDown } from "../../packages/service/dashboard/site/state/pace.ts";
 import { lockService } from "../../packages/service/hono/index.ts";
 
-/** What a service that is left on is billed in 30 days. */
-export interface Month {
-  readonly what: string;
-  readonly billed: number;
-  /** The most requests to the database that one request to the service has caused. */
-  readonly maxRequests: number;
-}
+import { type Month, perMonth } from "./month.ts";
+import { measureWatching } from "./watching.ts";
 
 interface Scenario {
   /** Its name in docs/guides/service/costs.md. */
@@ -27,7 +22,6 @@ interface Scenario {
 const MINUTE_MS = 60_000;
 /** This much time is counted, from the start of the service, and multiplied. */
 const MEASURED_MS = 6 * 60 * MINUTE_MS;
-const MONTH_MS = 30 * 24 * 60 * MINUTE_MS;
 const OPERATOR_KEY = "operator-key-of-the-cost-test-0001";
 
 const alerting = { paths: ["/healthz"], pauseMs: () => MINUTE_MS };
@@ -65,7 +59,7 @@ export async function measureMonths(): Promise<Month[]> {
       }
       months.push(await measure(gateway, scenario, `months-${months.length}`));
     }
-    return months;
+    return [...months, ...(await measureWatching(gateway))];
   } finally {
     await gateway.close();
   }
@@ -116,7 +110,7 @@ async function measure(gateway: Gateway, scenario: Scenario, namespace: string):
       }
     if (failures.length > 0) throw new Error(`${what}: ${JSON.stringify(failures[0])}`);
     const { billedCommands } = await gateway.meter.read();
-    return { what, billed: Math.round((billedCommands * MONTH_MS) / elapsedMs / 1000) * 1000, maxRequests };
+    return { what, billed: perMonth(billedCommands, elapsedMs), maxRequests };
   } finally {
     Date.now = now;
   }

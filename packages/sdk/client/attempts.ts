@@ -21,6 +21,13 @@ export interface Place {
   readonly hash: string | undefined;
 }
 
+/** Follows the requests of one attempt. */
+export interface AttemptListener {
+  onPlace(place: Place): void;
+  /** A request has failed more than once, and is repeated. */
+  onUnanswered(): void;
+}
+
 interface Entry extends Open {
   fence?: number | undefined;
   readonly since: number;
@@ -44,7 +51,7 @@ export type Attempts = ReturnType<typeof createAttempts>;
 /** What the client may have at the service, kept since there is no time to ask the service when the page ends. */
 export function createAttempts(clock: Clock, listener?: OpenListener) {
   const entries = new Map<string, Entry>();
-  const watchers = new Map<string, (place: Place) => void>();
+  const watchers = new Map<string, AttemptListener>();
   const released = new Set<string>();
   let sweepAtSize = 100;
 
@@ -100,9 +107,10 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       entry.isHandedOver = true;
       notify(key, entry);
     },
-    queued: ({ attempt }: Claim, place: Place): void => watchers.get(attempt)?.(place),
-    watchPlace(attempt: string, onPlace: (place: Place) => void): () => void {
-      watchers.set(attempt, onPlace);
+    queued: ({ attempt }: Claim, place: Place): void => watchers.get(attempt)?.onPlace(place),
+    unanswered: ({ attempt }: Claim): void => watchers.get(attempt)?.onUnanswered(),
+    watchAttempt(attempt: string, listener: AttemptListener): () => void {
+      watchers.set(attempt, listener);
       return () => watchers.delete(attempt);
     },
     /** Records a grant by a wake-up. Returns false if no current attempt has this nonce. */
@@ -132,6 +140,8 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     },
     ended: (name: string, claim: Claim): void => remove(entryKey(name, claim)),
     all,
+    /** Whether any attempt may still have a lease or a queue entry. */
+    hasOpen: (): boolean => [...entries.values()].some(({ endsAt }) => endsAt > clock.now()),
     /** Whether the page has released what the attempt had. The attempt must not send further requests. */
     isReleased: (claim: Claim): boolean => released.has(entryKey("", claim)),
     /** Forgets everything, since the page releases it. Waiting attempts notice with their next request. */

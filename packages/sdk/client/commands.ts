@@ -4,6 +4,7 @@ import { forSeveral } from "../core/commands/slots.ts";
 import type { Claim } from "../core/commands/target.ts";
 import { hasCode, withLock } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
+import type { KeeperCommands } from "../core/lease/extend.ts";
 import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
 import {
@@ -20,6 +21,7 @@ import {
   readRemaining,
 } from "./answers.ts";
 import type { Attempts } from "./attempts.ts";
+import type { StandIn } from "./page/stand-in.ts";
 import {
   acquireAllBody,
   acquireBody,
@@ -47,7 +49,8 @@ export function httpCommands(
   transport: Transport,
   attempts: Attempts,
   session: Session,
-): (emit: EventListener | undefined) => LockCommands {
+  standIn: StandIn | undefined,
+): (emit: EventListener | undefined) => LockCommands & Pick<KeeperCommands, "onRenewal"> {
   return (emit) => {
     const withRetryEvents = (during: Verb, names: readonly string[], options: RunOptions): RunOptions => {
       const onRetry: RunOptions["onRetry"] =
@@ -79,9 +82,14 @@ export function httpCommands(
       let sent = 0;
       const both = abortedBy(options.signal, pageEnd);
       try {
+        const { onRetry } = withRetryEvents("acquire", names, options);
         const reply = await request({
-          ...withRetryEvents("acquire", names, options),
+          ...options,
           signal: both.signal,
+          onRetry(info) {
+            if (info.attempt > 1) attempts.unanswered(claim);
+            onRetry?.(info);
+          },
           onSend() {
             sent++;
             options.onSend?.();
@@ -123,6 +131,7 @@ export function httpCommands(
 
     return {
       slotOf: () => 0,
+      onRenewal: standIn?.cover,
       async acquire(target, claim, terms, acquireMode, maxWaiters, options) {
         const { name } = target;
         const path = lockPath(name, "acquire");
@@ -175,7 +184,8 @@ export function httpCommands(
           const answers = parts.map(({ call, count }) =>
             transport.call(call, run, (answer) => readRemaining(answer, count)),
           );
-          return (await Promise.all(answers)).flat();
+          // After a dialog, an answer from before it would make the lease seem expired.
+          return (await Promise.all(answers).finally(standIn?.caughtUp)).flat();
         };
         const remaining = await extend(extensions(rows)).catch((error) => {
           // An older service refuses `minFence`.

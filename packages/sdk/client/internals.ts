@@ -1,18 +1,23 @@
+import type { Clock } from "../core/index.ts";
 import type { Subscribe } from "../core/store/store.ts";
-import type { Open, Place } from "./attempts.ts";
+import type { AttemptListener, Open } from "./attempts.ts";
+import type { SharedStream } from "./shared-stream.ts";
 import type { Transport } from "./transport.ts";
 
 /** What the rest of this package uses of a client. It is not part of the public API. */
 export interface ClientInternals {
   readonly transport: Transport;
   readonly subscribe: Subscribe;
+  readonly stream: SharedStream;
+  readonly clock: Clock;
+  isClosed(): boolean;
   /** Each returns what a worker has, when the page ends. `persisted`: the page may come back. */
   readonly workers: Set<(persisted: boolean) => readonly Open[]>;
   send(open: readonly Open[]): Promise<void>;
   /** Fetches the token now, since there is no time for that when the page ends. */
   prepare(): void;
   /** Returns a function that stops it. */
-  watchPlace(attempt: string, hear: (place: Place) => void): () => void;
+  watchAttempt(attempt: string, listener: AttemptListener): () => void;
 }
 
 export const clientInternals: WeakMap<object, ClientInternals> = new WeakMap();

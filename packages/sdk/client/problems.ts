@@ -11,7 +11,7 @@ export function ownTitle({ type, title }: Problem): string {
     : "";
 }
 
-/** Returns the reasons for a 422: the invalid fields, or a text. The service repeats no values. */
+/** Returns the service's explanation: the invalid fields, or a text. The service repeats no values. */
 function describeFaults(problem: Problem): string {
   const { errors, detail } = problem;
   if (ownTitle(problem) === "") return "";
@@ -32,7 +32,10 @@ export function problemError(status: number, problem: Problem, name: string | un
   const title = ownTitle(problem);
   const answered = `the lock service answered HTTP ${status}${title}${about}`;
   if (status === 401 || status === 403)
-    return new HoldfastError("unauthorized", `${answered}: check the token and what it allows.`);
+    return new HoldfastError(
+      "unauthorized",
+      `${answered}: ${describeFaults(problem) || "check the token and what it allows."}`,
+    );
   if (problem.code === "kind-mismatch")
     return new HoldfastError(
       "kind-mismatch",
@@ -57,5 +60,13 @@ export function problemError(status: number, problem: Problem, name: string | un
 /** Ignores a reason that this version does not know. */
 function refusal(answered: string, problem: Problem): HoldfastError {
   const reason = REFUSAL_REASONS.find((known) => known === problem.reason);
-  return new HoldfastError("refused", reason ? `${answered}: ${reason}.` : `${answered}.`, { reason });
+  const why = [reason && `${reason}.`, describeFaults(problem)].filter(Boolean).join(" ");
+  return new HoldfastError("refused", why ? `${answered}: ${why}` : `${answered}.`, { reason });
+}
+
+/** For a state that can show only this kind of error. */
+export function asError(error: unknown): HoldfastError {
+  return error instanceof HoldfastError
+    ? error
+    : new HoldfastError("unavailable", "the lock service could not be asked.", { cause: error });
 }

@@ -14,6 +14,7 @@ import type { Call } from "./transport.ts";
 /** The size limit of a body in bytes, and of its list. Slightly less than the service accepts. */
 const MAX_BYTES = 16_000;
 const MAX_ROWS = 100;
+const MAX_WATCHED = 1000;
 
 export function lockPath(name: string, verb?: string): string {
   return `v1/locks/${segment("lock", name)}${verb === undefined ? "" : `/${verb}`}`;
@@ -122,21 +123,30 @@ export function extensions(rows: readonly Extension[]): { call: Call; count: num
   }));
 }
 
+/** The names of locks to watch, in as many requests as they need. */
+export function namePortions(names: readonly string[]): string[][] {
+  return portions(names, MAX_BYTES - 500, MAX_WATCHED);
+}
+
 export function fits(body: object): boolean {
   return countBytes(body) <= MAX_BYTES;
 }
 
-export function countBytes(body: object): number {
+export function countBytes(body: object | string): number {
   return new TextEncoder().encode(JSON.stringify(body)).length;
 }
 
-function portions<Row extends object>(rows: readonly Row[], most: number = MAX_BYTES - 500): Row[][] {
+function portions<Row extends object | string>(
+  rows: readonly Row[],
+  most: number = MAX_BYTES - 500,
+  maxRows: number = MAX_ROWS,
+): Row[][] {
   const parts: Row[][] = [];
   let room = 0;
   for (const row of rows) {
     const bytes = countBytes(row) + 1;
     const last = parts.at(-1);
-    if (last && bytes <= room && last.length < MAX_ROWS) last.push(row);
+    if (last && bytes <= room && last.length < maxRows) last.push(row);
     else {
       parts.push([row]);
       room = most;

@@ -29,10 +29,10 @@ it("refreshes a JWT before it expires, and uses it up while no new one can be fe
   });
   const tokens = providedToken(getToken, clock, 1000);
   const first = await tokens.get();
-  at.ms = 1_269_000;
+  at.ms = 1_149_000;
   expect(await tokens.get()).toBe(first);
   expect(getToken).toHaveBeenCalledTimes(1);
-  at.ms = 1_271_000;
+  at.ms = 1_151_000;
   expect(await tokens.get()).toBe(first);
   expect(getToken).toHaveBeenLastCalledWith({ refresh: true });
   at.ms = 1_299_000;
@@ -41,6 +41,24 @@ it("refreshes a JWT before it expires, and uses it up while no new one can be fe
   await expect(tokens.get()).rejects.toThrow("offline");
   given.push(jwt(2_000_000, "second"));
   expect(await tokens.get()).toBe(given[1]);
+});
+
+it.each([
+  ["behind", 0],
+  ["ahead", 9_000_000],
+])("refreshes a JWT by its lifetime if the local clock is %s", async (_, startMs) => {
+  const { at, clock } = wallAt(startMs);
+  const getToken = vi.fn(
+    async () => `e30.${btoa(JSON.stringify({ iat: 5000, exp: 5060 })).replaceAll("=", "")}.sig`,
+  );
+  const tokens = providedToken(getToken, clock, 1000);
+  await tokens.get();
+  at.ms += 29_000;
+  await tokens.get();
+  expect(getToken).toHaveBeenCalledTimes(1);
+  at.ms += 2000;
+  await tokens.get();
+  expect(getToken).toHaveBeenCalledTimes(2);
 });
 
 it("uses a new token that seems expired until the service refuses it, since the local clock may be wrong", async () => {

@@ -24,8 +24,11 @@ export function fixedToken(token: string): Tokens {
   return { current: token, get: async () => token, refuse: () => false };
 }
 
-/** How long before the expiry a new token is fetched, or in the last quarter of its lifetime if that is later. */
-const EARLY_MS = 30_000;
+/**
+ * How long before the expiry a new token is fetched, or after half of its lifetime if that is later. A page that is
+ * blocked by a dialog, or closed, cannot fetch one, and has to do with what is left.
+ */
+const EARLY_MS = 300_000;
 
 /** Once for all requests that need a token. A provider that does not answer within `timeoutMs` is called again. */
 export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: number): Tokens {
@@ -40,11 +43,11 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
     const newToken = await getToken({ refresh });
     if (!isToken(newToken)) throw new TypeError("no token");
     const now = clock.wall();
-    const end = readExpiry(newToken);
+    const { expiresAt, lifetimeMs } = readTimes(newToken);
     token = newToken;
-    // If a new token seems to have expired, the local clock is wrong. Let the service decide.
-    endsAt = end > now ? end : Number.POSITIVE_INFINITY;
-    refreshAt = endsAt - Math.min(EARLY_MS, (endsAt - now) / 4);
+    // If a new token seems to have expired, or to last longer than its lifetime, the local clock is wrong.
+    endsAt = expiresAt > now ? Math.min(expiresAt, now + lifetimeMs) : now + lifetimeMs;
+    refreshAt = endsAt - Math.min(EARLY_MS, (endsAt - now) / 2);
     return newToken;
   }
 
@@ -78,12 +81,38 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
   };
 }
 
-/** In ms since the epoch. Without verification, since it only determines when to fetch the next token. */
-function readExpiry(token: string): number {
+/** How often a page checks that its token is fresh. */
+const CHECK_MS = 2000;
+
+/**
+ * A page that is closed has no time to fetch a token, so it needs a valid one for as long as it has something to release,
+ * even if it sends no request meanwhile. Returns a function to call when that may have begun.
+ */
+export function tokenKeeper(tokens: Tokens, clock: Clock, isNeeded: () => boolean): () => void {
+  let isScheduled = false;
+  function schedule(): void {
+    if (isScheduled) return;
+    isScheduled = true;
+    clock.setTimeout(() => {
+      isScheduled = false;
+      if (!isNeeded()) return;
+      tokens.get().catch(() => {});
+      schedule();
+    }, CHECK_MS);
+  }
+  return schedule;
+}
+
+/** In milliseconds; infinite if unknown. Without verification, since they only determine when to fetch the next token. */
+function readTimes(token: string): { readonly expiresAt: number; readonly lifetimeMs: number } {
+  const unknown = Number.POSITIVE_INFINITY;
   try {
     const payload = (token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/");
-    const { exp } = JSON.parse(atob(payload)) as { exp?: unknown };
-    if (typeof exp === "number" && Number.isFinite(exp)) return exp * 1000;
+    const { exp, iat } = JSON.parse(atob(payload)) as { exp?: unknown; iat?: unknown };
+    if (typeof exp === "number") {
+      const lifetimeMs = typeof iat === "number" && iat < exp ? (exp - iat) * 1000 : unknown;
+      return { expiresAt: exp * 1000, lifetimeMs };
+    }
   } catch {}
-  return Number.POSITIVE_INFINITY;
+  return { expiresAt: unknown, lifetimeMs: unknown };
 }

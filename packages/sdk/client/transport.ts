@@ -1,5 +1,6 @@
 import { atMost } from "../core/clock.ts";
 import { hasCode, invalid } from "../core/errors.ts";
+import { platformFetch } from "../core/store/exchange.ts";
 import {
   type Clock,
   exchange,
@@ -55,7 +56,7 @@ export function createTransport({
 }: TransportOptions) {
   /** True once a response could be read, so the page's origin is allowed. */
   let originAllowed = false;
-  /** After a call without a response, calls are sent only once, so as not to overload a service that recovers. */
+  /** After a call without a response, calls that do not wait are sent only once, to spare a service that recovers. */
   let unreachable = false;
 
   const buildHeaders = (token: string, call: Call): Record<string, string> => ({
@@ -72,8 +73,7 @@ export function createTransport({
     return url + path;
   }
 
-  const post = (call: Call, init: RequestInit) =>
-    fetch(resolveUrl(call), { method: "POST", body: JSON.stringify(call.body), redirect: "manual", ...init });
+  const post = (call: Call, init: RequestInit) => fetch(resolveUrl(call), { ...postOf(call), ...init });
 
   /** Returns the token, or a failure if the provider throws or takes too long. */
   async function getTokenWithin(limitMs: number, { signal }: RunOptions): Promise<string | TryFailure> {
@@ -122,12 +122,13 @@ export function createTransport({
   }
 
   return {
+    url,
     /**
      * With retries, until `read` accepts a response: it returns `undefined` for one that the service would not send. It
      * also gets conflicts (409). Rejects with the errors of a store's `run`.
      */
     async call<T>(call: Call, options: RunOptions, read: (answer: Answer) => T | undefined): Promise<T> {
-      const run = unreachable ? { ...options, retryWhile: () => false } : options;
+      const run = unreachable && !options.patienceMs ? { ...options, retryWhile: () => false } : options;
       /** Whether the last try may have failed because of the page's origin. The browser then fails it at once. */
       let mayBeRefused = false;
       try {
@@ -159,6 +160,12 @@ export function createTransport({
         await response.body?.cancel();
       }
     },
+    /** The arguments of `fetch`, for another thread. `undefined` without a token, or with the caller's own `fetch`. */
+    prepare(call: Call): { readonly url: string; readonly init: RequestInit } | undefined {
+      const token = tokens.current;
+      if (token === undefined || fetch !== platformFetch) return undefined;
+      return { url: resolveUrl(call), init: { ...postOf(call), headers: buildHeaders(token, call) } };
+    },
     /** Sends a request that outlives the page, if a token is known. Nobody is left who could hear of a failure. */
     async beacon(call: Call): Promise<void> {
       const token = tokens.current;
@@ -170,7 +177,11 @@ export function createTransport({
   };
 }
 
-function parseJson(text: string): Record<string, unknown> | undefined {
+function postOf({ body }: Call): RequestInit {
+  return { method: "POST", body: JSON.stringify(body), redirect: "manual" };
+}
+
+export function parseJson(text: string): Record<string, unknown> | undefined {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : undefined;

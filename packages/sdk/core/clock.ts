@@ -1,5 +1,6 @@
 import { onAbort } from "./abort.ts";
 import { invalid } from "./errors.ts";
+import { isPage, PageTimer } from "./page-timer.ts";
 
 /**
  * Time and random numbers, replaceable in tests and simulations. The default uses the platform: `performance`,
@@ -22,8 +23,9 @@ export interface Clock {
 export const systemClock: Clock = {
   now: () => performance.now(),
   wall: () => Date.now(),
-  setTimeout: (fn, ms) => setTimeout(fn, ms),
-  clearTimeout: (handle) => clearTimeout(handle as ReturnType<typeof setTimeout>),
+  setTimeout: (fn, ms) => (isPage() ? new PageTimer(fn, ms) : setTimeout(fn, ms)),
+  clearTimeout: (handle) =>
+    handle instanceof PageTimer ? handle.clear() : clearTimeout(handle as ReturnType<typeof setTimeout>),
   randomBytes: drawBytes,
 };
 

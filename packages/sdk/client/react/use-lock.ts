@@ -1,120 +1,84 @@
-import {
-  type Context,
-  createContext,
-  createElement,
-  type FunctionComponentElement,
-  type ProviderProps,
-  type ReactNode,
-  useCallback,
-  useContext,
-  useEffect,
-  useRef,
-  useState,
-} from "react";
-import { invalid } from "../../core/errors.ts";
-import type { AcquireOptions, Locks } from "../../core/index.ts";
-import { type LockState, runLock, WAITING } from "./run-lock.ts";
+import { useEffect, useMemo, useRef, useSyncExternalStore } from "react";
+import type { AcquireOptions, Lease } from "../../core/index.ts";
+import { MAX_WAIT_MS } from "../../core/limits.ts";
+import { checkIdleOptions, type IdleOptions } from "../page/idle.ts";
+import type { LockState } from "./lock-state.ts";
+import { type LockOthers, LockStore } from "./lock-store.ts";
+import { useProvidedLocks } from "./provider.ts";
 
-const LocksContext: Context<Locks | undefined> = /* @__PURE__ */ createContext<Locks | undefined>(undefined);
-
-/** The props of `LocksProvider`. */
-export interface LocksProviderProps {
-  /** Created once with `createClient`, outside of components. The provider does not close it. */
-  readonly client: Locks;
-  readonly children?: ReactNode;
-}
+/** How long a page that crashes blocks the lock. */
+const TTL_MS = 15_000;
 
 /**
- * Provides the client for `useLock`.
- *
- * @example
- * ```tsx
- * <LocksProvider client={client}><Editor /></LocksProvider>
- * ```
+ * The options of `useLock`. `ttlMs` is 15,000 by default, `waitMs` has no limit, and the lease is renewed. They are
+ * compared by content: a change, except of `onIdle`, releases the lock and queues again. With `idleMs`, a waiter in a
+ * hidden tab leaves the queue after that time.
  */
-export function LocksProvider({
-  client,
-  children,
-}: LocksProviderProps): FunctionComponentElement<ProviderProps<Locks | undefined>> {
-  return createElement(LocksContext.Provider, { value: client }, children);
-}
-
-const IDLE: LockState = { status: "idle" };
-
-/** Compared by content. Changed options release the lock and queue again. */
 export interface UseLockOptions
   extends Pick<
-    AcquireOptions,
-    "ttlMs" | "waitMs" | "renew" | "metadata" | "lockDelayMs" | "maxWaiters" | "claimMs"
-  > {
+      AcquireOptions,
+      "ttlMs" | "waitMs" | "renew" | "metadata" | "lockDelayMs" | "maxWaiters" | "claimMs"
+    >,
+    IdleOptions {
   /** Whether to hold the lock. `false` releases it. Default true. */
   readonly enabled?: boolean;
 }
 
-/** What `useLock` returns: the state of the lock, and functions that change it. */
-export type UseLock = LockState & {
-  /** Releases the lock, or leaves the queue. It stays idle until `retry()` or another name. */
-  release(): Promise<void>;
-  /** Queues again after the lock was lost, failed or released. */
-  retry(): void;
-};
+/** What `useLock` returns: the state of the lock, who else is there, and what the user can do. */
+export type UseLock = LockState &
+  LockOthers & {
+    /** Releases the lock, or leaves the queue. It stays idle until `retry()` or another name. */
+    release(): Promise<void>;
+    /** Queues again after the lock was lost, failed or released. */
+    retry(): void;
+    /**
+     * Takes the lock away from its holder, ahead of the queue. The token needs the scope `locks:take-over`.
+     *
+     * @throws HoldfastError `unauthorized` without that scope, or `unavailable`. The component then waits in the queue.
+     */
+    takeOver(): Promise<void>;
+  };
 
 /**
- * Holds the lock, or waits for it, while the component is mounted. Another name releases the old lock first. By
- * default it waits without a limit and keeps the lease with `keepInPage`, so a visible page that crashes blocks
- * the lock for at most 15 s. With your own `ttlMs`, the lease always has that time, and a hidden tab can lose one of
- * less than 90 s.
+ * Holds the lock, or waits for it, while the component is mounted. Another name releases the old lock first. The lease
+ * is renewed in a hidden tab and during dialogs, too. A page that crashes or is frozen blocks the lock for `ttlMs`.
  *
+ * @throws HoldfastError `invalid-argument` without a `LocksProvider`, or for an invalid `idleMs` or `onIdle`.
  * @example
  * ```tsx
  * const lock = useLock(`document:${id}`);
  * if (lock.status === "held") return <Editor fence={lock.lease.fence} />;
- * return <p>{lock.status === "waiting" ? `You are number ${lock.position ?? "…"}` : lock.status}</p>;
+ * return <p>{lock.status === "waiting" ? `${lock.holder?.user ?? "Somebody"} is editing` : lock.status}</p>;
  * ```
  */
-export function useLock(name: string, { enabled = true, ...given }: UseLockOptions = {}): UseLock {
-  const locks = useContext(LocksContext);
-  if (!locks) throw invalid("useLock needs a <LocksProvider client={…}> around it.");
-  // `Infinity` is the default, and JSON cannot represent it.
-  const { waitMs, ...options } = given;
-  if (waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY) Object.assign(options, { waitMs });
-  const [round, setRound] = useState(0);
-  const requestKey = JSON.stringify([name, options, round]);
-  /**
-   * The latest state, and the request it belongs to. Right after a change of the name, it is that of the previous one.
-   */
-  const [shown, setShown] = useState<{ wanted: string; locks: object; state: LockState }>();
-  const running = useRef<{ name: string; show(state: LockState): void; end(): Promise<void> }>(undefined);
-
+export function useLock(
+  name: string,
+  { enabled = true, idleMs, onIdle, ...given }: UseLockOptions = {},
+): UseLock {
+  const locks = useProvidedLocks("useLock");
+  checkIdleOptions({ idleMs, onIdle });
+  const latestOnIdle = useRef(onIdle);
   useEffect(() => {
-    if (!enabled) {
-      setShown(undefined);
-      return;
-    }
-    const [name, options] = JSON.parse(requestKey) as [string, AcquireOptions];
-    const show = (state: LockState) => setShown({ wanted: requestKey, locks, state });
-    const run = { name, show, ...runLock(locks, name, options, show) };
-    running.current = run;
-    return () => {
-      if (running.current === run) running.current = undefined;
-      void run.end();
-    };
-  }, [locks, requestKey, enabled]);
+    latestOnIdle.current = onIdle;
+  });
 
-  const release = useCallback(async () => {
-    const run = running.current;
-    // A handler that began under a former name must not release the lock of the current one.
-    if (run?.name !== name) return;
-    running.current = undefined;
-    run.show(IDLE);
-    await run.end();
-  }, [name]);
+  const optionsJson = JSON.stringify(withDefaults(given));
+  const store = useMemo(() => {
+    const options = JSON.parse(optionsJson) as AcquireOptions;
+    const onIdle = (lease: Lease) => latestOnIdle.current?.(lease);
+    return new LockStore(enabled ? { locks, name, options, idleMs, onIdle } : undefined);
+  }, [locks, name, optionsJson, idleMs, enabled]);
 
-  const known = shown?.wanted === requestKey && shown.locks === locks ? shown.state : WAITING;
-  const state = enabled ? known : IDLE;
-  const hasEnded = state.status !== "waiting" && state.status !== "held";
-  const retry = useCallback(() => {
-    if (hasEnded) setRound((count) => count + 1);
-  }, [hasEnded]);
-  return { ...state, release, retry };
+  const { subscribe, getSnapshot, release, retry, takeOver } = store;
+  return { ...useSyncExternalStore(subscribe, getSnapshot, getSnapshot), release, retry, takeOver };
+}
+
+function withDefaults({ ttlMs = TTL_MS, renew = true, waitMs, ...others }: AcquireOptions): AcquireOptions {
+  return {
+    ...others,
+    ttlMs,
+    renew: renew === true ? { maxHoldMs: MAX_WAIT_MS } : renew,
+    // `Infinity` is the default, and JSON cannot represent it.
+    ...(waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY && { waitMs }),
+  };
 }

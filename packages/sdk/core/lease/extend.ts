@@ -9,7 +9,11 @@ import type { LeaseState } from "./lease-state.ts";
 import { portions } from "./portions.ts";
 
 /** The commands that leases use. A client with mutexes only has no `convert`. */
-export type KeeperCommands = LeaseCommandsOfStore & { readonly convert?: SendConvert };
+export type KeeperCommands = LeaseCommandsOfStore & {
+  readonly convert?: SendConvert;
+  /** Called when the renewal of a lease begins, for a transport that can continue it while this thread is blocked. */
+  readonly onRenewal?: ((lease: LeaseState) => void) | undefined;
+};
 
 export interface ExtendContext {
   readonly clock: Clock;

@@ -142,6 +142,15 @@ export class LeaseState {
       if (!this.isReleasing) this.lose(this.leftMs() > 0 ? "taken" : "expired");
       return;
     }
+    this.recordRenewal(sentAt, remainingMs);
+  }
+
+  /**
+   * Records that the store has extended the lease. Another thread may have done that while this one was blocked: the
+   * lease has then been held all the time, and goes on unless its holder has already been told of its end.
+   */
+  recordRenewal(sentAt: Instant, remainingMs: number): void {
+    if (this.#end) return;
     const deadline = { from: sentAt, ms: reliableMs(remainingMs) };
     if (!this.#isConfirmed || msUntil(this.#clock, deadline) > this.leftMs()) this.#deadline = deadline;
     this.#isConfirmed = true;

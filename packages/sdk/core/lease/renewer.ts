@@ -17,7 +17,7 @@ const RESENT_BUDGET_MS = 2000;
  * When a renewal without an answer is sent again. There are few requests while there is time, and two a second at the
  * end: so a lease survives every outage that ends a second and a round trip before it does.
  */
-export function resendAfterMs(leftMs: number): number {
+function resendAfterMs(leftMs: number): number {
   return Math.max(leftMs * RESEND_SHARE, MIN_RESEND_MS);
 }
 
@@ -68,6 +68,7 @@ export class Renewer {
     };
     this.#tasks.add(task);
     lease.onEnd(task.expire);
+    this.#context.commands.onRenewal?.(lease);
   }
 
   /** Ends all renewals, but not their leases. */

@@ -1,0 +1,46 @@
+import type { InspectionBody } from "../../service/protocol/index.ts";
+import { checkKnown } from "../core/check.ts";
+import { invalid } from "../core/errors.ts";
+import { checkName } from "../core/names.ts";
+import type { Client } from "./client.ts";
+import { clientInternals } from "./internals.ts";
+import { lockPath } from "./requests.ts";
+
+/** The holder that a server expects. */
+export interface ExpectedHolder {
+  /** The user as your own session knows them: the value that your server puts into the claim `sub` of their JWT. */
+  readonly user: string;
+  /** The fencing token that the page has sent, `lease.fence`. */
+  readonly fence: number;
+}
+
+/**
+ * Checks a save on your server with one request: whether this user holds this lock now, with this fencing token. The
+ * client needs the scope `locks:read` for the name.
+ *
+ * The lease can still end between the check and your write. To rule that out, store the token with the data and refuse a
+ * smaller one.
+ *
+ * @throws HoldfastError `invalid-argument` if `user` is no text or `fence` no number; `unavailable` if the service does
+ * not answer.
+ * @example
+ * ```ts
+ * if (!(await isHeldBy(client, `document:${id}`, { user: session.userId, fence }))) return new Response(null, { status: 409 });
+ * ```
+ */
+export async function isHeldBy(client: Client, name: string, expected: ExpectedHolder): Promise<boolean> {
+  const internals = clientInternals.get(client);
+  if (!internals) throw invalid("isHeldBy needs a client created by createClient.");
+  checkName(name);
+  const { user, fence } = checkKnown(expected, ["user", "fence"], "isHeldBy option");
+  if (typeof user !== "string" || user === "")
+    throw invalid("isHeldBy: user must be the text in the claim sub of the user's token.");
+  if (typeof fence !== "number")
+    throw invalid("isHeldBy: fence must be a number, the lease's fencing token.");
+  return internals.transport.call({ method: "GET", path: lockPath(name), name }, {}, ({ body }) => {
+    const { holders } = body as Partial<InspectionBody>;
+    return Array.isArray(holders)
+      ? holders.some((one) => one.user === user && one.fence === fence)
+      : undefined;
+  });
+}

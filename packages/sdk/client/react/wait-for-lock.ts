@@ -1,0 +1,62 @@
+import { abortedBy } from "../../core/abort.ts";
+import { type Clock, instant, msUntil, sleep } from "../../core/clock.ts";
+import { HoldfastError, hasCode } from "../../core/errors.ts";
+import type { AcquireOptions, Lease, Locks } from "../../core/index.ts";
+import type { Place } from "../attempts.ts";
+import { clientInternals } from "../internals.ts";
+
+const MIN_PAUSE_MS = 250;
+const MAX_PAUSE_MS = 10_000;
+
+export interface WaitListener {
+  /** `undefined`: the place in the queue is gone. */
+  onPlace(place: Place | undefined): void;
+  onOffline(error: HoldfastError): void;
+}
+
+/** Waits like `acquire`, but queues again after an outage and after the page was left, until `waitMs` is over. */
+export async function waitForLock(
+  locks: Locks,
+  clock: Clock,
+  name: string,
+  options: AcquireOptions & { readonly signal: AbortSignal },
+  { onPlace, onOffline }: WaitListener,
+): Promise<Lease> {
+  const { waitMs = Number.POSITIVE_INFINITY, signal } = options;
+  const deadline = { from: instant(clock), ms: waitMs };
+  // An error that has ended an attempt says more, such as that the page's origin is not allowed.
+  let reason = new HoldfastError("unavailable", "the lock service does not answer.");
+  const onUnanswered = () => onOffline(reason);
+  for (let failures = 0; ; failures++) {
+    // `randomUUID` exists in secure contexts only.
+    const attemptId = clock.randomBytes(20).join("-");
+    const unwatch = clientInternals.get(locks)?.watchAttempt(attemptId, { onPlace, onUnanswered });
+    const pauseMs = Math.min(MIN_PAUSE_MS * 2 ** failures, MAX_PAUSE_MS);
+    try {
+      const leftMs = failures === 0 ? waitMs : msUntil(clock, deadline);
+      return await locks.acquire(name, { ...options, waitMs: leftMs, attemptId });
+    } catch (error) {
+      signal.throwIfAborted();
+      if (hasCode(error, "unavailable") && msUntil(clock, deadline) > pauseMs) {
+        reason = error;
+        onOffline(reason);
+      } else if (hasCode(error, "attempt-ended")) onPlace(undefined);
+      else throw error;
+    } finally {
+      unwatch?.();
+    }
+    await pauseUntilOnline(clock, pauseMs, signal);
+  }
+}
+
+/** Ends early when the browser says that the network is back. */
+async function pauseUntilOnline(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+  const online = new AbortController();
+  const onOnline = () => online.abort();
+  const either = abortedBy(signal, online.signal);
+  globalThis.addEventListener?.("online", onOnline);
+  await sleep(clock, ms, either.signal).catch(() => {});
+  globalThis.removeEventListener?.("online", onOnline);
+  either.stop();
+  signal.throwIfAborted();
+}

@@ -1,0 +1,65 @@
+import { abortedBy } from "../core/abort.ts";
+import { backgroundTimer } from "../core/clock.ts";
+import type { Clock } from "../core/index.ts";
+import { readLines } from "../core/store/rest-protocol.ts";
+import type { Session } from "./commands.ts";
+import { inSlot } from "./page/stream-slots.ts";
+import type { Call, Transport } from "./transport.ts";
+
+/** The service sends comments more often than this. A stream that is silent for longer is dead. */
+const SILENCE_MS = 40_000;
+
+export type OnEvent = (type: string, data: string) => void;
+
+/** Reads a stream of the service. Resolves when it has ended, or could not be opened. Never rejects. */
+export type ReadStream = (call: Call, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
+
+export function streamsOver(transport: Transport, session: Session, clock: Clock): ReadStream {
+  return async (call, onEvent, signal) => {
+    const stopped = new AbortController();
+    const stop = () => stopped.abort();
+    const ended = abortedBy(signal, session.signal, stopped.signal);
+    let timer: unknown;
+    const onBytes = () => {
+      clock.clearTimeout(timer);
+      timer = backgroundTimer(clock, stop, SILENCE_MS);
+    };
+    const read = async () => {
+      onBytes();
+      const { ok, body } = await transport.open(call, ended.signal);
+      if (ok && body) await readEvents(body, onEvent, onBytes, ended.signal);
+      else await body?.cancel();
+    };
+    // Without a stream, waiters and watchers poll, and those requests report what is wrong.
+    await inSlot(transport.url, read, stop).catch(() => {});
+    clock.clearTimeout(timer);
+    ended.stop();
+  };
+}
+
+/** The longest partial line, far more than any event has. */
+const MAX_REST = 262_144;
+
+/** Reads Server-Sent Events (HTML standard §9.2.6). `onBytes` is called for all data, comments included. */
+function readEvents(
+  body: ReadableStream<Uint8Array>,
+  onEvent: OnEvent,
+  onBytes: () => void,
+  signal: AbortSignal,
+): Promise<void> {
+  let type = "";
+  let data: string[] = [];
+  const onLines = (lines: readonly string[]) => {
+    onBytes();
+    for (const line of lines) {
+      const [, field, text = ""] = /^(\w+)(?:: ?(.*))?$/s.exec(line) ?? [];
+      if (field === "event") type = text;
+      if (field === "data") data.push(text);
+      if (line !== "") continue;
+      if (type !== "" || data.length > 0) onEvent(type, data.join("\n"));
+      type = "";
+      data = [];
+    }
+  };
+  return readLines(body, MAX_REST, onLines, signal);
+}

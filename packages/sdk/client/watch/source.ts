@@ -1,0 +1,67 @@
+import { systemClock } from "../../core/clock.ts";
+import type { Clock, Locks } from "../../core/index.ts";
+import { clientInternals } from "../internals.ts";
+import { namePortions } from "../requests.ts";
+import { type Answer, parseJson } from "../transport.ts";
+import { isPeople, type People } from "./watched-lock.ts";
+
+/** Where the states of locks come from. Both ways leave out the names that the token does not allow. */
+export interface Source {
+  readonly clock: Clock;
+  /** Whether no more states will come, since the client is closed. */
+  isClosed(): boolean;
+  read(names: readonly string[], signal: AbortSignal): Promise<People[]>;
+  /** Reports each state and then each change, and calls `onOpen` in between. Resolves when the stream has ended. */
+  follow?(
+    names: readonly string[],
+    events: { onState(state: People): void; onOpen(): void },
+    signal: AbortSignal,
+  ): Promise<void>;
+}
+
+export function sourceOf(locks: Locks): Source {
+  const internals = clientInternals.get(locks);
+  if (!internals) return inspections(locks);
+  const { transport, stream, clock, isClosed } = internals;
+  return {
+    clock,
+    isClosed,
+    async read(names, signal) {
+      const readPortion = (names: readonly string[]) =>
+        transport.call({ path: "v1/watch/once", body: { names } }, { signal }, readStates);
+      return (await Promise.all(namePortions(names).map(readPortion))).flat();
+    },
+    async follow(names, { onState, onOpen }, signal) {
+      // More names than fit into one request are polled.
+      if (namePortions(names).length > 1) return;
+      const onEvent = (type: string, data: string) => {
+        const state = type === "state" && parseJson(data);
+        if (isPeople(state)) onState(state);
+        if (type === "open") onOpen();
+      };
+      await stream.watch(names, onEvent, signal);
+    },
+  };
+}
+
+function readStates({ body: { states } }: Answer): People[] | undefined {
+  return Array.isArray(states) && states.every(isPeople) ? states : undefined;
+}
+
+/** For locks without a service, as in the tests of a component. They know no users. */
+function inspections(locks: Locks): Source {
+  async function inspect(name: string): Promise<People> {
+    const { holders, waiters, waiting } = await locks.inspect(name);
+    const person = ({ hash, mode, metadata, since }: (typeof holders | typeof waiters)[number]) => {
+      // The time is converted anew for each inspection, and would differ each time.
+      return { hash, isYou: false, mode, metadata, since: Math.round(since / 1000) * 1000 };
+    };
+    return {
+      name,
+      holders: holders.map((holder) => ({ ...person(holder), fence: holder.fence })),
+      waiters: waiters.map(person),
+      waiting,
+    };
+  }
+  return { clock: systemClock, isClosed: () => false, read: (names) => Promise.all(names.map(inspect)) };
+}

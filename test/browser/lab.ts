@@ -1,0 +1,48 @@
+import type { Browser, BrowserContext, Page } from "puppeteer-core";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from "vitest";
+import { type RunningService, startService } from "../client/service.ts";
+import { ISSUER } from "../client/users.ts";
+import { startRealChromium } from "../support/real-browsers.ts";
+import type { Lab } from "./pages/lab.ts";
+import { type Site, startSite } from "./site.ts";
+
+declare const lab: Lab;
+
+export const PATIENCE = { timeout: 30_000, interval: 50 };
+
+/** Chromium with `pages/lab.ts`, and a lock service on another origin, for the tests of one file. */
+export function useLab() {
+  const stack = new AsyncDisposableStack();
+  let site: Site;
+  let service: RunningService;
+  let browser: Browser;
+  let context: BrowserContext;
+  beforeAll(async () => {
+    site = stack.use(await startSite());
+    service = stack.use(
+      await startService({ allowedOrigins: [site.url], jwt: [{ ...ISSUER, maxTtlMs: 60_000 }] }),
+    );
+    browser = stack.adopt(await startRealChromium(), (browser) => browser.close());
+  });
+  beforeEach(async () => {
+    context = await browser.createBrowserContext();
+  });
+  afterEach(() => context.close());
+  afterAll(() => stack.disposeAsync());
+
+  return {
+    get service() {
+      return service;
+    },
+    /** Opens a tab, which hides the earlier ones, or a window, which does not. */
+    async open(query: Record<string, string> = {}, type: "tab" | "window" = "tab"): Promise<Page> {
+      const page = await context.newPage({ type });
+      await page.goto(`${site.url}/lab.html?${new URLSearchParams({ service: service.url, ...query })}`);
+      return page;
+    },
+    shows: (page: Page, status: string) =>
+      vi.waitFor(async () => expect(await page.evaluate(() => lab.shown())).toBe(status), PATIENCE),
+    until: (name: string, expected: { held?: boolean; waiting?: number }) =>
+      vi.waitFor(async () => expect(await service.beside.inspect(name)).toMatchObject(expected), PATIENCE),
+  };
+}

@@ -1,0 +1,98 @@
+import { describe, expect, it } from "vitest";
+import { chromiumPath } from "../../scripts/system-packages.ts";
+import { visibilityOf } from "../support/real-browsers.ts";
+import { useLab } from "./lab.ts";
+import type { Lab } from "./pages/lab.ts";
+
+declare const lab: Lab;
+
+describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout: 90_000 }, () => {
+  const scene = useLab();
+
+  async function holding(options: { idleMs?: number } = {}) {
+    const name = scene.service.name();
+    const page = await scene.open();
+    await page.evaluate((name, options) => lab.render(name, options), name, options);
+    await scene.shows(page, "held");
+    return { page, name };
+  }
+  const takeNext = (name: string) => scene.service.beside.acquire(name, { ttlMs: 60_000, waitMs: 30_000 });
+
+  it("is idle as soon as its lease is released directly", async () => {
+    const { page } = await holding();
+    const shown = await page.evaluate(async () => {
+      if (lab.lock?.status === "held") void lab.lock.lease.release();
+      await null;
+      return lab.shown();
+    });
+    expect(shown).toBe("idle");
+  });
+
+  it("does not show its former lease when <Activity> shows it again", async () => {
+    const { page, name } = await holding();
+    await page.evaluate((name) => lab.render(name, {}, "hidden"), name);
+    const next = await takeNext(name);
+    expect(await page.evaluate((name) => lab.render(name), name)).toBe("waiting");
+    await next.release();
+    await scene.shows(page, "held");
+  });
+
+  it("does not show its former lease when the name changes and comes back", async () => {
+    const { page, name } = await holding();
+    await takeNext(`${name}-other`);
+    await page.evaluate((name) => lab.render(`${name}-other`), name);
+    await takeNext(name);
+    expect(await page.evaluate((name) => lab.render(name), name)).toBe("waiting");
+  });
+
+  it("is offline when it is mounted without a network, and gets the lock when that is back", async () => {
+    const page = await scene.open();
+    await page.setOfflineMode(true);
+    await page.evaluate((name) => lab.render(name), scene.service.name());
+    await scene.shows(page, "offline");
+    await page.setOfflineMode(false);
+    await scene.shows(page, "held");
+  });
+
+  it("fails if the network does not come back within waitMs", async () => {
+    const page = await scene.open();
+    await page.setOfflineMode(true);
+    await page.evaluate((name) => lab.render(name, { waitMs: 2000 }), scene.service.name());
+    await scene.shows(page, "failed");
+  });
+
+  it("keeps its place in the queue if it may not take over", async () => {
+    const name = scene.service.name();
+    const other = await takeNext(name);
+    const page = await scene.open();
+    await page.evaluate((name) => lab.render(name), name);
+    await scene.until(name, { waiting: 1 });
+    await expect(page.evaluate(() => lab.lock?.takeOver())).rejects.toThrow("locks:take-over");
+    await other.release();
+    await scene.shows(page, "held");
+  });
+
+  it("saves and lets go after idleMs, and says why", async () => {
+    const { page, name } = await holding({ idleMs: 3000 });
+    await scene.shows(page, "idle");
+    const state = await page.evaluate(() => ({
+      saves: lab.saves,
+      reason: lab.lock?.status === "idle" && lab.lock.reason,
+    }));
+    expect(state).toEqual({ saves: [true], reason: "inactivity" });
+    await scene.until(name, { held: false });
+  });
+
+  it("leaves the queue after idleMs in a hidden tab, but not in one that somebody looks at", async () => {
+    const { name } = await takeNext(scene.service.name());
+    const [seen, forgotten] = [await scene.open({}, "window"), await scene.open({}, "window")];
+    for (const page of [seen, forgotten])
+      await page.evaluate((name) => lab.render(name, { idleMs: 1000 }), name);
+    await scene.until(name, { waiting: 2 });
+    await scene.open();
+    expect([await visibilityOf(seen), await visibilityOf(forgotten)]).toEqual(["visible", "hidden"]);
+    await scene.shows(forgotten, "idle");
+    await scene.until(name, { waiting: 1 });
+    await scene.shows(seen, "waiting");
+  });
+});

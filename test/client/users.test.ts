@@ -1,0 +1,129 @@
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { isHeldBy } from "../../packages/sdk/client/index.ts";
+import { KEY, type RunningService, startService } from "./service.ts";
+import { ISSUER, signToken, type TokenRights } from "./users.ts";
+
+// What the service knows of users, and what their tokens may do. It has no history here, which none of this needs.
+
+let service: RunningService;
+beforeAll(async () => {
+  service = await startService({ jwt: [ISSUER] });
+});
+afterAll(() => service[Symbol.asyncDispose]());
+
+const clientOf = (user: string, rights?: TokenRights) =>
+  service.client({ getToken: () => signToken(user, rights) }).client;
+
+function call(token: string, method: string, path: string, body?: object): Promise<Response> {
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+  return fetch(`${service.url}/v1/${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
+}
+
+describe("isHeldBy", () => {
+  it("is true only for the holder's user with the lease's fencing token, and only while it lasts", async () => {
+    const name = service.name();
+    const server = service.client().client;
+    const lease = await clientOf("ann").acquire(name, { metadata: { user: "bob" } });
+    const { fence } = lease;
+    expect(await isHeldBy(server, name, { user: "ann", fence })).toBe(true);
+    expect(await isHeldBy(server, name, { user: "bob", fence })).toBe(false);
+    expect(await isHeldBy(server, name, { user: "ann", fence: fence - 1 })).toBe(false);
+    await lease.release();
+    expect(await isHeldBy(server, name, { user: "ann", fence })).toBe(false);
+  });
+
+  it("refuses a missing user, which would match the holder of an API key", async () => {
+    const name = service.name();
+    const server = service.client().client;
+    const { fence } = await server.acquire(name);
+    await expect(isHeldBy(server, name, { user: undefined as never, fence })).rejects.toThrow("user must be");
+    await expect(isHeldBy(server, name, { user: "ann", fence: `${fence}` as never })).rejects.toThrow(
+      "fence must be",
+    );
+  });
+
+  it("knows the user for as long as a longer lease lasts", async () => {
+    const before = new Set(await callerKeys());
+    const lease = await clientOf("ann").acquire(service.name(), { ttlMs: 10_000 });
+    const [key = ""] = (await callerKeys()).filter((key) => !before.has(key));
+    expect(await service.gateway.command("PTTL", key)).toBeLessThan(700_000);
+    await lease.extend(3_600_000);
+    await vi.waitFor(
+      async () => expect(await service.gateway.command("PTTL", key)).toBeGreaterThan(3_600_000),
+      10_000,
+    );
+  });
+
+  const callerKeys = async () => (await service.gateway.command("KEYS", "*:svc:caller:*")) as string[];
+});
+
+it("an inspection names the users and the keys that wait", async () => {
+  const name = service.name();
+  const created = await call(KEY, "POST", "keys", { label: "importer", scopes: ["locks:acquire"] });
+  const { key } = (await created.json()) as { key: string };
+  await clientOf("ann").acquire(name);
+  for (const client of [clientOf("bob"), service.client({ token: key }).client])
+    await new Promise((onPlace) => client.acquire(name, { waitMs: 30_000, onPlace }).catch(() => {}));
+  expect(await (await call(KEY, "GET", `locks/${name}`)).json()).toMatchObject({
+    holders: [{ user: "ann", actor: "app.example|ann" }],
+    waiters: [{ user: "bob", actor: "app.example|bob" }, { actor: "importer" }],
+  });
+});
+
+describe("locks:take-over", () => {
+  const scope = "locks:acquire locks:take-over";
+
+  it("is needed to take a lock away, and the error says so", async () => {
+    const name = service.name();
+    const first = await clientOf("ann").acquire(name);
+    await expect(clientOf("bob").acquire(name, { steal: true })).rejects.toThrow(
+      "needs the scope locks:take-over",
+    );
+    const second = await clientOf("bob", { scope }).acquire(name, { steal: true });
+    expect(second.fence).toBeGreaterThan(first.fence);
+    await expect(first.extend()).rejects.toMatchObject({ reason: "taken" });
+  });
+
+  it("allows neither other prefixes, nor breaking locks, nor keys", async () => {
+    const client = clientOf("bob", { scope, prefixes: ["mine:"] });
+    await expect(client.acquire("theirs:1", { steal: true })).rejects.toThrow("names with this prefix");
+    await expect(client.forceRelease("mine:1")).rejects.toThrow("needs the scope locks:admin");
+    const wanted = { label: "mine", scopes: ["locks:acquire"] };
+    expect((await call(await signToken("bob", { scope }), "POST", "keys", wanted)).status).toBe(403);
+  });
+});
+
+describe("nothing that a JWT creates outlives it", () => {
+  const scope = "locks:acquire locks:read locks:admin";
+
+  it("a key expires with it, and cannot be given a later expiry", async () => {
+    const token = await signToken("ann", { scope, seconds: 60 });
+    const wanted = { label: "mine", scopes: ["locks:admin"] };
+    const { expiresAt } = (await (await call(token, "POST", "keys", wanted)).json()) as { expiresAt: number };
+    expect(expiresAt).toBeLessThanOrEqual(Date.now() + 60_000);
+    expect((await call(token, "POST", "keys", { ...wanted, expiresAt: expiresAt + 1 })).status).toBe(403);
+  });
+
+  it("its user can still revoke a permanent key", async () => {
+    const created = await call(KEY, "POST", "keys", { label: "old", scopes: ["locks:read"] });
+    const { id } = (await created.json()) as { id: string };
+    expect((await call(await signToken("ann", { scope }), "DELETE", `keys/${id}`)).status).toBe(204);
+  });
+
+  it("its streams end", async () => {
+    const token = await signToken("ann", { seconds: 4 });
+    const responses = await Promise.all([
+      call(token, "GET", "events"),
+      call(token, "POST", "watch", { names: ["document:1"] }),
+      call(token, "POST", "wake-ups", { channel: `wake:${"w".repeat(22)}` }),
+    ]);
+    expect(responses.map(({ status }) => status)).toEqual([200, 200, 200]);
+    // They would otherwise last for ten minutes or more.
+    await Promise.all(responses.map((response) => response.text()));
+  });
+});
+
+it("the client passes on why the service refuses a token", async () => {
+  const client = clientOf("ann", { scope: "openid" });
+  await expect(client.acquire(service.name())).rejects.toThrow("The token has no scope of this service");
+});

@@ -1,0 +1,32 @@
+import { SignJWT } from "jose";
+import type { JwtIssuer } from "../../packages/service/hono/index.ts";
+
+const SECRET = "what-the-tests-sign-their-tokens-with";
+
+/** Allows everything, so that each token decides. */
+export const ISSUER: JwtIssuer = {
+  issuer: "https://app.example",
+  audience: "locks",
+  algorithms: ["HS256"],
+  secret: SECRET,
+  scopes: ["locks:acquire", "locks:read", "locks:take-over", "locks:admin"],
+  prefixes: [""],
+  clockToleranceS: 0,
+};
+
+export interface TokenRights {
+  readonly scope?: string;
+  readonly prefixes?: readonly string[];
+  readonly seconds?: number;
+}
+
+export function signToken(user: string, rights: TokenRights = {}): Promise<string> {
+  const { scope = "locks:acquire locks:read", prefixes, seconds = 600 } = rights;
+  return new SignJWT({ scope, holdfast_prefixes: prefixes })
+    .setProtectedHeader({ alg: "HS256" })
+    .setIssuer(ISSUER.issuer)
+    .setAudience("locks")
+    .setSubject(user)
+    .setExpirationTime(`${seconds} seconds`)
+    .sign(new TextEncoder().encode(SECRET));
+}

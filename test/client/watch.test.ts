@@ -1,0 +1,130 @@
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { type Client, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
+import { type RunningService, startService } from "./service.ts";
+import { ISSUER, signToken, type TokenRights } from "./users.ts";
+
+/** Less than the 15 s after which the service reads the locks anyway. */
+const AT_ONCE = { timeout: 10_000, interval: 20 };
+
+let service: RunningService;
+beforeAll(async () => {
+  service = await startService({ jwt: [ISSUER], history: {} });
+});
+afterAll(() => service[Symbol.asyncDispose]());
+
+const clientOf = (user: string, rights?: TokenRights, fetch: typeof globalThis.fetch = globalThis.fetch) =>
+  service.client({ getToken: () => signToken(user, rights), fetch }).client;
+
+function watch(client: Client, names: readonly string[]) {
+  let latest: readonly WatchedLock[] = [];
+  const stop = watchLocks(client, names, (locks) => {
+    latest = locks;
+  });
+  onTestFinished(stop);
+  return {
+    stop,
+    shows: (expected: object[]) => vi.waitFor(() => expect(latest).toMatchObject(expected), AT_ONCE),
+  };
+}
+
+/** A `fetch` that knows which of its streams are open. */
+function countingStreams() {
+  const streams: { path: string; signal: AbortSignal }[] = [];
+  const counting: typeof fetch = (url, init) => {
+    const path = new URL(String(url)).pathname;
+    if (/\/(watch|wake-ups)$/.test(path) && init?.signal) streams.push({ path, signal: init.signal });
+    return fetch(url, init);
+  };
+  return { counting, open: () => streams.filter(({ signal }) => !signal.aborted).map(({ path }) => path) };
+}
+
+it("shows who holds and who waits, through a handover, without joining the queue", async () => {
+  const [name, other] = [service.name(), service.name()];
+  const { shows } = watch(clientOf("bob"), [name, other]);
+  await shows([
+    { name, status: "free" },
+    { name: other, status: "free" },
+  ]);
+  const metadata = { text: "line\u2028break\n" };
+  const first = await clientOf("ann").acquire(name, { metadata });
+  const holder = { user: "ann", isYou: false, metadata, fence: first.fence };
+  await shows([{ status: "held", holder, waiting: 0 }, { status: "free" }]);
+  const turn = clientOf("bob").acquire(name, { waitMs: 30_000 });
+  await shows([{ holder, waiters: [{ user: "bob", isYou: true }], waiting: 1 }, {}]);
+  await first.release();
+  await shows([{ holder: { user: "bob", isYou: true }, waiting: 0 }, {}]);
+  await (await turn).release();
+  await shows([{ status: "free", holder: undefined }, {}]);
+});
+
+it("says who took a lock over", async () => {
+  const name = service.name();
+  const ann = clientOf("ann");
+  await ann.acquire(name);
+  const { shows } = watch(ann, [name]);
+  await shows([{ holder: { user: "ann" } }]);
+  await clientOf("bob", { scope: "locks:acquire locks:take-over" }).acquire(name, { steal: true });
+  await shows([{ holder: { user: "bob", tookOver: true } }]);
+});
+
+it("a token sees only its own prefixes, and another name does not stop the list", async () => {
+  await clientOf("ann").acquire("theirs:1");
+  const { shows } = watch(clientOf("bob", { prefixes: ["mine:"] }), ["theirs:1", "mine:1"]);
+  await shows([{ status: "unknown", holders: [], error: { code: "unauthorized" } }, { status: "free" }]);
+});
+
+it("all watches and waits of a client share one stream, which ends with the last of them", async () => {
+  const [first, second, awaited] = [service.name(), service.name(), service.name()];
+  const { counting, open } = countingStreams();
+  const bob = clientOf("bob", {}, counting);
+  const held = await clientOf("ann").acquire(awaited, { ttlMs: 60_000 });
+  const turn = bob.acquire(awaited, { waitMs: 60_000 });
+  await vi.waitFor(() => expect(open()).toEqual(["/v1/wake-ups"]), AT_ONCE);
+  const watches = [watch(bob, [first]), watch(bob, [second])];
+  for (const { shows } of watches) await shows([{ status: "free" }]);
+  expect(open()).toEqual(["/v1/watch"]);
+  expect(await service.gateway.command("PUBSUB", "CHANNELS", "*:wake:*")).toHaveLength(1);
+  await held.release();
+  await turn;
+  for (const { stop } of watches) stop();
+  await vi.waitFor(() => expect(open()).toEqual([]), AT_ONCE);
+});
+
+it("a token that may not read still gets its wake-ups", async () => {
+  const name = service.name();
+  const { counting, open } = countingStreams();
+  const bob = clientOf("bob", { scope: "locks:acquire" }, counting);
+  const held = await clientOf("ann").acquire(name);
+  const turn = bob.acquire(name, { waitMs: 30_000 });
+  const error = { code: "unauthorized", message: expect.stringContaining("locks:read") };
+  await watch(bob, [name]).shows([{ status: "unknown", error }]);
+  await vi.waitFor(() => expect(open().at(-1)).toBe("/v1/wake-ups"), AT_ONCE);
+  await held.release();
+  await turn;
+});
+
+it("polls while no stream can be opened, and shows no old state while it is offline", async () => {
+  const name = service.name();
+  let isOffline = false;
+  const withoutStreams: typeof fetch = (url, init) =>
+    isOffline || String(url).endsWith("/watch") ? Promise.reject(new TypeError("failed")) : fetch(url, init);
+  const lease = await clientOf("ann").acquire(name, { ttlMs: 60_000 });
+  const { shows } = watch(clientOf("bob", {}, withoutStreams), [name]);
+  await shows([{ holder: { user: "ann" } }]);
+  isOffline = true;
+  await shows([{ status: "unknown", holder: undefined, error: { code: "unavailable" } }]);
+  await lease.release();
+  isOffline = false;
+  await shows([{ status: "free" }]);
+});
+
+it("watches more names than fit into one request", async () => {
+  const names = Array.from({ length: 1500 }, (_, i) => `a-long-list:${i}`);
+  await clientOf("ann").acquire("a-long-list:1499");
+  await watch(clientOf("bob"), names).shows(names.map((_, i) => ({ status: i === 1499 ? "held" : "free" })));
+});
+
+it("refuses a name that no lock can have, before any request", () => {
+  for (const names of [[""], ["\ud800"], "document:1"])
+    expect(() => watchLocks(clientOf("bob"), names as string[], () => {})).toThrow(/name/);
+});
