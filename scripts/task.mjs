@@ -11,7 +11,12 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const PNPM = ["--yes", "pnpm@12.21.0", "--silent"];
 /** Through pnpm, which turbo needs for running scripts. */
 const TURBO = ["npx", ...PNPM, "exec", "turbo", "run"];
-const BUILDS = { package: ["//#build"], worker: ["@holdfast/worker#build"], apps: ["build"] };
+const BUILDS = {
+  package: ["//#build"],
+  worker: ["@holdfast/worker#build"],
+  example: ["@holdfast-examples/one-editor#build"],
+  apps: ["build"],
+};
 
 /**
  * What `npm test -- timed` runs: every promise, waiting, and a file for each way to use locks. The project has more files,
@@ -43,7 +48,7 @@ const TESTS = {
   timed: tests("timed", { needs: REDIS }, ...IN_REAL_TIME),
   servers: tests("servers", { needs: REDIS }),
   simulation: tests("simulation"),
-  apps: tests("apps", { needs: ALL, built: "apps" }),
+  apps: tests("apps", { needs: [...ALL, "firefox-esr"], built: "apps" }),
   tools: tests("tools", { needs: ALL, built: "worker" }),
   site: tests("site", { needs: ["chromium"], site: true }),
   compatibility: tests("compatibility", { needs: REDIS, built: "worker" }),
@@ -65,6 +70,7 @@ const TOOLS = {
   change: { run: ["npx", ...PNPM, "change"] },
   costs: { run: ["node", "tools/costs/costs.ts"] },
   docs: { run: ["node", "site/run.ts"], site: true },
+  example: { run: ["node", "examples/one-editor/server/main.ts"], needs: REDIS, built: "example" },
   generate: { run: ["node", "scripts/lua.ts"] },
   load: { run: ["node", "tools/load/run.ts"], needs: REDIS, built: "worker" },
   model: { run: ["node", "tools/quorum-model/run.ts"] },

@@ -72,7 +72,9 @@ it("every changeset names only published packages, since a release fails for oth
 });
 
 const platforms = globSync("docs/{start/platforms,guides/cron}/*.md", { cwd: ROOT });
-const excerpts = platforms.flatMap((page) => blocksOf("file", page, read(page)));
+const excerpts = [...platforms, "docs/guides/one-editor.md"].flatMap((page) =>
+  blocksOf("file", page, read(page)),
+);
 
 describe("docs/start/platforms and docs/guides/cron", () => {
   it.each(excerpts)("show the current code of $note in $document", ({ note, code }) => {

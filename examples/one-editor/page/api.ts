@@ -1,0 +1,32 @@
+import { createClient } from "holdfast/client";
+
+/** Stands in for your session. */
+export const user = new URLSearchParams(location.search).get("user") ?? "Ann";
+
+export const client = createClient({
+  url: "/locks",
+  getToken: async () => (await request("POST", "/api/lock-token")).text(),
+});
+
+export interface DocumentInfo {
+  readonly id: string;
+  readonly title: string;
+}
+
+export async function listDocuments(): Promise<DocumentInfo[]> {
+  return (await request("GET", "/api/documents")).json();
+}
+
+export async function loadText(id: string): Promise<string> {
+  return (await request("GET", `/api/documents/${id}`)).text();
+}
+
+export async function saveText(id: string, text: string, fence: number): Promise<void> {
+  await request("PUT", `/api/documents/${id}`, JSON.stringify({ text, fence }));
+}
+
+async function request(method: string, path: string, body: string | null = null): Promise<Response> {
+  const response = await fetch(path, { method, headers: { "x-demo-user": user }, body });
+  if (!response.ok) throw new Error(await response.text());
+  return response;
+}

@@ -1,0 +1,53 @@
+import type { UseLock } from "holdfast/react";
+
+interface LockBannerProps {
+  readonly lock: UseLock;
+  readonly onFinish: () => void;
+  readonly onTakeOver: () => void;
+}
+
+export function LockBanner({ lock, onFinish, onTakeOver }: LockBannerProps) {
+  return (
+    <div className={`banner ${lock.status}`}>
+      <p role="status">{describe(lock)}</p>
+      {lock.status === "held" && (
+        <button type="button" onClick={onFinish}>
+          {lock.waiters.length > 0 ? "Save and hand over" : "Done"}
+        </button>
+      )}
+      {lock.status === "waiting" && lock.holder && (
+        <button type="button" onClick={onTakeOver}>
+          {lock.holder.isYou ? "Edit here" : "Take over"}
+        </button>
+      )}
+      {(lock.status === "idle" || lock.status === "lost" || lock.status === "failed") && (
+        <button type="button" onClick={lock.retry}>
+          Edit again
+        </button>
+      )}
+    </div>
+  );
+}
+
+function describe(lock: UseLock): string {
+  const { holder, waiters } = lock;
+  switch (lock.status) {
+    case "held":
+      return waiters[0] ? `You are editing. ${nameOf(waiters[0])} is waiting.` : "You are editing.";
+    case "waiting":
+      if (!holder || !lock.position) return "Opening…";
+      return `${nameOf(holder)} is editing. You are number ${lock.position} in the queue.`;
+    case "offline":
+      return "You are offline. You can edit as soon as the connection is back.";
+    case "lost":
+      return `${lock.takenBy ? `${nameOf(lock.takenBy)} took over.` : "You lost the lock."} Copy what is not saved.`;
+    case "idle":
+      return lock.reason === "inactivity" ? "You were away, so others may edit now." : "You are reading.";
+    case "failed":
+      return lock.error.message;
+  }
+}
+
+function nameOf({ isYou, user }: UseLock["waiters"][number]): string {
+  return isYou ? "Your other tab" : (user ?? "Somebody");
+}

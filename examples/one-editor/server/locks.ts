@@ -1,0 +1,46 @@
+import { createClient } from "holdfast/client";
+import { lockService } from "holdfast/hono";
+import { SignJWT } from "jose";
+
+const {
+  UPSTASH_REDIS_REST_URL,
+  UPSTASH_REDIS_REST_TOKEN,
+  LOCK_OPERATOR_KEY = "",
+  LOCK_TOKEN_SECRET = "",
+} = process.env;
+
+export const service = lockService({
+  redis: { url: UPSTASH_REDIS_REST_URL, token: UPSTASH_REDIS_REST_TOKEN },
+  operatorKey: LOCK_OPERATOR_KEY,
+  jwt: [
+    {
+      issuer: "https://app.example",
+      audience: "locks",
+      algorithms: ["HS256"],
+      secret: LOCK_TOKEN_SECRET,
+      // The most that a token may do.
+      scopes: ["locks:acquire", "locks:read", "locks:take-over"],
+      prefixes: ["document:"],
+      maxTtlMs: 60_000,
+    },
+  ],
+});
+
+/** The token with which the pages of a user call the lock service. */
+export function signLockToken(user: string): Promise<string> {
+  return new SignJWT({ scope: "locks:acquire locks:read locks:take-over" })
+    .setProtectedHeader({ alg: "HS256" })
+    .setIssuer("https://app.example")
+    .setAudience("locks")
+    .setSubject(user)
+    .setIssuedAt()
+    .setExpirationTime("10 minutes")
+    .sign(new TextEncoder().encode(LOCK_TOKEN_SECRET));
+}
+
+/** The server's own client. It calls the service in this process, so the host of its URL does not matter. */
+export const locks = createClient({
+  url: "http://localhost",
+  token: LOCK_OPERATOR_KEY,
+  fetch: async (url, init) => service.fetch(new Request(url, init)),
+});

@@ -1,0 +1,97 @@
+import type { Browser } from "puppeteer-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { chromiumPath } from "../../../scripts/system-packages.ts";
+import type { AppProcess } from "../../platforms/site.ts";
+import { freeze, startRealChromium, visibilityOf } from "../../support/real-browsers.ts";
+import { startOneEditor, type Tab, userOf, walkMainPath } from "./app.ts";
+
+describe.skipIf(chromiumPath() === null && !process.env.CI)(
+  "the example editor in Chromium",
+  { timeout: 180_000 },
+  () => {
+    let app: AppProcess;
+    let browser: Browser;
+    beforeAll(async () => {
+      browser = await startRealChromium();
+      app = await startOneEditor();
+    });
+    afterAll(() => Promise.all([browser?.close(), app?.stop()]));
+
+    it("two users wait, hand over and take over", () => walkMainPath(browser, app));
+
+    it("a user is told of their own other tab, and can go on in the new one", async () => {
+      await using ann = await userOf(browser, app, "Ann");
+      const first = await ann.open("press-kit");
+      await first.says("You are editing.");
+      const second = await ann.open("press-kit");
+      await second.says("Your other tab is editing. You are number 1 in the queue.");
+      await second.click("Edit here");
+      await second.says("You are editing.");
+      await first.says("Your other tab took over. Copy what is not saved.");
+    });
+
+    it("the server saves only for the holder, with the holder's fencing token", async () => {
+      await using ann = await userOf(browser, app, "Ann");
+      const tab = await ann.open("price-list");
+      await tab.append(" Really");
+      const saved = tab.page.waitForResponse((response) => response.request().method() === "PUT");
+      await tab.click("Save");
+      const response = await saved;
+      expect(response.status()).toBe(204);
+      const { fence } = JSON.parse((await response.request().fetchPostData()) ?? "") as { fence: number };
+      const save = async (user: string, fence: number) => {
+        const body = JSON.stringify({ text: "overwritten", fence });
+        return (await fetch(response.url(), { method: "PUT", headers: { "x-demo-user": user }, body }))
+          .status;
+      };
+      expect([await save("Bob", fence), await save("Ann", fence + 1)]).toEqual([409, 409]);
+      await tab.click("Done");
+      await tab.says("You are reading.");
+      await tab.showsBadge("price-list", null);
+      expect(await save("Ann", fence)).toBe(409);
+    });
+
+    it("ten tabs of two users: hidden ones keep their locks, and closed, frozen and offline ones pass them on", async () => {
+      await using ann = await userOf(browser, app, "Ann");
+      await using bob = await userOf(browser, app, "Bob");
+      const ids = ["release-notes", "style-guide", "terms-of-use", "onboarding"];
+      const pairs: { editor: Tab; waiter: Tab }[] = [];
+      for (const id of ids) {
+        const editor = await ann.open(id);
+        await editor.says("You are editing.");
+        const waiter = await bob.open(id);
+        await waiter.says("Ann is editing. You are number 1 in the queue.");
+        pairs.push({ editor, waiter });
+      }
+      const [annsList, bobsList] = [await ann.open(), await bob.open()];
+      for (const { editor, waiter } of pairs)
+        expect([await visibilityOf(editor.page), await visibilityOf(waiter.page)]).toEqual([
+          "hidden",
+          "hidden",
+        ]);
+      for (const id of ids) await bobsList.showsBadge(id, "Ann · 1 waiting");
+
+      type Pair = (typeof pairs)[number];
+      const [hidden, closed, frozen, offline] = pairs as [Pair, Pair, Pair, Pair];
+      await closed.editor.page.close({ runBeforeUnload: true });
+      const resume = await freeze(frozen.editor.page);
+      await offline.editor.page.setOfflineMode(true);
+      for (const { waiter } of [closed, frozen, offline]) await waiter.says("You are editing.");
+      for (const id of ids.slice(1)) await annsList.showsBadge(id, "Bob");
+
+      // By now the hidden tab has been hidden for longer than its lease.
+      await annsList.showsBadge("release-notes", "You · 1 waiting");
+      await hidden.editor.showsText("", "editable");
+      await resume();
+      for (const { editor } of [frozen, offline])
+        await editor.says("You lost the lock. Copy what is not saved.");
+
+      await offline.editor.click("Edit again");
+      await offline.editor.says("You are offline. You can edit as soon as the connection is back.");
+      await offline.editor.page.setOfflineMode(false);
+      await offline.editor.says("Bob is editing. You are number 1 in the queue.");
+      await offline.waiter.click("Save and hand over");
+      await offline.editor.says("You are editing.");
+    });
+  },
+);

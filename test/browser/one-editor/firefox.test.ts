@@ -1,0 +1,18 @@
+import { it } from "vitest";
+import { firefoxPath } from "../../../scripts/system-packages.ts";
+import { startFirefox } from "../../support/real-browsers.ts";
+import { startOneEditor, walkMainPath } from "./app.ts";
+
+// `npm test -- apps` installs Firefox, or reports that it cannot. With CI, a missing Firefox is a failure.
+it.skipIf(firefoxPath() === null && !process.env.CI)(
+  "the example editor in Firefox: two users wait, hand over and take over",
+  { timeout: 240_000 },
+  async () => {
+    await using stack = new AsyncDisposableStack();
+    const app = stack.adopt(await startOneEditor(), (app) => app.stop());
+    await walkMainPath(
+      stack.adopt(await startFirefox(), (browser) => browser.close()),
+      app,
+    );
+  },
+);
