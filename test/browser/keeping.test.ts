@@ -1,0 +1,119 @@
+import type { Dialog, Page } from "puppeteer-core";
+import { describe, expect, it, vi } from "vitest";
+import { chromiumPath } from "../../scripts/system-packages.ts";
+import { freeze, visibilityOf } from "../support/real-browsers.ts";
+import { PATIENCE, useLab } from "./lab.ts";
+import type { Lab } from "./pages/lab.ts";
+
+// A page keeps what it holds: with the hook, with keepInPage and as a Web Lock alike.
+
+declare const lab: Lab;
+
+const TTL_MS = 8000;
+
+describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", { timeout: 150_000 }, () => {
+  const scene = useLab();
+
+  async function keepAll(page: Page) {
+    const names = [scene.service.name(), scene.service.name(), scene.service.name()] as const;
+    await page.evaluate((names, ttlMs) => lab.keepAll(names, ttlMs), names, TTL_MS);
+    await scene.shows(page, "held");
+    return names;
+  }
+  const stateOf = (page: Page) => page.evaluate(() => ({ shown: lab.shown(), lost: lab.lost }));
+
+  /** Waits until the server has renewed the leases beyond a whole TTL from now. */
+  async function outlastTtl(names: readonly string[]): Promise<void> {
+    const expiredAt = Date.now() + TTL_MS;
+    for (const name of names)
+      await vi.waitFor(async () => {
+        const [holder] = (await scene.service.beside.inspect(name)).holders;
+        expect(holder?.expiresAt).toBeGreaterThan(expiredAt + TTL_MS);
+      }, PATIENCE);
+  }
+
+  it("are kept in a hidden tab whose timers run once a minute, also if its policy forbids workers", async () => {
+    const pages: Page[] = [];
+    for (const query of [{}, { noWorkers: "1" }]) {
+      const page = await scene.open(query);
+      await keepAll(page);
+      pages.push(page);
+    }
+    await scene.open();
+    expect(pages.map((page) => page.workers().length)).toEqual([1, 0]);
+    for (const page of pages) {
+      const throttledMs = () => page.evaluate(() => lab.throttledMs());
+      await vi.waitFor(async () => expect(await throttledMs()).toBeGreaterThan(2 * TTL_MS), {
+        timeout: 100_000,
+        interval: 500,
+      });
+      expect(await stateOf(page)).toEqual({ shown: "held", lost: [] });
+    }
+  });
+
+  it.each(["beforeunload", "confirm"])(
+    "are kept during a dialog that lasts longer than they do: %s",
+    async (type) => {
+      const page = await scene.open();
+      const names = await keepAll(page);
+      const asked = new Promise<Dialog>((resolve) => page.once("dialog", resolve));
+      // Browsers ask before leaving only if the user has touched the page.
+      await page.click("#root");
+      await page.evaluate((type) => {
+        addEventListener("beforeunload", (event) => event.preventDefault());
+        setTimeout(() => (type === "confirm" ? confirm("Really?") : location.reload()));
+      }, type);
+      const dialog = await asked;
+      expect(dialog.type()).toBe(type);
+      await outlastTtl(names);
+      await dialog.dismiss();
+      await outlastTtl(names.slice(0, 1));
+      expect(await stateOf(page)).toEqual({ shown: "held", lost: [] });
+    },
+  );
+
+  it("are lost in a frozen tab, which shows that before its own code runs", async () => {
+    const page = await scene.open();
+    await page.evaluate(() =>
+      document.addEventListener("resume", () => {
+        document.title = `${lab.shown()} ${lab.lost.length}`;
+      }),
+    );
+    const names = await keepAll(page);
+    await scene.open();
+    const resume = await freeze(page);
+    for (const name of names) await scene.until(name, { held: false });
+    await resume();
+    await vi.waitFor(async () => expect(await page.title()).toBe("lost 2"), PATIENCE);
+  });
+
+  it("are renewed while seven other windows wait over HTTP/1.1, and each of those gets its turn", async () => {
+    const editor = await scene.open();
+    const names = await keepAll(editor);
+    const waits = [];
+    for (let i = 0; i < 7; i++) {
+      const lease = await scene.service.beside.acquire(scene.service.name(), { ttlMs: 600_000 });
+      const page = await scene.open({}, "window");
+      await page.evaluate((name) => lab.render(name), lease.name);
+      await scene.until(lease.name, { waiting: 1 });
+      waits.push({ page, lease });
+    }
+    await outlastTtl(names);
+    expect(await stateOf(editor)).toEqual({ shown: "held", lost: [] });
+    for (const { page, lease } of waits) {
+      expect(await visibilityOf(page)).toBe("visible");
+      await lease.release();
+      await scene.shows(page, "held");
+    }
+  });
+
+  it("are released by a tab that is closed after its first token has expired", async () => {
+    const name = scene.service.name();
+    const page = await scene.open({ tokenSeconds: "8" });
+    await page.evaluate(async (name) => void (await lab.client.acquire(name, { ttlMs: 60_000 })), name);
+    const expiredAt = Date.now() + 8000;
+    await vi.waitUntil(() => Date.now() > expiredAt, PATIENCE);
+    await page.close({ runBeforeUnload: true });
+    await scene.until(name, { held: false });
+  });
+});
