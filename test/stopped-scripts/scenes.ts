@@ -76,6 +76,7 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   "a second waiter queues": { kind: MUTEX, before: busy(1, 1, 1), act: acquire(1) },
   "a third waiter queues": { kind: MUTEX, before: busy(1, 1, 1, 1), act: acquire(1) },
   "a mutex is released": { kind: MUTEX, before: held(1, 0), act: release },
+  "a mutex is extended": { kind: MUTEX, before: held(1, 0), act: extend },
   "a mutex is handed on": { kind: MUTEX, before: held(1, 0, 1), act: release },
   "a mutex is handed on, and two more wait": { kind: MUTEX, before: held(1, 0, 1, 1, 1), act: release },
   "a mutex is extended while others wait": { kind: MUTEX, before: held(1, 0, 1, 1), act: extend },

@@ -1,14 +1,18 @@
 import { beforeAll, expect, it } from "vitest";
+import { startBothWays } from "./both-ways.ts";
 import { judge } from "./judge.ts";
-import { type Sides, startSides } from "./sides.ts";
+import type { Sides } from "./sides.ts";
 import { SUBJECTS } from "./subjects.ts";
 
-/** Registers a test for each subject. `HOLDFAST_PROPERTY_SEED=7` draws other sequences. */
+/**
+ * Registers a test for each subject. A script with a fast path also runs without it, in each state that they reach.
+ * `HOLDFAST_PROPERTY_SEED=7` draws other sequences.
+ */
 export function judgeSeeds(count: number, length: number, { mustReachAll = false } = {}): void {
   const first = (Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1) - 1) * count + 1;
   let emptySides: () => Sides;
   beforeAll(async () => {
-    emptySides = await startSides();
+    ({ emptySides } = (await startBothWays())());
   });
 
   it.each(Object.entries(SUBJECTS))(

@@ -17,12 +17,12 @@
 --@acknowledged beganWithLock
 local Acquire = require('locks.acquire')
 local Clock = require('locks.clock')
+local FastPath = require('locks.fast-path')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 local Once = require('jobs.once')
 local Task = require('jobs.task')
 
-local request = Acquire.request(unpack(ARGV, 1, 5))
 local args = {
   call_id = ARGV[6],
   lock_at_most_ms = tonumber(ARGV[7]),
@@ -103,6 +103,10 @@ end
 local answer = find_answer()
 if answer then return { { 'skipped' }, answer } end
 
+local granted = FastPath.acquire(unpack(ARGV, 1, 5))
+if granted then return { granted, begin(granted[2]) } end
+
+local request = Acquire.request(unpack(ARGV, 1, 5))
 local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
 if not lock then return refusal end
 local lock_reply = Acquire.run(lock, request)

@@ -9,6 +9,7 @@
 --
 -- One step, to save a round trip. The record is written first: the next holder must find it.
 --@acknowledged recordedWithRelease
+local FastPath = require('locks.fast-path')
 local Form = require('locks.form')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
@@ -35,6 +36,20 @@ local ending = {
 }
 local channel = ARGV[12]
 
+-- Attempts start only under this lock. So none has started since, and the record need not be read.
+local function record_as_holder()
+  local running_task = { key = task_key, state = 'running' }
+  Task.record_ending(running_task, ending)
+end
+
+local mutex = FastPath.find_own(lease)
+if mutex and tonumber(mutex.fence) == lease.fence then
+  record_as_holder()
+  FastPath.release(mutex)
+  Once.notify_waiters(channel)
+  return { 1, 'recorded' }
+end
+
 local function is_held(lock)
   local holder = Holders.find_own(lock, lease.attempt, lease.owner)
   return holder ~= nil and holder.fence == lease.fence
@@ -54,9 +69,7 @@ end
 local lock = Lock.read(Lock.keys(1))
 local answer = 'recorded'
 if lock and is_held(lock) then
-  -- Attempts start only under this lock. So none has started since, and the record need not be read.
-  local running_task = { key = task_key, state = 'running' }
-  Task.record_ending(running_task, ending)
+  record_as_holder()
 else
   answer = record_unless_stale()
 end

@@ -1,5 +1,6 @@
 import type { Mistake, Mistakes, Mutant } from "../mutant.ts";
 import { CLIENT } from "./client.ts";
+import { FAST_PATH } from "./fast-path.ts";
 import { JOBS } from "./jobs.ts";
 import { PROMISES } from "./promises.ts";
 import { QUORUM } from "./quorum.ts";
@@ -10,6 +11,7 @@ import { WAITING } from "./waiting.ts";
 /** Every known way to break the scripts and the SDK. */
 export const MUTANTS: readonly Mutant[] = [
   ...mutants(SCRIPTS),
+  ...mutants(FAST_PATH, { primitive: "mutex" }),
   ...mutants(WAITING),
   ...mutants(CLIENT),
   ...mutants(PROMISES),

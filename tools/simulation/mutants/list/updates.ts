@@ -22,7 +22,7 @@ export const UPDATES: Mistakes = {
     },
     "own-write-taken-for-a-conflict": {
       what: "The repetition of a stopped script reports the value that it wrote as that of another writer.",
-      find: "    WriteOnce.begin(lock, holder)\n",
+      find: "    begin()\n",
       replace: "",
       primitive: "update",
       scene: "busy",

@@ -9,11 +9,16 @@
 -- One step, to save a round trip.
 --@acknowledged grantedWithWork
 local Acquire = require('locks.acquire')
+local FastPath = require('locks.fast-path')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 local Value = require('locks.value')
 
 local key = KEYS[6]
+
+local granted = FastPath.acquire(unpack(ARGV))
+if granted then return { granted, Value.read(key) } end
+
 local request = Acquire.request(unpack(ARGV))
 
 local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)

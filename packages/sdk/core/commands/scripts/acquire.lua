@@ -23,8 +23,12 @@
 -- The next line says which replies wait for replicas, if the store has `acks` (../acknowledged.ts).
 --@acknowledged granted
 local Acquire = require('locks.acquire')
+local FastPath = require('locks.fast-path')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
+
+local granted = FastPath.acquire(unpack(ARGV))
+if granted then return granted end
 
 local request = Acquire.request(unpack(ARGV))
 

@@ -12,6 +12,7 @@
 --@acknowledged extended
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')
+local FastPath = require('locks.fast-path')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
@@ -22,6 +23,10 @@ local NOT_HELD, UNREADABLE = 0, -1
 -- A fencing token is also a time (Holders.next_fence). One far in the future would keep the record alive
 -- until then (lib/lifetimes.lua). So a minimum token that is more than a day ahead is refused.
 local MAX_AHEAD_MICROS = 86400000000
+
+-- One lease, without a minimum token.
+local mutex = #ARGV == 3 and FastPath.find_own({ attempt = ARGV[1], owner = ARGV[2] })
+if mutex and not FastPath.has_expired(mutex) then return { FastPath.extend(mutex, tonumber(ARGV[3])) } end
 
 local function lease_at(i)
   local attempt, owner, ttl_ms = unpack(ARGV, 3 * i - 2, 3 * i)

@@ -8,6 +8,7 @@
 --        {"newer", index}: the script has ended at this name, and released only those before it
 --
 -- One step, because the owner check, the removal and the next grant must see the same holder.
+local FastPath = require('locks.fast-path')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
@@ -15,6 +16,12 @@ local Release = require('locks.release')
 
 local attempt, owner = ARGV[1], ARGV[2]
 local fences = { unpack(ARGV, 3) }
+
+local mutex = #fences == 1 and FastPath.find_own({ attempt = attempt, owner = owner })
+if mutex then
+  FastPath.release(mutex)
+  return { 1 }
+end
 
 Limits.divide(Lock.count())
 local reply = {}

@@ -20,6 +20,7 @@
 -- One step, because another client could read or write between the checks and the write.
 --@acknowledged written
 local Clock = require('locks.clock')
+local FastPath = require('locks.fast-path')
 local Form = require('locks.form')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
@@ -53,11 +54,11 @@ local function is_new_value(current)
   return current[2] == value
 end
 
--- Returns the status for the reply.
-local function write_if_unchanged(lock, holder)
+-- Returns the status for the reply. `begin` notes in the record that the holder has begun to write.
+local function write_if_unchanged(holder, begin)
   local current = Value.read(key)
   if Value.has_digest(current, read_digest) then
-    WriteOnce.begin(lock, holder)
+    begin()
     if write() then return 'written' end
     return 'conflict'
   end
@@ -65,6 +66,18 @@ local function write_if_unchanged(lock, holder)
   if not holder.is_writing then return 'conflict' end
   if is_new_value(current) then return 'written' end
   return 'uncertain'
+end
+
+local status
+local mutex = FastPath.find_own(lease)
+if mutex and tonumber(mutex.fence) == lease.fence and not FastPath.has_expired(mutex) then
+  status = write_if_unchanged(mutex, function()
+    FastPath.begin_write(mutex)
+  end)
+end
+if status == 'written' then
+  FastPath.release(mutex)
+  return { 1, status }
 end
 
 local function find_ended_status(record)
@@ -82,11 +95,13 @@ if Lock.is_newer(refusal) then return refusal end
 if not lock then return { 0, 'lost' } end
 
 local holder = Holders.find_own(lock, lease.attempt, lease.owner)
-local status
 if not holder then
   status = find_ended_status(lock.record)
 elseif holder.fence == lease.fence and holder.expires_at > Clock.now() then
-  status = write_if_unchanged(lock, holder)
+  -- The fast path may have tried already.
+  status = status or write_if_unchanged(holder, function()
+    WriteOnce.begin(lock, holder)
+  end)
 else
   -- It has expired. Or it has another token: the lock was lost with its data, and granted to a late request.
   status = 'lost'

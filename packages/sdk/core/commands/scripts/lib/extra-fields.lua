@@ -46,4 +46,19 @@ function ExtraFields.encode(record)
   return text .. '\trenewed' .. renewals
 end
 
+-- For Record.decode_uncontended. Returns false if the text is anything but the renewal of the holder.
+function ExtraFields.decode_uncontended(mutex, text)
+  local fence, time = string.match(text, '^\trenewed (%d+):(%d+)$')
+  mutex.renewed_at = time
+  return mutex.is_held and fence == mutex.fence
+end
+
+function ExtraFields.encode_uncontended(mutex)
+  local text = ''
+  if not mutex.is_held then return text end
+  if mutex.is_writing then text = '\twriting ' .. mutex.fence end
+  if mutex.renewed_at then text = text .. '\trenewed ' .. mutex.fence .. ':' .. mutex.renewed_at end
+  return text
+end
+
 return ExtraFields

@@ -56,4 +56,10 @@ function Lifetimes.renew(lock)
   return needed_until(lock.record) - Clock.now()
 end
 
+-- Like Lifetimes.renew, for a mutex of fast-path.lua whose lease ends at this time.
+function Lifetimes.of_uncontended(mutex, expires_at)
+  local last_event = math.max(expires_at, math.ceil(tonumber(mutex.fence) / 1000))
+  return math.max(last_event + MEMORY_MS, tonumber(mutex.cancelled_until)) - Clock.now()
+end
+
 return Lifetimes

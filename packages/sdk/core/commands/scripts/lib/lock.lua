@@ -116,10 +116,31 @@ function Lock.from_text(keys, text)
   }
 end
 
+-- The reply of GET for the first name, from Lock.peek until Lock.read takes it. Each command is billed.
+local peeked
+
+-- For fast-path.lua. Returns the text of the first name's record, false if it has none, or an error.
+function Lock.peek()
+  if peeked == nil then peeked = redis.pcall('GET', KEYS[1]) end
+  return peeked
+end
+
+-- Call this when the fast path has saved the record.
+function Lock.replace_peeked(text)
+  peeked = text
+end
+
+local function read_text(keys)
+  if keys.index > 1 then return redis.pcall('GET', keys.record) end
+  local text = Lock.peek()
+  peeked = nil
+  return text
+end
+
 -- Returns the lock, or nil and the reply that refuses the name. An unused name gets `kind` and `capacity`,
 -- if they are given.
 function Lock.read(keys, kind, capacity)
-  local text = redis.pcall('GET', keys.record)
+  local text = read_text(keys)
   -- An error: the key is not a string.
   if type(text) == 'table' then return nil, not_a_lock(keys) end
   local lock, refusal = Lock.from_text(keys, text or Record.blank_text(kind or 'unused', capacity or 1))

@@ -180,4 +180,41 @@ function Record.blank_text(kind, capacity)
   return kind .. ' ' .. capacity .. ' 0 0 0 0 - - 0 - - - 0 0 0 0 0 -'
 end
 
+-- STORED for a mutex without waiters or a lock-delay.
+local UNCONTENDED = '^mutex 1 [01] (%d+) (%d+) (%d+) (%S+) (%S+) 0 (%S+) (%S+) (%S+) (%d+) 0 0 0 (%d+) %-(.*)'
+
+-- For fast-path.lua. Returns nil for any other record. Numbers stay texts, since most are only written back.
+function Record.decode_uncontended(text)
+  local fence, oldest_fence, time, owner, attempt, details, released, broken, cancelled_until, ticket, extra =
+    string.match(text, UNCONTENDED)
+  if not fence then return nil end
+  local mutex = {
+    fence = fence,
+    oldest_fence = oldest_fence,
+    is_held = attempt ~= '-',
+    expires_at = time,
+    owner = owner,
+    attempt = attempt,
+    metadata = details,
+    released = released,
+    broken = broken,
+    cancelled_until = cancelled_until,
+    last_ticket = ticket,
+  }
+  if extra == '' or ExtraFields.decode_uncontended(mutex, extra) then return mutex end
+  return nil
+end
+
+function Record.encode_uncontended(mutex)
+  local used, holder = '0', '0 - - 0 -'
+  if mutex.is_held then
+    used = '1'
+    holder = mutex.expires_at .. ' ' .. mutex.owner .. ' ' .. mutex.attempt .. ' 0 ' .. mutex.metadata
+  end
+  local front = 'mutex 1 ' .. used .. ' ' .. mutex.fence .. ' ' .. mutex.oldest_fence .. ' ' .. holder
+  local back = mutex.cancelled_until .. ' 0 0 0 ' .. mutex.last_ticket .. ' -'
+  local extra = ExtraFields.encode_uncontended(mutex)
+  return front .. ' ' .. mutex.released .. ' ' .. mutex.broken .. ' ' .. back .. extra
+end
+
 return Record

@@ -43,6 +43,16 @@ function Waiter.decode(entry, ticket)
   return waiter
 end
 
+-- For fast-path.lua: ENTRY with the weight 1, and without a lock-delay or a capacity.
+local UNCONTENDED = '^(%S+) (%S+) (%d+) 1 exclusive 0 %d+ %d+ %S+ [^~ ]*~?!? (%S+)$'
+
+-- Returns the attempt, the owner, the TTL and the metadata, or nil for any other entry.
+function Waiter.decode_uncontended(entry)
+  local attempt, owner, ttl_ms, metadata = string.match(entry, UNCONTENDED)
+  if not attempt then return nil end
+  return attempt, owner, tonumber(ttl_ms), metadata
+end
+
 -- As far as the server can tell: all waiters of a client have the same channel.
 function Waiter.is_same_client(one, other)
   if one.channel then return one.channel == other.channel end

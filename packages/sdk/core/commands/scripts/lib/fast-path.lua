@@ -1,0 +1,86 @@
+-- Acquire, extend and release for a mutex that nobody waits for, which is what most requests are. A script
+-- tries this first, since the general way costs several times the CPU. Where a function returns nil, it has
+-- written nothing, and the general way goes on with the record and the time that were read here.
+--
+-- Both ways must send the same commands and give the same reply: test/memory/judge/both-ways.ts.
+local Clock = require('locks.clock')
+local Form = require('locks.form')
+local Holders = require('locks.holders')
+local Lifetimes = require('locks.lifetimes')
+local Lock = require('locks.lock')
+local Recent = require('locks.recent')
+local Record = require('locks.record')
+local Waiter = require('locks.waiter')
+
+local FastPath = {}
+
+-- Returns the first name in KEYS as Record.decode_uncontended has it, or nil.
+local function read()
+  local text = Lock.peek() or Record.blank_text('mutex', '1')
+  if type(text) ~= 'string' then return nil end
+  return Record.decode_uncontended(text)
+end
+
+-- `...`: the options of SET.
+local function save(mutex, ...)
+  local text = Record.encode_uncontended(mutex)
+  if text ~= Lock.peek() then redis.call('SET', KEYS[1], text, ...) end
+  Lock.replace_peeked(text)
+end
+
+local function save_lease(mutex, expires_at)
+  mutex.expires_at = Form.digits(expires_at)
+  save(mutex, 'PX', Form.digits(Lifetimes.of_uncontended(mutex, expires_at)))
+end
+
+-- Takes a free mutex. The arguments and the reply are those of ../acquire.lua.
+function FastPath.acquire(kind, capacity, entry)
+  if kind ~= 'mutex' or capacity ~= '1' then return nil end
+  local attempt, owner, ttl_ms, metadata = Waiter.decode_uncontended(entry)
+  local mutex = attempt and read()
+  if not mutex or mutex.is_held then return nil end
+  local now = Clock.now()
+  if Recent.has(mutex.released, attempt) or Recent.has(mutex.broken, attempt) then return nil end
+  if tonumber(mutex.cancelled_until) > now then return nil end
+
+  local fence = Holders.next_fence({ fence = tonumber(mutex.fence) })
+  mutex.fence = Form.digits(fence)
+  if mutex.oldest_fence == '0' then mutex.oldest_fence = mutex.fence end
+  mutex.is_held, mutex.attempt, mutex.owner, mutex.metadata = true, attempt, owner, metadata
+  save_lease(mutex, now + ttl_ms)
+  return { 'granted', fence, ttl_ms, owner, now }
+end
+
+-- Returns the mutex if this lease, { attempt, owner }, holds it. The lease may have expired.
+function FastPath.find_own(lease)
+  local mutex = read()
+  if not mutex or not mutex.is_held then return nil end
+  if mutex.attempt ~= lease.attempt or mutex.owner ~= lease.owner then return nil end
+  return mutex
+end
+
+function FastPath.has_expired(mutex)
+  return tonumber(mutex.expires_at) <= Clock.now()
+end
+
+-- Returns the remaining ms of the lease.
+function FastPath.extend(mutex, ttl_ms)
+  local expires_at = math.max(tonumber(mutex.expires_at), Clock.now() + ttl_ms)
+  mutex.renewed_at = Form.digits(Clock.now())
+  save_lease(mutex, expires_at)
+  return expires_at - Clock.now()
+end
+
+-- Like WriteOnce.begin.
+function FastPath.begin_write(mutex)
+  mutex.is_writing = true
+  save(mutex, 'KEEPTTL')
+end
+
+function FastPath.release(mutex)
+  mutex.is_held = false
+  mutex.released = Recent.add(mutex.released, mutex.attempt)
+  save(mutex, 'KEEPTTL')
+end
+
+return FastPath

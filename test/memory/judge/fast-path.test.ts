@@ -1,0 +1,137 @@
+import { createHash } from "node:crypto";
+import { beforeAll, describe, expect, it } from "vitest";
+import * as scripts from "../../../packages/sdk/core/commands/scripts.generated.ts";
+import type { Script } from "../../../packages/sdk/core/index.ts";
+import * as ofCron from "../../../packages/sdk/cron/scripts.generated.ts";
+import { readFile } from "../../../scripts/lua/sources.ts";
+import { MUTANTS } from "../../../tools/simulation/mutants/list/index.ts";
+import { type BothWays, replaceOnce, startBothWays } from "./both-ways.ts";
+
+// The judge sends each state that it reaches down both ways (seeds.ts). Here are the borders of the fast path, which random
+// moves seldom hit, and records that only other versions write: each differs from a plain record in one field.
+
+const KEYS = ["{n}", "{n}:queue", "{n}:holders", "{n}:expiries", "{n}:gone"];
+const FENCE = 1_800_000_000_000_001;
+
+function listRecords(now: number): string[] {
+  const free = {
+    kind: "mutex 1",
+    used: 0,
+    fence: FENCE,
+    oldestFence: 5,
+    time: 0,
+    holder: "- -",
+    lockDelayMs: 0,
+    metadata: "-",
+    released: "earlier",
+    broken: "-",
+    cancelledUntil: 0,
+    closedUntil: 0,
+    keysUntil: 0,
+    waitersBehind: 0,
+    lastTicket: 7,
+    first: "-",
+  };
+  const held = { ...free, used: 1, time: now + 500, holder: "owner mine" };
+  const changes = [
+    {},
+    ...["unused 1", "mutex 2", "semaphore 1", "v2 1"].map((kind) => ({ kind })),
+    ...[now - 1, now, now + 1, now + 1000, now + 5000].map((time) => ({ time })),
+    ...["other mine", "owner other"].map((holder) => ({ holder })),
+    ...[now - 1, now, now + 1, now + 90_000].map((cancelledUntil) => ({ cancelledUntil })),
+    ...[now - 1, now + 1].map((closedUntil) => ({ closedUntil })),
+    ...["-", "mine", "a,mine,b", "mine2", [..."abcdefghijklmnop"].join()].map((released) => ({ released })),
+    { broken: "a,mine" },
+    { fence: (now + 9000) * 1000 + 1 },
+    { oldestFence: 0 },
+    { lockDelayMs: 50 },
+    { metadata: '{"é":"%1"}' },
+    { keysUntil: now + 1000 },
+    { first: `${now * 1000} next next 1000 1 exclusive 0 100 0 - nonce -` },
+    ...[`renewed ${FENCE}:${now}`, `renewed 3:${now}`, `writing ${FENCE}`, "of_a_later_version 1"].map(
+      (field) => ({ first: `-\t${field}` }),
+    ),
+  ];
+  return [free, held].flatMap((plain) =>
+    changes.map((change) => Object.values({ ...plain, ...change }).join(" ")),
+  );
+}
+
+type Request = readonly [script: Script, moreKeys: string[], args: unknown[]];
+
+function acquire({ terms = "1 exclusive 0", tag = "nonce", metadata = "-", kind = "mutex", mode = "wait" }) {
+  return [kind, 1, `mine owner 1000 ${terms} 100 0 channel ${tag} ${metadata}`, mode, 0];
+}
+
+const DIGEST = createHash("sha1").update("old").digest("hex");
+const write = (fence: number, digest: string) => ["mine", "owner", fence, digest, "set", "new", 0];
+const finish = (fence: number) => [
+  "mine",
+  "owner",
+  fence,
+  "succeeded",
+  1,
+  1,
+  "1",
+  "",
+  1,
+  "",
+  1000,
+  "channel",
+];
+
+const REQUESTS: readonly Request[] = [
+  ...[
+    {},
+    { mode: "barge-steal" },
+    { kind: "semaphore" },
+    { terms: "2 exclusive 0" },
+    { terms: "1 exclusive 50" },
+    { tag: "nonce~0" },
+    { tag: "nonce~!", metadata: '{"a":"\\u0020é"}' },
+  ].map((change): Request => [scripts.acquireScript, ["{n}:gone:mine"], acquire(change)]),
+  [scripts.acquireAndReadScript, ["value", "{n}:gone:mine"], acquire({})],
+  [scripts.extendScript, [], ["mine", "owner", 1000]],
+  [scripts.extendScript, [], ["mine", "owner", 1000, FENCE + 5]],
+  [scripts.releaseScript, [], ["mine", "owner", FENCE]],
+  [scripts.releaseScript, [], ["-", "-", FENCE]],
+  [scripts.writeAndReleaseScript, ["value"], write(FENCE, DIGEST)],
+  [scripts.writeAndReleaseScript, ["value"], write(FENCE, "")],
+  [scripts.writeAndReleaseScript, ["value"], write(FENCE - 1, DIGEST)],
+  [ofCron.acquireAndBeginScript, ["task", "{n}:gone:mine"], [...acquire({}), "call", 1000, 1000, "", 0, 0]],
+  [ofCron.finishAndReleaseScript, ["task"], finish(FENCE)],
+  [ofCron.finishAndReleaseScript, ["task"], finish(FENCE - 1)],
+];
+
+/** Sends each request to each record, and to a name without one. Rejects where the two ways differ. */
+async function tryAll({ emptySides }: BothWays): Promise<void> {
+  for (const record of [undefined, ...listRecords(emptySides().now)])
+    for (const [script, moreKeys, args] of REQUESTS) {
+      const { call, server } = emptySides();
+      call("SET", "value", "old");
+      if (record) call("SET", "{n}", record, "PX", "70000");
+      await server.store.run(script, [...KEYS, ...moreKeys], args.map(String));
+    }
+}
+
+let build: Awaited<ReturnType<typeof startBothWays>>;
+beforeAll(async () => {
+  build = await startBothWays();
+});
+
+describe("the fast path", () => {
+  it("sends the commands and the reply of the general way, and answers in each of these scripts", async () => {
+    const bothWays = build();
+    await tryAll(bothWays);
+    for (const [{ name }] of REQUESTS) expect(bothWays.answered.get(name), name).toBeGreaterThan(3);
+  });
+
+  it.each(MUTANTS.filter(({ file }) => file.endsWith("fast-path.lua")))(
+    "is found to differ with the mistake $name",
+    async ({ file, find, replace }) => {
+      const read = (path: string) =>
+        path === `core/${file}` ? replaceOnce(readFile(path), find, replace) : readFile(path);
+      await expect(tryAll(build(read))).rejects.toThrow(/The two ways of .* differ/);
+    },
+  );
+});
