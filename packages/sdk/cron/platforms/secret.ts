@@ -8,11 +8,13 @@
  * if (!(await carriesSecret(request, process.env.CRON_SECRET))) return new Response("unauthorized", { status: 401 });
  * ```
  */
-export async function carriesSecret(
-  request: { readonly headers: Headers },
-  secret: string | undefined,
-): Promise<boolean> {
-  const received = /^bearer +(.+)$/i.exec(request.headers.get("authorization") ?? "")?.[1];
+export async function carriesSecret(request: Request, secret: string | undefined): Promise<boolean> {
+  return hasBearerToken(request.headers, secret);
+}
+
+/** `carriesSecret` for the headers of any framework's request. */
+export async function hasBearerToken(headers: Headers, secret: string | undefined): Promise<boolean> {
+  const received = /^bearer +(.+)$/i.exec(headers.get("authorization") ?? "")?.[1];
   // If the variable is not set, refuse everybody instead of accepting an empty secret.
   if (!secret || received === undefined) return false;
   // Digests have equal length, and the position of a difference reveals nothing about the secret.

@@ -6,7 +6,7 @@ import { FailedResponse } from "../run/failed-response.ts";
 import { answerJson, answerWithAdvice } from "./answers.ts";
 import type { Exchange } from "./exchange.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
-import { carriesSecret } from "./secret.ts";
+import { hasBearerToken } from "./secret.ts";
 import { describeFiring } from "./vercel-firing.ts";
 
 /** Vercel ends a function after five minutes, unless it sets `maxDuration`. */
@@ -39,7 +39,7 @@ export function createDelivery(
 
   const deliver: Deliver = async (exchange, work) => {
     const secret = read("CRON_SECRET");
-    if (!(await carriesSecret(exchange.request, secret))) return refuse(maker, secret);
+    if (!(await hasBearerToken(exchange.request.headers, secret))) return refuse(maker, secret);
     const { run, origin } = await describeFiring(exchange.request, job, options.schedule, read);
     const giveUp = new AbortController();
     const firing = {
