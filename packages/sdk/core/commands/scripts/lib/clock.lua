@@ -1,7 +1,7 @@
 -- The server's clock. A script reads it at most once, and only if it needs it: TIME is billed.
 local Clock = {}
 
-local micros
+local micros, ms
 
 -- Microseconds since the epoch: the unit of fencing tokens and tickets.
 function Clock.micros()
@@ -19,7 +19,8 @@ end
 
 -- Milliseconds since the epoch: the unit of all other times.
 function Clock.now()
-  return Clock.to_ms(Clock.micros())
+  if not ms then ms = Clock.to_ms(Clock.micros()) end
+  return ms
 end
 
 return Clock

@@ -15,6 +15,8 @@ function Recent.add(list, attempt)
 end
 
 function Recent.has(list, attempt)
+  -- Mostly it is not there. Finding that out needs no copy of the list, which Redis would hash whole.
+  if not string.find(list, attempt, 1, true) then return false end
   return string.find(',' .. list .. ',', ',' .. attempt .. ',', 1, true) ~= nil
 end
 

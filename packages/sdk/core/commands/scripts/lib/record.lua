@@ -180,14 +180,19 @@ function Record.blank_text(kind, capacity)
   return kind .. ' ' .. capacity .. ' 0 0 0 0 - - 0 - - - 0 0 0 0 0 -'
 end
 
--- STORED for a mutex without waiters or a lock-delay.
-local UNCONTENDED = '^mutex 1 [01] (%d+) (%d+) (%d+) (%S+) (%S+) 0 (%S+) (%S+) (%S+) (%d+) 0 0 0 (%d+) %-(.*)'
+-- STORED for a mutex without waiters or a lock-delay: the fields before `released`, and those after it. A
+-- pattern would be slow over that long list.
+local UNCONTENDED_FRONT = '^mutex 1 [01] (%d+) (%d+) (%d+) (%S+) (%S+) 0 (%S+) ()'
+local UNCONTENDED_BACK = '^ (%S+) (%d+) 0 0 0 (%d+) %-(.*)'
 
 -- For fast-path.lua. Returns nil for any other record. Numbers stay texts, since most are only written back.
 function Record.decode_uncontended(text)
-  local fence, oldest_fence, time, owner, attempt, details, released, broken, cancelled_until, ticket, extra =
-    string.match(text, UNCONTENDED)
-  if not fence then return nil end
+  local fence, oldest_fence, time, owner, attempt, details, released_at =
+    string.match(text, UNCONTENDED_FRONT)
+  local back_at = fence and string.find(text, ' ', released_at, true)
+  if not back_at then return nil end
+  local broken, cancelled_until, ticket, extra = string.match(text, UNCONTENDED_BACK, back_at)
+  if not broken then return nil end
   local mutex = {
     fence = fence,
     oldest_fence = oldest_fence,
@@ -196,7 +201,7 @@ function Record.decode_uncontended(text)
     owner = owner,
     attempt = attempt,
     metadata = details,
-    released = released,
+    released = string.sub(text, released_at, back_at - 1),
     broken = broken,
     cancelled_until = cancelled_until,
     last_ticket = ticket,
