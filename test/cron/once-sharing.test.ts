@@ -42,14 +42,18 @@ inBothWays("what once shares with the calls that wait", (connect, f) => {
     ["returns NaN", () => Number.NaN, /keepForMs returned NaN/],
     ["returns no number", () => "3600" as never, /of the type string/],
     ["throws", () => JSON.parse(""), /keepForMs has thrown/],
-  ])("a keepForMs that %s is reported, and nothing is kept", async (_, keepForMs, message) => {
-    const key = f.name();
-    await expect(connect()(key, () => "token", { keepForMs })).rejects.toMatchObject({
-      code: "invalid-argument",
-      message: expect.stringMatching(message),
-    });
-    expect(await connect()(key, () => "next")).toMatchObject({ outcome: "ran", result: "next" });
-  });
+  ])(
+    "a keepForMs that %s is reported, and a retry does not repeat the work",
+    async (_, keepForMs, message) => {
+      const key = f.name();
+      await expect(connect()(key, () => "token", { keepForMs })).rejects.toMatchObject({
+        code: "invalid-argument",
+        message: expect.stringMatching(message),
+      });
+      const retry = await connect()(key, () => "next", { keepForMs });
+      expect(retry).toMatchObject({ outcome: "remembered", result: "token" });
+    },
+  );
 
   it.each([
     ["an error", Object.assign(new TypeError("refused"), { code: "invalid_grant", status: 400 })],

@@ -5,7 +5,7 @@ import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
 /** How long one result is kept. */
 export interface Keeping {
   readonly keepForMs: number;
-  /** Set if the caller's function has named no time. The result is not kept, and the call rejects with this. */
+  /** Set if the caller's function has named no time. The call rejects with this, once its result is stored. */
   readonly mistake?: HoldfastError;
 }
 
@@ -40,16 +40,17 @@ function ask<T>(keep: (result: T) => number, result: T): Keeping {
   try {
     ms = keep(result);
   } catch (cause) {
-    return notKept("has thrown", { cause });
+    return keptByDefault("has thrown", { cause });
   }
-  if (typeof ms !== "number") return notKept(`returned a value of the type ${typeof ms}`);
-  if (Number.isNaN(ms)) return notKept("returned NaN");
+  if (typeof ms !== "number") return keptByDefault(`returned a value of the type ${typeof ms}`);
+  if (Number.isNaN(ms)) return keptByDefault("returned NaN");
   return { keepForMs: ms <= 0 ? 0 : Math.min(Math.max(Math.floor(ms), min), max) };
 }
 
-function notKept(what: string, options: { readonly cause?: unknown } = {}): Keeping {
+/** A caller that gets an error tries again. Without the result, that would repeat work that is done. */
+function keptByDefault(what: string, options: { readonly cause?: unknown } = {}): Keeping {
   const message =
-    `keepForMs ${what}: it must return a number of milliseconds for every result. The work has been done, but its ` +
-    "result is not kept, so the next call does it again.";
-  return { keepForMs: 0, mistake: new HoldfastError("invalid-argument", message, options) };
+    `keepForMs ${what}: it must return a number of milliseconds for every result. The work has been done, and later ` +
+    "calls get its result for 24 hours, or until once.forget.";
+  return { keepForMs: DAY_MS, mistake: new HoldfastError("invalid-argument", message, options) };
 }

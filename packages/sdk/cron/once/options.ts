@@ -15,7 +15,8 @@ export interface OnceOptions<T = unknown> extends CommonOptions {
    * again. The database holds the result for a minute for them. A lock service of an earlier version keeps it for a second.
    *
    * A function gets the result. An answer of 0 or less means 0, and any other is limited to that range. If it throws, or
-   * returns `NaN` or no number, the result is not kept and the call rejects with `invalid-argument`.
+   * returns `NaN` or no number, the call rejects with `invalid-argument`. The result is then kept for the default time,
+   * so that a retry gets it and does not repeat the work.
    */
   readonly keepForMs?: number | ((result: T) => number);
   /** How long to wait while another call runs. 0 does not wait. At most 2,147,483,647 ms; default 10,000. */
