@@ -98,6 +98,23 @@ describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
     await next;
   });
 
+  it("one large step ends a lease", async () => {
+    const { locks } = start(runner);
+    const dead = await locks.acquire("order", { ttlMs: 30_000 });
+    runner.tick(31_000);
+    expect(dead.remainingMs()).toBe(0);
+    expect(await locks.tryAcquire("order")).not.toBeNull();
+  });
+
+  it("a lease ends in the store although nobody waits for it", async () => {
+    const { locks, advance } = start(runner);
+    await locks.acquire("order", { ttlMs: 30_000 });
+    await advance(25_000);
+    expect(await locks.tryAcquire("order")).toBeNull();
+    await advance(6000);
+    expect(await locks.tryAcquire("order")).not.toBeNull();
+  });
+
   it("a duplicate of once waits for a function that outlasts its lease", async () => {
     const { store, advance } = start(runner);
     const once = createOnce({ store });
@@ -110,12 +127,13 @@ describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
 });
 
 describe.each(WITH_TIMERS_AND_DATE)("$runner fakes $fakes", (runner) => {
-  it("one large step ends a lease", async () => {
+  it("time passes under a lease before any timer has fired", async () => {
     const { locks } = start(runner);
-    const dead = await locks.acquire("order", { ttlMs: 30_000 });
-    runner.tick(31_000);
-    expect(dead.remainingMs()).toBe(0);
-    expect(await locks.tryAcquire("order")).not.toBeNull();
+    const held = await locks.acquire("order", { ttlMs: 30_000 });
+    await locks.update("quota", () => "1", { valueTtlMs: 500 });
+    runner.tick(900);
+    expect(held.remainingMs()).toBeLessThan(29_000);
+    expect(await locks.update("quota", () => undefined)).toBeNull();
   });
 });
 

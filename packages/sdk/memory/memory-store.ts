@@ -15,7 +15,7 @@ import { summarize } from "./lock/inspect.ts";
 import { lockCommands } from "./lock-commands.ts";
 import { names } from "./names.ts";
 import { runScript, stepRunner } from "./run.ts";
-import { storeTime, testClock } from "./time.ts";
+import { storeTime, testClock, watchLeaseEnds } from "./time.ts";
 
 /** The options of `memoryStore`. */
 export interface MemoryStoreOptions {
@@ -28,7 +28,7 @@ export interface MemoryStoreOptions {
 
 /**
  * Creates an empty store in this process's memory, for tests. Clients that get the same store compete as processes with
- * one database do. It does no I/O and sets no timer.
+ * one database do. It does no I/O and keeps no process alive.
  *
  * It excludes nobody in another process or isolate, so never deploy it. It runs no Lua: your own scripts, and a quorum
  * over memory stores, are refused with `invalid-argument`.
@@ -42,16 +42,17 @@ export interface MemoryStoreOptions {
 export function memoryStore(options: MemoryStoreOptions = {}): Store {
   const { clock } = checkKnown(options, ["clock"], "memoryStore option");
   const database = createDatabase();
-  if (clock === undefined) {
-    const shared = testClock();
-    const store: StoreWithClock = {
-      ...storeOver(database, storeTime(shared, database)),
-      sharedClock: shared,
-    };
-    return store;
-  }
+  if (clock === undefined) return storeOnTestClock(database);
   checkClock(clock);
   return storeOver(database, () => Math.floor(clock.wall()));
+}
+
+function storeOnTestClock(database: Database): StoreWithClock {
+  const sharedClock = testClock();
+  const now = storeTime(sharedClock, database);
+  const store = storeOver(database, now);
+  const afterCommand = watchLeaseEnds(sharedClock, database, now);
+  return { ...store, run: (...request) => store.run(...request).finally(afterCommand), sharedClock };
 }
 
 /** The store over a database. `now` returns whole milliseconds since the epoch. */

@@ -1,4 +1,4 @@
-import { type Clock, elapsedMs, instant, systemClock } from "../core/clock.ts";
+import { backgroundTimer, type Clock, elapsedMs, instant, systemClock } from "../core/clock.ts";
 import type { Database } from "./database.ts";
 import { findLock } from "./lock/lock.ts";
 import { names } from "./names.ts";
@@ -12,29 +12,34 @@ const EARLY_MS = 2;
 /** The date counts whole milliseconds. */
 const ROUNDING_MS = 1;
 
+const platformSetTimeout = setTimeout;
+const PlatformDate = Date;
+
 /** The platform's clock, whose `now()` also advances with fake timers, and with the date while those are in use. */
 export function testClock(): Clock {
   let latest = 0;
   let aheadMs = 0;
-  /** The latest timer that fired before its time had come: its `setTimeout`, and when it was set. */
-  let fake: { setTimeout: unknown; setAt: number; date: number } | undefined;
+  /** A `setTimeout` that is known to be fake, and one moment of its use on this clock and by the date. */
+  let fake: { setTimeout: unknown; at: number; date: number } | undefined;
   const now = () => {
-    const byDate = fake?.setTimeout === setTimeout ? fake.setAt + Date.now() - fake.date : 0;
+    const byDate = fake?.setTimeout === setTimeout ? fake.at + Date.now() - fake.date : 0;
     const byPlatform = systemClock.now();
     latest = Math.max(latest, byPlatform + aheadMs, byDate);
     // Also keeps the clock from going back when a fake `performance` begins at 0.
     aheadMs = latest - byPlatform;
+    if (setTimeout !== platformSetTimeout && setTimeout !== fake?.setTimeout)
+      fake = { setTimeout, at: latest, date: Date.now() };
     return latest;
   };
   return {
     ...systemClock,
     now,
     setTimeout(fn, ms) {
-      const timer = { setTimeout, setAt: now(), date: Date.now() };
+      const timer = { setTimeout, at: now(), date: Date.now() };
       return systemClock.setTimeout(() => {
-        if (timer.setAt + ms - now() >= EARLY_MS) {
+        if (timer.at + ms - now() >= EARLY_MS) {
           fake = timer;
-          latest = timer.setAt + ms;
+          latest = timer.at + ms;
         }
         fn();
       }, ms);
@@ -57,6 +62,21 @@ export function storeTime(clock: Clock, database: Database): () => number {
     // Going back would revive a lease that has expired and is still stored.
     start = { time: ends.length > 0 ? Math.max(date, steady) : date, at: instant(clock) };
     return start.time;
+  };
+}
+
+/**
+ * If a test fakes the timers but not the date, only a timer shows that time has passed. The returned function sets one for
+ * the end of each lease, and is called after each command.
+ */
+export function watchLeaseEnds(clock: Clock, database: Database, now: () => number): () => void {
+  let timers: unknown[] = [];
+  return () => {
+    if (setTimeout === platformSetTimeout || Date !== PlatformDate) return;
+    for (const timer of timers) clock.clearTimeout(timer);
+    const time = now();
+    const ends = listLeaseEnds(database, time).filter((end) => end > time);
+    timers = ends.map((end) => backgroundTimer(clock, () => {}, end - time));
   };
 }
 
