@@ -62,6 +62,38 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
       ["newer", 1],
     ],
   },
+  {
+    name: "begin-transaction",
+    last: [
+      [
+        ["granted", 1, 1, "owner", 1],
+        ["done", []],
+      ],
+    ],
+    not: [...busy.map((reply) => [reply, []]), ["kind", "semaphore", 2]],
+  },
+  {
+    name: "begin-transaction-all",
+    last: [
+      [
+        ["granted", 1, "owner", 1, 1, 1],
+        ["done", []],
+      ],
+    ],
+    not: busy.map((reply) => [reply, []]),
+  },
+  {
+    name: "commit-transaction",
+    last: [
+      [1, "written", ["done", [1]]],
+      [1, "repeated", []],
+      [1, "failed-2", []],
+    ],
+    not: [
+      [0, "lost", []],
+      ["newer", 1],
+    ],
+  },
   { name: "acquire-all", last: [["granted", 1, "owner", 1, 1, 1]], not: busy },
   { name: "extend", last: [[1], [0, 5]], not: [[0, 0], []] },
   { name: "convert", last: [["converted", 1, 1]], not: [["refused"], ["lost"]] },

@@ -68,7 +68,7 @@ export function holdfast(sdk: Pick<Code, "createGuard" | "createLocks" | "restSt
       return {
         choose(habits, random) {
           const choice = PRIMITIVES[joining.primitive](locks, habits, random);
-          return joining.primitive === "update" ? updates.choose(locks, choice) : choice;
+          return joining.primitive === "update" ? updates.choose(locks, choice, stores.length) : choice;
         },
         adopt: (json, options) => locks.adopt(json, options),
         nestElsewhere: (held) => elsewhere.acquire(held.name, { within: held as core.Lease }),

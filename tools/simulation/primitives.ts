@@ -1,4 +1,5 @@
 import type { Random } from "../../packages/dev/testing/simulation/index.ts";
+import { MAX_CHANGED_NAMES } from "../../packages/sdk/core/commands/slots.ts";
 import type {
   AcquireOptions,
   Lease,
@@ -88,6 +89,10 @@ const many: Primitive = (locks, habits, random) => {
   return { names: several, capacity: 1, weight: 1, acquire: (options) => locks.acquireAll(several, options) };
 };
 
+/** In a scene with very many names, a call for half of them would be too large. */
+const update: Primitive = (locks, habits, random) =>
+  (habits.names.length > MAX_CHANGED_NAMES ? mutex : many)(locks, habits, random);
+
 const election: Primitive = (locks, { names }, random) => {
   const name = random.pick(names);
   return {
@@ -120,8 +125,8 @@ function verbs({
   return { acquire, tryAcquire, request };
 }
 
-/** `updates.ts` turns the requests of the last one into calls of `locks.update`. */
-export const PRIMITIVES = { mutex, rw, semaphore, many, election, update: mutex } as const;
+/** `updates.ts` turns the requests of the last one into calls of `locks.update` and `locks.transaction`. */
+export const PRIMITIVES = { mutex, rw, semaphore, many, election, update } as const;
 export type PrimitiveName = keyof typeof PRIMITIVES;
 export const PRIMITIVE_NAMES = Object.keys(PRIMITIVES) as PrimitiveName[];
 

@@ -1,34 +1,72 @@
 import type { Operation } from "../../packages/dev/testing/history/index.ts";
 import type { Simulation } from "../../packages/dev/testing/simulation/index.ts";
-import type { Locks } from "../../packages/sdk/core/index.ts";
+import type { Lease, Locks, Reply, RequestOptions } from "../../packages/sdk/core/index.ts";
 import type { Choice } from "./primitives.ts";
 import type { Recorder } from "./recorder.ts";
+import { shardOf } from "./shards.ts";
 
 const PREFIX = "value-";
 
-/** The values of `locks.update` have no TTL, and are no leak. */
+/** The values of `locks.update` and `locks.transaction` have no TTL, and are no leak. */
 export function isValueKey(key: string): boolean {
   return key.startsWith(PREFIX);
 }
 
+/** Changes the value of each name under its lock, and runs `hold` between the read and the write. */
+type Change = (
+  locks: Locks,
+  names: readonly string[],
+  options: RequestOptions,
+  hold: (lease: Lease) => unknown,
+) => Promise<unknown>;
+
+/** An entry is "<its operation> <the operation whose entry it read>". A value is one or several, joined by "|". */
+function entry({ metadata: op }: RequestOptions, read: Reply | undefined): string {
+  return `${op} ${writerOf(read)}`;
+}
+
+const byUpdate: Change = (locks, [name = ""], options, hold) =>
+  locks.update(
+    PREFIX + name,
+    async (value, lease) => {
+      await hold(lease);
+      return entry(options, value);
+    },
+    { ...options, lock: name },
+  );
+
+/** It appends, so a write that runs twice shows. */
+const byTransaction: Change = (locks, names, options, hold) =>
+  locks.transaction(
+    names,
+    names.map((name) => ["GET", PREFIX + name]),
+    async (values, lease) => {
+      await hold(lease);
+      return names.map((name, i) => ["APPEND", PREFIX + name, `|${entry(options, values[i])}`]);
+    },
+    options,
+  );
+
 /**
- * Callers of `locks.update`, and their judge. Each writes "<its operation> <the operation whose value it read>". A write
- * must happen at most once and replace what was read, and its caller must be told the truth.
+ * Callers of `locks.update` and `locks.transaction`, and their judge. A write must happen at most once and follow what was
+ * read, and its caller must be told the truth.
  */
 export function createUpdates() {
-  const written = new Set<Operation>();
+  /** The keys that each operation has written. */
+  const written = new Map<Operation, Set<string>>();
   /** Operations that were told that they had not written. */
   const denied = new Set<Operation>();
   let report: Recorder["report"] = () => {};
 
-  function noteWrite(before: string | null, value: string): void {
-    const [op = "", read] = value.split(" ");
+  function noteWrite(key: string, before: string | undefined, value: string): void {
+    const [op = "", read] = lastEntry(value);
     const replaced = writerOf(before);
-    if (written.has(op)) report("updates", `op ${op} wrote a second time, over op ${replaced}`, [op]);
+    const keys = written.get(op) ?? new Set();
+    if (keys.has(key)) report("updates", `op ${op} wrote a second time, over op ${replaced}`, [op]);
     else if (denied.has(op)) report("updates", `op ${op} wrote after it was told that it had not`, [op]);
     else if (read !== replaced)
       report("updates", `op ${op} read the value of ${read}, and replaced that of ${replaced}`, [op]);
-    written.add(op);
+    written.set(op, keys.add(key));
   }
 
   function noteFailure(op: Operation, error: unknown): void {
@@ -38,29 +76,27 @@ export function createUpdates() {
   }
 
   return {
-    /** Makes `request` of a mutex an update of its value. */
-    choose(locks: Locks, choice: Choice): Choice {
-      const [name = ""] = choice.names;
+    /** Makes `request` of a mutex an update of its value. A set of names gets a transaction, if one shard has them all. */
+    choose(locks: Locks, choice: Choice, shards: number): Choice {
+      const { names } = choice;
+      if (new Set(names.map((name) => shardOf(name, shards))).size > 1) return choice;
+      const change = choice.request ? byUpdate : byTransaction;
       const request: Choice["request"] = async (options, fn) => {
         const op = String(options.metadata);
-        const change: Parameters<Locks["update"]>[1] = async (value, lease) => {
-          await fn(lease);
-          return `${op} ${writerOf(value)}`;
-        };
         try {
-          await locks.update(PREFIX + name, change, { ...options, lock: name });
+          await change(locks, names, options, fn);
         } catch (error) {
           noteFailure(op, error);
           throw error;
         }
-        if (!written.has(op)) report("updates", `op ${op} was told that it had written, but has not`, [op]);
+        if (written.get(op)?.size !== names.length)
+          report("updates", `op ${op} was told that it had written, but has not`, [op]);
       };
       return { ...choice, request, verbs: ["request", "request", "request", "acquire"] };
     },
 
     watch({ servers, onFault }: Simulation, recorder: Recorder): void {
-      const values = new Map<string, string | null>();
-      const keyOf = (command: readonly string[]) => command.find(isValueKey);
+      const values = new Map<string, string>();
       report = recorder.report;
       // A server that loses data may lose writes, and the lock that protected them.
       onFault(({ kind }) => {
@@ -68,11 +104,13 @@ export function createUpdates() {
       });
       for (const server of servers)
         server.onCommand(
-          (command, _, [value]) => {
-            const key = keyOf(command);
-            if (key === undefined || typeof value !== "string" || value === values.get(key)) return;
-            noteWrite(values.get(key) ?? null, value);
-            values.set(key, value);
+          (command, _, found) => {
+            for (const [i, key] of command.filter(isValueKey).entries()) {
+              const value = found[i];
+              if (typeof value !== "string" || value === values.get(key)) continue;
+              noteWrite(key, values.get(key), value);
+              values.set(key, value);
+            }
           },
           (command) => command.filter(isValueKey).map((key) => ["GET", key]),
         );
@@ -80,6 +118,10 @@ export function createUpdates() {
   };
 }
 
-function writerOf(value: string | null): string {
-  return value?.split(" ")[0] ?? "nobody";
+function lastEntry(value: string): string[] {
+  return value.slice(value.lastIndexOf("|") + 1).split(" ");
+}
+
+function writerOf(value: Reply | undefined): string {
+  return typeof value === "string" ? (lastEntry(value)[0] as string) : "nobody";
 }

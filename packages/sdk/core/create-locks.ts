@@ -25,6 +25,13 @@ import { type Latch, type LatchOptions, latch } from "./kinds/latch.ts";
 import { type Mutexes, mutexes } from "./kinds/mutexes.ts";
 import { type ReadWriteLock, readWriteLock } from "./kinds/read-write.ts";
 import { type Semaphore, semaphore } from "./kinds/semaphore.ts";
+import {
+  type RedisCommand,
+  type TransactionFunction,
+  type TransactionOptions,
+  type TransactionResult,
+  transaction,
+} from "./kinds/transaction.ts";
 import { type AdoptOptions, adopt } from "./lease/adopt.ts";
 import type { Lease } from "./lease/lease.ts";
 import { type AcquireOptions, parseOptions } from "./lease/options.ts";
@@ -52,6 +59,38 @@ export interface Locks extends Mutexes {
    * @throws as `acquire`.
    */
   acquireAll(names: readonly string[], options?: AcquireOptions): Promise<Lease>;
+  /**
+   * Reads and changes any keys under one or several locks, in place of `WATCH`, `MULTI` and `EXEC`. The reads run with the
+   * grant, and `fn` gets their replies. The writes that it returns run with the release, in one step, and only if the
+   * lease is still held. That takes two round trips if the locks are free. `fn` runs once, and no write is applied twice.
+   * Unlike `WATCH`, it keeps away only those writers that take one of the same locks.
+   *
+   * Reads and writes are up to 1,000 commands each, with up to 999 arguments. They may be the commands of strings, hashes,
+   * lists, sets, sorted sets, streams and JSON that name their keys and do not block, and `PUBLISH`. Keys get no
+   * namespace. Values must be UTF-8 text, and a reply that is an integer is exact up to 2^53.
+   *
+   * @param locks - The name of a lock, or 1 to 50 names. On a cluster it is one name, which is the hash tag of every key.
+   * @throws CommandFailedError if Redis refused a command; the writes before it stay. HoldfastError `unknown-outcome` if
+   * all or the first writes may have been applied. After any other error nothing was written: those of `acquire` and of
+   * `fn`, LockLostError, and `invalid-argument`, which is also the answer of `memoryStore()`, a quorum and the client of
+   * the lock service.
+   * @example
+   * ```ts
+   * const { written } = await locks.transaction(["ada", "bob"], [["GET", "funds:ada"]], ([funds]) => {
+   *   if (Number(funds) < 20) return;
+   *   return [
+   *     ["DECRBY", "funds:ada", 20],
+   *     ["INCRBY", "funds:bob", 20],
+   *   ];
+   * });
+   * ```
+   */
+  transaction(
+    locks: string | readonly string[],
+    reads: readonly RedisCommand[],
+    fn: TransactionFunction,
+    options?: TransactionOptions,
+  ): Promise<TransactionResult>;
   /** An election with one leader at a time. Does no I/O; throws HoldfastError `invalid-argument` for a bad name. */
   election(name: string): Election;
   /**
@@ -147,6 +186,7 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
         context.releases.after(sorted, options.signal, () => acquireAll(context.current, sorted, options)),
       );
     },
+    transaction: (locks, reads, fn, given) => transaction(context, locks, reads, fn, given),
     async inspect(name) {
       checkName(name);
       const reply = await context.releases.after([name], undefined, () =>

@@ -4,6 +4,7 @@ export { type Clock, systemClock } from "./clock.ts";
 export type { LockKind } from "./commands/target.ts";
 export { createLocks, type Locks } from "./create-locks.ts";
 export {
+  CommandFailedError,
   type ErrorCode,
   HoldfastError,
   LockLostError,
@@ -28,6 +29,12 @@ export type { CountDownOptions, Latch, LatchOptions, LatchWaitOptions } from "./
 export type { Mutexes } from "./kinds/mutexes.ts";
 export type { ReadWriteLock } from "./kinds/read-write.ts";
 export type { Semaphore, Weight } from "./kinds/semaphore.ts";
+export type {
+  RedisCommand,
+  TransactionFunction,
+  TransactionOptions,
+  TransactionResult,
+} from "./kinds/transaction.ts";
 export type { UpdateFunction, UpdateOptions } from "./kinds/update.ts";
 export type { AdoptOptions } from "./lease/adopt.ts";
 export type { Lease, LeaseJSON } from "./lease/lease.ts";

@@ -42,6 +42,16 @@ onEveryEngine("update", (fixture) => {
       expect(await isFree(key)).toBe(true);
     });
 
+    it.each(["mine", null])(
+      "does not write %j over another data type that was created meanwhile",
+      async (value) => {
+        const key = fixture.name();
+        const change = () => redis("HSET", key, "a", "b").then(() => value);
+        await expect(fixture.client().locks.update(key, change)).rejects.toMatchObject({ code: "conflict" });
+        expect(await redis("TYPE", key)).toBe("hash");
+      },
+    );
+
     it("is part of holdfast/mutex", async () => {
       const locks = createMutexes({ store: restStore({ url: fixture.gateway.url, token: TOKEN }) });
       expect(await locks.update(fixture.name(), increment)).toBe("1");

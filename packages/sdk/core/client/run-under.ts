@@ -7,7 +7,7 @@ import { outermost } from "../lease/nested.ts";
 import { checkRelease, type ReleaseMode } from "../lease/options.ts";
 import type { ClientContext } from "./context.ts";
 
-// What the calls with a function share: `request` and `update`.
+// What the calls with a function share: `request`, `update` and `transaction`.
 
 /** @throws HoldfastError `invalid-argument` for a release that the platform would end with the response. */
 export function parseRelease(context: ClientContext, given: unknown): ReleaseMode {

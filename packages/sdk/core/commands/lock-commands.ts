@@ -3,6 +3,7 @@ import type { LeaseMode } from "../values.ts";
 import type { LeaseCommands, LeaseCommandsOfStore } from "./lease-commands.ts";
 import type { AcquireAllReply, ConvertReply, InspectReply } from "./replies.ts";
 import type { AttemptTerms, Claim, Target } from "./target.ts";
+import type { TransactionCommands } from "./transaction-commands.ts";
 
 /** A latch, and how to count it down. An empty `attempt` only reads it. */
 export interface LatchAsk {
@@ -76,4 +77,8 @@ export interface LockCommands extends LeaseCommands {
 }
 
 /** The commands of locks as a store has them. */
-export type StoreCommands = LeaseCommandsOfStore & Required<LockCommands>;
+export type StoreCommands = LeaseCommandsOfStore &
+  Required<LockCommands> & {
+    /** The commands of `transaction`, if the store is one Redis database. */
+    readonly transactions?: TransactionCommands;
+  };

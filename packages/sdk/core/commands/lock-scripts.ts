@@ -26,6 +26,8 @@ import {
 } from "./scripts.generated.ts";
 import { failedAcrossSlots, perSlot } from "./slots.ts";
 import { encodeQueueEntry, mutex } from "./target.ts";
+import { transactionCommands } from "./transaction-commands.ts";
+import { workScripts } from "./work.ts";
 
 /** All commands of locks, as calls of their scripts. */
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
@@ -36,6 +38,7 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
     decodeInspect(await run(inspectScript, "inspect", [name], [most], options));
   return {
     ...lease,
+    transactions: transactionCommands(store, namespace, run, workScripts(store, namespace, emit, run)),
     async acquireAll(names, claim, terms, options) {
       const apart = { status: "apart" } as const;
       if (new Set(names.map(lease.slotOf)).size > 1) return apart;

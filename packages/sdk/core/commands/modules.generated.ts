@@ -1,51 +1,11 @@
 // Made from scripts/**/*.lua by `npm run generate`. Do not edit.
-export const locksFormDecode: string = "function _.j(a,b)\nlocal c,d,e=string.find,string.sub,tonumber\nlocal f,g,h=a.fields,a.separator,#a.fields\nlocal i,j={},1\nfor k=1,h do\nlocal l=f[k]\nlocal m=k==h and#b+1 or c(b,g,j,true)\nif not m then return nil end\nlocal n=d(b,j,m-1)\nif l[2]==e then n=e(n)end\nif not n then return nil end\ni[l[1]]=n\nj=m+1\nend\nreturn i\nend\n";
-
-export const locksWaiterLocalENTRY: string = "_.Z={\nseparator=' ',\nfields={\n{'attempt',tostring},\n{'owner',tostring},\n{'ttl_ms',tonumber},\n{'weight',tonumber},\n{'mode',tostring},\n{'lock_delay_ms',tonumber},\n{'claim_ms',tonumber},\n{'max_queue_ms',tonumber},\n{'channel',tostring},\n{'tag',tostring},\n{'metadata',tostring},\n},\n}\nfunction _.a1(a,b)\nlocal c=_.j(_.Z,a)\nif not c then return nil end\nlocal d,e,f=string.match(c.tag,'^([^~]*)~?(%d*)(.*)$')\nc.entry=a\nc.ticket=b\nc.nonce=d\nc.capacity=tonumber(e)\nc.counts_subscribers=f~='!'\nif c.channel=='-'then c.channel=nil end\nreturn c\nend\n";
-
 export const locksClockMicros: string = "function _.d()\nif not _.b then\nlocal a=redis.call('TIME')\nlocal b,c=tonumber(a[1]),tonumber(a[2])\n_.b=b*1000000+c\nend\nreturn _.b\nend\nfunction _.e(a)\nreturn math.floor(a/1000)\nend\nfunction _.f()\nif not _.c then _.c=_.e(_.d())end\nreturn _.c\nend\n";
 
 export const locksFormDigits: string = "function _.h(a)\nif a==0 then return'0'end\nreturn string.format('%.17g',a)\nend\n";
 
-export const locksRecentHas: string = "function _.w(a,b)\nif not string.find(a,b,1,true)then return false end\nreturn string.find(','..a..',',','..b..',',1,true)~=nil\nend\n";
-
-export const locksLegacyIsCancelled: string = "function _.C(a,b)\nif not a.record.has_cancelled_set then return false end\nreturn redis.call('ZSCORE',a.keys.cancelled,b)~=false\nend\n";
-
-export const locksAttemptsLocalCancellationKey: string = "function _.R1(a,b)\nreturn a.keys.cancelled..':'..b\nend\nfunction _.S1(a)\nreturn a.cancelled_until>_.f()\nend\n";
-
-export const locksAttemptsIsCancelled: string = "function _.W1(a,b)\nif not _.S1(a.record)then return false end\nreturn redis.call('EXISTS',_.R1(a,b))==1 or _.C(a,b)\nend\n";
-
-export const locksAttemptsLocalHadLease: string = "function _.X1(a,b)\nreturn _.w(a.released,b)or _.w(a.broken,b)\nend\nfunction _.Y1(a,b)\nreturn _.X1(a.record,b)or _.W1(a,b)\nend\n";
-
-export const locksOverflowLocalENTRY: string = "_.V2={\nseparator=' ',\nfields={\n{'expires_at',tonumber},\n{'fence',tonumber},\n{'owner',tostring},\n{'weight',tonumber},\n{'mode',tostring},\n{'lock_delay_ms',tonumber},\n{'metadata',tostring},\n},\n}\nfunction _.W2(a,b)\nlocal c=_.j(_.V2,b)\nc.attempt=a\nreturn c\nend\nfunction _.X2(a,b)\nfor c,d in ipairs(a.holders)do\nif d.attempt==b then return true end\nend\nreturn a.overflow_weight==0 or a.hidden[b]==true\nend\n";
-
-export const locksOverflowFind: string = "function _.Y2(a,b)\nif _.X2(a.record,b)then return nil end\nlocal c=redis.call('HGET',a.keys.holders,b)\nif not c then return nil end\nreturn _.W2(b,c)\nend\n";
-
-export const locksOverflowNextExpiry: string = "function _.a3(a,b)\nif a.record.overflow_weight==0 then return nil end\nlocal c=a.keys.expiries\nlocal d=redis.call('ZRANGEBYSCORE',c,_.h(b),'+inf','WITHSCORES','LIMIT',0,1)\nif#d==0 then return nil end\nreturn tonumber(d[2])\nend\n";
-
-export const locksHoldersLocalIndexInRecord: string = "function _.q3(a,b)\nfor c,d in ipairs(a.holders)do\nif d.attempt==b then return c end\nend\nreturn nil\nend\n";
-
-export const locksHoldersFind: string = "function _.r3(a,b)\nlocal c=_.q3(a.record,b)\nif c then return a.record.holders[c]end\nreturn _.Y2(a,b)\nend\n";
-
-export const locksHoldersUsedWeight: string = "function _.t3(a)\nlocal b=a.overflow_weight\nfor c,d in ipairs(a.holders)do\nb=b+d.weight\nend\nreturn b\nend\n";
-
-export const locksHoldersCapacityFor: string = "function _.u3(a,b)\nlocal c=b.capacity or a.capacity\nif a.resized_at==0 then return c end\nlocal d=b.ticket~=nil and _.e(b.ticket)<=a.resized_at\nif d then return a.capacity end\nreturn math.min(c,a.capacity)\nend\n";
-
-export const locksHoldersIsClosed: string = "function _.v3(a)\nreturn a.closed_until>_.f()\nend\n";
-
-export const locksHoldersHasRoom: string = "function _.w3(a,b)\nif _.v3(a)then return false end\nreturn _.t3(a)+b.weight<=_.u3(a,b)\nend\n";
-
-export const locksHoldersFreeIn: string = "function _.H3(a)\nlocal b,c=a.record,_.f()\nif a.is_unfinished or b.roll_call_since>0 then return 0 end\nif _.v3(b)then return b.closed_until-c end\nlocal d=_.a3(a,c+1)\nfor e,f in ipairs(b.holders)do\nif not d or f.expires_at<d then d=f.expires_at end\nend\nif not d then return 0 end\nreturn math.max(d-c,0)\nend\nfunction _.I3(a)\nreturn math.max(_.f()-_.e(a.fence),0)\nend\n";
-
-export const locksLockLocalKEYSPERNAME: string = "_.w1=5\n";
-
-export const locksLockLocalCountNames: string = "function _.x1()\nlocal a=0\nfor b=1,#KEYS,_.w1 do\nif KEYS[b+_.w1-1]~=KEYS[b]..':gone'then break end\na=a+1\nend\nreturn a\nend\n_.y1=_.x1()\nfunction _.z1()\nreturn _.y1\nend\n";
-
-export const locksLimitsLocalTable: string = "_.P2={\nexpiries=250,\npromotions=12,\nreads=200,\nprobes=24,\n}\n";
-
-export const locksLimitsDivide: string = "function _.Q2(a)\nfor b,c in ipairs({'expiries','promotions','reads','probes'})do\n_.P2[c]=math.max(math.ceil(_.P2[c]/a),2)\nend\nend\n";
-
 export const locksFormFlag: string = "function _.i(a)\nif a then return 1 end\nreturn 0\nend\n";
+
+export const locksFormDecode: string = "function _.j(a,b)\nlocal c,d,e=string.find,string.sub,tonumber\nlocal f,g,h=a.fields,a.separator,#a.fields\nlocal i,j={},1\nfor k=1,h do\nlocal l=f[k]\nlocal m=k==h and#b+1 or c(b,g,j,true)\nif not m then return nil end\nlocal n=d(b,j,m-1)\nif l[2]==e then n=e(n)end\nif not n then return nil end\ni[l[1]]=n\nj=m+1\nend\nreturn i\nend\n";
 
 export const locksFormEncode: string = "function _.k(a,b)\nlocal c={}\nfor d,e in ipairs(a.fields)do\nlocal f=e[1]\nlocal g=b[f]\nif type(g)=='number'then g=_.h(g)end\nc[d]=g\nend\nreturn table.concat(c,a.separator)\nend\n";
 
@@ -67,11 +27,15 @@ export const locksRecentLocalTable: string = "_.u={EMPTY='-',MAX_LENGTH=16}\n";
 
 export const locksRecentAdd: string = "function _.v(a,b)\nif a==_.u.EMPTY then return b end\nlocal c=b..','..a\nlocal d=0\nfor e=1,_.u.MAX_LENGTH do\nd=string.find(c,',',d+1,true)\nif not d then return c end\nend\nreturn string.sub(c,1,d-1)\nend\n";
 
+export const locksRecentHas: string = "function _.w(a,b)\nif not string.find(a,b,1,true)then return false end\nreturn string.find(','..a..',',','..b..',',1,true)~=nil\nend\n";
+
 export const locksLegacyLocalIsWholeSecond: string = "function _.y(a)\nreturn a%1000==0\nend\n";
 
 export const locksLegacyDecodeCancelled: string = "function _.z(a,b)\na.has_cancelled_set=not _.y(b.cancelled_until)\nend\n";
 
 export const locksLegacyEncodeCancelled: string = "function _.A(a,b)\nif a.has_cancelled_set and _.y(a.cancelled_until)then\nb.cancelled_until=a.cancelled_until+1\nend\nend\n";
+
+export const locksLegacyIsCancelled: string = "function _.C(a,b)\nif not a.record.has_cancelled_set then return false end\nreturn redis.call('ZSCORE',a.keys.cancelled,b)~=false\nend\n";
 
 export const locksLegacyLocalChooseShownClosedUntil: string = "function _.D(a)\nlocal b=a.closed_until\nfor c,d in ipairs(a.holders)do\nb=math.max(b,d.expires_at+d.lock_delay_ms)\nend\nreturn b\nend\nfunction _.E(a)\nif a.kind~='readwrite'or a.overflow_weight==0 then return 0 end\nlocal b=0\nfor c,d in ipairs(a.holders)do\nb=b+d.weight\nend\nreturn b\nend\nfunction _.F(a,b,c)\nc.shown_closed_until=_.D(a)\nc.padding=_.E(a)\nb.closed_until=c.shown_closed_until\nb.used=b.used+c.padding\nend\n";
 
@@ -97,6 +61,8 @@ export const locksSharedFieldDecode: string = "function _.W(a)\nif a=='-'then a=
 
 export const locksSharedFieldEncode: string = "function _.X(a)\na.version=_.P\na.hidden_list=_.V(a.hidden)\nlocal b={_.k(_.S,a)}\nfor c,d in ipairs(a.holders)do\ntable.insert(b,_.k(_.T,d))\nend\nreturn table.concat(b,_.Q)\nend\n";
 
+export const locksWaiterLocalENTRY: string = "_.Z={\nseparator=' ',\nfields={\n{'attempt',tostring},\n{'owner',tostring},\n{'ttl_ms',tonumber},\n{'weight',tonumber},\n{'mode',tostring},\n{'lock_delay_ms',tonumber},\n{'claim_ms',tonumber},\n{'max_queue_ms',tonumber},\n{'channel',tostring},\n{'tag',tostring},\n{'metadata',tostring},\n},\n}\nfunction _.a1(a,b)\nlocal c=_.j(_.Z,a)\nif not c then return nil end\nlocal d,e,f=string.match(c.tag,'^([^~]*)~?(%d*)(.*)$')\nc.entry=a\nc.ticket=b\nc.nonce=d\nc.capacity=tonumber(e)\nc.counts_subscribers=f~='!'\nif c.channel=='-'then c.channel=nil end\nreturn c\nend\n";
+
 export const locksWaiterIsSameClient: string = "function _.d1(a,b)\nif a.channel then return a.channel==b.channel end\nreturn a.entry==b.entry\nend\n";
 
 export const locksRecordLocalSTORED: string = "_.f1={\nseparator=' ',\nfields={\n{'kind',tostring},\n{'capacity',tonumber},\n{'used',tonumber},\n{'fence',tonumber},\n{'oldest_fence',tonumber},\n{'time',tonumber},\n{'owner',tostring},\n{'attempt',tostring},\n{'lock_delay_ms',tonumber},\n{'details',tostring},\n{'released',tostring},\n{'broken',tostring},\n{'cancelled_until',tonumber},\n{'closed_until',tonumber},\n{'keys_until',tonumber},\n{'waiters_behind',tonumber},\n{'last_ticket',tonumber},\n{'first',tostring},\n},\n}\n_.g1={separator=' ',fields={{'ticket',tonumber},{'entry',tostring}}}\n_.h1={\n'kind',\n'capacity',\n'fence',\n'oldest_fence',\n'released',\n'broken',\n'cancelled_until',\n'closed_until',\n'keys_until',\n'waiters_behind',\n'last_ticket',\n}\nfunction _.i1(a,b)\nfor c,d in ipairs(_.h1)do\nb[d]=a[d]\nend\nreturn b\nend\nfunction _.j1(a)\nreturn a.kind~='mutex'and a.kind~='unused'\nend\n";
@@ -115,6 +81,10 @@ export const locksRecordEncode: string = "function _.p1(a)\nlocal b={used=0,owne
 
 export const locksRecordBlankText: string = "function _.q1(a,b)\nreturn a..' '..b..' 0 0 0 0 - - 0 - - - 0 0 0 0 0 -'\nend\n";
 
+export const locksLockLocalKEYSPERNAME: string = "_.w1=5\n";
+
+export const locksLockLocalCountNames: string = "function _.x1()\nlocal a=0\nfor b=1,#KEYS,_.w1 do\nif KEYS[b+_.w1-1]~=KEYS[b]..':gone'then break end\na=a+1\nend\nreturn a\nend\n_.y1=_.x1()\nfunction _.z1()\nreturn _.y1\nend\n";
+
 export const locksLockKeys: string = "function _.A1(a)\nlocal b=_.w1*(a-1)\nreturn{\nindex=a,\nrecord=KEYS[b+1],\nqueue=KEYS[b+2],\nholders=KEYS[b+3],\nexpiries=KEYS[b+4],\ncancelled=KEYS[b+5],\n}\nend\n";
 
 export const locksLockLocalNotALock: string = "function _.B1(a)\nreturn{'kind','',0,a.index}\nend\n";
@@ -132,6 +102,12 @@ export const locksLockMismatch: string = "function _.L1(a)\nreturn{'kind',a.reco
 export const locksLockReadAs: string = "function _.M1(a,b,c)\nlocal d,e=_.K1(a,b,c)\nif d and d.record.kind~=b then return nil,_.L1(d)end\nreturn d,e\nend\n";
 
 export const locksLockIsCaller: string = "function _.O1(a,b)\nreturn a.caller~=nil and a.caller.entry==b.entry\nend\n";
+
+export const locksAttemptsLocalCancellationKey: string = "function _.R1(a,b)\nreturn a.keys.cancelled..':'..b\nend\nfunction _.S1(a)\nreturn a.cancelled_until>_.f()\nend\n";
+
+export const locksAttemptsIsCancelled: string = "function _.W1(a,b)\nif not _.S1(a.record)then return false end\nreturn redis.call('EXISTS',_.R1(a,b))==1 or _.C(a,b)\nend\n";
+
+export const locksAttemptsLocalHadLease: string = "function _.X1(a,b)\nreturn _.w(a.released,b)or _.w(a.broken,b)\nend\nfunction _.Y1(a,b)\nreturn _.X1(a.record,b)or _.W1(a,b)\nend\n";
 
 export const locksAttemptsLocalIsCancelledWaiter: string = "function _.Z1(a,b)\nif not _.S1(a.record)then return false end\nfor c,d in string.gmatch(a.record.cancelled_waiters,'(%d+):([^,]+)')do\nif d==b and tonumber(c)>_.f()then return true end\nend\nreturn _.C(a,b)\nend\nfunction _.a2(a,b)\nif _.O1(a,b)then return _.Y1(a,b.attempt)end\nreturn _.X1(a.record,b.attempt)or _.Z1(a,b.attempt)\nend\n";
 
@@ -171,11 +147,19 @@ export const locksQueueSkip: string = "function _.K2(a,b)\nlocal c=a.record\nloc
 
 export const locksQueueDeleteLeftovers: string = "function _.L2(a,b)\nredis.call('ZREMRANGEBYSCORE',a.keys.queue,0,_.h(b))\nend\nfunction _.M2(a)\nreturn math.floor(a/1000000)\nend\nfunction _.N2(a)\nlocal b=a.record\nif b.waiters_behind==0 then\n_.L2(a,b.last_ticket)\nelseif _.M2(b.first.ticket)~=_.M2(a.outlook_before.first.ticket)then\n_.L2(a,b.first.ticket)\nend\nend\nfunction _.O2(a)\nlocal b=a.keys.queue\nif a.entry_to_delete then redis.call('ZREM',b,a.entry_to_delete)end\nif a.has_new_leftovers then _.N2(a)end\nif a.has_skipped then\nlocal c=(_.f()-_.y2)*1000\nredis.call('ZREMRANGEBYSCORE',b,_.h(-c),'(0')\nend\nend\n";
 
-export const locksOverflowLocalMAXINRECORD: string = "_.S2=8\n_.T2=4\n";
+export const locksLimitsLocalTable: string = "_.P2={\nexpiries=250,\npromotions=12,\nreads=200,\nprobes=24,\n}\n";
 
-export const locksOverflowLocalMAXHIDDEN: string = "_.U2=16\n";
+export const locksLimitsDivide: string = "function _.Q2(a)\nfor b,c in ipairs({'expiries','promotions','reads','probes'})do\n_.P2[c]=math.max(math.ceil(_.P2[c]/a),2)\nend\nend\n";
+
+export const locksOverflowLocalMAXINRECORD: string = "_.S2=8\n_.T2=4\n_.U2=16\n";
+
+export const locksOverflowLocalENTRY: string = "_.V2={\nseparator=' ',\nfields={\n{'expires_at',tonumber},\n{'fence',tonumber},\n{'owner',tostring},\n{'weight',tonumber},\n{'mode',tostring},\n{'lock_delay_ms',tonumber},\n{'metadata',tostring},\n},\n}\nfunction _.W2(a,b)\nlocal c=_.j(_.V2,b)\nc.attempt=a\nreturn c\nend\nfunction _.X2(a,b)\nfor c,d in ipairs(a.holders)do\nif d.attempt==b then return true end\nend\nreturn a.overflow_weight==0 or a.hidden[b]==true\nend\n";
+
+export const locksOverflowFind: string = "function _.Y2(a,b)\nif _.X2(a.record,b)then return nil end\nlocal c=redis.call('HGET',a.keys.holders,b)\nif not c then return nil end\nreturn _.W2(b,c)\nend\n";
 
 export const locksOverflowRead: string = "function _.Z2(a,b,c,d)\nif a.record.overflow_weight==0 then return{},false end\nlocal e=redis.call('ZRANGEBYSCORE',a.keys.expiries,'-inf',b,'LIMIT',c,d)\nif#e==0 then return{},false end\nlocal f=redis.call('HMGET',a.keys.holders,unpack(e))\nlocal g={}\nfor h,i in ipairs(e)do\nif f[h]and not _.X2(a.record,i)then\ntable.insert(g,_.W2(i,f[h]))\nelse\na.obsolete_holders[i]=true\nend\nend\nreturn g,#e==d\nend\n";
+
+export const locksOverflowNextExpiry: string = "function _.a3(a,b)\nif a.record.overflow_weight==0 then return nil end\nlocal c=a.keys.expiries\nlocal d=redis.call('ZRANGEBYSCORE',c,_.h(b),'+inf','WITHSCORES','LIMIT',0,1)\nif#d==0 then return nil end\nreturn tonumber(d[2])\nend\n";
 
 export const locksOverflowClear: string = "function _.b3(a)\nif a.record.overflow_weight==0 then return end\na.record.overflow_weight=0\na.record.hidden={}\na.is_overflow_cleared=true\nend\n";
 
@@ -185,23 +169,37 @@ export const locksOverflowHide: string = "function _.d3(a,b)\nif a.record.overfl
 
 export const locksOverflowRemove: string = "function _.e3(a,b)\nlocal c=a.record\nlocal d=b.weight>=c.overflow_weight\nif d then return _.b3(a)end\nc.overflow_weight=c.overflow_weight-b.weight\nc.hidden[b.attempt]=true\na.obsolete_holders[b.attempt]=true\nend\n";
 
-export const locksOverflowLocalDeleteEntries: string = "function _.f3(a,b)\nredis.call('HDEL',a.keys.holders,unpack(b))\nredis.call('ZREM',a.keys.expiries,unpack(b))\nend\nfunction _.g3(a)\nlocal b={}\nfor c in pairs(a.record.hidden)do\nif not a.obsolete_holders[c]then table.insert(b,c)end\nend\nif#b<=_.U2 then return end\n_.f3(a,b)\nfor c,d in ipairs(b)do\na.record.hidden[d]=nil\nend\nend\n";
+export const locksOverflowLocalDeleteEntries: string = "function _.f3(a,b)\nredis.call('HDEL',a.keys.holders,unpack(b))\nredis.call('ZREM',a.keys.expiries,unpack(b))\nend\nfunction _.g3(a)\nlocal b={}\nfor c in pairs(a.record.hidden)do\nif not a.obsolete_holders[c]then table.insert(b,c)end\nend\nif#b<=_.U2 then return end\n_.f3(a,b)\nfor c,d in ipairs(b)do\na.record.hidden[d]=nil\nend\nend\nfunction _.h3(a,b)\nlocal c=a.keys\nlocal d,e={},{}\nfor f=1,b do\nlocal g=a.record.holders[f]\ntable.insert(d,g.attempt)\ntable.insert(d,_.k(_.V2,g))\ntable.insert(e,_.h(g.expires_at))\ntable.insert(e,g.attempt)\nend\nlocal f=_.u2(a)\nif a.record.overflow_weight>0 then\nredis.call('HSET',c.holders,unpack(d))\nredis.call('ZADD',c.expiries,unpack(e))\nelse\nredis.call('DEL',c.holders,c.expiries)\n_.s(c.holders,f,unpack(d))\n_.r(c.expiries,f,unpack(e))\nend\nend\nfunction _.i3(a)\nlocal b=a.record.holders\nlocal c=#b-_.T2\nfor d=1,c do\nif not a.saved_attempts[b[d].attempt]then return d-1 end\nend\nreturn c\nend\nfunction _.j3(a)\nlocal b=a.record\nif#b.holders<=_.S2 then return end\nif a.is_overflow_cleared then return end\nlocal c=_.i3(a)\nif c==0 then return end\n_.h3(a,c)\nfor d=1,c do\nlocal e=table.remove(b.holders,1)\nb.overflow_weight=b.overflow_weight+e.weight\nb.hidden[e.attempt]=nil\na.obsolete_holders[e.attempt]=nil\nend\nend\nfunction _.k3(a)\nlocal b={}\nfor c in pairs(a.obsolete_holders)do\ntable.insert(b,c)\nend\nif a.is_overflow_cleared then\nredis.call('DEL',a.keys.holders,a.keys.expiries)\nelseif#b>0 then\n_.f3(a,b)\nend\na.is_overflow_cleared=false\na.obsolete_holders={}\nend\nfunction _.m3(a,...)\nlocal b=_.p1(a.record)\nif b~=a.saved_text then redis.call('SET',a.keys.record,b,...)end\na.saved_text=b\nend\nfunction _.n3(a)\n_.g3(a)\n_.j3(a)\nlocal b=_.v2(a)\n_.m3(a,'PX',_.h(b))\n_.k3(a)\nend\n";
 
-export const locksOverflowLocalCopyOldest: string = "function _.h3(a,b)\nlocal c=a.keys\nlocal d,e={},{}\nfor f=1,b do\nlocal g=a.record.holders[f]\ntable.insert(d,g.attempt)\ntable.insert(d,_.k(_.V2,g))\ntable.insert(e,_.h(g.expires_at))\ntable.insert(e,g.attempt)\nend\nlocal f=_.u2(a)\nif a.record.overflow_weight>0 then\nredis.call('HSET',c.holders,unpack(d))\nredis.call('ZADD',c.expiries,unpack(e))\nelse\nredis.call('DEL',c.holders,c.expiries)\n_.s(c.holders,f,unpack(d))\n_.r(c.expiries,f,unpack(e))\nend\nend\nfunction _.i3(a)\nlocal b=a.record.holders\nlocal c=#b-_.T2\nfor d=1,c do\nif not a.saved_attempts[b[d].attempt]then return d-1 end\nend\nreturn c\nend\nfunction _.j3(a)\nlocal b=a.record\nif#b.holders<=_.S2 then return end\nif a.is_overflow_cleared then return end\nlocal c=_.i3(a)\nif c==0 then return end\n_.h3(a,c)\nfor d=1,c do\nlocal e=table.remove(b.holders,1)\nb.overflow_weight=b.overflow_weight+e.weight\nb.hidden[e.attempt]=nil\na.obsolete_holders[e.attempt]=nil\nend\nend\n";
+export const locksHoldersLocalIndexInRecord: string = "function _.q3(a,b)\nfor c,d in ipairs(a.holders)do\nif d.attempt==b then return c end\nend\nreturn nil\nend\n";
 
-export const locksOverflowCleanUp: string = "function _.k3(a)\nlocal b={}\nfor c in pairs(a.obsolete_holders)do\ntable.insert(b,c)\nend\nif a.is_overflow_cleared then\nredis.call('DEL',a.keys.holders,a.keys.expiries)\nelseif#b>0 then\n_.f3(a,b)\nend\na.is_overflow_cleared=false\na.obsolete_holders={}\nend\nfunction _.m3(a,...)\nlocal b=_.p1(a.record)\nif b~=a.saved_text then redis.call('SET',a.keys.record,b,...)end\na.saved_text=b\nend\n";
+export const locksHoldersFind: string = "function _.r3(a,b)\nlocal c=_.q3(a.record,b)\nif c then return a.record.holders[c]end\nreturn _.Y2(a,b)\nend\n";
 
-export const locksSaveRecord: string = "function _.n3(a)\n_.g3(a)\n_.j3(a)\nlocal b=_.v2(a)\n_.m3(a,'PX',_.h(b))\n_.k3(a)\nend\n";
+export const locksHoldersUsedWeight: string = "function _.t3(a)\nlocal b=a.overflow_weight\nfor c,d in ipairs(a.holders)do\nb=b+d.weight\nend\nreturn b\nend\n";
+
+export const locksHoldersCapacityFor: string = "function _.u3(a,b)\nlocal c=b.capacity or a.capacity\nif a.resized_at==0 then return c end\nlocal d=b.ticket~=nil and _.e(b.ticket)<=a.resized_at\nif d then return a.capacity end\nreturn math.min(c,a.capacity)\nend\n";
+
+export const locksHoldersIsClosed: string = "function _.v3(a)\nreturn a.closed_until>_.f()\nend\n";
+
+export const locksHoldersHasRoom: string = "function _.w3(a,b)\nif _.v3(a)then return false end\nreturn _.t3(a)+b.weight<=_.u3(a,b)\nend\n";
 
 export const locksHoldersNextFence: string = "function _.x3(a)\nreturn math.max(a.fence+1,_.d())\nend\n";
 
 export const locksHoldersGrant: string = "function _.y3(a,b,c,d)\nlocal e=a.record\nlocal f={\nattempt=b.attempt,\nowner=b.owner,\nfence=d,\nexpires_at=_.f()+c,\nweight=b.weight,\nmode=b.mode,\nlock_delay_ms=b.lock_delay_ms,\nmetadata=b.metadata,\n}\ntable.insert(e.holders,f)\ne.fence=d\nif e.oldest_fence==0 then e.oldest_fence=d end\nreturn f\nend\n";
+
+export const locksHoldersMoveToRecord: string = "function _.z3(a,b)\nif _.q3(a.record,b.attempt)then return end\n_.e3(a,b)\ntable.insert(a.record.holders,b)\nend\n";
+
+export const locksHoldersExtend: string = "function _.A3(a,b,c)\nif b.expires_at>=_.f()+c then return end\n_.z3(a,b)\nb.expires_at=_.f()+c\nend\n";
+
+export const locksHoldersRaiseFence: string = "function _.B3(a,b,c)\nif b.fence>=c then return end\n_.z3(a,b)\nb.fence=c\na.record.fence=math.max(a.record.fence,c)\nend\n";
 
 export const locksHoldersRemove: string = "function _.C3(a,b)\nlocal c=_.q3(a.record,b.attempt)\nif c then\ntable.remove(a.record.holders,c)\n_.d3(a,b.attempt)\nelse\n_.e3(a,b)\nend\nend\n";
 
 export const locksHoldersBreakLease: string = "function _.E3(a,b)\n_.C3(a,b)\na.record.broken=_.v(a.record.broken,b.attempt)\nend\n";
 
 export const locksHoldersExpire: string = "function _.G3(a)\nlocal b=a.record\nlocal c,d=_.c3(a)\nif d then a.is_unfinished=true end\nfor e,f in ipairs(b.holders)do\nif f.expires_at<=_.f()then table.insert(c,f)end\nend\nfor e,f in ipairs(c)do\n_.E3(a,f)\nif f.lock_delay_ms>0 then\nb.closed_until=math.max(b.closed_until,f.expires_at+f.lock_delay_ms)\nif d then b.closed_until=math.max(b.closed_until,_.f()+1)end\nend\nend\nreturn c\nend\n";
+
+export const locksHoldersFreeIn: string = "function _.H3(a)\nlocal b,c=a.record,_.f()\nif a.is_unfinished or b.roll_call_since>0 then return 0 end\nif _.v3(b)then return b.closed_until-c end\nlocal d=_.a3(a,c+1)\nfor e,f in ipairs(b.holders)do\nif not d or f.expires_at<d then d=f.expires_at end\nend\nif not d then return 0 end\nreturn math.max(d-c,0)\nend\nfunction _.I3(a)\nreturn math.max(_.f()-_.e(a.fence),0)\nend\n";
 
 export const locksRollCallLocalANSWERSHARE: string = "_.K3=3/4\n";
 
@@ -221,11 +219,7 @@ export const locksHandoverPromote: string = "function _.o4(a)\nfor b=1,_.P2.prom
 
 export const locksHandoverCatchUp: string = "function _.p4(a)\n_.n4(a)\n_.o4(a)\nend\n";
 
-export const locksHoldersMoveToRecord: string = "function _.z3(a,b)\nif _.q3(a.record,b.attempt)then return end\n_.e3(a,b)\ntable.insert(a.record.holders,b)\nend\n";
-
-export const locksHoldersExtend: string = "function _.A3(a,b,c)\nif b.expires_at>=_.f()+c then return end\n_.z3(a,b)\nb.expires_at=_.f()+c\nend\n";
-
-export const locksHoldersRaiseFence: string = "function _.B3(a,b,c)\nif b.fence>=c then return end\n_.z3(a,b)\nb.fence=c\na.record.fence=math.max(a.record.fence,c)\nend\n";
+export const locksAcquireAllLocalFindObstacle: string = "function _.r4(a,b)\nlocal c=a.record\nif _.Y1(a,b.attempt)then return{'ended'}end\nif _.r3(a,b.attempt)then return nil end\nif not c.first and _.w3(c,b)then return nil end\nreturn{'held',a.keys.index,_.H3(a),_.I3(c),_.f()}\nend\nfunction _.s4(a,b)\nlocal c=_.a1(b)\n_.Q2(a)\nlocal d,e={},0\nfor f=1,a do\nlocal g,h=_.M1(_.A1(f),'mutex',1)\nif not g then return h end\n_.p4(g)\nif not g.was_unused then _.g4(g)end\nlocal i=_.r4(g,c)\nif i then return i end\nlocal j=_.r3(g,c.attempt)\nif j then\nc.owner=j.owner\ne=math.max(e,j.fence)\nelse\ne=math.max(e,_.x3(g.record))\nend\nd[f]=g\nend\nlocal f={'granted',c.ttl_ms,c.owner,_.f()}\nfor g,h in ipairs(d)do\nlocal i=_.r3(h,c.attempt)\nif i then\n_.A3(h,i,c.ttl_ms)\n_.B3(h,i,e)\nelse\n_.y3(h,c,c.ttl_ms,e)\nend\n_.g4(h)\ntable.insert(f,e)\nend\nreturn f\nend\n";
 
 export const locksExtraFieldsDecodeUncontended: string = "function _.M(a,b)\nlocal c,d=string.match(b,'^\\trenewed (%d+):(%d+)$')\na.renewed_at=d\nreturn a.is_held and c==a.fence\nend\n";
 
@@ -241,17 +235,19 @@ export const locksLockReplacePeeked: string = "function _.I1(a)\n_.G1=a\nend\n";
 
 export const locksLifetimesOfUncontended: string = "function _.w2(a,b)\nlocal c=math.max(b,math.ceil(tonumber(a.fence)/1000))\nreturn math.max(c+_.p2,tonumber(a.cancelled_until))-_.f()\nend\n";
 
-export const locksFastPathLocalRead: string = "function _.J4()\nlocal a=_.H1()or _.q1('mutex','1')\nif type(a)~='string'then return nil end\nreturn _.t1(a)\nend\n";
+export const locksFastPathLocalRead: string = "function _.P4()\nlocal a=_.H1()or _.q1('mutex','1')\nif type(a)~='string'then return nil end\nreturn _.t1(a)\nend\n";
 
-export const locksFastPathLocalSave: string = "function _.K4(a,...)\nlocal b=_.u1(a)\nif b~=_.H1()then redis.call('SET',KEYS[1],b,...)end\n_.I1(b)\nend\n";
+export const locksFastPathLocalSave: string = "function _.Q4(a,...)\nlocal b=_.u1(a)\nif b~=_.H1()then redis.call('SET',KEYS[1],b,...)end\n_.I1(b)\nend\n";
 
-export const locksFastPathLocalSaveLease: string = "function _.L4(a,b)\na.expires_at=_.h(b)\n_.K4(a,'PX',_.h(_.w2(a,b)))\nend\n";
+export const locksFastPathLocalSaveLease: string = "function _.R4(a,b)\na.expires_at=_.h(b)\n_.Q4(a,'PX',_.h(_.w2(a,b)))\nend\n";
 
-export const locksFastPathAcquire: string = "function _.M4(a,b,c)\nif a~='mutex'or b~='1'then return nil end\nlocal d,e,f,g=_.c1(c)\nlocal h=d and _.J4()\nif not h or h.is_held then return nil end\nlocal i=_.f()\nif _.w(h.released,d)or _.w(h.broken,d)then return nil end\nif tonumber(h.cancelled_until)>i then return nil end\nlocal j=_.x3({fence=tonumber(h.fence)})\nh.fence=_.h(j)\nif h.oldest_fence=='0'then h.oldest_fence=h.fence end\nh.is_held,h.attempt,h.owner,h.metadata=true,d,e,g\n_.L4(h,i+f)\nreturn{'granted',j,f,e,i}\nend\n";
+export const locksFastPathAcquire: string = "function _.S4(a,b,c)\nif a~='mutex'or b~='1'then return nil end\nlocal d,e,f,g=_.c1(c)\nlocal h=d and _.P4()\nif not h or h.is_held then return nil end\nlocal i=_.f()\nif _.w(h.released,d)or _.w(h.broken,d)then return nil end\nif tonumber(h.cancelled_until)>i then return nil end\nlocal j=_.x3({fence=tonumber(h.fence)})\nh.fence=_.h(j)\nif h.oldest_fence=='0'then h.oldest_fence=h.fence end\nh.is_held,h.attempt,h.owner,h.metadata=true,d,e,g\n_.R4(h,i+f)\nreturn{'granted',j,f,e,i}\nend\n";
 
-export const locksValueRead: string = "function _.w5(a)\nlocal b=redis.pcall('GET',a)\nif type(b)=='table'then return{'other-type'}end\nif b then return{'found',b,redis.sha1hex(b)}end\nreturn{'missing'}\nend\n";
+export const locksValueDigest: string = "function _.C5(a)\nif a then return redis.sha1hex(a)end\nreturn''\nend\n";
 
-export const locksAcquireLocalMODES: string = "_.z4={\n['try']={},\n['wait']={waits=true},\n['barge-try']={barges=true},\n['barge']={barges=true,waits=true},\n['barge-steal']={barges=true,steals=true},\n}\nfunction _.A4(a,b,c,d,e)\nreturn{\nkind=a,\ncapacity=tonumber(b),\nwaiter=_.a1(c),\nwaits=_.z4[d].waits,\nbarges=_.z4[d].barges,\nsteals=_.z4[d].steals,\nmax_waiters=tonumber(e),\n}\nend\n";
+export const locksValueRead: string = "function _.D5(a)\nlocal b=redis.pcall('GET',a)\nif type(b)=='table'then return{'other-type'}end\nif b then return{'found',b,_.C5(b)}end\nreturn{'missing'}\nend\n";
+
+export const locksAcquireLocalMODES: string = "_.C4={\n['try']={},\n['wait']={waits=true},\n['barge-try']={barges=true},\n['barge']={barges=true,waits=true},\n['barge-steal']={barges=true,steals=true},\n}\nfunction _.D4(a,b,c,d,e)\nreturn{\nkind=a,\ncapacity=tonumber(b),\nwaiter=_.a1(c),\nwaits=_.C4[d].waits,\nbarges=_.C4[d].barges,\nsteals=_.C4[d].steals,\nmax_waiters=tonumber(e),\n}\nend\n";
 
 export const locksQueueLength: string = "function _.D2(a)\nif not a.first then return 0 end\nreturn a.waiters_behind+1\nend\n";
 
@@ -261,9 +257,13 @@ export const locksQueueLeave: string = "function _.J2(a,b)\nlocal c=a.record\nif
 
 export const locksHoldersBreakAll: string = "function _.F3(a)\nlocal b=a.record\nif b.overflow_weight>0 or#b.holders>_.u.MAX_LENGTH then\nb.oldest_fence=b.fence+1\nend\nlocal c=_.Z2(a,'+inf',0,_.u.MAX_LENGTH)\nfor d,e in ipairs(c)do\n_.E3(a,e)\nend\n_.b3(a)\nwhile#b.holders>0 do\n_.E3(a,b.holders[1])\nend\nend\n";
 
-export const locksJoinLocalCountAsLast: string = "function _.r4(a,b)\na.last_ticket=b\na.waiters_behind=a.waiters_behind+1\nreturn _.D2(a)\nend\nfunction _.s4(a,b)\nlocal c=a.record\nc.last_ticket=math.max(c.last_ticket,math.floor(b))\nc.waiters_behind=math.max(c.waiters_behind,1)\nreturn _.E2(a,b)+1\nend\nfunction _.t4(a,b,c)\nredis.call('ZADD',a.keys.queue,_.h(c),b.entry)\na.record.waiters_behind=a.record.waiters_behind+1\nreturn _.E2(a,c)+1\nend\nfunction _.u4(a,b,c)\nlocal d,e=a.record,a.record.first\n_.n3(a)\n_.L2(a,e.ticket)\nredis.call('ZADD',a.keys.queue,_.h(e.ticket),e.entry)\nd.waiters_behind=d.waiters_behind+1\na.entry_to_delete=b.entry\nb.ticket=c\n_.H2(d,b)\nreturn 1\nend\nfunction _.v4(a,b,c)\nif c>a.record.first.ticket then return _.t4(a,b,c)end\nreturn _.u4(a,b,c)\nend\nfunction _.w4(a,b)\nlocal c=a.record\nlocal d=math.max(c.last_ticket+1,_.d())\nif not c.first then\nb.ticket=d\n_.H2(c,b)\nend\nif c.first.entry==b.entry then return 1 end\nlocal e=_.A2(a,'NX',_.h(d),b.entry)==1\nif e then return _.r4(c,d)end\nlocal f=_.B2(a,b)\nif _.C2(c,f)then return _.s4(a,f)end\nlocal g=f<0\nif g then return _.v4(a,b,math.floor(-f))end\nredis.call('ZADD',a.keys.queue,_.h(d),b.entry)\nreturn _.r4(c,d)\nend\nfunction _.x4(a,b,c)\nlocal d=a.record.first\nif c==0 or not d or d.entry==b.entry then return false end\nlocal e=_.E2(a)+1>=c\nreturn e and _.B2(a,b)==nil\nend\nfunction _.B4(a)\nreturn{'granted',a.fence,a.expires_at-_.f(),a.owner,_.f()}\nend\nfunction _.C4(a,b,c)\nreturn{b,_.H3(a),_.I3(a.record),c,_.f()}\nend\nfunction _.D4(a,b,c)\nlocal d=b.waiter\nif c.expires_at<=_.f()then return{'ended'}end\nif d.weight>c.weight then return{'ended'}end\nlocal e=b.barges or c.owner~=d.owner\nif e and a.record.first then _.J2(a,d)end\n_.A3(a,c,d.ttl_ms)\nreturn _.B4(c)\nend\nfunction _.E4(a,b)\nif a.record.first then _.J2(a,b)end\nreturn _.B4(_.y3(a,b,b.ttl_ms,_.x3(a.record)))\nend\nfunction _.F4(a,b)\nlocal c=b.waiter\nlocal d=_.D2(a.record)\nif not b.waits then return _.C4(a,'held',d)end\nif _.x4(a,c,b.max_waiters)then return _.C4(a,'full',d)end\nlocal e=_.w4(a,c)\nif e==1 and _.w3(a.record,c)then return _.E4(a,c)end\na.caller_position=e\nreturn _.C4(a,'queued',e)\nend\nfunction _.G4(a,b)\nlocal c,d=a.record,b.waiter\nlocal e=_.r3(a,d.attempt)\nif e then return _.D4(a,b,e)end\nif _.Y1(a,d.attempt)then return{'ended'}end\nif d.weight>_.u3(c,d)then return _.L1(a)end\nif b.steals then\n_.F3(a)\nc.closed_until=0\nend\nlocal f=not c.first or b.barges\nif f and _.w3(c,d)then return _.E4(a,d)end\nreturn _.F4(a,b)\nend\nfunction _.H4(a,b)\nif a.record.kind~=b.kind then return _.L1(a)end\na.caller=b.waiter\n_.n4(a)\nif not b.steals then _.o4(a)end\nlocal c=_.G4(a,b)\nif b.steals then _.o4(a)end\n_.g4(a)\nreturn c\nend\n";
+export const locksJoinLocalCountAsLast: string = "function _.u4(a,b)\na.last_ticket=b\na.waiters_behind=a.waiters_behind+1\nreturn _.D2(a)\nend\nfunction _.v4(a,b)\nlocal c=a.record\nc.last_ticket=math.max(c.last_ticket,math.floor(b))\nc.waiters_behind=math.max(c.waiters_behind,1)\nreturn _.E2(a,b)+1\nend\nfunction _.w4(a,b,c)\nredis.call('ZADD',a.keys.queue,_.h(c),b.entry)\na.record.waiters_behind=a.record.waiters_behind+1\nreturn _.E2(a,c)+1\nend\nfunction _.x4(a,b,c)\nlocal d,e=a.record,a.record.first\n_.n3(a)\n_.L2(a,e.ticket)\nredis.call('ZADD',a.keys.queue,_.h(e.ticket),e.entry)\nd.waiters_behind=d.waiters_behind+1\na.entry_to_delete=b.entry\nb.ticket=c\n_.H2(d,b)\nreturn 1\nend\nfunction _.y4(a,b,c)\nif c>a.record.first.ticket then return _.w4(a,b,c)end\nreturn _.x4(a,b,c)\nend\nfunction _.z4(a,b)\nlocal c=a.record\nlocal d=math.max(c.last_ticket+1,_.d())\nif not c.first then\nb.ticket=d\n_.H2(c,b)\nend\nif c.first.entry==b.entry then return 1 end\nlocal e=_.A2(a,'NX',_.h(d),b.entry)==1\nif e then return _.u4(c,d)end\nlocal f=_.B2(a,b)\nif _.C2(c,f)then return _.v4(a,f)end\nlocal g=f<0\nif g then return _.y4(a,b,math.floor(-f))end\nredis.call('ZADD',a.keys.queue,_.h(d),b.entry)\nreturn _.u4(c,d)\nend\nfunction _.A4(a,b,c)\nlocal d=a.record.first\nif c==0 or not d or d.entry==b.entry then return false end\nlocal e=_.E2(a)+1>=c\nreturn e and _.B2(a,b)==nil\nend\nfunction _.E4(a)\nreturn{'granted',a.fence,a.expires_at-_.f(),a.owner,_.f()}\nend\nfunction _.F4(a,b,c)\nreturn{b,_.H3(a),_.I3(a.record),c,_.f()}\nend\nfunction _.G4(a,b,c)\nlocal d=b.waiter\nif c.expires_at<=_.f()then return{'ended'}end\nif d.weight>c.weight then return{'ended'}end\nlocal e=b.barges or c.owner~=d.owner\nif e and a.record.first then _.J2(a,d)end\n_.A3(a,c,d.ttl_ms)\nreturn _.E4(c)\nend\nfunction _.H4(a,b)\nif a.record.first then _.J2(a,b)end\nreturn _.E4(_.y3(a,b,b.ttl_ms,_.x3(a.record)))\nend\nfunction _.I4(a,b)\nlocal c=b.waiter\nlocal d=_.D2(a.record)\nif not b.waits then return _.F4(a,'held',d)end\nif _.A4(a,c,b.max_waiters)then return _.F4(a,'full',d)end\nlocal e=_.z4(a,c)\nif e==1 and _.w3(a.record,c)then return _.H4(a,c)end\na.caller_position=e\nreturn _.F4(a,'queued',e)\nend\nfunction _.J4(a,b)\nlocal c,d=a.record,b.waiter\nlocal e=_.r3(a,d.attempt)\nif e then return _.G4(a,b,e)end\nif _.Y1(a,d.attempt)then return{'ended'}end\nif d.weight>_.u3(c,d)then return _.L1(a)end\nif b.steals then\n_.F3(a)\nc.closed_until=0\nend\nlocal f=not c.first or b.barges\nif f and _.w3(c,d)then return _.H4(a,d)end\nreturn _.I4(a,b)\nend\nfunction _.K4(a,b)\nif a.record.kind~=b.kind then return _.L1(a)end\na.caller=b.waiter\n_.n4(a)\nif not b.steals then _.o4(a)end\nlocal c=_.J4(a,b)\nif b.steals then _.o4(a)end\n_.g4(a)\nreturn c\nend\n";
 
 export const locksNotificationsMarkIfMuted: string = "function _.f2(a)\nif _.d2 then table.insert(a,'muted')end\nreturn a\nend\n";
+
+export const locksBatchDecode: string = "function _.M4(a,b)\nlocal c={}\nwhile b<=#ARGV do\nlocal d,e=ARGV[b],{}\nb=b+1\nfor f in string.gmatch(d,'.')do\nif f=='k'then\ntable.insert(e,KEYS[a])\na=a+1\nelse\ntable.insert(e,ARGV[b])\nb=b+1\nend\nend\ntable.insert(c,e)\nend\nreturn c\nend\n";
+
+export const locksBatchRun: string = "function _.N4(a)\nlocal b={}\nfor c,d in ipairs(a)do\nlocal e=redis.pcall(unpack(d))\nif type(e)=='table'and e.err then return{'failed',c,e.err}end\nif type(e)=='table'and e.ok then e=e.ok end\nb[c]=e or false\nend\nreturn{'done',b}\nend\n";
 
 export const locksAttemptsLocalCANCELLEDMS: string = "_.Q1=60000\n";
 
@@ -277,62 +277,56 @@ export const locksHoldersRelease: string = "function _.D3(a,b)\n_.C3(a,b)\na.rec
 
 export const locksLockIsNewer: string = "function _.N1(a)\nreturn a~=nil and a[1]=='newer'\nend\n";
 
-export const locksFastPathFindOwn: string = "function _.N4(a)\nlocal b=_.J4()\nif not b or not b.is_held then return nil end\nif b.attempt~=a.attempt or b.owner~=a.owner then return nil end\nreturn b\nend\n";
+export const locksFastPathFindOwn: string = "function _.T4(a)\nlocal b=_.P4()\nif not b or not b.is_held then return nil end\nif b.attempt~=a.attempt or b.owner~=a.owner then return nil end\nreturn b\nend\n";
 
-export const locksFastPathHasExpired: string = "function _.O4(a)\nreturn tonumber(a.expires_at)<=_.f()\nend\n";
+export const locksFastPathHasExpired: string = "function _.U4(a)\nreturn tonumber(a.expires_at)<=_.f()\nend\n";
 
-export const locksFastPathExtend: string = "function _.P4(a,b)\nlocal c=math.max(tonumber(a.expires_at),_.f()+b)\na.renewed_at=_.h(_.f())\n_.L4(a,c)\nreturn c-_.f()\nend\n";
+export const locksFastPathBeginWrite: string = "function _.W4(a)\na.is_writing=true\n_.Q4(a,'KEEPTTL')\nend\n";
 
-export const locksListingLocalMAXSTALE: string = "_.T4=24\nfunction _.U4(a,b)\nif a.expires_at~=b.expires_at then return a.expires_at<b.expires_at end\nreturn a.fence<b.fence\nend\nfunction _.V4(a,b)\nlocal c=_.Z2(a,'+inf',0,b+_.T4)\nfor d,e in ipairs(a.record.holders)do\ntable.insert(c,e)\nend\ntable.sort(c,_.U4)\nwhile#c>b do\ntable.remove(c)\nend\nreturn c\nend\nfunction _.W4(a,b)\nfor c,d in ipairs(b)do\ntable.insert(a,d)\nend\nend\n";
+export const locksFastPathRelease: string = "function _.X4(a)\na.is_held=false\na.released=_.v(a.released,a.attempt)\n_.Q4(a,'KEEPTTL')\nend\n";
 
-export const locksNewKeyHasPlaceholder: string = "function _.t(a)\nreturn redis.call('HGET',a,_.n)~=false\nend\n";
-
-export const locksMembershipLocalTable: string = "_.X4={VOTING='voting',RECOVERING='barred'}\n";
-
-export const locksMembershipRecoversIn: string = "function _.j5(a)\nreturn math.max(a.recovered_at-_.f(),0)\nend\n";
-
-export const locksMembershipLocalUNKNOWNRUN: string = "_.Y4='-'\n";
-
-export const locksMembershipLocalSTORED: string = "_.Z4={\nseparator=' ',\nfields={\n{'state',tostring},\n{'epoch',tostring},\n{'recovered_at',tonumber},\n{'min_fence',tonumber},\n{'max_fence',tonumber},\n{'recovery_ms',tonumber},\n{'run_id',tostring},\n},\n}\n";
-
-export const locksMembershipLocalDecode: string = "function _.a5(a)\nlocal b,c=string.match(a,'^([^\\t]*)(.*)$')\nlocal d=_.j(_.Z4,b)\nif not d or string.find(d.run_id,' ',1,true)then return nil end\nif d.state~=_.X4.VOTING and d.state~=_.X4.RECOVERING then return nil end\nd.extra=c\nreturn d\nend\n";
-
-export const locksMembershipSave: string = "function _.b5(a)\nredis.call('SET',KEYS[#KEYS],_.k(_.Z4,a)..a.extra)\nend\n";
-
-export const locksMembershipRead: string = "function _.c5()\nlocal a=redis.pcall('GET',KEYS[#KEYS])\nif not a then return nil,false end\nif type(a)~='string'then return nil,true end\nlocal b=_.a5(a)\nreturn b,b==nil\nend\nfunction _.d5(a)\nif a=='durable'then return _.Y4 end\nlocal b=redis.pcall('INFO','server')\nif type(b)~='string'then return _.Y4 end\nreturn string.match(b,'run_id:(%w+)')or _.Y4\nend\n";
-
-export const locksMembershipLocalHasRestarted: string = "function _.e5(a,b)\nreturn b~=_.Y4 and a.run_id~=_.Y4 and b~=a.run_id\nend\nfunction _.f5(a,b,c)\na=a or{min_fence=0,max_fence=0,recovery_ms=0,extra=''}\nlocal d=math.max(a.recovery_ms,b.recovery_ms)\nlocal e={\nstate=_.X4.RECOVERING,\nepoch=b.new_epoch,\nrecovered_at=_.f()+d,\nmin_fence=a.min_fence,\nmax_fence=a.max_fence,\nrecovery_ms=d,\nrun_id=c,\nextra=a.extra,\n}\n_.b5(e)\nreturn e\nend\nfunction _.g5(a,b,c)\nlocal d=math.max(b.recovery_ms-a.recovery_ms,0)\nlocal e=c~=_.Y4 and c~=a.run_id\nif d==0 and not e then return end\nif e then a.run_id=c end\na.recovery_ms=a.recovery_ms+d\nif a.state==_.X4.RECOVERING then a.recovered_at=a.recovered_at+d end\n_.b5(a)\nend\nfunction _.h5(a)\nlocal b,c=_.c5()\nif c then return nil end\nlocal d=_.d5(a.restarts)\nif not b or _.e5(b,d)then return _.f5(b,a,d)end\n_.g5(b,a,d)\nreturn b\nend\n";
-
-export const locksFastPathRelease: string = "function _.R4(a)\na.is_held=false\na.released=_.v(a.released,a.attempt)\n_.K4(a,'KEEPTTL')\nend\n";
+export const locksWriteOnceRunFast: string = "function _.L5(a,b)\nlocal c=_.T4(a)\nif not c or tonumber(c.fence)~=a.fence or _.U4(c)then return nil end\nlocal function d()\n_.W4(c)\nend\nlocal e=b(d,false)\nif e=='written'then _.X4(c)end\nreturn e\nend\n";
 
 export const locksSaveKeepingTtl: string = "function _.o3(a)\n_.g3(a)\n_.m3(a,'KEEPTTL')\n_.k3(a)\nend\n";
 
-export const locksReleaseWasReleased: string = "function _.m5(a,b)\nif _.w(a.released,b.attempt)then return true end\nif a.oldest_fence==0 then return false end\nlocal c=a.oldest_fence<=b.fence and b.fence<=a.fence\nreturn c and not _.w(a.broken,b.attempt)\nend\n";
+export const locksReleaseWasReleased: string = "function _.s5(a,b)\nif _.w(a.released,b.attempt)then return true end\nif a.oldest_fence==0 then return false end\nlocal c=a.oldest_fence<=b.fence and b.fence<=a.fence\nreturn c and not _.w(a.broken,b.attempt)\nend\nfunction _.t5(a,b)\nlocal c=_.r3(a,b.attempt)\nlocal d=c~=nil and c.owner==b.owner\nlocal e=c==nil and _.s5(a.record,b)\nif d then _.D3(a,c)end\nif a.record.first then\n_.p4(a)\n_.g4(a)\nelseif d then\n_.o3(a)\nend\nreturn d or e\nend\n";
 
-export const locksReleaseRun: string = "function _.n5(a,b)\nlocal c=_.r3(a,b.attempt)\nlocal d=c~=nil and c.owner==b.owner\nlocal e=c==nil and _.m5(a.record,b)\nif d then _.D3(a,c)end\nif a.record.first then\n_.p4(a)\n_.g4(a)\nelseif d then\n_.o3(a)\nend\nreturn d or e\nend\n";
+export const locksWriteOnceLocalFindHolder: string = "function _.F5(a,b)\nlocal c=a and _.s3(a,b.attempt,b.owner)\nif c and c.fence==b.fence and c.expires_at>_.f()then return c end\nreturn nil\nend\nfunction _.G5(a,b)\nfor c=2,#a do\nif not _.F5(a[c],b)then return false end\nend\nreturn true\nend\nfunction _.H5(a,b)\nfor c,d in string.gmatch(','..a.released,',%+([^:,]+):([^,]+)')do\nif d==b then return c end\nend\nreturn nil\nend\nfunction _.I5(a,b,c)\n_.D3(a,b)\na.record.released=_.v(a.record.released,'+'..c..':'..b.attempt)\n_.p4(a)\n_.g4(a)\nend\nfunction _.J5(a,b)\nif not a or _.s3(a,b.attempt,b.owner)then return'lost'end\nif _.w(a.record.released,b.attempt)then\nlocal c=_.H5(a.record,b.attempt)or'repeated'\n_.t5(a,b)\nreturn c\nend\nif _.s5(a.record,b)then return'forgotten'end\nreturn'lost'\nend\nfunction _.K5(a,b,c,d)\nlocal e=a[1]\nlocal f=_.F5(e,b)\nif not f then return _.J5(e,b)end\nlocal function g()\nf.is_writing=true\n_.o3(e)\nend\nlocal h='lost'\nif d then\nh=d\nelseif _.G5(a,b)then\nh=c(g,f.is_writing)\nelseif f.is_writing then\nh='uncertain'\nend\nif h=='written'then\n_.t5(e,b)\nelse\n_.I5(e,f,h)\nend\nreturn h\nend\nfunction _.M5(a,b,c,d)\n_.Q2(a)\nlocal e={}\nfor f=1,a do\nlocal g,h=_.K1(_.A1(f))\nif _.N1(h)then return h end\ne[f]=g or false\nend\nlocal f=_.K5(e,b,c,d)\nfor g=2,a do\nif e[g]then _.t5(e[g],b)end\nend\nif f=='lost'or f=='forgotten'then return{0,f}end\nreturn{1,f}\nend\n";
 
-export const locksTriesLocalCOUNTERLENGTH: string = "_.p5=4\nfunction _.q5(a)\nreturn string.sub(a,1,#a-_.p5)\nend\nfunction _.r5(a,b)\nreturn _.q5(a)==_.q5(b)\nend\n";
+export const locksFastPathExtend: string = "function _.V4(a,b)\nlocal c=math.max(tonumber(a.expires_at),_.f()+b)\na.renewed_at=_.h(_.f())\n_.R4(a,c)\nreturn c-_.f()\nend\n";
 
-export const locksMembershipNoteFence: string = "function _.k5(a,b)\nif b<=a.max_fence then return end\na.max_fence=b\n_.b5(a)\nend\n";
+export const locksListingLocalMAXSTALE: string = "_.Z4=24\nfunction _.a5(a,b)\nif a.expires_at~=b.expires_at then return a.expires_at<b.expires_at end\nreturn a.fence<b.fence\nend\nfunction _.b5(a,b)\nlocal c=_.Z2(a,'+inf',0,b+_.Z4)\nfor d,e in ipairs(a.record.holders)do\ntable.insert(c,e)\nend\ntable.sort(c,_.a5)\nwhile#c>b do\ntable.remove(c)\nend\nreturn c\nend\nfunction _.c5(a,b)\nfor c,d in ipairs(b)do\ntable.insert(a,d)\nend\nend\n";
+
+export const locksNewKeyHasPlaceholder: string = "function _.t(a)\nreturn redis.call('HGET',a,_.n)~=false\nend\n";
+
+export const locksMembershipLocalTable: string = "_.d5={VOTING='voting',RECOVERING='barred'}\n";
+
+export const locksMembershipRecoversIn: string = "function _.p5(a)\nreturn math.max(a.recovered_at-_.f(),0)\nend\n";
+
+export const locksMembershipLocalUNKNOWNRUN: string = "_.e5='-'\n";
+
+export const locksMembershipLocalSTORED: string = "_.f5={\nseparator=' ',\nfields={\n{'state',tostring},\n{'epoch',tostring},\n{'recovered_at',tonumber},\n{'min_fence',tonumber},\n{'max_fence',tonumber},\n{'recovery_ms',tonumber},\n{'run_id',tostring},\n},\n}\n";
+
+export const locksMembershipLocalDecode: string = "function _.g5(a)\nlocal b,c=string.match(a,'^([^\\t]*)(.*)$')\nlocal d=_.j(_.f5,b)\nif not d or string.find(d.run_id,' ',1,true)then return nil end\nif d.state~=_.d5.VOTING and d.state~=_.d5.RECOVERING then return nil end\nd.extra=c\nreturn d\nend\n";
+
+export const locksMembershipSave: string = "function _.h5(a)\nredis.call('SET',KEYS[#KEYS],_.k(_.f5,a)..a.extra)\nend\n";
+
+export const locksMembershipRead: string = "function _.i5()\nlocal a=redis.pcall('GET',KEYS[#KEYS])\nif not a then return nil,false end\nif type(a)~='string'then return nil,true end\nlocal b=_.g5(a)\nreturn b,b==nil\nend\nfunction _.j5(a)\nif a=='durable'then return _.e5 end\nlocal b=redis.pcall('INFO','server')\nif type(b)~='string'then return _.e5 end\nreturn string.match(b,'run_id:(%w+)')or _.e5\nend\n";
+
+export const locksMembershipLocalHasRestarted: string = "function _.k5(a,b)\nreturn b~=_.e5 and a.run_id~=_.e5 and b~=a.run_id\nend\nfunction _.l5(a,b,c)\na=a or{min_fence=0,max_fence=0,recovery_ms=0,extra=''}\nlocal d=math.max(a.recovery_ms,b.recovery_ms)\nlocal e={\nstate=_.d5.RECOVERING,\nepoch=b.new_epoch,\nrecovered_at=_.f()+d,\nmin_fence=a.min_fence,\nmax_fence=a.max_fence,\nrecovery_ms=d,\nrun_id=c,\nextra=a.extra,\n}\n_.h5(e)\nreturn e\nend\nfunction _.m5(a,b,c)\nlocal d=math.max(b.recovery_ms-a.recovery_ms,0)\nlocal e=c~=_.e5 and c~=a.run_id\nif d==0 and not e then return end\nif e then a.run_id=c end\na.recovery_ms=a.recovery_ms+d\nif a.state==_.d5.RECOVERING then a.recovered_at=a.recovered_at+d end\n_.h5(a)\nend\nfunction _.n5(a)\nlocal b,c=_.i5()\nif c then return nil end\nlocal d=_.j5(a.restarts)\nif not b or _.k5(b,d)then return _.l5(b,a,d)end\n_.m5(b,a,d)\nreturn b\nend\n";
+
+export const locksTriesLocalCOUNTERLENGTH: string = "_.v5=4\nfunction _.w5(a)\nreturn string.sub(a,1,#a-_.v5)\nend\nfunction _.x5(a,b)\nreturn _.w5(a)==_.w5(b)\nend\n";
+
+export const locksMembershipNoteFence: string = "function _.q5(a,b)\nif b<=a.max_fence then return end\na.max_fence=b\n_.h5(a)\nend\n";
 
 export const locksLegacyCancel: string = "function _.B(a,b,c)\nlocal d=a.keys.cancelled\na.record.has_cancelled_set=true\n_.r(d,c,_.h(_.f()+c),b)\nredis.call('ZREMRANGEBYSCORE',d,'-inf',_.h(_.f()))\nend\n";
 
 export const locksAttemptsCancelOther: string = "function _.V1(a,b)\n_.B(a,b,_.T1(a.record))\nend\n";
 
-export const locksTriesMarkAsShared: string = "function _.t5(a,b)\n_.V1(a,'+'..b)\nend\n";
+export const locksTriesMarkAsShared: string = "function _.z5(a,b)\n_.V1(a,'+'..b)\nend\n";
 
-export const locksTriesIsShared: string = "function _.u5(a,b)\nreturn _.W1(a,'+'..b)\nend\n";
+export const locksTriesIsShared: string = "function _.A5(a,b)\nreturn _.W1(a,'+'..b)\nend\n";
 
-export const locksTriesBelongsTo: string = "function _.s5(a,b)\nreturn string.sub(a,1,#b+1)==b..'.'\nend\n";
+export const locksTriesBelongsTo: string = "function _.y5(a,b)\nreturn string.sub(a,1,#b+1)==b..'.'\nend\n";
 
-export const locksValueHasDigest: string = "function _.x5(a,b)\nif b==''then return a[1]=='missing'end\nreturn a[3]==b\nend\n";
-
-export const locksFastPathBeginWrite: string = "function _.Q4(a)\na.is_writing=true\n_.K4(a,'KEEPTTL')\nend\n";
-
-export const locksWriteOnceLocalFAILURES: string = "_.z5={'conflict','uncertain'}\nfunction _.A5(a,b)\nreturn'+'..a..':'..b\nend\nfunction _.D5(a,b)\nfor c,d in ipairs(_.z5)do\nif _.w(a.released,_.A5(d,b))then return d end\nend\nreturn nil\nend\n";
-
-export const locksWriteOnceBegin: string = "function _.B5(a,b)\nb.is_writing=true\n_.o3(a)\nend\n";
-
-export const locksWriteOnceFail: string = "function _.C5(a,b,c)\n_.D3(a,b)\na.record.released=_.v(a.record.released,_.A5(c,b.attempt))\n_.p4(a)\n_.g4(a)\nend\n";
-
-export const locksMembershipReadIfVoting: string = "function _.i5(a)\nlocal b=_.c5()\nif not b or b.state~=_.X4.VOTING then return nil end\nlocal c=_.d5(a)\nif c~=_.Y4 and c~=b.run_id then return nil end\nreturn b\nend\n";
+export const locksMembershipReadIfVoting: string = "function _.o5(a)\nlocal b=_.i5()\nif not b or b.state~=_.d5.VOTING then return nil end\nlocal c=_.j5(a)\nif c~=_.e5 and c~=b.run_id then return nil end\nreturn b\nend\n";

@@ -4,7 +4,15 @@ import type { Reply, Store } from "../store/store.ts";
 import { garbage, list, text } from "./replies.ts";
 import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
 import { failedAcrossSlots } from "./slots.ts";
-import type { AcquireArguments, AcquiredWith, ReleaseArguments, ReleasedWith, WorkScripts } from "./work.ts";
+import {
+  type AcquireArguments,
+  type AcquiredWith,
+  type ReleaseArguments,
+  type ReleasedWith,
+  type WorkScripts,
+  WRITE_ONCE_STATUSES,
+  type WriteOnceStatus,
+} from "./work.ts";
 
 /** The string in a key, or `null` if there is no such key. */
 export interface ValueFound {
@@ -22,17 +30,8 @@ export type ValueWrite = { readonly read: ValueFound } & (
   | { readonly type: "delete" }
 );
 
-/**
- * - `written`: the lease was held, and the key was unchanged.
- * - `conflict`: the key no longer held what was read, so nothing was written. A repetition gets the same answer.
- * - `uncertain`: the same, but an earlier execution of this request was stopped, and may have written.
- * - `repeated`: the lease had been released before, as by an earlier execution of this request that has written.
- * - `lost`: the lease has ended without a release.
- * - `forgotten`: the lease has ended, and the lock no longer remembers how.
- */
-export type WriteStatus = (typeof WRITE_STATUSES)[number];
-
-const WRITE_STATUSES = ["written", "conflict", "uncertain", "repeated", "lost", "forgotten"] as const;
+/** `conflict`: the key no longer held what was read, so nothing was written. A repetition gets the same answer. */
+export type WriteStatus = WriteOnceStatus | "conflict";
 
 /** The commands of `update`. Both can be executed any number of times for one call. */
 export interface ValueCommands {
@@ -66,7 +65,7 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
       const args = [write.read.digest ?? "", write.type, value, ttlMs];
       const script = writeAndReleaseScript;
       const { wasHeld, work } = await scripts.release({ script, keys: [key], args }, ...release);
-      const status = WRITE_STATUSES.find((known) => known === work);
+      const status = work === "conflict" ? work : WRITE_ONCE_STATUSES.find((known) => known === work);
       if (!status) throw garbage();
       return { wasHeld, work: status };
     },

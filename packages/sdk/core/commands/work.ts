@@ -26,6 +26,19 @@ export interface ReleasedWith<T> {
 }
 
 /**
+ * What has become of writes that travel with a release (`lib/write-once.lua`).
+ *
+ * - `written`: the lease was held, and this request has written.
+ * - `uncertain`: an earlier execution of this request was stopped, and may have written.
+ * - `repeated`: the lease had been released before, as by an earlier execution of this request that has written.
+ * - `lost`: the lease has ended without a release.
+ * - `forgotten`: the lease has ended, and the lock no longer remembers how.
+ */
+export type WriteOnceStatus = (typeof WRITE_ONCE_STATUSES)[number];
+
+export const WRITE_ONCE_STATUSES = ["written", "uncertain", "repeated", "lost", "forgotten"] as const;
+
+/**
  * Work that travels with a grant or a release, and so costs no round trip of its own. Its script calls the lock's own
  * acquire or release, and replies with a pair: the lock's reply and its own.
  */

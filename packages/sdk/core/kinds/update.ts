@@ -1,10 +1,11 @@
 import { checkMs } from "../check.ts";
 import type { ClientContext } from "../client/context.ts";
 import { parseRelease, runToEnd, runUnder } from "../client/run-under.ts";
-import { releaseWith, takeWith } from "../client/work.ts";
+import { takeWith } from "../client/work.ts";
+import { writeOnce } from "../client/write-once.ts";
 import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
-import type { ValueCommands, ValueFound, ValueWrite, WriteStatus } from "../commands/value-commands.ts";
-import { HoldfastError, hasCode, invalid, LockLostError, withLock } from "../errors.ts";
+import type { ValueCommands, ValueFound, ValueWrite } from "../commands/value-commands.ts";
+import { HoldfastError, invalid, withLock } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { parseOptions, type RequestOptions } from "../lease/options.ts";
@@ -84,30 +85,15 @@ async function writeIfHeld(
   key: string,
   write: ValueWrite,
 ): Promise<void> {
-  lease.checkHeld();
-  const { name, fence, leaseState: state } = lease;
-  /** An earlier try may have written, and have been stopped before its release. */
-  let wasRetried = false;
-  const onRetry = () => {
-    wasRetried = true;
+  const doubts = {
+    outcome: `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before you repeat the change.`,
+    stopped: "the database stopped the write halfway, and the key changed before it was repeated.",
   };
-  let status: WriteStatus;
-  try {
-    status = await releaseWith(lease, (held, claim, options) =>
-      values.writeAndRelease(key, write, held, claim, { ...options, onRetry }),
-    );
-  } catch (error) {
-    // A refusal may answer a repetition, since Redis clients repeat requests by themselves. But size refuses each try.
-    const mayHaveRun = wasRetried || !(hasCode(error, "refused") && error.reason === "too-large");
-    throw mayHaveRun ? unknownOutcome(key, name, error) : error;
-  }
-  if (status === "written") return;
-  if (status === "conflict") throw conflict(key, name, write.read);
-  if (status === "uncertain") throw unknownOutcome(key, name, INTERRUPTED);
-  // The release proves the write, unless `close()` or an adopter may have released the lease without one.
-  if (status === "repeated" && !state.loss && !state.isHandedOver) return;
-  if (status !== "lost" || wasRetried) throw unknownOutcome(key, name, LEASE_ENDED);
-  throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
+  const { status } = await writeOnce(lease, doubts, async (...release) => {
+    const { wasHeld, work } = await values.writeAndRelease(key, write, ...release);
+    return { wasHeld, work: { status: work } };
+  });
+  if (status === "conflict") throw conflict(key, lease.name, write.read);
 }
 
 function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, given: UpdateOptions) {
@@ -163,20 +149,4 @@ function conflict(key: string, name: string, read: ValueFound): unknown {
     `the key ${JSON.stringify(key)} ${what} while the function of update ran, so nothing was written. Call update again ` +
     "to start from what it holds now. If this happens often, another writer does not use the same lock and namespace.";
   return withLock(new HoldfastError("conflict", message), [name]);
-}
-
-const LEASE_ENDED = "the lease had ended when the request was answered.";
-const INTERRUPTED = "the database stopped the write halfway, and the key changed before it was repeated.";
-
-/** `cause`: the error of the request, or a sentence about its answer. */
-function unknownOutcome(key: string, name: string, cause: unknown): unknown {
-  const why =
-    typeof cause === "string"
-      ? cause
-      : cause instanceof HoldfastError
-        ? cause.message
-        : "the request failed.";
-  const message = `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before you repeat the change. Cause: ${why}`;
-  const options = typeof cause === "string" ? {} : { cause };
-  return withLock(new HoldfastError("unknown-outcome", message, options), [name]);
 }

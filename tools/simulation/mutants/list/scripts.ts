@@ -160,12 +160,12 @@ export const SCRIPTS: Mistakes = {
       replace: "+ 1 > max_waiters",
     },
   },
-  "commands/scripts/acquire-all.lua": {
+  "commands/scripts/lib/acquire-all.lua": {
     "all-names-by-the-first": {
       what: "Several names are granted together if only the first one is free.",
       find: "  if obstacle then return obstacle end\n",
       replace:
-        "  if obstacle and i == 1 then return obstacle end\n  if obstacle then lock.record.holders = {} end\n",
+        "  if obstacle and i == 1 then return obstacle end\n    if obstacle then lock.record.holders = {} end\n",
       primitive: "many",
     },
   },

@@ -2,24 +2,39 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in work that travels with a grant or a release, and in releases that nobody waits for. */
 export const UPDATES: Mistakes = {
-  "commands/scripts/write-and-release.lua": {
+  "commands/scripts/lib/write-once.lua": {
     "update-written-again": {
       what: "A repeated request writes again, over the value of a later holder.",
-      find: "  status = find_ended_status(lock.record)\n",
-      replace: "  status = find_ended_status(lock.record)\n  if status == 'repeated' then write() end\n",
+      find: "  if not holder then return answer_ended(lock, lease) end\n",
+      replace:
+        "  if not holder then\n    local ended = answer_ended(lock, lease)\n" +
+        "    if ended == 'repeated' then write(function() end, false) end\n    return ended\n  end\n",
       primitive: "update",
       scene: "busy",
       faults: ["repeat", "lose-reply"],
     },
     "update-without-the-lease": {
       what: "A value is written although its lease has ended.",
-      find: "if status == 'lost' or status == 'forgotten' then return { 0, status } end",
-      replace: "if status == 'lost' or status == 'forgotten' then\n  write()\n  return { 1, 'written' }\nend",
+      find: "  if not holder then return answer_ended(lock, lease) end\n",
+      replace:
+        "  if not holder then\n    local ended = answer_ended(lock, lease)\n" +
+        "    if ended == 'lost' then return write(function() end, false) end\n    return ended\n  end\n",
       primitive: "update",
-      scene: "shards",
+      scene: "busy",
       faults: ["delay"],
-      seed: 816,
     },
+  },
+  "commands/scripts/commit-transaction.lua": {
+    "stopped-transaction-begun-again": {
+      what: "The repetition of a stopped script applies the writes of a transaction a second time.",
+      find: "  if was_stopped then return 'uncertain' end\n",
+      replace: "",
+      primitive: "update",
+      scene: "busy",
+      faults: ["stop-script"],
+    },
+  },
+  "commands/scripts/write-and-release.lua": {
     "own-write-taken-for-a-conflict": {
       what: "The repetition of a stopped script reports the value that it wrote as that of another writer.",
       find: "    begin()\n",
@@ -29,10 +44,10 @@ export const UPDATES: Mistakes = {
       faults: ["stop-script"],
     },
   },
-  "kinds/update.ts": {
+  "client/write-once.ts": {
     "unanswered-update-denied": {
       what: "A write without an answer is reported as one that has not happened.",
-      find: "throw mayHaveRun ? unknownOutcome(key, name, error) : error;",
+      find: "throw mayHaveRun ? unknownOutcome(error) : error;",
       replace: "throw error;",
       primitive: "update",
       scene: "busy",

@@ -125,7 +125,7 @@ function Lock.peek()
   return peeked
 end
 
--- Call this when the fast path has saved the record.
+-- Call this when the fast path has saved the record, or a script has read it by another command.
 function Lock.replace_peeked(text)
   peeked = text
 end

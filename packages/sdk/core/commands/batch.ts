@@ -1,0 +1,80 @@
+import { invalid } from "../errors.ts";
+import { commandRules } from "./redis-commands.ts";
+
+/** The reads or the writes of a transaction, checked, and encoded for `lib/batch.lua`. */
+export interface Batch {
+  /** The name of each command. */
+  readonly names: readonly string[];
+  readonly keys: readonly string[];
+  readonly args: readonly string[];
+}
+
+export type BatchKind = "read" | "write";
+
+/** A script must finish within Upstash's time limit of about 250 ms. */
+const MAX_COMMANDS = 1000;
+/** Lua passes the words of a command on its stack, which is small on some servers. */
+const MAX_WORDS = 1000;
+/** Commands whose arguments end in pairs, and the number of words before those. */
+const WORDS_BEFORE_PAIRS: Readonly<Record<string, number>> = { HMSET: 2, HSET: 2, MSET: 1, MSETNX: 1 };
+
+/** @throws HoldfastError `invalid-argument` unless these are commands that a transaction can run. */
+export function parseBatch(kind: BatchKind, commands: unknown): Batch {
+  if (!Array.isArray(commands) || !Array.from(commands).every(Array.isArray)) {
+    const example = kind === "read" ? '[["GET", "stock"]]' : '[["DECRBY", "stock", 1]]';
+    throw invalid(`the ${kind}s of a transaction are an array of commands, each an array: ${example}.`);
+  }
+  if (commands.length > MAX_COMMANDS)
+    throw invalid(`a transaction has at most ${MAX_COMMANDS} ${kind}s; this one has ${commands.length}.`);
+  const batch = { names: [] as string[], keys: [] as string[], args: [] as string[] };
+  for (const [i, command] of commands.entries()) {
+    const { words, isKey } = parseCommand(kind, `${kind} ${i + 1} of the transaction`, command);
+    batch.names.push(words[0] as string);
+    batch.args.push(words.map((_, at) => (isKey(at, words) ? "k" : "a")).join(""));
+    for (const [at, word] of words.entries()) (isKey(at, words) ? batch.keys : batch.args).push(word);
+  }
+  return batch;
+}
+
+/** `which`: how errors name the command. They show none of its arguments, which may be confidential. */
+function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly unknown[]) {
+  if (typeof given !== "string" || !/^[\w.]{1,32}$/.test(given))
+    throw invalid(`${which} must begin with the name of a command, followed by each argument on its own.`);
+  const name = given.toUpperCase();
+  const rule = commandRules().get(name);
+  if (!rule)
+    throw invalid(
+      `${which} is ${name}, which a transaction cannot run. It runs the commands of Redis' data types that name ` +
+        "their keys and do not block, and needs no MULTI, EXEC or WATCH.",
+    );
+  if (kind === "read" && !rule.isRead)
+    throw invalid(
+      `${which} is ${name}, which writes. Reads may be repeated, so return it from the function.`,
+    );
+  const words = [name, ...args.map((arg, i) => toWord(arg, `argument ${i + 1} of ${which} (${name})`))];
+  checkLength(`${which} (${name})`, words, rule.arity);
+  return { words, isKey: rule.isKey };
+}
+
+function checkLength(which: string, [name = "", ...args]: readonly string[], arity: number): void {
+  const needed = Math.abs(arity) - 1;
+  if (args.length < needed || (arity > 0 && args.length > needed))
+    throw invalid(
+      `${which} has ${args.length} arguments, but needs ${needed}${arity < 0 ? " or more" : ""}.`,
+    );
+  if (args.length >= MAX_WORDS)
+    throw invalid(`${which} has more than ${MAX_WORDS - 1} arguments; divide it into several commands.`);
+  const beforePairs = WORDS_BEFORE_PAIRS[name];
+  if (beforePairs !== undefined && (args.length + 1 - beforePairs) % 2 !== 0)
+    throw invalid(`${which} lacks the value of its last pair.`);
+}
+
+function toWord(arg: unknown, which: string): string {
+  if (typeof arg === "number" && Number.isFinite(arg)) return String(arg);
+  if (typeof arg !== "string") {
+    const found = arg === null || typeof arg === "number" ? String(arg) : `of type ${typeof arg}`;
+    throw invalid(`${which} is ${found}. Pass a string (String, JSON.stringify) or a finite number.`);
+  }
+  if (/\p{Cs}/u.test(arg)) throw invalid(`${which} has a lone surrogate, which Redis cannot store.`);
+  return arg;
+}

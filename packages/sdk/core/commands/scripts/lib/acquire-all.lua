@@ -1,0 +1,64 @@
+-- Takes several mutexes, all or none. Its replies are listed in ../acquire-all.lua.
+local Attempts = require('locks.attempts')
+local Clock = require('locks.clock')
+local Commit = require('locks.commit')
+local Handover = require('locks.handover')
+local Holders = require('locks.holders')
+local Limits = require('locks.limits')
+local Lock = require('locks.lock')
+local Waiter = require('locks.waiter')
+
+local AcquireAll = {}
+
+-- The reply that refuses the whole request because of this name, or nil.
+local function find_obstacle(lock, waiter)
+  local record = lock.record
+  if Attempts.has_ended(lock, waiter.attempt) then return { 'ended' } end
+  if Holders.find(lock, waiter.attempt) then return nil end
+  if not record.first and Holders.has_room(record, waiter) then return nil end
+  return { 'held', lock.keys.index, Holders.free_in(lock), Holders.last_granted_ago(record), Clock.now() }
+end
+
+-- Takes the first `count` names in KEYS, commits them, and returns the reply.
+function AcquireAll.run(count, entry)
+  local waiter = Waiter.decode(entry)
+  Limits.divide(count)
+  -- First check all names, and choose the token. Nothing is granted yet.
+  local locks, fence = {}, 0
+  for i = 1, count do
+    local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
+    if not lock then return refusal end
+    Handover.catch_up(lock)
+    -- Save what catch_up has done for other waiters, even if this request is refused. But an unused name
+    -- must not become a mutex unless it is granted.
+    if not lock.was_unused then Commit.run(lock) end
+    local obstacle = find_obstacle(lock, waiter)
+    if obstacle then return obstacle end
+
+    local holder = Holders.find(lock, waiter.attempt)
+    if holder then
+      -- A repetition, perhaps by another process, continues the lease with its first owner.
+      waiter.owner = holder.owner
+      fence = math.max(fence, holder.fence)
+    else
+      fence = math.max(fence, Holders.next_fence(lock.record))
+    end
+    locks[i] = lock
+  end
+
+  local reply = { 'granted', waiter.ttl_ms, waiter.owner, Clock.now() }
+  for _, lock in ipairs(locks) do
+    local holder = Holders.find(lock, waiter.attempt)
+    if holder then
+      Holders.extend(lock, holder, waiter.ttl_ms)
+      Holders.raise_fence(lock, holder, fence)
+    else
+      Holders.grant(lock, waiter, waiter.ttl_ms, fence)
+    end
+    Commit.run(lock)
+    table.insert(reply, fence)
+  end
+  return reply
+end
+
+return AcquireAll

@@ -1,0 +1,141 @@
+import { invalid, withLock } from "../errors.ts";
+import { buildKeys, cancellationKeys } from "../names.ts";
+import { redact } from "../store/redact.ts";
+import type { Reply, RunOptions, Store } from "../store/store.ts";
+import { type Batch, type BatchKind, parseBatch } from "./batch.ts";
+import {
+  type AcquireAllReply,
+  decodeAcquireAll,
+  decodeFlag,
+  decodeWhole,
+  garbage,
+  list,
+  text,
+} from "./replies.ts";
+import { checkReadable, type ScriptCaller } from "./script-caller.ts";
+import {
+  beginTransactionAllScript,
+  beginTransactionScript,
+  commitTransactionScript,
+} from "./scripts.generated.ts";
+import { failedAcrossSlots } from "./slots.ts";
+import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./target.ts";
+import { checkValueKey } from "./value-commands.ts";
+import {
+  type AcquireArguments,
+  type AcquiredWith,
+  type ReleaseArguments,
+  type ReleasedWith,
+  type WorkScripts,
+  WRITE_ONCE_STATUSES,
+  type WriteOnceStatus,
+} from "./work.ts";
+
+/** The command at `index` has failed, after those before it. Only the execution that ran it knows the `reason`. */
+export interface BatchFailure {
+  readonly status: "failed";
+  readonly index: number;
+  readonly reason: string | undefined;
+}
+
+export type BatchResult = { readonly status: "done"; readonly replies: Reply[] } | BatchFailure;
+
+/** Only the execution that ran the writes knows their `replies`. */
+export type CommitResult = { readonly status: WriteOnceStatus; readonly replies?: Reply[] } | BatchFailure;
+
+/** The commands of `transaction`. Each can be executed any number of times for one call. */
+export interface TransactionCommands {
+  /** Sends nothing. @throws HoldfastError `invalid-argument` unless one script can run them under these locks. */
+  prepare(kind: BatchKind, commands: unknown, names: readonly string[]): Batch;
+  /** Like `acquire`. With a grant it also runs the reads; otherwise `work` is `undefined`. */
+  begin(reads: Batch, ...acquire: AcquireArguments): Promise<AcquiredWith<BatchResult | undefined>>;
+  /** The same for `acquireAll`. */
+  beginAll(
+    reads: Batch,
+    names: readonly string[],
+    claim: Claim,
+    terms: AttemptTerms,
+    options: RunOptions,
+  ): Promise<{ readonly lock: AcquireAllReply; readonly work: BatchResult | undefined }>;
+  /** If the lease is held for all names and has not expired, runs the writes and releases it. */
+  commit(
+    writes: Batch,
+    names: readonly string[],
+    ...release: ReleaseArguments
+  ): Promise<ReleasedWith<CommitResult>>;
+}
+
+export function transactionCommands(
+  store: Store,
+  namespace: string,
+  run: ScriptCaller,
+  scripts: WorkScripts,
+): TransactionCommands {
+  /** A single address may hide a cluster, which only its refusal reveals. */
+  const inOneSlot = <T>(names: readonly string[], request: Promise<T>) =>
+    request.catch((error) => {
+      throw failedAcrossSlots(store, error) ? inSeveralSlots(names) : error;
+    });
+
+  return {
+    prepare(kind, commands, names) {
+      const batch = parseBatch(kind, commands);
+      for (const key of batch.keys) checkValueKey(namespace, key);
+      const keys = [...names.map((name) => buildKeys(namespace, name)[0] as string), ...batch.keys];
+      if (new Set(keys.map((key) => store.slotOf?.(key))).size > 1) throw inSeveralSlots(names);
+      return batch;
+    },
+    async begin(reads, ...acquire) {
+      const [{ name }] = acquire;
+      const request = scripts.acquire({ script: beginTransactionScript, ...reads }, ...acquire);
+      const { lock, work } = await inOneSlot([name], request);
+      const isGranted = lock !== "skipped" && lock.status === "granted";
+      return { lock, work: isGranted ? decodeResult(reads, work) : undefined };
+    },
+    async beginAll(reads, names, claim, terms, options) {
+      const args = [encodeQueueEntry(namespace, mutex(""), claim, terms), names.length, ...reads.args];
+      const keys = [...reads.keys, ...cancellationKeys(namespace, names, claim.attempt)];
+      const request = run(beginTransactionAllScript, "acquire", names, args, options, keys);
+      const [ofLocks, work] = list(await inOneSlot(names, request));
+      checkReadable(names, list(ofLocks));
+      const lock = decodeAcquireAll(list(ofLocks), names.length);
+      return { lock, work: lock.status === "granted" ? decodeResult(reads, work) : undefined };
+    },
+    async commit(writes, names, { fence }, { attempt, owner }, options) {
+      const args = [attempt, owner, fence, names.length, ...writes.args];
+      const request = run(commitTransactionScript, "release", names, args, options, writes.keys);
+      const [wasHeld, status, result] = list(await inOneSlot(names, request));
+      return { wasHeld: decodeFlag(wasHeld), work: decodeCommit(writes, text(status), list(result)) };
+    },
+  };
+}
+
+function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): BatchResult {
+  const [status, detail, line] = list(reply);
+  if (status === "done" && list(detail).length === names.length)
+    return { status, replies: [...list(detail)] };
+  if (status !== "failed") throw garbage();
+  const index = decodeWhole(detail, 1, names.length) - 1;
+  return { status, index, reason: redact(text(line), [...keys, ...args]) };
+}
+
+function decodeCommit(writes: Batch, status: string, result: readonly Reply[]): CommitResult {
+  if (result.length > 0) {
+    const ran = decodeResult(writes, result);
+    return ran.status === "done" ? { status: "written", replies: ran.replies } : ran;
+  }
+  const [, number] = /^failed-(\d+)$/.exec(status) ?? [];
+  if (number) return { status: "failed", index: Number(number) - 1, reason: undefined };
+  const known = WRITE_ONCE_STATUSES.find((one) => one === status);
+  if (!known) throw garbage();
+  return { status: known };
+}
+
+function inSeveralSlots(names: readonly string[]): unknown {
+  const error = invalid(
+    "this cluster keeps the locks and keys of the transaction in different slots, so one script cannot use them all, " +
+      'and nothing was written. Take one lock, and give every key its name as a hash tag: the lock "shop:7" with the ' +
+      'keys "{shop:7}:stock" and "{shop:7}:orders".',
+  );
+  return withLock(error, names);
+}

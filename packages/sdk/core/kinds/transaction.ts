@@ -1,0 +1,151 @@
+import type { LocksContext } from "../client/context.ts";
+import { parseRelease, runToEnd, runUnder } from "../client/run-under.ts";
+import { takeWith } from "../client/work.ts";
+import { type Doubts, writeOnce } from "../client/write-once.ts";
+import type { Batch, BatchKind } from "../commands/batch.ts";
+import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
+import { MAX_CHANGED_NAMES } from "../commands/slots.ts";
+import type { BatchFailure, BatchResult, TransactionCommands } from "../commands/transaction-commands.ts";
+import { CommandFailedError, invalid, withLock } from "../errors.ts";
+import type { HeldLease } from "../lease/held-lease.ts";
+import type { Lease } from "../lease/lease.ts";
+import { type ParsedOptions, parseOptions, type RequestOptions } from "../lease/options.ts";
+import { acquire } from "../queue/acquire.ts";
+import type { Reply } from "../store/store.ts";
+import { acquireAll, checkNames } from "./acquire-all.ts";
+
+/** A Redis command as its name and its arguments, such as `["HINCRBY", "user:7", "funds", -20]`. */
+export type RedisCommand = readonly (string | number)[];
+
+/**
+ * Gets the reply to each read, as Redis sends it: a string, a number, `null`, or an array of those. Returns the commands
+ * to write, or `undefined` or an empty array to write nothing.
+ */
+export type TransactionFunction = (
+  replies: Reply[],
+  lease: Lease,
+  // biome-ignore lint/suspicious/noConfusingVoidType: a function without a return value writes nothing.
+) => readonly RedisCommand[] | undefined | void | Promise<readonly RedisCommand[] | undefined | void>;
+
+/**
+ * The options of `request`. `release: "background"` applies only if nothing is written, since writes are always awaited.
+ * `steal` works with one lock only.
+ */
+export type TransactionOptions = Omit<RequestOptions, "attemptId" | "within">;
+
+/** What a transaction has done. */
+export interface TransactionResult {
+  /** True if every write was applied, once. False if the function returned no writes. */
+  readonly written: boolean;
+  /** The reply to each read, as the function got it. */
+  readonly readReplies: Reply[];
+  /**
+   * The reply to each write, like the result of `EXEC`. It is `undefined` if that answer was lost on the network: the
+   * repeated request then proves that the writes were applied, but the database does not keep their replies.
+   */
+  readonly writeReplies: Reply[] | undefined;
+}
+
+const DOUBTS: Doubts = {
+  outcome:
+    "all, none or only the first writes of the transaction may have been applied, none of them twice; check the keys " +
+    "in the next transaction before you repeat the change.",
+  stopped: "the database stopped the script after it had begun to write, and Redis rolls nothing back.",
+};
+
+/** `locks.transaction`: the reads travel with the grant, and the writes with the release. */
+export async function transaction(
+  context: LocksContext,
+  locks: string | readonly string[],
+  givenReads: readonly RedisCommand[],
+  fn: TransactionFunction,
+  given: TransactionOptions = {},
+): Promise<TransactionResult> {
+  const { names, release, options } = parseTransaction(context, locks, fn, given);
+  const { transactions } = context.commands as StoreCommands;
+  if (!transactions)
+    throw invalid(
+      "transaction needs the store of one Redis database. A quorum and the lock service run no commands of yours: use " +
+        "request or acquireAll, and send the fencing token with your writes. Nor does memoryStore(): test a transaction " +
+        "on a local Redis, as docs/guides/transactions.md shows.",
+    );
+  const reads = transactions.prepare("read", givenReads, names);
+  return runToEnd(context, async () => {
+    const { lease, read } = await takeAndRead(context, transactions, names, reads, options);
+    return runUnder(context, lease, release, async () => {
+      if (read.status === "failed") throw commandFailed("read", reads, read, names);
+      const readReplies = read.replies;
+      const writes = transactions.prepare("write", (await fn(readReplies, lease)) ?? [], names);
+      if (writes.names.length === 0) return { written: false, readReplies, writeReplies: [] };
+      const result = await writeOnce(lease, DOUBTS, (...held) => transactions.commit(writes, names, ...held));
+      if (result.status === "failed") throw commandFailed("write", writes, result, names);
+      return { written: true, readReplies, writeReplies: result.replies };
+    });
+  });
+}
+
+async function takeAndRead(
+  context: LocksContext,
+  transactions: TransactionCommands,
+  names: readonly string[],
+  reads: Batch,
+  options: ParsedOptions,
+): Promise<{ readonly lease: HeldLease; readonly read: BatchResult }> {
+  const [first = ""] = names;
+  if (names.length === 1) {
+    const { lease, work } = await takeWith(context, first, options, acquire, (...request) =>
+      transactions.begin(reads, ...request),
+    );
+    return { lease: lease as HeldLease, read: work as BatchResult };
+  }
+  let read: BatchResult | undefined;
+  const sendForAll: LockCommands["acquireAll"] = async (...request) => {
+    const { lock, work } = await transactions.beginAll(reads, ...request);
+    read = work;
+    return lock;
+  };
+  const lease = await context.closing.run(options, (open) =>
+    context.releases.after(names, open.signal, () => acquireAll(context.current, names, open, sendForAll)),
+  );
+  return { lease: lease as HeldLease, read: read as BatchResult };
+}
+
+function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, given: TransactionOptions) {
+  const list = typeof locks === "string" ? [locks] : locks;
+  if (!Array.isArray(list) || list.length === 0 || list.length > MAX_CHANGED_NAMES)
+    throw invalid(`transaction needs the name of a lock, or an array of 1 to ${MAX_CHANGED_NAMES} names.`);
+  const names = checkNames(list);
+  if (typeof fn !== "function")
+    throw invalid(
+      "transaction needs a function as its third argument: transaction(locks, reads, fn, options).",
+    );
+  if (typeof given !== "object" || given === null || Array.isArray(given))
+    throw invalid("options must be given as an object.");
+  const { release, ...rest } = given;
+  const options = parseOptions(rest, context.defaults, true, ["release"]);
+  if (options.attemptId !== undefined || options.within !== undefined)
+    throw invalid(
+      "transaction takes no attemptId or within: its writes end a lease that no other call may share.",
+    );
+  if (names.length > 1 && (options.steal || options.onPlace))
+    throw invalid("a transaction with several locks does not support steal and onPlace.");
+  return { names, release: parseRelease(context, release), options };
+}
+
+function commandFailed(
+  kind: BatchKind,
+  batch: Batch,
+  failure: BatchFailure,
+  names: readonly string[],
+): unknown {
+  const { index, reason = "the answer with Redis' reason was lost" } = failure;
+  const appliedWrites = kind === "write" ? index : 0;
+  const applied =
+    appliedWrites === 1 ? "The write before it was" : `The ${appliedWrites} writes before it were`;
+  const outcome =
+    appliedWrites === 0
+      ? "Nothing was written."
+      : `${applied} applied, and Redis rolls nothing back. No later write has run.`;
+  const message = `${kind} ${index + 1} of the transaction (${batch.names[index]}) failed: ${reason}. ${outcome}`;
+  return withLock(new CommandFailedError(message, appliedWrites), names);
+}

@@ -1,0 +1,236 @@
+import { describe, expect, it, vi } from "vitest";
+import { createClient } from "../../../packages/sdk/client/index.ts";
+import { commandRules } from "../../../packages/sdk/core/commands/redis-commands.ts";
+import {
+  CommandFailedError,
+  createLocks,
+  type Locks,
+  quorumStore,
+  restStore,
+} from "../../../packages/sdk/core/index.ts";
+import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+
+/** Each account is a hash, and has the lock of its name. */
+function transfer(locks: Locks, from: string, to: string, amount: number) {
+  return locks.transaction([from, to], [["HGET", from, "funds"]], ([funds]) => {
+    if (Number(funds) < amount) return;
+    return [
+      ["HINCRBY", from, "funds", -amount],
+      ["HINCRBY", to, "funds", amount],
+    ];
+  });
+}
+
+onEveryEngine("transaction", (fixture) => {
+  const redis = (...args: (string | number)[]) => fixture.gateway.command(...args);
+  const holders = async (name: string) => (await fixture.client().locks.inspect(name)).holders;
+
+  async function account(funds: number): Promise<string> {
+    const name = fixture.name();
+    await redis("HSET", name, "funds", funds);
+    return name;
+  }
+
+  describe("reads with the grant and writes with the release", () => {
+    it("in two round trips for several locks, and returns the replies", async () => {
+      const { locks, network } = fixture.client();
+      const [ada, bob] = [await account(50), await account(0)];
+      await transfer(locks, ada, bob, 10);
+      network.clear();
+      const result = await transfer(locks, ada, bob, 10);
+      expect(result).toEqual({ written: true, readReplies: ["40"], writeReplies: [30, 20] });
+      expect(network.requests).toHaveLength(2);
+      expect([await holders(ada), await holders(bob)]).toEqual([[], []]);
+    });
+
+    it("in two round trips for one lock, with every kind of reply", async () => {
+      const { locks, network } = fixture.client();
+      const [key, missing] = [fixture.name(), fixture.name()];
+      await locks.transaction(key, [], () => [["hset", key, "é", "😀", "n", 1.5]]);
+      network.clear();
+      const reads = [
+        ["GET", missing],
+        ["HMGET", key, "none", "é", "n"],
+        ["TYPE", key],
+        ["SMEMBERS", missing],
+        ["EXISTS", key, missing],
+        ["HGET", key, "none"],
+      ];
+      const result = await locks.transaction(key, reads, () => [
+        ["SET", missing, "muted"],
+        ["GET", missing],
+      ]);
+      expect(result.readReplies).toEqual([null, [null, "😀", "1.5"], "hash", [], 1, null]);
+      expect(result.writeReplies).toEqual(["OK", "muted"]);
+      expect(network.requests).toHaveLength(2);
+    });
+
+    it("writes nothing if the function returns nothing or throws, and releases the locks", async () => {
+      const { locks } = fixture.client();
+      const [ada, bob] = [await account(5), await account(0)];
+      expect(await transfer(locks, ada, bob, 10)).toEqual({
+        written: false,
+        readReplies: ["5"],
+        writeReplies: [],
+      });
+      const failure = new Error("no funds");
+      await expect(locks.transaction([ada, bob], [], () => Promise.reject(failure))).rejects.toBe(failure);
+      expect([await holders(ada), await holders(bob)]).toEqual([[], []]);
+    });
+
+    it.each([0, 1, 2])("reads what the holder of lock %i wrote while it waited", async (busy) => {
+      const names = [fixture.name(), fixture.name(), fixture.name()].sort();
+      const [name, key] = [names[busy] as string, fixture.name()];
+      const { locks } = fixture.client();
+      const lease = await locks.acquire(name);
+      const waiting = fixture.client().locks.transaction(names, [["GET", key]], () => [["APPEND", key, "b"]]);
+      await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1));
+      await redis("SET", key, "a");
+      await lease.release();
+      expect([(await waiting).readReplies, await redis("GET", key)]).toEqual([["a"], "ab"]);
+    });
+
+    it("P1 transfers in all directions neither deadlock nor overdraw an account", async () => {
+      const accounts = [await account(10), await account(10), await account(10)];
+      const pairs = accounts.flatMap((from) => accounts.filter((to) => to !== from).map((to) => [from, to]));
+      const results = await Promise.all(
+        [...pairs, ...pairs].map(([from = "", to = ""]) => transfer(fixture.client().locks, from, to, 10)),
+      );
+      const balances = results.flatMap(({ writeReplies = [] }) => writeReplies.map(Number));
+      expect(Math.min(...balances)).toBe(0);
+      const funds = await Promise.all(
+        accounts.map(async (name) => Number(await redis("HGET", name, "funds"))),
+      );
+      expect(funds.reduce((sum, one) => sum + one)).toBe(30);
+    });
+
+    it("does not take keys that look like those of a lock for one", async () => {
+      const key = fixture.name();
+      const reads = [["MGET", key, "b", "c", "d", `${key}:gone`]];
+      await fixture.client().locks.transaction([fixture.name(), fixture.name()], reads, () => reads);
+      expect(await redis("EXISTS", key)).toBe(0);
+    });
+  });
+
+  describe("reports a command that fails, and releases the locks", () => {
+    it("a read, before the function runs", async () => {
+      const [ada, fn] = [await account(1), vi.fn()];
+      const failed = fixture.client().locks.transaction(
+        ada,
+        [
+          ["TTL", ada],
+          ["GET", ada],
+        ],
+        fn,
+      );
+      await expect(failed).rejects.toMatchObject({
+        code: "command-failed",
+        appliedWrites: 0,
+        message: expect.stringMatching(
+          /read 2 of the transaction \(GET\) failed: WRONGTYPE.* Nothing was written/,
+        ),
+      });
+      expect([fn.mock.calls, await holders(ada)]).toEqual([[], []]);
+    });
+
+    it("a write: those before it stay, and those after it do not run", async () => {
+      const [ada, bob] = [await account(50), await account(0)];
+      const error = await fixture
+        .client()
+        .locks.transaction([ada, bob], [], () => [
+          ["HINCRBY", ada, "funds", -10],
+          ["INCRBY", bob, 10],
+          ["DEL", ada],
+        ])
+        .catch((thrown) => thrown);
+      expect(error).toBeInstanceOf(CommandFailedError);
+      expect(error).toMatchObject({
+        appliedWrites: 1,
+        message: expect.stringMatching(/write 2 .*INCRBY.*WRONGTYPE/),
+      });
+      expect([await redis("HGET", ada, "funds"), await holders(ada), await holders(bob)]).toEqual([
+        "40",
+        [],
+        [],
+      ]);
+    });
+  });
+
+  describe("P12 refuses", () => {
+    const MISTAKES: [string, unknown, string][] = [
+      ["one command that is not in a list", ["GET", "a"], "each an array"],
+      ["a command in one string", [["GET a"]], "each argument on its own"],
+      ["a command without declared keys", [["flushall"]], "FLUSHALL, which a transaction cannot run"],
+      ["too few arguments", [["SMISMEMBER", "a"]], "has 1 arguments, but needs 2 or more"],
+      ["too many arguments", [["GET", "a", "b"]], "has 2 arguments, but needs 1."],
+      ["more arguments than Lua can pass", [["MGET", ...Array(1000).fill("a")]], "more than 999"],
+      ["too many commands", Array(1001).fill(["GET", "a"]), "at most 1000"],
+      ["undefined", [["HGET", "a", undefined]], "of type undefined"],
+      ["NaN", [["LINDEX", "a", Number.NaN]], "is NaN"],
+      ["a lone surrogate", [["GET", "\ud800"]], "lone surrogate"],
+      ["the keys of locks", [["GET", "holdfast:{a}"]], "belong to Holdfast"],
+    ];
+    const refusal = (text: string) => ({ code: "invalid-argument", message: expect.stringContaining(text) });
+
+    it.each([...MISTAKES, ["a write", [["INCR", "a"]], "which writes"]])(
+      "in the reads, before any request: %s",
+      async (_, reads, text) => {
+        const { locks, network } = fixture.client();
+        await expect(locks.transaction("a", reads as never, () => {})).rejects.toMatchObject(refusal(text));
+        expect(network.requests).toEqual([]);
+      },
+    );
+
+    it.each([...MISTAKES, ["half a pair", [["HSET", "a", "b", 1, "c"]], "last pair"]])(
+      "in the writes, before any of them runs: %s",
+      async (_, writes, text) => {
+        const key = fixture.name();
+        const fn = () => [["SET", key, 1], ...(writes as never[])];
+        await expect(fixture.client().locks.transaction(key, [], fn)).rejects.toMatchObject(refusal(text));
+        expect([await redis("GET", key), await holders(key)]).toEqual([null, []]);
+      },
+    );
+
+    it.each([
+      [[[], [], () => {}], "1 to 50 names"],
+      [["a", () => {}], "third argument"],
+      [["a", [], () => {}, { attemptId: "a".repeat(20) }], "no attemptId"],
+      [[["a", "b"], [], () => {}, { steal: true }], "several locks"],
+    ])("other arguments that cannot work: %j", async (args, text) => {
+      const call = fixture.client().locks.transaction(...(args as Parameters<Locks["transaction"]>));
+      await expect(call).rejects.toMatchObject(refusal(text));
+    });
+
+    it("a quorum, the lock service and the memory store, before any request", async () => {
+      const fetch = vi.fn();
+      const nodes = [1, 2, 3].map((n) => restStore({ url: `http://127.0.0.1:${n}`, token: TOKEN, fetch }));
+      for (const locks of [
+        createLocks({ store: quorumStore(nodes) }),
+        createLocks({ store: memoryStore() }),
+        createClient({ url: "http://127.0.0.1:1", token: TOKEN, fetch }),
+      ])
+        await expect(locks.transaction("a", [], () => {})).rejects.toMatchObject(
+          refusal("one Redis database"),
+        );
+      expect(fetch).not.toHaveBeenCalled();
+    });
+  });
+
+  it("knows the keys of each command, and whether it writes, as the server does", async () => {
+    let compared = 0;
+    for (const [name, { arity, isKey, isRead }] of commandRules()) {
+      const [info] = (await redis("COMMAND", "INFO", name)) as [[string, number, string[]] | null];
+      if (!info || name === "PUBLISH") continue;
+      const [, ownArity, flags] = info;
+      expect([name, Math.abs(arity), isRead]).toEqual([name, Math.abs(ownArity), !flags.includes("write")]);
+      // The words are numbers, since some commands count their keys.
+      const length = arity > 0 ? arity : Math.max(-arity, 7);
+      const words = Array.from({ length }, (_, at) => (at === 0 ? name : String(at + 1)));
+      const keys = ((await redis("COMMAND", "GETKEYS", ...words)) as string[]).sort();
+      expect([name, ...words.filter((_, at) => isKey(at, words))]).toEqual([name, ...keys]);
+      compared++;
+    }
+    expect(compared).toBeGreaterThan(120);
+  });
+});
