@@ -33,12 +33,11 @@ const waitsForEver = ({ locks }: Client) => locks.acquire("silent", { waitMs: Nu
 
 it.each(Object.entries({ ...calls, "acquire that waits for ever": waitsForEver }))(
   "%s with a fetch that never answers fails in limited time",
-  async (name, call) => {
+  async (_, call) => {
     const clock = manualClock();
     silent.mockClear();
     const { settled } = await outcome(clock, call(clientOf({ fetch: silent, clock, retry: {} })));
-    // The tries take as long as the lease to extend.
-    expect(settled).toMatchObject({ reason: { code: name === "extend" ? "lost" : "unavailable" } });
+    expect(settled).toMatchObject({ reason: { code: "unavailable" } });
     expect(silent).toHaveBeenCalled();
     await expectNoTimers(clock);
   },
@@ -55,7 +54,7 @@ onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
   }
 
   const ends: Record<string, [(lease: Lease) => Promise<unknown>, object]> = {
-    extend: [(lease) => lease.extend(), { reason: { code: "lost" } }],
+    extend: [(lease) => lease.extend(), { reason: { code: "unavailable" } }],
     release: [(lease) => lease.release(), { reason: { code: "unavailable" } }],
     "release, twice at once": [
       (lease) => Promise.allSettled([lease.release(), lease.release()]),
