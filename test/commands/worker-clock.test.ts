@@ -9,7 +9,7 @@ onEveryEngine("on the clock of a deployed Worker", (fixture) => {
     const network = faultyFetch();
     const { clock, fetch, compute } = workerTime(network.fetch);
     const store = restStore({ url: fixture.gateway.url, token: TOKEN, clock, fetch });
-    return { locks: createLocks({ store, clock }), compute, network };
+    return { locks: createLocks({ store, clock }), compute, network, fetch };
   }
 
   it.each([1000, 6000, 20_000])(
@@ -28,6 +28,13 @@ onEveryEngine("on the clock of a deployed Worker", (fixture) => {
     compute(12_000);
     await expect(locks.acquire(name)).rejects.toMatchObject({ code: "unavailable" });
     expect(await locks.request(name, () => "done")).toBe("done");
+  });
+
+  it("any request between the computing and the call brings the clock up to date", async () => {
+    const { locks, compute, fetch } = worker();
+    compute(290_000);
+    await (await fetch(fixture.gateway.url)).text();
+    expect(await locks.request(fixture.name(), () => "done")).toBe("done");
   });
 
   it.each([false, true])("a silent database is reported in time (abort ignored: %s)", async (ignoreAbort) => {
