@@ -2,7 +2,13 @@ import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
 import { allJobs } from "../cron/client.ts";
 import { gate } from "../support/order.ts";
-import { storeOf, type Version, whereVersionsContend, whereVersionsMeet } from "../support/releases.ts";
+import {
+  isRefusal,
+  storeOf,
+  type Version,
+  whereVersionsContend,
+  whereVersionsMeet,
+} from "../support/releases.ts";
 
 const OPTIONS = { throwOnFailure: false, attempts: 2, occurrence: "2026-01-01T02:00:00.000Z" };
 
@@ -133,10 +139,13 @@ whereVersionsContend("concurrent deliveries to a released version and the curren
         const store = storeOf(version, f);
         const cron = version.cron.createCron({ store });
         const once = version.cron.createOnce({ store });
-        return occurrences.flatMap((occurrence) => [
+        const deliveries = occurrences.flatMap((occurrence): Promise<unknown>[] => [
           cron.run({ job, occurrence, overlap: "allow", whenRunning: "wait" }, count(occurrence)),
           once(`${job}:${occurrence}`, count(`once ${occurrence}`), { waitMs: 30_000 }),
         ]);
+        // The first release refuses a lock's record once a later version has written it, as when that one waits.
+        const allowRefusal = (error: unknown) => expect(isRefusal(error), String(error)).toBe(true);
+        return version.name === "b1fa972" ? deliveries.map((one) => one.catch(allowRefusal)) : deliveries;
       }),
     );
     expect([...runs.values()]).toEqual(Array(2 * occurrences.length).fill(1));
