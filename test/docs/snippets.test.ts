@@ -81,6 +81,13 @@ const OPTIONS = {
   next: { ...BUNDLED, types: ["node"], lib: [...LIB, "DOM"], skipLibCheck: true },
 };
 
+/** What SvelteKit and Nuxt generate in a reader's project. */
+const GENERATED_TYPES = `declare module "$app/env/private" {
+  export const UPSTASH_REDIS_REST_URL: string | undefined;
+}
+declare function defineEventHandler<Result>(handler: () => Result): () => Result;
+`;
+
 /** A project with the snippets and files of a page, and the packages that the page installs. */
 async function folderOf(
   snippets: readonly Block[],
@@ -101,6 +108,7 @@ async function folderOf(
         include: ["*.ts", "examples", "vitest", "gateway", "first", "recipes"],
       }),
     ],
+    ["generated.d.ts", GENERATED_TYPES],
     ...files,
   ]);
   for (const snippet of snippets) all.set(fileOf(snippet), reader.textOf(snippet));

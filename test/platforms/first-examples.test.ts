@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { globSync, symlinkSync } from "node:fs";
+import { globSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -27,12 +27,17 @@ const variables = () => ({ UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_RE
 const program = (folder: string, name: string) => join(example(folder), "node_modules/.bin", name);
 
 /** Imports an example as `app`, and prints the value of the expression. */
-async function call(file: string, expression: string, [runtime, ...args]: [string, ...string[]]) {
+async function call(
+  file: string,
+  expression: string,
+  [runtime, ...args]: [string, ...string[]],
+  settings: object = variables(),
+) {
   const main = write(
     `call-${file}`,
     `import * as app from "./${file}";\nconsole.log(${expression});\nprocess.exit();`,
   );
-  const env = { PATH: process.env.PATH, ...variables() };
+  const env = { PATH: process.env.PATH, ...settings };
   return (await promisify(execFile)(runtime, [...args, main], { env, timeout: 45_000 })).stdout;
 }
 
@@ -46,6 +51,18 @@ const RUNS: Record<string, (file: string) => Promise<string>> = {
     call(file, `await (await fetch("http://localhost:" + ${LISTEN} + "/pay", { method: "POST" })).text()`, [
       process.execPath,
     ]),
+  // These two frameworks are too large to install for one route, so each gets a stand-in for what its route uses.
+  "sveltekit.ts"(file) {
+    const declared = Object.entries(variables()).map(([name, value]) => `export const ${name} = "${value}";`);
+    write("private-env.ts", declared.join("\n"));
+    write(file, readFileSync(path(file), "utf8").replace("$app/env/private", "./private-env.ts"));
+    // As in `vite dev`, the variables are not in the process.
+    return call(file, "await (await app.POST()).text()", [process.execPath], {});
+  },
+  "nuxt.ts"(file) {
+    write(file, `const defineEventHandler = (handler) => handler;\n${readFileSync(path(file), "utf8")}`);
+    return call(file, "await app.default()", [process.execPath]);
+  },
   "bun.ts": (file) => call(file, FETCH, [program("bun-server", "bun")]),
   "deno.ts": (file) =>
     call(file, FETCH, [program("deno-deploy", "deno"), "run", "--allow-net", "--allow-env"]),
@@ -63,8 +80,12 @@ const RUNS: Record<string, (file: string) => Promise<string>> = {
   },
 };
 
+/** Node does not run its decorators. snippets.test.ts compiles it, and platforms.test.ts runs a whole Nest app. */
+const NEST = "payments.module.ts";
+
 it("every platform has one", () => {
-  expect(blocks.map(({ note }) => note.replace("first/", "")).sort()).toEqual(Object.keys(RUNS).sort());
+  const files = blocks.map(({ note }) => note.replace("first/", ""));
+  expect(files.sort()).toEqual([...Object.keys(RUNS), NEST].sort());
 });
 
 it.each(Object.entries(RUNS))("%s takes a lock", async (file, run) => {

@@ -49,7 +49,7 @@ async function readTable(heading: string): Promise<Cost[]> {
 
 const USD_PER_COMMAND = 0.2 / 100_000;
 
-describe("the costs of one lock in docs/concepts/which-lock.md", () => {
+describe("the costs of one lock in docs/concepts/costs.md", () => {
   let network: Network;
   beforeAll(async () => {
     network = await startNetwork("redis-server");
@@ -72,7 +72,7 @@ describe("the costs of one lock in docs/concepts/which-lock.md", () => {
     await lockOnce();
     const { billedCommands: billed } = await network.call("meter");
     const row = `| ${billed} | $${(billed * USD_PER_COMMAND * 1_000_000).toFixed(2)} |`;
-    const page = await readFile(new URL("../../docs/concepts/which-lock.md", import.meta.url), "utf8");
+    const page = await readFile(new URL("../../docs/concepts/costs.md", import.meta.url), "utf8");
     expect(page.split("\n").find((line) => line.startsWith(`| ${name} `))).toContain(row);
   });
 });

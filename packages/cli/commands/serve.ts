@@ -20,7 +20,7 @@ const DEFAULT_PORT = 8787;
 const port = whole(0, 65_535);
 
 const HELP = `
-The lock service with its dashboard. docs/guides/service/README.md lists all variables. The database:
+The lock service with its dashboard. docs/reference/service.md lists all variables. The database:
   UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   over REST
   HOLDFAST_REDIS_URL                                    redis:// or rediss://
   KV_REST_API_URL and KV_REST_API_TOKEN                 over REST, as Vercel names it

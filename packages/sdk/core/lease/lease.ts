@@ -46,7 +46,10 @@ export interface Lease extends AsyncDisposable {
   readonly acquiredAt: number;
   /** When the holder must stop relying on it, in milliseconds since the epoch by the local clock. */
   readonly expiresAt: number;
-  /** How long the holder may still rely on the lease, in milliseconds; 0 after its end. */
+  /**
+   * How long the holder may still rely on the lease, in milliseconds; 0 after its end. It counts from before the request
+   * was sent, and subtracts 1 % for the drift of clocks and 2 ms for rounding.
+   */
   remainingMs(): number;
   /** Aborts with a `LockLostError` when the lease is lost. Does not abort after `release()`. */
   readonly signal: AbortSignal;

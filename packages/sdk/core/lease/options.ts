@@ -18,7 +18,10 @@ export type Renewal = boolean | { readonly maxHoldMs: number };
 
 /** The options of `tryAcquire`. The calls that wait have them too. */
 export interface TryAcquireOptions {
-  /** How long the lease lasts unless it is extended. 10 to 86,400,000 ms (24 h); default 30,000. */
+  /**
+   * How long the lease lasts unless it is extended. It must be longer than several round trips to the database. 10 to
+   * 86,400,000 ms (24 h); default 30,000.
+   */
   readonly ttlMs?: number;
   /**
    * Extends the lease in the background; `true` does so for at most 24 hours. Default: `request` renews until its
@@ -29,7 +32,8 @@ export interface TryAcquireOptions {
   readonly signal?: AbortSignal;
   /**
    * Keeps the name locked for this long after the lease expires without a release, in case its holder still writes (the
-   * lock-delay of Chubby and Consul). 0 to 86,400,000 ms; default 0.
+   * lock-delay of Chubby and Consul). It also follows a reservation that a dead waiter has not confirmed. 0 to
+   * 86,400,000 ms; default 0.
    */
   readonly lockDelayMs?: number;
   /** Shown by `inspect`. At most 1,024 characters of JSON. Not for secrets. */

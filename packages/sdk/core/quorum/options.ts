@@ -9,19 +9,22 @@ import type { Store } from "../store/store.ts";
 export interface QuorumOptions {
   /**
    * The longest lease, lock-delay included; a longer `ttlMs` is refused. A node that may have forgotten leases does
-   * not vote for this long. 10 to 86,400,000 ms; default 60,000.
+   * not vote for this long. An extension does not count the lock-delay. 10 to 86,400,000 ms; default 60,000.
    */
   readonly maxTtlMs?: number;
-  /** Time limit for one request to one node. 1 to 2,147,483,647 ms; default 1,000. */
+  /**
+   * The time limit for one request to one node. A call waits for it only if no majority has answered. 1 to
+   * 2,147,483,647 ms; default 1,000.
+   */
   readonly nodeTimeoutMs?: number;
   /**
    * How much the rates of clocks may differ, as a share. A lease can be relied on for that much less than its TTL.
-   * 0.01 to 0.5; default 0.01.
+   * Above 0.1, each grant also costs an extension. 0.01 to 0.5; default 0.01.
    */
   readonly driftFactor?: number;
   /**
    * Whether a majority must have the fencing token before a grant counts. That needs a second round trip if the nodes
-   * know different tokens. Without it, tokens may decrease. Default true.
+   * know different tokens. Without it, tokens may decrease, and a running job may be shown as `abandoned`. Default true.
    */
   readonly writeBack?: boolean;
   /**

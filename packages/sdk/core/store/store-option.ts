@@ -9,7 +9,7 @@ export interface StoreOption {
   readonly store?: Store;
   /**
    * The object in which to look for the database's variables and for `HOLDFAST_NAMESPACE`, such as a Worker's `env` or
-   * that of SvelteKit's `$env/dynamic/private`. It cannot be combined with `store`. Default: the variables of the process.
+   * SvelteKit's private variables. It cannot be combined with `store`. Default: the variables of the process.
    */
   readonly env?: object;
 }
