@@ -11,12 +11,12 @@ declare const lab: Lab;
 
 const TTL_MS = 8000;
 
-describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", { timeout: 150_000 }, () => {
+describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", { timeout: 200_000 }, () => {
   const scene = useLab();
 
-  async function keepAll(page: Page) {
+  async function keepAll(page: Page, ttlMs = TTL_MS) {
     const names = [scene.service.name(), scene.service.name(), scene.service.name()] as const;
-    await page.evaluate((names, ttlMs) => lab.keepAll(names, ttlMs), names, TTL_MS);
+    await page.evaluate((names, ttlMs) => lab.keepAll(names, ttlMs), names, ttlMs);
     await scene.shows(page, "held");
     return names;
   }
@@ -33,22 +33,24 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
   }
 
   it("are kept in a hidden tab whose timers run once a minute, also if its policy forbids workers", async () => {
-    const pages: Page[] = [];
+    // Chromium slows the fifth timer of a chain. A shorter lease would be renewed before that, which begins a new chain.
+    const ttlMs = 24_000;
+    const tabs = [];
     for (const query of [{}, { noWorkers: "1" }]) {
       const page = await scene.open(query);
-      await keepAll(page);
-      pages.push(page);
+      tabs.push({ page, names: await keepAll(page, ttlMs) });
     }
     await scene.open();
-    expect(pages.map((page) => page.workers().length)).toEqual([1, 0]);
-    for (const page of pages) {
-      const throttledMs = () => page.evaluate(() => lab.throttledMs());
-      await vi.waitFor(async () => expect(await throttledMs()).toBeGreaterThan(2 * TTL_MS), {
-        timeout: 100_000,
-        interval: 500,
-      });
-      expect(await stateOf(page)).toEqual({ shown: "held", lost: [] });
-    }
+    expect(tabs.map(({ page }) => page.workers().length)).toEqual([1, 0]);
+    await Promise.all(
+      tabs.map(async ({ page, names }) => {
+        const isLongThrottled = async () => (await page.evaluate(() => lab.throttledMs())) > ttlMs + 10_000;
+        await vi.waitUntil(isLongThrottled, { timeout: 130_000, interval: 500 });
+        for (const name of names)
+          expect(await scene.service.beside.inspect(name)).toMatchObject({ held: true });
+        expect(await stateOf(page)).toEqual({ shown: "held", lost: [] });
+      }),
+    );
   });
 
   it.each(["beforeunload", "confirm"])(
@@ -71,6 +73,19 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
       expect(await stateOf(page)).toEqual({ shown: "held", lost: [] });
     },
   );
+
+  it("are lost if they are taken during a dialog, and the page says so afterwards", async () => {
+    const page = await scene.open();
+    const [hooked, ...others] = await keepAll(page);
+    const asked = new Promise<Dialog>((resolve) => page.once("dialog", resolve));
+    await page.evaluate(() => void setTimeout(() => confirm("Really?")));
+    const dialog = await asked;
+    await scene.service.beside.forceRelease(hooked);
+    await outlastTtl(others);
+    await dialog.dismiss();
+    await scene.shows(page, "lost");
+    expect(await page.evaluate(() => lab.lock?.status === "lost" && lab.lock.reason)).toBe("taken");
+  });
 
   it("are lost in a frozen tab, which shows that before its own code runs", async () => {
     const page = await scene.open();

@@ -118,6 +118,12 @@ it("polls while no stream can be opened, and shows no old state while it is offl
   await shows([{ status: "free" }]);
 });
 
+it("polls behind a proxy that holds streams back", async () => {
+  const holdingBack: typeof fetch = (url, init) =>
+    String(url).endsWith("/watch") ? Promise.resolve(new Response(new ReadableStream())) : fetch(url, init);
+  await watch(clientOf("bob", {}, holdingBack), [service.name()]).shows([{ status: "free" }]);
+});
+
 it("watches more names than fit into one request", async () => {
   const names = Array.from({ length: 1500 }, (_, i) => `a-long-list:${i}`);
   await clientOf("ann").acquire("a-long-list:1499");

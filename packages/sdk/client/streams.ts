@@ -14,7 +14,12 @@ export type OnEvent = (type: string, data: string) => void;
 /** Reads a stream of the service. Resolves when it has ended, or could not be opened. Never rejects. */
 export type ReadStream = (call: Call, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
 
-export function streamsOver(transport: Transport, session: Session, clock: Clock): ReadStream {
+export function streamsOver(
+  transport: Transport,
+  session: Session,
+  clock: Clock,
+  timeoutMs: number,
+): ReadStream {
   return async (call, onEvent, signal) => {
     const stopped = new AbortController();
     const stop = () => stopped.abort();
@@ -25,7 +30,8 @@ export function streamsOver(transport: Transport, session: Session, clock: Clock
       timer = backgroundTimer(clock, stop, SILENCE_MS);
     };
     const read = async () => {
-      onBytes();
+      // A proxy that collects responses passes nothing on, and the caller should poll soon.
+      timer = backgroundTimer(clock, stop, timeoutMs);
       const { ok, body } = await transport.open(call, ended.signal);
       if (ok && body) await readEvents(body, onEvent, onBytes, ended.signal);
       else await body?.cancel();

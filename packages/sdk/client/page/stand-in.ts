@@ -62,10 +62,14 @@ function orderRenewals(transport: Transport, lease: LeaseState): () => void {
   const forMs = Math.min(holdLeftMs - ttlMs, MAX_STAND_IN_MS);
   const repeat = { ...request, everyMs: Math.max(ttlMs / TRIES_PER_LEASE, BEAT_MS), forMs };
   return pageWorker().order({ afterMs, repeat }, ({ sentAfterMs = 0, body = {} }) => {
-    const remainingMs = Math.min(...(readRemaining({ status: 200, body }, rows.length) ?? [0]));
+    const remaining = readRemaining({ status: 200, body }, rows.length);
+    if (!remaining) return;
+    const remainingMs = Math.min(...remaining);
     // The worker got the order after `orderedAt`, so this is no later than the real moment.
     const sentAt = { now: orderedAt.now + sentAfterMs, wall: orderedAt.wall + sentAfterMs };
     if (remainingMs > 0) lease.recordRenewal(sentAt, remainingMs);
+    else if (!lease.isReleasing)
+      lease.lose(sentAt.now < lease.deadline.from.now + lease.deadline.ms ? "taken" : "expired");
   });
 }
 

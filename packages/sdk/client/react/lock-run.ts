@@ -86,7 +86,7 @@ export class LockRun {
     const successor = lease && holders.find(({ fence }) => fence > lease.fence);
     // The lease would learn of its end only with its next renewal.
     if (successor && state.status === "held") lease.extend().catch(() => {});
-    if (successor?.tookOver && state.status === "lost" && !state.takenBy)
+    if (successor?.tookOver && state.status === "lost" && state.reason === "taken" && !state.takenBy)
       this.#show({ ...state, takenBy: successor });
   }
 

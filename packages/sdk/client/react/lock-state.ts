@@ -12,7 +12,7 @@ export type LockState =
   /** The service cannot be reached. The hook keeps trying, and leaves this state by itself. */
   | { readonly status: "offline"; readonly error: HoldfastError }
   | { readonly status: "held"; readonly lease: Lease }
-  /** The lease can no longer be relied on. `takenBy` is set if a user has taken the lock over. `retry()` queues again. */
+  /** The lease can no longer be relied on. `takenBy` is set if somebody has taken the lock over. `retry()` queues again. */
   | { readonly status: "lost"; readonly reason: LossReason; readonly takenBy?: WatchedHolder }
   /** A `LockTimeoutError` after `waitMs`, or a failure that waiting would not end. `retry()` tries again. */
   | { readonly status: "failed"; readonly error: HoldfastError };

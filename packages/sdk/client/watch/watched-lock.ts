@@ -20,7 +20,7 @@ export interface WatchedWaiter {
 export interface WatchedHolder extends WatchedWaiter {
   /** The fencing token of the lease. */
   readonly fence: number;
-  /** True if this user took the lock over instead of waiting for it. */
+  /** True if it took the lock over instead of waiting for it. Unknown for the operator's key and for direct SDKs. */
   readonly tookOver?: boolean | undefined;
 }
 

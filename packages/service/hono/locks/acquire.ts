@@ -46,7 +46,8 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
   const { body, targets } = request;
   const [{ name, kind, mode }] = targets;
   const named = isNamed(c, body);
-  const noted = c.var.principal.via === "jwt" ? noteCaller(c, claim.attempt, request) : undefined;
+  const isNoted = c.var.principal.via === "jwt" || request.steals;
+  const noted = isNoted ? noteCaller(c, claim.attempt, request) : undefined;
   // A single command cannot acquire names in different slots, so the SDK acquires them one after the other.
   const atOnce = waits ? undefined : await acquireAtOnce(c, request, claim, noted);
   const granted = atOnce ?? (await acquireWaiting(c, request, claim));

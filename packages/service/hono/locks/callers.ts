@@ -10,7 +10,8 @@ import { isOwnAttempt } from "./claim.ts";
 import type { LockRequest } from "./lock-request.ts";
 
 // Whose attempt a holder or waiter is. A lock knows only the attempt, and metadata is whatever its caller sends. So the
-// service notes the caller in a key of its own: for each attempt of a user, and for each attempt of an API key that waits.
+// service notes the caller in a key of its own: for each attempt of a user, and for each attempt of an API key that
+// waits or steals.
 
 export interface Caller {
   /** The key's label, or `<issuer's name>|<sub>`. */
