@@ -24,8 +24,6 @@ export interface ConnectionOptions<Args extends readonly unknown[]> {
   readonly waitUntil?: WaitUntil;
 }
 
-export const CONNECTION_OPTIONS: readonly string[] = ["store", "env", "namespace", "waitUntil"];
-
 /** What the platform has passed with a request. */
 export interface Platform {
   readonly env?: object | undefined;

@@ -2,7 +2,7 @@ import { checkFlag, checkKnown, checkWhole } from "../core/check.ts";
 import { invalid } from "../core/errors.ts";
 import { checkFunction } from "../cron/check.ts";
 import type { OnceCall, OnceOptions } from "../cron/once/options.ts";
-import { CONNECTION_OPTIONS, type ConnectionOptions } from "./connection.ts";
+import type { ConnectionOptions } from "./connection.ts";
 import { isFinal, type StoreRules } from "./remember.ts";
 import { checkTimeout } from "./time-limit.ts";
 
@@ -99,7 +99,7 @@ export interface CheckedOptions extends StoreRules {
 }
 
 const KNOWN = [
-  ...[...CONNECTION_OPTIONS, "once"],
+  ...["store", "env", "namespace", "waitUntil", "once"],
   ...["key", "required", "scope", "compareBody", "fingerprintHeaders", "keepHeaders", "remember"],
   ...["documentation", "maxRequestBytes", "maxAnswerBytes"],
   ...["waitMs", "keepForMs", "ttlMs", "timeoutMs", "lockAtMostForMs"],

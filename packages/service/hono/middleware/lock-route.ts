@@ -6,11 +6,7 @@ import { type Lease, LockLostError } from "../../../sdk/core/index.ts";
 import { beginWork } from "../../../sdk/core/lease/begin-work.ts";
 import { type AcquireOptions, createMutexes } from "../../../sdk/core/mutex/index.ts";
 import { isStream, readUpTo } from "../../../sdk/idempotency/bodies.ts";
-import {
-  CONNECTION_OPTIONS,
-  type ConnectionOptions,
-  clientFor,
-} from "../../../sdk/idempotency/connection.ts";
+import { type ConnectionOptions, clientFor } from "../../../sdk/idempotency/connection.ts";
 import { problemFor, responseToDisconnected } from "../../../sdk/idempotency/problem.ts";
 import { briefly, checkTimeout, withTimeout } from "../../../sdk/idempotency/time-limit.ts";
 import { withResolvers } from "../../../sdk/idempotency/with-resolvers.ts";
@@ -59,7 +55,17 @@ export interface LockRouteVariables {
   lease: Lease;
 }
 
-const KNOWN = [...CONNECTION_OPTIONS, "locks", "ttlMs", "waitMs", "timeoutMs", "maxHoldMs"];
+const KNOWN = [
+  "store",
+  "env",
+  "namespace",
+  "waitUntil",
+  "locks",
+  "ttlMs",
+  "waitMs",
+  "timeoutMs",
+  "maxHoldMs",
+];
 const DAY_MS = 86_400_000;
 /** Shorter responses are collected first, so that the lock is free when their last byte arrives. */
 const COLLECTED_BYTES = 65_536;
