@@ -81,6 +81,8 @@ onEveryEngine("under key locking, scripts use only the keys that they name", (fi
     await (await next).release();
     await locks.update(name, () => "value", { valueTtlMs: 1000 });
     await (await locks.acquireAll([name, ...Array.from({ length: 6 }, fixture.name)])).release();
+    for (const names of [name, [name, fixture.name()]])
+      await locks.transaction(names, [["GET", name]], () => [["MSET", fixture.name(), 1, fixture.name(), 2]]);
     expect(refused()).toBe(0);
   });
 });

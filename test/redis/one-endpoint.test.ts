@@ -82,6 +82,21 @@ describe("a clustered database behind a single address", () => {
       });
     });
 
+    test("runs a transaction in one slot, and says that others have written nothing", async () => {
+      const { locks } = await client();
+      const [shop, key] = [`${kind}-shop`, `{${kind}-shop}:stock`];
+      await locks.transaction(shop, [], () => [["HSET", key, "lamp", '{"left":1}']]);
+      const refusal = { code: "invalid-argument", message: expect.stringContaining("hash tag") };
+      const writes = [
+        ["DEL", key],
+        ["DEL", "elsewhere"],
+      ];
+      await expect(locks.transaction(shop, [], () => writes)).rejects.toMatchObject(refusal);
+      await expect(locks.transaction([shop, "other"], [], () => {})).rejects.toMatchObject(refusal);
+      const { readReplies } = await locks.transaction(shop, [["HMGET", key, "desk", "lamp"]], () => {});
+      expect(readReplies).toEqual([[null, '{"left":1}']]);
+    });
+
     test("lists names and jobs", async () => {
       const { store } = await client();
       const namespace = `one-${crypto.randomUUID()}`;

@@ -225,7 +225,7 @@ onEveryEngine("transaction", (fixture) => {
       const [, ownArity, flags] = info;
       expect([name, Math.abs(arity), isRead]).toEqual([name, Math.abs(ownArity), !flags.includes("write")]);
       // The words are numbers, since some commands count their keys.
-      const length = arity > 0 ? arity : Math.max(-arity, 7);
+      const length = ownArity > 0 ? ownArity : Math.max(-ownArity, 7);
       const words = Array.from({ length }, (_, at) => (at === 0 ? name : String(at + 1)));
       const keys = ((await redis("COMMAND", "GETKEYS", ...words)) as string[]).sort();
       expect([name, ...words.filter((_, at) => isKey(at, words))]).toEqual([name, ...keys]);

@@ -1,0 +1,22 @@
+import { expect, it } from "vitest";
+import type { Locks } from "../../../packages/sdk/core/index.ts";
+import { onRealEngine } from "../../support/fixture.ts";
+
+onRealEngine("what writes with a release cost", (fixture) => {
+  /** The first call loads the scripts. */
+  async function billed(call: (locks: Locks, key: string) => Promise<unknown>): Promise<number> {
+    const [{ locks }, key] = [fixture.client(), fixture.name()];
+    await call(locks, key);
+    await fixture.gateway.meter.reset();
+    await call(locks, key);
+    return (await fixture.gateway.meter.read()).billedCommands;
+  }
+
+  it("four commands more than the lock: the read, the time, the note that writing has begun, and the write", async () => {
+    const expected = 4 + (await billed((locks, key) => locks.request(key, () => {})));
+    expect(await billed((locks, key) => locks.update(key, (value) => `${value}.`))).toBe(expected);
+    expect(await billed((locks, key) => locks.transaction(key, [["GET", key]], () => [["INCR", key]]))).toBe(
+      expected,
+    );
+  });
+});
