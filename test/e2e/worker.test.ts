@@ -1,6 +1,7 @@
 import { connect, type Socket } from "node:net";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { createClient, watchLocks } from "../../packages/sdk/client/index.ts";
 import { clearBeforeSecondTry } from "../support/second-try.ts";
 import { type RunningWorker, startWorker } from "../support/worker.ts";
 
@@ -119,4 +120,29 @@ test("the stream of a disconnected client ends with the first message that canno
     await gateway.command("PUBLISH", `holdfast:${channel}`, "ask");
     expect((await listeners())[1]).toBe(0);
   }, 5000);
+});
+
+test("a watch goes on in a new stream when the Worker has used up its requests", {
+  timeout: 120_000,
+}, async () => {
+  let streams = 0;
+  const counting: typeof fetch = (url, init) => {
+    if (String(url).endsWith("/v1/watch")) streams++;
+    return fetch(url, init);
+  };
+  await using client = createClient({ url: worker.url, token: KEY, fetch: counting });
+  let status = "";
+  const stop = watchLocks(client, ["watched"], ([lock]) => {
+    status = lock?.status ?? "";
+  });
+  const shows = (expected: string) => vi.waitFor(() => expect(status).toBe(expected), 10_000);
+  await shows("free");
+  for (let round = 0; round < 15; round++) {
+    const lease = await acquire("watched");
+    await shows("held");
+    await release("watched", lease);
+    await shows("free");
+  }
+  stop();
+  expect(streams).toBeGreaterThan(1);
 });
