@@ -10,6 +10,7 @@ import {
   MIN_TTL_MS,
   TOKEN_PATTERN,
 } from "../limits.ts";
+import type { RunOptions } from "../store/store.ts";
 import type { Json } from "../values.ts";
 import type { Lease } from "./lease.ts";
 
@@ -177,6 +178,11 @@ export function checkTryOptions(given: object): void {
 
 const KNOWN = Object.keys(OPTIONS) as (keyof AcquireOptions)[];
 
+/** @internal Jobs and `once` have a wait of their own. Under this key they tell a single try how much of it is left. */
+export const PATIENCE: unique symbol = /* @__PURE__ */ Symbol("patience");
+/** @internal */
+export type WithPatience = AcquireOptions & { readonly [PATIENCE]?: RunOptions };
+
 /** @internal Checked, with every default filled in. */
 export type ParsedOptions = {
   readonly [Name in keyof typeof OPTIONS]: ReturnType<(typeof OPTIONS)[Name]>;
@@ -188,6 +194,8 @@ export type ParsedOptions = {
   readonly purpose?: "election";
   /** Replaces the command for all acquire requests of the call, for work that travels with the grant. */
   readonly sendAcquire?: LeaseCommands["acquire"];
+  /** See {@link PATIENCE}. */
+  readonly patience?: RunOptions | undefined;
 };
 
 /** The options of a call that passes none. */
@@ -230,6 +238,7 @@ export function parseOptions(
   for (const [name, value] of Object.entries(checkKnown(given, [...KNOWN, ...own], "option")))
     if (value !== undefined && !own.includes(name))
       Object.assign(parsed, { [name]: OPTIONS[name as keyof AcquireOptions](value) });
+  parsed.patience = (given as WithPatience)[PATIENCE];
   parsed.metadataJson = checkMetadata(parsed.metadata);
   parsed.maxHoldMs = maxHold(parsed, renewByDefault);
   return parsed;

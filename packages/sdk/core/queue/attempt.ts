@@ -76,6 +76,7 @@ export class Attempt {
       // A call that waits for the lock also waits for the end of an outage.
       patienceMs: acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0,
       retryWhile: () => call.pollsLeft() > 0,
+      ...call.options.patience,
       onSend: () => {
         sent.push(instant(clock));
         call.requests++;

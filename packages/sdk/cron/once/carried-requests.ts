@@ -45,13 +45,13 @@ export function startWithLock(
       shareFailure: plan.shareFailure,
     };
     let holder = { freeInMs: 0, heldForMs: 0 };
-    async function send(...[target, claim, terms, mode, maxWaiters, run]: AcquireArguments) {
-      const options = { ...run, ...whileWaiting() };
-      const reply = await commands.acquireAndBegin(ask, target, claim, terms, mode, maxWaiters, options);
+    async function send(...acquire: AcquireArguments) {
+      const reply = await commands.acquireAndBegin(ask, ...acquire);
       if (reply.lock !== "skipped" && "freeInMs" in reply.lock) holder = reply.lock;
       return reply;
     }
-    const { lease, work } = await tryAcquireWith(locks, plan.lockName, leaseOptions(plan), send);
+    const options = leaseOptions(plan, whileWaiting());
+    const { lease, work } = await tryAcquireWith(locks, plan.lockName, options, send);
     if (work.state !== "began") {
       if (lease) await leave(lease);
       return work.state === "busy"

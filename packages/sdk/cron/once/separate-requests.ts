@@ -22,7 +22,7 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
     try {
       const { records } = await commands.look(
         { tasks: [plan.ask.task], results: true },
-        { signal: plan.signal },
+        { ...requests.whileWaiting(), signal: plan.signal },
       );
       return records[0] ?? null;
     } catch (error) {
@@ -56,7 +56,8 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
     let record = readsFirst ? await readRecord() : null;
     const shared = findShared(plan, record, awaitedAttempt);
     if (shared) return shared;
-    const lease = await locks.acquire(plan.lockName, { ...leaseOptions(plan), waitMs: 0 }).catch(asBusy);
+    const options = { ...leaseOptions(plan, requests.whileWaiting()), waitMs: 0 };
+    const lease = await locks.acquire(plan.lockName, options).catch(asBusy);
     if (!(lease instanceof LockTimeoutError)) return beginUnder(lease, awaitedAttempt);
     if (needsRecord && !readsFirst) record = await readRecord();
     const attempt = (record?.attempt ?? 0) + (record?.state === "running" ? 0 : 1);

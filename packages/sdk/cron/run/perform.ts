@@ -63,8 +63,8 @@ export async function perform<T>(
   if (arrival.state !== "running" && arrival.state !== "busy") return endWith(delivery, arrival);
 
   for (let staleLeases = 0; ; ) {
-    const lease =
-      (await context.locks.tryAcquire(plan.lockName, leaseOptions(plan))) ?? (await waitForLock(delivery));
+    const options = leaseOptions(plan, delivery.requests.whileWaiting());
+    const lease = (await context.locks.tryAcquire(plan.lockName, options)) ?? (await waitForLock(delivery));
     if ("state" in lease) return lease;
     const isFinal = delivery.remainingWaitMs() === 0 || delivery.waitRequests < REQUESTS_PER_CHECK;
     const found = await runUnder(delivery, lease, isFinal).finally(() => leave(lease));

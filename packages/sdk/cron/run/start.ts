@@ -1,5 +1,6 @@
 import { randomToken } from "../../core/commands/target.ts";
-import { type AcquireOptions, HoldfastError, type Lease } from "../../core/index.ts";
+import { HoldfastError, type Lease, type RunOptions } from "../../core/index.ts";
+import { PATIENCE, type WithPatience } from "../../core/lease/options.ts";
 import type { BeginAsk, BeginReply } from "../commands.ts";
 import type { TaskContext } from "../context.ts";
 import type { StartedAttempt } from "./attempt.ts";
@@ -21,6 +22,8 @@ export interface StartRequests {
   askOnArrival(): Promise<Refusal>;
   /** Asks while another client holds the lock. `isHeldForTask`: it holds it for this very task. */
   askWhyBusy(isHeldForTask: boolean, isFinal: boolean): Promise<Refusal>;
+  /** The options of a request that is sent now, while the call may still wait. */
+  whileWaiting(): RunOptions;
   /** Starts an attempt under this lease, or returns why it cannot. */
   begin(lease: Lease, round: number, isFinal: boolean): Promise<Began | Refusal>;
 }
@@ -44,6 +47,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
   }
 
   return {
+    whileWaiting,
     askOnArrival: () =>
       askWithoutLease({
         held: false,
@@ -72,9 +76,14 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
   };
 }
 
-/** The options with which a task's lock is acquired. */
-export function leaseOptions({ ask, ttlMs, signal }: Plan): AcquireOptions {
+/**
+ * The options with which a task's lock is acquired.
+ *
+ * @param patience - For a try that does not queue: how long it outlasts an outage.
+ */
+export function leaseOptions({ ask, ttlMs, signal }: Plan, patience: RunOptions = {}): WithPatience {
   return {
+    [PATIENCE]: patience,
     ttlMs,
     renew: { maxHoldMs: ask.lockAtMostForMs },
     ...(signal && { signal }),

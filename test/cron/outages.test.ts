@@ -1,0 +1,44 @@
+import { describe, expect, it, vi } from "vitest";
+import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+
+/** Longer than the few retries of a call that does not wait. */
+const OUTAGE_MS = 700;
+
+type Call = (store: Store, name: string, fn: () => string) => Promise<unknown>;
+
+const CALLS: Record<string, Call> = {
+  "a job that queues": (store, job, fn) =>
+    createCron({ store }).run({ job, occurrence: "first", overlap: "queue" }, fn),
+  "once with separate requests": (store, key, fn) =>
+    createOnce({ store, locks: createLocks({ store }) })(key, fn, { shareFailure: true }),
+};
+
+onEveryEngine("a call that may wait", (f) => {
+  /** A store whose replies are lost for a while, from one of its requests on. */
+  function failingFrom(first: number): Store {
+    let requests = 0;
+    let endsAt = 0;
+    const failing: typeof fetch = async (url, init) => {
+      if (++requests === first) endsAt = Date.now() + OUTAGE_MS;
+      const isLost = Date.now() < endsAt;
+      const response = await fetch(url, init);
+      if (!isLost) return response;
+      await response.text();
+      throw new TypeError("fetch failed");
+    };
+    return restStore({ url: f.gateway.url, token: TOKEN, fetch: failing });
+  }
+
+  describe.each(Object.entries(CALLS))("%s", (_, call) => {
+    it("outlasts an outage, at whichever request it begins", async () => {
+      // Loads the scripts, so that each step is one request.
+      await call(failingFrom(0), f.name(), () => "done");
+      const fn = vi.fn(() => "done");
+      const outcomes = await Promise.all([1, 2, 3, 4, 5].map((n) => call(failingFrom(n), f.name(), fn)));
+      expect(outcomes).toMatchObject(Array(5).fill({ outcome: "ran", result: "done" }));
+      expect(fn).toHaveBeenCalledTimes(5);
+    });
+  });
+});
