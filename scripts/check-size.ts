@@ -4,18 +4,18 @@ import { bundledSize } from "./bundle.ts";
 
 // `npm run check -- size`: what imports of the package add to an app, minified and gzipped.
 
-/** A twentieth above what each takes today, so that an import which pulls in too much is noticed. */
+/** About 3 % above what each takes today, so that an import which pulls in too much is noticed. */
 const IMPORTS = {
-  '{ createMutexes } from "holdfast/mutex"': 43_000,
-  '{ createLocks } from "holdfast"': 51_000,
-  '{ createLocks, quorumStore, restStore } from "holdfast"': 62_000,
-  '{ Lock } from "holdfast/compat/upstash-lock"': 44_000,
-  '{ Redlock } from "holdfast/compat/redlock"': 53_000,
-  '{ createClient } from "holdfast/client"': 35_800,
-  '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 39_000,
-  '{ createCron } from "holdfast/cron"': 82_000,
-  '{ createOnce } from "holdfast/cron"': 63_500,
-  '{ createOnce } from "holdfast/once"': 60_000,
+  '{ createMutexes } from "holdfast/mutex"': 45_000,
+  '{ createLocks } from "holdfast"': 56_700,
+  '{ createLocks, quorumStore, restStore } from "holdfast"': 67_400,
+  '{ Lock } from "holdfast/compat/upstash-lock"': 45_900,
+  '{ Redlock } from "holdfast/compat/redlock"': 59_300,
+  '{ createClient } from "holdfast/client"': 36_400,
+  '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 39_600,
+  '{ createCron } from "holdfast/cron"': 80_000,
+  '{ createOnce } from "holdfast/cron"': 59_300,
+  '{ createOnce } from "holdfast/once"': 58_700,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 

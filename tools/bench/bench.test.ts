@@ -11,9 +11,10 @@ import { CONTENDED, FREE } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";
 import { manyLeases } from "./scenarios/many-leases.ts";
 import { scriptTime } from "./scenarios/script-time.ts";
+import { serverCpu } from "./scenarios/server-cpu.ts";
 import { sizes } from "./scenarios/sizes.ts";
 import { overhead, uncontended } from "./scenarios/uncontended.ts";
-import { tables } from "./table.ts";
+import { tables, tablesWithSpread } from "./table.ts";
 
 const tcp = redisServerPath() !== null;
 const engine = tcp ? "redis-server" : "embedded";
@@ -116,6 +117,12 @@ describe("each scenario runs once", () => {
     for (const row of rows) expect(row.median, row.metric).toBeGreaterThan(0);
   });
 
+  it.runIf(tcp)("compares the server's time for a free lock with that of the book's lock", async () => {
+    const rows = await rowsOf((bench) => serverCpu(bench, 3));
+    expect(value(rows, "a new name ÷ the book's", "the book's lock")).toBe(1);
+    expect(value(rows, "the same name", "holdfast, mutex")).toBeGreaterThan(0);
+  });
+
   it.each(WORKS)("measures $what for few and for more", async (work) => {
     const quick = { ...work, prepare: (client, count) => work.prepare(client, count, 50) } satisfies Work;
     const rows = await rowsOf((bench) => costPerItem(bench, "growth", [2, 4], [quick]));
@@ -166,6 +173,7 @@ describe("measuring", () => {
     const rows = [row("holdfast", 3), row("other", null), row("third", 2)];
     expect(tables(rows)).toContain("### uncontended pair\n");
     expect(tables(rows)).toMatch(/\| other +\| +never \|/);
+    expect(tablesWithSpread([{ ...row("holdfast", 3), min: 2, max: 5 }])).toContain(" 3 (2–5) |");
   });
 
   it("replaces only the tables that were measured", () => {

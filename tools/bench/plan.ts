@@ -11,6 +11,7 @@ import { CONTENDED, FREE } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";
 import { manyLeases } from "./scenarios/many-leases.ts";
 import { scriptTime } from "./scenarios/script-time.ts";
+import { serverCpu } from "./scenarios/server-cpu.ts";
 import { sizes } from "./scenarios/sizes.ts";
 import { overhead, uncontended } from "./scenarios/uncontended.ts";
 
@@ -29,13 +30,15 @@ type Parts = Readonly<Record<string, (bench: Bench) => Promise<void>>>;
 export const DEFAULT_PARTS: Parts = {
   "round-trips": (bench) => roundTrips(bench, [5, 50]),
   cpu: (bench) => workerCpu(bench, 100),
+  server: (bench) => serverCpu(bench, 40),
   size: sizes,
   async contention(bench) {
     const peers = [holdfast, holdfastShort, holdfastPolling, upstashLock(20), redisSemaphore, redlock];
     await contention(once(bench), 20, twenty, peers);
     await contention(once(bench), 20, { ...twenty, clients: "one" }, [holdfast, holdfastShort]);
   },
-  marketplace: (bench) => marketplace(bench, CROWDS, [0, 4], 700),
+  marketplace: (bench) => marketplace(bench, CROWDS, 4, 3000),
+  "marketplace-loopback": (bench) => marketplace(bench, CROWDS, 0, 1500),
   async faults(bench) {
     for (const fault of [lostReply, silentServer]) await fault(once(bench), 20, mutexes);
   },

@@ -7,19 +7,21 @@ import { conditions } from "../support/conditions.ts";
 import { withResults } from "../support/markdown.ts";
 import { type Bench, createMeasurements, type Row } from "./bench.ts";
 import { roundTripTables } from "./edge/round-trips.ts";
-import { marketplaceTable } from "./marketplace/marketplace.ts";
 import { type EngineName, startNetwork } from "./network.ts";
 import { DEFAULT_PARTS, PARTS } from "./plan.ts";
 import { quorumTables } from "./quorum/workload.ts";
-import { tables } from "./table.ts";
+import { tables, tablesWithSpread } from "./table.ts";
 
 // `npm run bench`: compares locks. Writes bench/results.json.
 
 const RUNS = 3;
 /** The parts whose tables have a layout of their own. */
-const LAYOUTS: Readonly<Record<string, typeof tables>> = {
+const LAYOUTS: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
   "round-trips": roundTripTables,
-  marketplace: marketplaceTable,
+  server: tablesWithSpread,
+  cpu: tablesWithSpread,
+  marketplace: tablesWithSpread,
+  "marketplace-loopback": tablesWithSpread,
   quorum: quorumTables,
 };
 const BY_DEFAULT = Object.keys(DEFAULT_PARTS);
@@ -42,7 +44,7 @@ const { values } = parseArgs({
     engine: { type: "string", default: "redis-server" },
     only: { type: "string", default: BY_DEFAULT.join() },
     docs: { type: "boolean", default: false },
-    /** @deprecated Without effect: a run takes four minutes. */
+    /** @deprecated Without effect: a run takes about seven minutes. */
     quick: { type: "boolean" },
     help: { type: "boolean", default: false },
   },

@@ -2,7 +2,7 @@ import { markdownTable } from "../support/markdown.ts";
 import type { Row } from "./bench.ts";
 
 /** Each scenario as a Markdown table, with a row per library and a column per metric. */
-export function tables(rows: readonly Row[]): string {
+export function tables(rows: readonly Row[], text: (row: Row | undefined) => string = cell): string {
   const scenarios = Map.groupBy(rows, ({ scenario, rttMs }) =>
     rttMs > 0 ? `${scenario}, RTT ${rttMs} ms` : scenario,
   );
@@ -11,7 +11,12 @@ export function tables(rows: readonly Row[]): string {
     .map(([title, own]) =>
       section(
         title,
-        grid(own, ({ peer }) => peer, titleOf),
+        grid(
+          own,
+          ({ peer }) => peer,
+          titleOf,
+          ([row]) => text(row),
+        ),
       ),
     )
     .join("\n\n");
@@ -43,6 +48,14 @@ export function cell(row: Row | undefined): string {
   if (!row) return "–";
   return row.median === null ? "never" : figure(row.median);
 }
+
+/** The median, with the least and the greatest of the runs if they differ. */
+export function cellWithSpread(row: Row | undefined): string {
+  if (row?.min == null || row.max === null || row.min === row.max) return cell(row);
+  return `${cell(row)} (${figure(row.min)}–${figure(row.max)})`;
+}
+
+export const tablesWithSpread = (rows: readonly Row[]): string => tables(rows, cellWithSpread);
 
 /** More digits than three would be noise. */
 function figure(value: number): string {

@@ -1,36 +1,34 @@
-import { randomUUID } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Redis } from "ioredis";
-import { createLocks, type RequestOptions } from "../../../packages/sdk/core/index.ts";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/redis/ioredis/index.ts";
-import { MARKET, type Trades, trades, watchedTrades } from "./market.ts";
-
-/** Much longer than any trade, so that no lease expires. */
-const TTL_MS = 10_000;
-/** The book's lock polls every millisecond. */
-const BOOK_PAUSE_MS = 1;
-const COMPARE_AND_DELETE = `if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end return 0`;
-
-type Locked = <T>(name: string, work: () => Promise<T>) => Promise<T>;
+import { bookLock, type Locked, TTL_MS } from "./book-lock.ts";
+import { MARKET, type Trades, trades, transactedTrades, watchedTrades } from "./market.ts";
 
 const wholeMarket = () => MARKET;
 const eachItem = (item: string) => item;
 
-/** A lease within the claim window needs no confirmation, and the caller does not wait for its release. */
-const QUICK: RequestOptions = { ttlMs: 2000, release: "background" };
+const OPTIONS = { ttlMs: TTL_MS, waitMs: Number.POSITIVE_INFINITY, renew: false };
+/** A lease within the claim window needs no confirmation. */
+const SHORT_TTL_MS = 2000;
 
 /** Ways to protect concurrent trades, by their name in the tables. */
 export const GUARDS = {
-  WATCH: async (redis) => watchedTrades(redis),
   "the book's lock": async (redis) => lockedTrades(redis, await bookLock(redis), wholeMarket),
-  holdfast: async (redis) => lockedTrades(redis, holdfastLock(redis), wholeMarket),
-  "holdfast, quick": async (redis) => lockedTrades(redis, holdfastLock(redis, QUICK), wholeMarket),
+  WATCH: async (redis) => watchedTrades(redis),
+  "holdfast, request": async (redis) => lockedTrades(redis, holdfastLock(redis), wholeMarket),
+  "holdfast, transaction": async (redis) => transactions(redis, wholeMarket),
+  "holdfast, transaction, short lease": async (redis) => transactions(redis, wholeMarket, SHORT_TTL_MS),
   "the book's lock, per item": async (redis) => lockedTrades(redis, await bookLock(redis), eachItem),
-  "holdfast, per item": async (redis) => lockedTrades(redis, holdfastLock(redis), eachItem),
-  "holdfast, quick, per item": async (redis) => lockedTrades(redis, holdfastLock(redis, QUICK), eachItem),
+  "holdfast, request, per item": async (redis) => lockedTrades(redis, holdfastLock(redis), eachItem),
+  "holdfast, transaction, per item": async (redis) => transactions(redis, eachItem),
 } satisfies Record<string, (redis: Redis) => Promise<Trades>>;
 
 export type GuardName = keyof typeof GUARDS;
+
+/** The book's lock on the same names. It comes before the guard in {@link GUARDS}, so it has run in the same turn. */
+export function rivalOf(guard: GuardName): GuardName {
+  return guard.endsWith("per item") ? "the book's lock, per item" : "the book's lock";
+}
 
 function lockedTrades(redis: Redis, locked: Locked, nameFor: (item: string) => string): Trades {
   const { list, buy } = trades(redis);
@@ -40,23 +38,13 @@ function lockedTrades(redis: Redis, locked: Locked, nameFor: (item: string) => s
   };
 }
 
-/** The book's lock (6.2): SET NX until it succeeds, and a release that deletes only the caller's own value. */
-async function bookLock(redis: Redis): Promise<Locked> {
-  const digest = (await redis.script("LOAD", COMPARE_AND_DELETE)) as string;
-  return async (name, work) => {
-    const key = `lock:${name}`;
-    const id = randomUUID();
-    while ((await redis.set(key, id, "PX", TTL_MS, "NX")) === null) await sleep(BOOK_PAUSE_MS);
-    try {
-      return await work();
-    } finally {
-      await redis.evalsha(digest, 1, key, id);
-    }
-  };
+function holdfastLock(redis: Redis): Locked {
+  const locks = createLocks({ store: ioredisStore(redis) });
+  return (name, work) => locks.request(name, OPTIONS, work);
 }
 
-function holdfastLock(redis: Redis, given?: RequestOptions): Locked {
+function transactions(redis: Redis, nameFor: (item: string) => string, ttlMs = TTL_MS): Trades {
   const locks = createLocks({ store: ioredisStore(redis) });
-  const options = { ttlMs: TTL_MS, waitMs: Number.POSITIVE_INFINITY, renew: false, ...given };
-  return (name, work) => locks.request(name, options, work);
+  const options = { ...OPTIONS, ttlMs };
+  return transactedTrades((item, reads, decide) => locks.transaction(nameFor(item), reads, decide, options));
 }

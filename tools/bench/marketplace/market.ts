@@ -1,4 +1,5 @@
 import type { Redis } from "ioredis";
+import type { RedisCommand, TransactionFunction } from "../../../packages/sdk/core/index.ts";
 
 // The marketplace of "Redis in Action", chapters 4.4 and 6.2. An item is either in a user's inventory or on the
 // market with its price. The market is one sorted set, so all trades compete for it.
@@ -56,6 +57,46 @@ export function watchedTrades(redis: Redis): Trades {
         if (!isAffordable(seen?.slice(1))) return unwatched(redis);
         if (committed(await handOver(redis, buyer, item))) return true;
       }
+    },
+  };
+}
+
+/** Runs the reads with the grant of an item's lock, and the writes that `decide` returns with its release. */
+export type Transact = (
+  item: string,
+  reads: readonly RedisCommand[],
+  decide: TransactionFunction,
+) => Promise<{ readonly written: boolean }>;
+
+/** The same as transactions of Holdfast. */
+export function transactedTrades(transact: Transact): Trades {
+  return {
+    async list(item) {
+      const inventory = inventoryOf(sellerOf(item));
+      const { written } = await transact(item, [["SISMEMBER", inventory, item]], ([isOwned]) => {
+        if (isOwned !== 1) return undefined;
+        return [
+          ["ZADD", MARKET, PRICE, item],
+          ["SREM", inventory, item],
+        ];
+      });
+      return written;
+    },
+    async buy(buyer, item) {
+      const reads: RedisCommand[] = [
+        ["ZSCORE", MARKET, item],
+        ["HGET", accountOf(buyer), "funds"],
+      ];
+      const { written } = await transact(item, reads, ([price, funds]) => {
+        if (price === null || Number(price) > Number(funds)) return undefined;
+        return [
+          ["HINCRBY", accountOf(sellerOf(item)), "funds", PRICE],
+          ["HINCRBY", accountOf(buyer), "funds", -PRICE],
+          ["SADD", inventoryOf(buyer), item],
+          ["ZREM", MARKET, item],
+        ];
+      });
+      return written;
     },
   };
 }

@@ -3,21 +3,22 @@ import { describe, expect, it } from "vitest";
 import { redisServerPath, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createMeasurements } from "../bench.ts";
 import { startNetwork } from "../network.ts";
+import { tablesWithSpread } from "../table.ts";
 import { GUARDS } from "./guards.ts";
 import { accountOf, audit, FUNDS, inventoryOf, MARKET, newItem, trades } from "./market.ts";
-import { marketplace, marketplaceTable } from "./marketplace.ts";
+import { marketplace } from "./marketplace.ts";
 
 describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace", () => {
   it("counts the purchases with each kind of protection, and prints one table", async () => {
     const measurements = createMeasurements();
     await using network = await startNetwork("redis-server");
     const bench = { network, measurements, runs: 1, progress: () => {} };
-    await marketplace(bench, [{ sellers: 2, buyers: 1 }], [4], 200);
+    await marketplace(bench, [{ sellers: 2, buyers: 1 }], 4, 200);
     const rows = measurements.rows();
     for (const guard of Object.keys(GUARDS)) {
       const listings = rows.find((row) => row.peer === guard && row.metric === "listings");
       expect(listings?.median, guard).toBeGreaterThanOrEqual(0);
-      expect(marketplaceTable(rows)).toContain(`| ${guard}`);
+      expect(tablesWithSpread(rows)).toContain(`| ${guard}`);
     }
   });
 

@@ -1,8 +1,7 @@
 import { Redis } from "ioredis";
 import { type Remote, startRemote } from "../../../test/support/remote.ts";
-import { type Bench, begin, inTurns, type Row } from "../bench.ts";
-import { cell, grid, section } from "../table.ts";
-import { GUARDS, type GuardName } from "./guards.ts";
+import { type Bench, begin, inTurns } from "../bench.ts";
+import { GUARDS, type GuardName, rivalOf } from "./guards.ts";
 import { audit } from "./market.ts";
 import type { Traded, TraderCalls } from "./trader.ts";
 
@@ -25,7 +24,7 @@ type Trader = Remote<TraderCalls>;
 export async function marketplace(
   bench: Bench,
   crowds: readonly Crowd[],
-  rttsMs: readonly number[],
+  rttMs: number,
   openMs: number,
 ): Promise<void> {
   const { redis: server, tcpPort, call } = bench.network;
@@ -40,22 +39,26 @@ export async function marketplace(
   );
   for (const trader of traders) stack.use(trader);
 
-  for (const rttMs of rttsMs) {
-    await call("setRtt", rttMs);
-    // Without a delay, the proxy would only take CPU time from the traders.
-    const port = rttMs > 0 ? tcpPort : server.port;
-    for (const crowd of crowds)
-      await inTurns(bench.runs, Object.keys(GUARDS) as GuardName[], async (guard) => {
-        const add = begin(bench, `${crowd.sellers} + ${crowd.buyers}`, guard, rttMs);
-        await redis.flushall();
-        const present = traders.slice(0, crowd.sellers + crowd.buyers);
-        await Promise.all(present.map((trader, i) => trader.call("enter", port, guard, userOf(crowd, i))));
-        const { sellers, buyers } = await openMarket(redis, present, crowd, openMs);
-        const perSecond = (of: readonly Traded[]) =>
-          (of.reduce((sum, { counted }) => sum + counted, 0) * 1000) / openMs;
-        add("purchases", "per second", Math.round(perSecond(buyers)));
-        add("listings", "per second", Math.round(perSecond(sellers)));
-      });
+  await call("setRtt", rttMs);
+  // Without a delay, the proxy would only take CPU time from the traders.
+  const port = rttMs > 0 ? tcpPort : server.port;
+  for (const crowd of crowds) {
+    const title = `sellers + buyers: ${crowd.sellers} + ${crowd.buyers}`;
+    const present = traders.slice(0, crowd.sellers + crowd.buyers);
+    const latestPurchases = new Map<GuardName, number>();
+    await inTurns(bench.runs, Object.keys(GUARDS) as GuardName[], async (guard) => {
+      const add = begin(bench, title, guard, rttMs);
+      await redis.flushall();
+      await Promise.all(present.map((trader, i) => trader.call("enter", port, guard, userOf(crowd, i))));
+      const { sellers, buyers } = await openMarket(redis, present, crowd, openMs);
+      const perSecond = (of: readonly Traded[]) =>
+        (of.reduce((sum, { counted }) => sum + counted, 0) * 1000) / openMs;
+      latestPurchases.set(guard, perSecond(buyers));
+      add("listings", "per second", Math.round(perSecond(sellers)));
+      add("purchases", "per second", Math.round(perSecond(buyers)));
+      const ofBook = latestPurchases.get(rivalOf(guard)) ?? Number.NaN;
+      add("purchases ÷ the book's", "ratio", perSecond(buyers) / ofBook);
+    });
   }
 }
 
@@ -78,17 +81,4 @@ async function openMarket(
     buyers: new Map(books.slice(crowd.sellers)),
   });
   return { sellers: traded.slice(0, crowd.sellers), buyers: traded.slice(crowd.sellers) };
-}
-
-/** One table, with a line for each guard and a column for each crowd and distance. */
-export function marketplaceTable(rows: readonly Row[]): string {
-  return section(
-    "purchases / listings per second, by sellers + buyers",
-    grid(
-      rows,
-      ({ peer }) => peer,
-      ({ scenario, rttMs }) => `${scenario}, RTT ${rttMs} ms`,
-      (metrics) => metrics.map(cell).join(" / "),
-    ),
-  );
 }

@@ -1,0 +1,26 @@
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Redis } from "ioredis";
+
+/** Much longer than any trade, so that no lease expires. */
+export const TTL_MS = 10_000;
+/** The book's lock polls every millisecond. */
+const PAUSE_MS = 1;
+const COMPARE_AND_DELETE = `if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end return 0`;
+
+export type Locked = <T>(name: string, work: () => Promise<T>) => Promise<T>;
+
+/** The lock of "Redis in Action" (6.2): SET NX until it succeeds, and a release that deletes only the caller's own value. */
+export async function bookLock(redis: Redis): Promise<Locked> {
+  const digest = (await redis.script("LOAD", COMPARE_AND_DELETE)) as string;
+  return async (name, work) => {
+    const key = `lock:${name}`;
+    const id = randomUUID();
+    while ((await redis.set(key, id, "PX", TTL_MS, "NX")) === null) await sleep(PAUSE_MS);
+    try {
+      return await work();
+    } finally {
+      await redis.evalsha(digest, 1, key, id);
+    }
+  };
+}
