@@ -12,6 +12,7 @@ export const UPDATES: Mistakes = {
       primitive: "update",
       scene: "busy",
       faults: ["repeat", "lose-reply"],
+      seed: 2,
     },
     "update-without-the-lease": {
       what: "A value is written although its lease has ended.",
@@ -32,6 +33,7 @@ export const UPDATES: Mistakes = {
       primitive: "update",
       scene: "busy",
       faults: ["stop-script"],
+      seed: 3,
     },
   },
   "commands/scripts/write-and-release.lua": {
