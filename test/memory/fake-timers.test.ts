@@ -98,14 +98,6 @@ describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
     await next;
   });
 
-  it("one large step ends a lease", async () => {
-    const { locks } = start(runner);
-    const dead = await locks.acquire("order", { ttlMs: 30_000 });
-    runner.tick(31_000);
-    expect(dead.remainingMs()).toBe(0);
-    expect(await locks.tryAcquire("order")).not.toBeNull();
-  });
-
   it("a lease ends in the store although nobody waits for it", async () => {
     const { locks, advance } = start(runner);
     await locks.acquire("order", { ttlMs: 30_000 });
@@ -127,6 +119,14 @@ describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
 });
 
 describe.each(WITH_TIMERS_AND_DATE)("$runner fakes $fakes", (runner) => {
+  it("one large step ends a lease", async () => {
+    const { locks } = start(runner);
+    const dead = await locks.acquire("order", { ttlMs: 30_000 });
+    runner.tick(31_000);
+    expect(dead.remainingMs()).toBe(0);
+    expect(await locks.tryAcquire("order")).not.toBeNull();
+  });
+
   it("time passes under a lease before any timer has fired", async () => {
     const { locks } = start(runner);
     const held = await locks.acquire("order", { ttlMs: 30_000 });
@@ -135,6 +135,14 @@ describe.each(WITH_TIMERS_AND_DATE)("$runner fakes $fakes", (runner) => {
     expect(held.remainingMs()).toBeLessThan(29_000);
     expect(await locks.update("quota", () => undefined)).toBeNull();
   });
+});
+
+it("running all timers of node:test does not end the lease of a short function", async () => {
+  const { locks } = start(ofNode("setTimeout"));
+  const updated = locks.update("cart", () => sleep(100).then(() => "book"));
+  await nextTurn();
+  mock.timers.runAll();
+  expect(await updated).toBe("book");
 });
 
 describe.each(DATE_ONLY)("$runner fakes only the date", (runner) => {

@@ -65,18 +65,22 @@ export function storeTime(clock: Clock, database: Database): () => number {
   };
 }
 
+/** A timer for a whole lease would end that lease in a test that runs all its timers. */
+const WATCH_MS = 1000;
+
 /**
- * If a test fakes the timers but not the date, only a timer shows that time has passed. The returned function sets one for
- * the end of each lease, and is called after each command.
+ * If a test fakes the timers but not the date, only a timer shows that time has passed. The returned function keeps one
+ * running until the last lease has ended, and is called after each command.
  */
 export function watchLeaseEnds(clock: Clock, database: Database, now: () => number): () => void {
-  let timers: unknown[] = [];
-  return () => {
+  let latest: unknown;
+  return function watch() {
     if (setTimeout === platformSetTimeout || Date !== PlatformDate) return;
-    for (const timer of timers) clock.clearTimeout(timer);
     const time = now();
-    const ends = listLeaseEnds(database, time).filter((end) => end > time);
-    timers = ends.map((end) => backgroundTimer(clock, () => {}, end - time));
+    if (!listLeaseEnds(database, time).some((end) => end > time)) return;
+    // Earlier timers are not cleared: given one from before its reset, `node:test` removes another.
+    const timer = backgroundTimer(clock, () => timer === latest && watch(), WATCH_MS);
+    latest = timer;
   };
 }
 
