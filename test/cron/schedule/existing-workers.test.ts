@@ -60,6 +60,56 @@ onEveryEngine("an existing Worker", (f) => {
     expect(controller.mayRetry).toBe(false);
   });
 
+  it.each(["one job", "several jobs"])(
+    "reaches the Worker's other methods through this, as %s",
+    async (form) => {
+      async function run(this: { sync(): void }) {
+        this.sync();
+      }
+      const job = f.name();
+      const scheduled =
+        form === "one job"
+          ? cloudflareCron(job, run)
+          : cloudflareCron({ [job]: { schedule: MINUTELY, run } });
+      const worker = { sync: vi.fn(), scheduled };
+      await worker.scheduled(new Controller(MINUTELY), env(), { waitUntil() {} });
+      expect(worker.sync).toHaveBeenCalledTimes(1);
+    },
+  );
+
+  it("rejects with the very error that its handler has logged and thrown again", async () => {
+    const error = new RangeError("the feed answered 404");
+    await expect(fire(cloudflareCron(f.name(), () => Promise.reject(error)))).rejects.toBe(error);
+  });
+
+  it("may log its controller as JSON, which leaves out the lease and its secret owner token", async () => {
+    let logged = "";
+    const scheduled = cloudflareCron(f.name(), (controller) => {
+      logged = JSON.stringify(controller);
+    });
+    await fire(scheduled);
+    expect(JSON.parse(logged)).toMatchObject({ cron: MINUTELY, attempt: 1 });
+    expect(logged).not.toContain("owner");
+  });
+
+  it("tells a route or a test that calls it without Cloudflare's arguments what to do", async () => {
+    const run = () => expect.unreachable();
+    const forms = [
+      cloudflareCron(f.name(), run),
+      cloudflareCron({ [f.name()]: { schedule: MINUTELY, run } }),
+    ];
+    const calls = [
+      [null, env(), {}],
+      [{}, env(), {}],
+      [new Controller(MINUTELY), env()],
+    ];
+    for (const scheduled of forms)
+      for (const given of calls)
+        await expect(Reflect.apply(scheduled, undefined, given)).rejects.toThrow(
+          "call the function that it wraps",
+        );
+  });
+
   it("finds the database in the option env, and still passes the Worker's to the function", async () => {
     const fn = vi.fn();
     await cloudflareCron(f.name(), fn, { env: env() })(new Controller(MINUTELY), "own", { waitUntil() {} });
@@ -151,6 +201,19 @@ onEveryEngine("an existing Worker", (f) => {
       await slow;
       await fire(scheduled);
       expect([await stateOf(sync), await stateOf(report)]).toEqual(["succeeded", "failed"]);
+    });
+
+    it("may keep one function that switches on the trigger, also for triggers that fire together", async () => {
+      const [hourly, twiceDaily] = ["0 * * * *", "0 */12 * * *"];
+      const seen: string[] = [];
+      const run = async ({ cron }: { cron: string }) => void seen.push(cron);
+      const scheduled = cloudflareCron({
+        [f.name()]: { schedule: hourly, run },
+        [f.name()]: { schedule: twiceDaily, run },
+      });
+      await goTo(midnight());
+      await Promise.all([hourly, twiceDaily, hourly, twiceDaily].map((cron) => fire(scheduled, cron)));
+      expect(seen.sort()).toEqual([hourly, twiceDaily]);
     });
 
     it("runs all jobs of a trigger, each with its options, and repeats only those that failed", async () => {

@@ -2,16 +2,12 @@ import { invalid } from "../../core/errors.ts";
 import { parseSchedule } from "../schedule/schedule.ts";
 import { requireDone } from "./answers.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./cloudflare.ts";
+import { asController, type Controller, checkArguments } from "./cloudflare-controller.ts";
 import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./cloudflare-lease.ts";
 import { type CloudflareContext, finishAllWork } from "./cloudflare-work.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
 
 const CLOUDFLARE = { maker: "cloudflareCron", limitMs: TRIGGER_LIMIT_MS };
-
-/** What a Worker's `scheduled` gets as its first argument. */
-interface Controller extends CloudflareTrigger {
-  noRetry(): void;
-}
 
 /**
  * The run is also the controller, so that an existing `scheduled` handler fits as it is. `Given` is the type that such
@@ -98,7 +94,8 @@ type AnyScheduled = Scheduled<unknown, CloudflareContext>;
 
 function handleJob(job: string, fn: AnyWork, options: CronHandlerOptions = {}): AnyScheduled {
   const handle = createHandler(CLOUDFLARE, job, fn, options);
-  return async (trigger, env, ctx) => {
+  return async function (this: unknown, trigger, env, ctx) {
+    checkArguments(trigger, ctx);
     const waitUntil = (work: Promise<unknown>) => ctx.waitUntil(work);
     const run = {
       ...fromCloudflare(trigger),
@@ -108,16 +105,10 @@ function handleJob(job: string, fn: AnyWork, options: CronHandlerOptions = {}): 
     };
     const client = { env: env as object, host: "cloudflare", waitUntil };
     const outcome = await handle({ client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } }, (attempt) =>
-      finishAllWork(ctx, (watched) => fn({ ...copyController(trigger), ...attempt }, env, watched)),
+      finishAllWork(ctx, (watched) => fn.call(this, asController(attempt, trigger), env, watched)),
     );
     requireDone(outcome);
   };
-}
-
-/** The members of a native controller are on its prototype, so a spread alone would lose them. */
-function copyController(controller: CloudflareTrigger & Partial<Controller>): Controller {
-  const { cron, scheduledTime } = controller;
-  return { ...controller, cron, scheduledTime, noRetry: () => controller.noRetry?.() };
 }
 
 function handleJobs(jobs: Jobs, shared: CronHandlerOptions = {}): AnyScheduled {
@@ -133,11 +124,14 @@ function handleJobs(jobs: Jobs, shared: CronHandlerOptions = {}): AnyScheduled {
     schedule: normalize(own.schedule),
     scheduled: handleJob(name, run, { ...shared, ...own }),
   }));
-  return async (trigger, env, ctx) => {
+  return async function (this: unknown, trigger, env, ctx) {
+    checkArguments(trigger, ctx);
     const fired = trigger.cron && normalize(trigger.cron);
     const due = handlers.filter(({ schedule }) => schedule === fired);
     if (due.length === 0) throw noJobError(trigger, jobs);
-    const settled = await Promise.allSettled(due.map(({ scheduled }) => scheduled(trigger, env, ctx)));
+    const settled = await Promise.allSettled(
+      due.map(({ scheduled }) => scheduled.call(this, trigger, env, ctx)),
+    );
     const errors = settled.flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
     if (errors.length > 1)
       throw new AggregateError(errors, `${errors.length} jobs failed: ${errors.join("; ")}`);

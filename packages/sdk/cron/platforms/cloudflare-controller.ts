@@ -1,0 +1,33 @@
+import { invalid } from "../../core/errors.ts";
+import type { CloudflareTrigger } from "./cloudflare.ts";
+import type { ScheduledRun } from "./handler.ts";
+
+/** What a Worker's `scheduled` gets as its first argument. */
+export interface Controller extends CloudflareTrigger {
+  noRetry(): void;
+}
+
+/**
+ * Routes and tests often call `scheduled` with only the arguments that the handler happened to use.
+ *
+ * @throws HoldfastError `invalid-argument` if the scheduled time or the context is missing.
+ */
+export function checkArguments(trigger: CloudflareTrigger | undefined, ctx: object | undefined): void {
+  if (trigger?.scheduledTime === undefined || !ctx)
+    throw invalid(
+      "the handler of cloudflareCron needs the arguments that Cloudflare passes: ({ cron, scheduledTime }, env, ctx). " +
+        "To do the work without a trigger, as from a route or a test, call the function that it wraps.",
+    );
+}
+
+/** Returns one object that is both the run and the controller. */
+export function asController(
+  run: ScheduledRun,
+  controller: CloudflareTrigger & Partial<Controller>,
+): ScheduledRun & Controller {
+  // The members of a native controller are on its prototype, so a spread alone would lose them.
+  const { cron, scheduledTime } = controller;
+  const both = { ...controller, cron, scheduledTime, noRetry: () => controller.noRetry?.(), ...run };
+  // Many handlers log their controller as JSON, and the JSON of a lease has its secret owner token.
+  return Object.defineProperty(both, "toJSON", { value: () => ({ ...both, lease: undefined }) });
+}
