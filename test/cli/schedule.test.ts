@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { cronClient } from "../cron/client.ts";
 import { onRealEngine } from "../support/fixture.ts";
 import { commandLine } from "./cli.ts";
 
@@ -87,6 +88,30 @@ onRealEngine("a line of a crontab", (fixture) => {
       expect(results).toEqual(["0 ran", "0 ran", "0 ", "0 ran"]);
     },
   );
+
+  it("on GitHub Actions runs two starts by hand within a minute, and says why it skips a repeated one", async () => {
+    const job = fixture.name();
+    const dispatch = (id: string) =>
+      start(job, "", "2026-11-23T02:10:00Z", { GITHUB_ACTIONS: "true", GITHUB_RUN_ID: id });
+    expect(await dispatch("101")).toMatchObject({ code: 0, out: "ran\n" });
+    expect(await dispatch("102")).toMatchObject({ code: 0, out: "ran\n" });
+    expect(await dispatch("102")).toMatchObject({
+      code: 0,
+      out: "",
+      err: expect.stringContaining("skipped"),
+    });
+  }, 60_000);
+
+  it("on GitHub Actions says why a step fails while another run is in its way", async () => {
+    const job = fixture.name();
+    const env = { TZ: "UTC", GITHUB_ACTIONS: "true" };
+    await cronClient(fixture).cron.run({ job, occurrence: "another" }, async () => {
+      const step = await cli.run(["run", "--job", job, "--fired-by", "0 * * * *", "--", "echo", "ran"], {
+        env,
+      });
+      expect(step).toMatchObject({ code: 75, err: expect.stringContaining("another occurrence is running") });
+    });
+  }, 60_000);
 
   it.each([
     [["--time-zone", "UTC"], { code: 65, out: "" }],

@@ -18,23 +18,32 @@ interface Start {
   readonly origin: Origin;
 }
 
+export function isOnGitHub(): boolean {
+  return process.env.GITHUB_ACTIONS === "true";
+}
+
 export function describeStart(flags: Flags): Start {
-  const isOnGitHub = process.env.GITHUB_ACTIONS === "true";
   // The cron lines of a workflow share its steps, so there `--schedule` can only be the line that fired.
-  const isFired = isOnGitHub && flags.occurrence === undefined;
+  const isFired = isOnGitHub() && flags.occurrence === undefined;
   const firedBy = flags.firedBy ?? (isFired ? flags.schedule : undefined);
   // `github.event.schedule` is empty if somebody has started the workflow.
-  if (firedBy === "") return { options: { occurrence: occurrenceByHand(Date.now()) }, origin: {} };
+  if (firedBy === "") return { options: { occurrence: nameStartByHand() }, origin: {} };
   const expression = firedBy ?? flags.schedule;
   const timeZone = flags.timeZone ?? assumeZone(expression, flags);
   const options = {
-    ...(isOnGitHub && { missedAfterMs: GITHUB_DELAY_MS }),
+    ...(isOnGitHub() && { missedAfterMs: GITHUB_DELAY_MS }),
     ...(flags.schedule !== undefined && { schedule: flags.schedule }),
     ...(firedBy !== undefined && { firedBy }),
     ...(timeZone !== undefined && { timeZone }),
     ...(expression !== undefined && { onMissed: reportMissed }),
   };
   return { options, origin: { isZoneAssumed: flags.timeZone === undefined } };
+}
+
+/** A dry run and the real one may be started within a minute. GitHub tells them apart by the id of the workflow's run. */
+function nameStartByHand(): string {
+  const id = process.env.GITHUB_RUN_ID;
+  return id ? `by hand, run ${id}` : occurrenceByHand(Date.now());
 }
 
 /** In a terminal, report the time zone at once; in a crontab only with --verbose. `holdfast history` shows it, too. */
