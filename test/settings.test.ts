@@ -2,7 +2,7 @@ import { Redis } from "@upstash/redis";
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
 import { connected } from "../packages/cli/connect.ts";
 import { createLocks, restStore } from "../packages/sdk/core/index.ts";
-import { createCron, createOnce } from "../packages/sdk/cron/index.ts";
+import { createCron, createOnce, storeCommands } from "../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../packages/sdk/cron/platforms/index.ts";
 import { upstashStore } from "../packages/sdk/upstash/index.ts";
 import { lockService, optionsFromVariables } from "../packages/service/hono/index.ts";
@@ -29,6 +29,31 @@ onEveryEngine("settings", (f) => {
   const store = () => restStore({ url: f.gateway.url, token: TOKEN });
   const isHeld = async (namespace: string, name: string) =>
     (await createLocks({ store: store(), namespace }).inspect(name)).holders.length > 0;
+
+  it("storeCommands sees the jobs of a client over the same variables", async () => {
+    const commands = storeCommands(restStore());
+    setVariables({ ...database(), HOLDFAST_NAMESPACE: "shop" });
+    const task = { job: f.name(), occurrence: "first" };
+    await createCron().run(task, () => {});
+    const { records } = await commands.look({ tasks: [task], results: false }, {});
+    expect(records).toMatchObject([{ state: "succeeded" }]);
+  });
+
+  it("a namespace may be a number, as a Worker's vars allow", async () => {
+    const name = f.name();
+    const locks = createLocks({ env: { ...database(), HOLDFAST_NAMESPACE: 2027 } });
+    expect(await locks.request(name, () => isHeld("2027", name))).toBe(true);
+  });
+
+  it("Vercel's database is used beside a HOLDFAST_REDIS_URL with the same host", async () => {
+    const env = {
+      HOLDFAST_REDIS_URL: `rediss://default:s3cret@${new URL(f.gateway.url).hostname}:6379`,
+      KV_REST_API_URL: f.gateway.url,
+      KV_REST_API_TOKEN: TOKEN,
+    };
+    const name = f.name();
+    expect(await createLocks({ env }).request(name, () => isHeld("holdfast", name))).toBe(true);
+  });
 
   it.each<[string, (url: string) => Record<string, string>]>([
     ["plain", () => ({ ...database(), HOLDFAST_NAMESPACE: "shop" })],
@@ -154,6 +179,15 @@ describe("an error names the variable, and no secret", () => {
       /PROD_UPSTASH_REDIS_REST_URL, pass restStore/,
     ],
     ["only an address for TCP", { REDIS_URL: "redis://:s3cret@a.example" }, /REDIS_URL, pass ioredisStore/],
+    [
+      "Vercel's database beside another one that the command line would use",
+      {
+        HOLDFAST_REDIS_URL: "rediss://:s3cret@a.example",
+        KV_REST_API_URL: "http://127.0.0.1:1",
+        KV_REST_API_TOKEN: "s3cret",
+      },
+      /HOLDFAST_REDIS_URL and KV_REST_API_URL name different hosts/,
+    ],
     ["only a lock service", { HOLDFAST_URL: "https://a.example" }, /HOLDFAST_URL, call createClient/],
     [
       "the TCP address of an Upstash database",

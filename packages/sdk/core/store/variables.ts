@@ -26,12 +26,29 @@ const VERCEL_VARIABLES: Credentials = { url: "KV_REST_API_URL", token: "KV_REST_
  * Finds the database: in Upstash's variables, or else in Vercel's, or else in Vercel's behind a prefix. Pairs are never
  * mixed, since they may belong to different databases.
  *
- * @throws HoldfastError `invalid-argument` for half a pair, and for several databases with prefixes.
+ * @throws HoldfastError `invalid-argument` for half a pair, for several databases with prefixes, and if Vercel's
+ *   database is not the one of `HOLDFAST_REDIS_URL`.
  */
 export function findDatabase(variables: object): FoundCredentials | undefined {
-  return (
-    readPair(variables, UPSTASH_VARIABLES) ?? readPair(variables, VERCEL_VARIABLES) ?? findPrefixed(variables)
-  );
+  const upstash = readPair(variables, UPSTASH_VARIABLES);
+  if (upstash) return upstash;
+  const vercel = readPair(variables, VERCEL_VARIABLES) ?? findPrefixed(variables);
+  // The command line prefers this one to Vercel's. Upstash serves both protocols of a database from one host.
+  const tcp = readVariable(variables, "HOLDFAST_REDIS_URL");
+  if (vercel && tcp && hostOf(tcp) !== hostOf(vercel.url))
+    throw invalid(
+      `HOLDFAST_REDIS_URL and ${vercel.names.url} name different hosts, so this program and the command line would ` +
+        "not share their locks. Remove HOLDFAST_REDIS_URL, or pass a store for its Redis as the option store.",
+    );
+  return vercel;
+}
+
+function hostOf(url: string): string | undefined {
+  try {
+    return new URL(url).hostname.toLowerCase();
+  } catch {
+    return undefined;
+  }
 }
 
 /** Vercel asks for a prefix when a database is connected to a project. */

@@ -1,6 +1,7 @@
 import type { RunOptions, Store } from "../../core/index.ts";
 import { checkNamespace } from "../../core/names.ts";
 import { checkKeepsValues } from "../../core/store/adapters.ts";
+import { chooseNamespace } from "../../core/store/namespace.ts";
 import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
 import { listedForMs } from "../schedule/retention.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "../scripts.generated.ts";
@@ -25,12 +26,17 @@ import {
  * Creates the commands for a store. A service can offer them to clients that must not access the store. Does no I/O.
  * It does not check the arguments of commands.
  *
+ * @param namespace - Default: the variable `HOLDFAST_NAMESPACE` if the store finds its database in variables, and
+ *   otherwise `holdfast`.
  * @param locks - The locks of the runs, if they are not in this store.
  * @throws HoldfastError `invalid-argument` for an invalid store or namespace.
  */
-export function storeCommands(store: Store, namespace = "holdfast", locks?: InspectsLocks): CronCommands {
+export function storeCommands(store: Store, namespace?: string, locks?: InspectsLocks): CronCommands {
   checkKeepsValues("storeCommands", store);
-  checkNamespace(namespace);
+  return chooseNamespace("storeCommands", store, namespace).bind((name) => commandsIn(store, name, locks));
+}
+
+function commandsIn(store: Store, namespace: string, locks: InspectsLocks | undefined): CronCommands {
   if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
 
   const run = scriptRunner(store);
