@@ -153,7 +153,9 @@ it("the documentation lists exactly the commands that the scripts call", () => {
   const scripts = globSync("packages/sdk/core/commands/scripts/**/*.lua", {
     cwd: new URL("..", import.meta.url),
   });
-  const called = scripts.flatMap((script) => read(script).match(/redis\.p?call\([^,)]+/g) ?? []);
+  const calls = scripts.flatMap((script) => read(script).match(/redis\.p?call\([^,)]+/g) ?? []);
+  // The commands of a transaction are its caller's own.
+  const called = calls.filter((call) => call !== "redis.pcall(unpack(words");
   const commands = called.map((call) => /'([A-Z]+)'$/.exec(call)?.[1]?.toLowerCase() ?? call);
   const listed = [...documented.join(" ").matchAll(/\+(\w+)/g)].map(([, command]) => command);
   // Earlier releases use MGET, and may run with the same token during an upgrade.

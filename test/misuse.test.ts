@@ -50,6 +50,14 @@ async function expectAll(
   return network.requests.length;
 }
 
+/** A call that waits tries until its wait is over, and the others four times. */
+async function expectUnavailable(url: string, cause: string): Promise<void> {
+  const { acquire, request, ...others } = verbs;
+  const waiting = { acquire, request } as Verbs;
+  await expectAll(setUp({ url }), "unavailable", new RegExp(`\\(4 tries\\).*${cause}`), others);
+  await expectAll(setUp({ url }), "unavailable", new RegExp(`\\(([5-9]|\\d\\d) tries\\).*${cause}`), waiting);
+}
+
 describe("misuse: credentials", () => {
   it.each([
     ["a wrong token", "of-another-database", /401.*token/],
@@ -72,7 +80,7 @@ describe("misuse: the URL", () => {
     ["another JSON API", '{"status":"ok","data":[]}'],
   ])("of %s is unavailable, and the error says that it is not the protocol", async (_, text) => {
     await using site = await serve((_, answer) => answer.end(text));
-    await expectAll(setUp({ url: site.url }), "unavailable", /\(4 tries\).*not the REST protocol's JSON/);
+    await expectUnavailable(site.url, "not the REST protocol's JSON");
   });
 
   it("of a missing page (404) is refused, without a retry", async () => {
@@ -98,7 +106,7 @@ describe("misuse: the URL", () => {
   it("without a server is unavailable, and the error contains ECONNREFUSED", async () => {
     const site = await serve(() => {});
     await site.stop();
-    await expectAll(setUp({ url: site.url }), "unavailable", /\(4 tries\).*ECONNREFUSED/);
+    await expectUnavailable(site.url, "ECONNREFUSED");
   });
 
   it("with https on a port for http is unavailable, and the error names the cause", async () => {

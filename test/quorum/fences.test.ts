@@ -1,8 +1,10 @@
 import { expect, it, vi } from "vitest";
+import { voteScript, writeBackScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
 import { foundQuorum } from "../../packages/sdk/core/index.ts";
 import { onNodes, type QuorumClient } from "./support/nodes.ts";
 
 const HOUR_MICROS = 3_600_000_000;
+const VOTING = [voteScript, writeBackScript].flatMap((script) => [script.digest, script.keyLockingDigest]);
 
 onNodes("the fencing tokens of a quorum", 3, (f) => {
   /** Gives a node a record with a future fencing token. */
@@ -57,7 +59,9 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
       expect(new Set(nodes.map((node) => node.fence))).toEqual(new Set([fence]));
     }, 5000);
     const sent = networks.flatMap((network) => network.requests.flatMap(({ commands }) => commands));
-    const acquired = sent.filter(([command, , keys]) => command === "EVALSHA" && keys === "6");
+    const acquired = sent.filter(
+      ([command, digest = ""]) => command === "EVALSHA" && VOTING.includes(digest),
+    );
     return { fence, requests: acquired.length };
   };
 
