@@ -187,13 +187,19 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
     },
   );
 
-  it("may be refused by a middleware that declares no parameters", async () => {
-    const wrapped: MiddlewareHandler = (...args) => throwing(...args);
-    const app = new Hono().use(idempotent()).use("/orders/:kind", wrapped).post("/orders/:type", take);
-    const headers = byAnn();
-    const send = async (postcode: string) =>
-      (await app.request("/orders/new", { method: "POST", headers, body: JSON.stringify({ postcode }) }))
-        .status;
-    expect([await send("1011"), await send("10115")]).toEqual([422, 201]);
+  it.each<[string, (decline: () => Response) => Handler]>([
+    ["one parameter", (decline) => (_c) => decline()],
+    ["no parameter", (decline) => decline],
+  ])("is not that of a handler with %s which hides a later route", async (_, handlerOf) => {
+    let runs = 0;
+    const handler = handlerOf(() => Response.json({ run: ++runs }, { status: 402 }));
+    const routes = () => new Hono().post("/orders/:id", idempotent(), handler).post("/orders/new", take);
+    const part = routes().onError((_error, c) => c.text("", 500));
+    for (const app of [routes(), new Hono().route("/", part)]) {
+      runs = 0;
+      const headers = byAnn();
+      const send = async () => (await app.request("/orders/new", { method: "POST", headers })).json();
+      expect([await send(), await send()]).toEqual([{ run: 1 }, { run: 1 }]);
+    }
   });
 });

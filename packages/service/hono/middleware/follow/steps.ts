@@ -74,10 +74,19 @@ async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next)
   }, run);
 }
 
-/** The current step is a middleware if a later one could be reached in no other way than through its `next`. */
+/**
+ * Hono does not tell a validator from a handler, and only a validator's 4xx may free the key. So a step counts as the
+ * handler unless it takes `next`, and a later step can be reached in no other way than through it.
+ */
 function isHandler(c: Context): boolean {
   const [current, ...later] = matchedEntries(c).slice(c.req.routeIndex);
-  return !later.some(([, route]) => current && covers(current[1], route));
+  if (!current || !takesNext(current[1].handler)) return true;
+  return !later.some(([, route]) => covers(current[1], route));
+}
+
+function takesNext(step: RouterRoute["handler"]): boolean {
+  const { __COMPOSED_HANDLER: mounted } = step as { __COMPOSED_HANDLER?: typeof step };
+  return mounted ? takesNext(mounted) : step.length > 1;
 }
 
 /** Whether a route matches every request that another one does. Both match the current request. */
