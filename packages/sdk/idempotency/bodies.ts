@@ -40,7 +40,7 @@ function resumed(chunks: readonly Bytes[], body: Stream): Stream {
 const STREAMED = /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
 
 /** Whether a response is sent in pieces over time, so that it must not be collected first. */
-export function isStream({ headers }: Response): boolean {
+export function isStream({ headers }: Pick<Response, "headers">): boolean {
   // Hono's streamText and streamSSE set this header to chunked.
   return STREAMED.test(headers.get("content-type") ?? "") || headers.has("transfer-encoding");
 }

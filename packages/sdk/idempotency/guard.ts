@@ -52,9 +52,17 @@ export function createGuard<Args extends readonly unknown[]>(
   const onceFor = onceClients(maker, options);
   const { required, maxRequestBytes } = settings;
 
-  async function findKey({ request, args, argsWithCopy }: Exchange<Args>): Promise<string | undefined> {
-    // Express parses the body of a GET too, and must not get it past a `key` that checks signatures.
-    if (SAFE_METHODS.includes(request.method) && !(options.key && declaresBody(request))) return undefined;
+  async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
+    if (declaresBody(request)) return true;
+    // In HTTP/2 no header has to announce a body, and some servers give a preflight an empty one.
+    return Boolean(request.body) && (await readBody(maxRequestBytes)).bytes.length > 0;
+  }
+
+  async function findKey(exchange: Exchange<Args>): Promise<string | undefined> {
+    const { request, args, argsWithCopy } = exchange;
+    // Whatever the method, no body may get past a `key` that checks signatures.
+    if (SAFE_METHODS.includes(request.method) && !(options.key && (await hasBody(exchange))))
+      return undefined;
     if (options.key) {
       const key = checkOwnKey(await options.key(...((await argsWithCopy?.(maxRequestBytes)) ?? args)));
       // With any method: the function may have refused a signature.

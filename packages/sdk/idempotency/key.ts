@@ -9,6 +9,9 @@ const BARE = /^[A-Za-z0-9_.:~+/=-]+$/;
 
 const LONGEST = 255;
 
+/** What a template makes of a missing header or field, between separators. Not NaN, which random keys do contain. */
+const MISSING_VALUE = /(?<![\p{L}\p{N}])(null|undefined|\[object \w+\])(?![\p{L}\p{N}])/u;
+
 /** @throws Problem 400 unless it is a string of 1 to 255 characters. */
 export function parseIdempotencyKey(header: string): string {
   const value = header.trim();
@@ -25,10 +28,17 @@ export function parseIdempotencyKey(header: string): string {
 /**
  * Checks what the option `key` has returned. Returns `undefined` for a request without a key.
  *
- * @throws HoldfastError `invalid-argument` for a value that would give different requests one key, like an object.
+ * @throws HoldfastError `invalid-argument` for a value that would give different requests one key, like an object or
+ * `order:null`.
  */
 export function checkOwnKey(key: unknown): string | undefined {
   if (key === undefined || key === null || key === "") return undefined;
+  const missing = typeof key === "string" && MISSING_VALUE.exec(key)?.[0];
+  if (missing)
+    throw invalid(
+      `idempotency: key has returned a text with "${missing}", so it was probably made from a missing header or field. ` +
+        "Unrelated requests would get each other's response. Return undefined if the request has no key.",
+    );
   if (typeof key === "string" || Number.isSafeInteger(key)) return String(key);
   throw invalid(
     "idempotency: key must return a string or a whole number, or undefined if the request has no key.",

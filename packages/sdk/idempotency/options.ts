@@ -16,7 +16,8 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
   /**
    * Returns the key of a request, such as the id of a webhook's event or a hidden field of a form. It may read the body,
    * and the handler can read that again. It runs before the database is asked, so it is the place to check a signature:
-   * a request for which it returns nothing gets a 400, and one for which it throws fails with that error. Default: the
+   * a request for which it returns nothing gets a 400, and one for which it throws fails with that error. A key that
+   * was made from a missing value, such as `order:null` or `order:undefined`, is an error too. Default: the
    * `Idempotency-Key` header.
    */
   readonly key?: (...args: KeyArgs) => OwnKey | Promise<OwnKey>;

@@ -2,11 +2,13 @@ import type { Bytes } from "./bodies.ts";
 import { sha256 } from "./digest.ts";
 import { Problem } from "./problem.ts";
 
-/** What is needed of a request besides its body. A `Request` has it. */
+/** What is needed of a request before its body is read. A `Request` has it. */
 export interface RequestHead {
   readonly method: string;
   readonly url: string;
   readonly headers: Pick<Headers, "get">;
+  /** The unread body, where the framework has not parsed it. */
+  readonly body?: object | null;
   /** Aborts when the caller disconnects. */
   readonly signal: AbortSignal;
 }

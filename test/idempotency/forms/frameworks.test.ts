@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { request } from "node:http";
+import { buffer } from "node:stream/consumers";
 import express, { type ErrorRequestHandler, type RequestHandler } from "express";
 import { fastify, type RouteHandlerMethod } from "fastify";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
@@ -143,6 +144,37 @@ describe("in Express", () => {
     });
     await expect(send()).rejects.toThrow();
     expect(await send()).toBe("409 answer-not-kept");
+  });
+
+  it.each<[string, (bytes: Buffer) => object, string]>([
+    ["in memory", (buffer) => ({ file: { originalname: "a.txt", size: buffer.length, buffer } }), "two"],
+    [
+      "on disk",
+      ({ length }) => ({ files: { scans: [{ originalname: "a.txt", size: length, path: Math.random() }] } }),
+      "three",
+    ],
+  ])("an upload that a parser keeps %s is compared", async (_, describeUpload, otherContent) => {
+    const parseUpload: RequestHandler = async (request, _response, next) => {
+      Object.assign(request, describeUpload(await buffer(request)));
+      next();
+    };
+    const { send } = await start((_request, response) => response.send("saved"), {}, parseUpload);
+    const headers = { ...byAnn(), "content-type": "multipart/form-data; boundary=x" };
+    const upload = (body: string) => send({ headers, body });
+    expect([await upload("one"), await upload("one"), await upload(otherContent)]).toEqual([
+      "200 saved",
+      "200 saved replayed",
+      "422 key-reused",
+    ]);
+  });
+
+  it("a parsed body that refers to itself is refused with advice", async () => {
+    const attach: RequestHandler = (request, _response, next) => {
+      request.body.fields = request.body;
+      next();
+    };
+    const { send } = await start((_request, response) => response.end(), {}, attach);
+    expect(await send()).toMatch(/^500 .*cannot be compared.*compareBody/);
   });
 
   it("a body that no parser has read is refused, unless bodies are not compared", async () => {

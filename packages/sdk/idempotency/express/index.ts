@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { checkHandler, createGuard } from "../guard.ts";
-import { handleOnNode, type NodeHandler, type NodeOptions, type ParsedRequest } from "../node/handle.ts";
+import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle.ts";
+import type { ParsedRequest } from "../node/request.ts";
 import { idempotentRun } from "../run.ts";
 
 export { idempotentRun };
@@ -11,9 +12,9 @@ type Request = IncomingMessage & ParsedRequest;
  * Makes a handler or a router of Express 4 or 5 run once for each `Idempotency-Key`, with the rules and the options of
  * `idempotent` in `holdfast/idempotency`. The functions among the options get `request` and `response`.
  *
- * Put authentication and a body parser in front. Requests are compared by `request.body`, so files that a parser keeps
- * elsewhere are not compared. If the handler fails, the response of your error handler is stored. Only an error of the
- * package http-errors can free the key with its status.
+ * Put authentication and a body parser in front. Requests are compared by `request.body`. Uploads in `request.file`
+ * and `request.files` are compared by name and size, and by content if they are in memory. If the handler fails, the
+ * response of your error handler is stored. Only an error of the package http-errors can free the key with its status.
  *
  * @throws HoldfastError `invalid-argument` for invalid options. It is passed to `next` if the caller cannot be identified,
  * or if no parser has read the body.

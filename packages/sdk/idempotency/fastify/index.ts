@@ -1,6 +1,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { checkHandler, createGuard } from "../guard.ts";
-import { handleOnNode, type NodeHandler, type NodeOptions, type ParsedRequest } from "../node/handle.ts";
+import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle.ts";
+import type { ParsedRequest } from "../node/request.ts";
 
 export { idempotentRun } from "../run.ts";
 

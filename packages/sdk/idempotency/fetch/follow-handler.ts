@@ -9,13 +9,13 @@ import { cloneOf } from "./copies.ts";
 
 /** Finds what the key remembers of a handler that has been called. */
 export function followHandler(result: Promise<Response>, rules: StoreRules, lost: AbortSignal): Work {
-  const ended = result.catch(responseForThrown);
+  const ended = result.then(responseForReturned, responseForThrown);
   let isAbandoned = false;
 
   async function chooseWhatToStore(response: Response | undefined): Promise<Verdict> {
     if (!isResponse(response)) return verdictAfterCutOff(rules);
     if (freesKey(response, rules)) return undefined;
-    const { stored, unread } = await readResponse(isStream(response) ? response : cloneOf(response), rules);
+    const { stored, unread } = await readResponse(copyUnlessStream(response), rules);
     // Otherwise the clone would buffer all that is read of the original.
     if (unread !== response) unread.body?.cancel().catch(() => {});
     if (!isAbandoned || !("notKept" in stored)) return stored;
@@ -32,6 +32,26 @@ export function followHandler(result: Promise<Response>, rules: StoreRules, lost
   };
 }
 
+function copyUnlessStream(response: Response): Response {
+  const headers = new Headers(response.headers);
+  // In a response from `fetch`, it describes the connection to the other server, which may send any body in chunks.
+  if (response.url !== "") headers.delete("transfer-encoding");
+  if (isStream({ headers })) return response;
+  return new Response(cloneOf(response).body, { status: response.status, headers });
+}
+
+/** An action of Remix or React Router may return data, which becomes JSON. Its work is done, so it must not run again. */
+function responseForReturned(returned: unknown): Response | undefined {
+  if (returned === undefined || isResponse(returned)) return returned;
+  return responseForData(returned) ?? Response.json(returned);
+}
+
+/** React Router's `data()`. */
+function responseForData(value: unknown): Response | undefined {
+  const { type, data, init } = Object(value);
+  return type === "DataWithResponseInit" ? Response.json(data, init ?? {}) : undefined;
+}
+
 /** Next's `unauthorized()` and `forbidden()`. */
 const NEXT_HTTP_ERROR = /^NEXT_HTTP_ERROR_FALLBACK;(\d+)$/;
 
@@ -39,9 +59,9 @@ const NEXT_HTTP_ERROR = /^NEXT_HTTP_ERROR_FALLBACK;(\d+)$/;
 function responseForThrown(thrown: unknown): Response | undefined {
   // A response with a URL came from `fetch`: throwing it reports a failed request.
   if (isResponse(thrown)) return thrown.url === "" ? thrown : undefined;
-  const { digest, status, body, type, data, init } = Object(thrown);
-  // React Router's `data()`.
-  if (type === "DataWithResponseInit") return Response.json(data, init ?? {});
+  const forData = responseForData(thrown);
+  if (forData) return forData;
+  const { digest, status, body } = Object(thrown);
   // SvelteKit's `error()`. Its class is not an error, and has exactly these fields.
   if (isOfOwnClass(thrown) && Object.keys(thrown).sort().join() === "body,status")
     return Response.json(body, { status });

@@ -21,7 +21,7 @@ import { followHandler } from "./follow-handler.ts";
  * - 400 `key-missing`, or `key-malformed` unless the header has 1 to 255 characters, quoted or bare
  * - 409 `in-progress`, with Retry-After, while the first request runs
  * - 409 `answer-not-kept` if the first request was cut off, or its response was too large or a stream. Streams are
- *   responses with `Transfer-Encoding`, server-sent events and lines of JSON
+ *   server-sent events, lines of JSON, and responses for which the handler sets `Transfer-Encoding`
  * - 413 `body-too-large`
  * - 422 `key-reused` if the key was used for another request
  * - 503 `unavailable` or `lost`, with Retry-After, if the store does not answer or the lease was lost

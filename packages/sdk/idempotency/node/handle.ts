@@ -6,7 +6,7 @@ import { setRun } from "../run.ts";
 import { withResolvers } from "../with-resolvers.ts";
 import { type CallHandler, followHandler, type NodeWork } from "./follow-handler.ts";
 import { outputOf } from "./recording.ts";
-import { describeParsed, headOf } from "./request.ts";
+import { describeParsed, headOf, type ParsedRequest } from "./request.ts";
 import { readAnswer, send, sendInstead } from "./send.ts";
 
 /** No framework is imported. The route that a handler is passed to gives it its types. */
@@ -29,12 +29,6 @@ export interface NodeExchange<Args> {
   readonly callHandler: CallHandler;
 }
 
-/** What Express and Fastify have in their requests. */
-export interface ParsedRequest {
-  readonly originalUrl: string;
-  readonly body?: unknown;
-}
-
 /** Settles like the handler. If that does not run, it resolves to `undefined` when the caller has been answered. */
 export async function handleOnNode<Args extends readonly [ParsedRequest, unknown]>(
   guard: Guard<Args>,
@@ -51,7 +45,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, unknown
       request: head,
       args,
       platform: {},
-      readBody: async (maxBytes) => describeParsed(request, head, parsed.body, maxBytes),
+      readBody: async (maxBytes) => describeParsed(request, head, parsed, maxBytes),
       isAnswered: () => response.headersSent,
       start(run, rules) {
         setRun(parsed, run);

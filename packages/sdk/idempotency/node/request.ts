@@ -1,6 +1,16 @@
+import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { invalid } from "../../core/errors.ts";
 import { bodyTooLarge, declaresBody, isMultipart, type RequestBody, type RequestHead } from "../request.ts";
+
+/** What Express and Fastify have in their requests. */
+export interface ParsedRequest {
+  readonly originalUrl: string;
+  readonly body?: unknown;
+  /** Where parsers such as multer and express-fileupload put uploads. */
+  readonly file?: unknown;
+  readonly files?: unknown;
+}
 
 /** @param path - With its query, as the caller has sent it. */
 export function headOf(
@@ -22,12 +32,12 @@ export function headOf(
 /**
  * The framework's parser has read the bytes, so a body is compared as it was parsed.
  *
- * @throws Problem 413; HoldfastError `invalid-argument` if no parser has read the body.
+ * @throws Problem 413; HoldfastError `invalid-argument` if no parser has read the body, or it cannot be compared.
  */
 export function describeParsed(
   request: IncomingMessage,
   head: RequestHead,
-  parsed: unknown,
+  { body: parsed, file, files }: ParsedRequest,
   maxBytes: number,
 ): RequestBody {
   const length = Number(head.headers.get("content-length"));
@@ -42,11 +52,28 @@ export function describeParsed(
   const bytes =
     parsed instanceof Uint8Array ? new Uint8Array(parsed) : new TextEncoder().encode(asText(parsed));
   if (length === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLarge(maxBytes);
-  return isMultipart(head) ? { bytes: new Uint8Array(), fields: [asText(parsed)] } : { bytes };
+  if (!isMultipart(head)) return { bytes };
+  return { bytes: new Uint8Array(), fields: [asText(parsed), ...describeUploads([file, files])] };
+}
+
+/** Finds the files in lists and maps. The path of a file on disk is new with each try, so it is left out. */
+function describeUploads(uploads: unknown): unknown[] {
+  if (typeof uploads !== "object" || uploads === null) return [];
+  const { name, originalname = name, size, data, buffer = data } = uploads as Record<string, unknown>;
+  if (typeof size !== "number") return Object.values(uploads).flatMap(describeUploads);
+  const hash = buffer instanceof Uint8Array ? createHash("sha256").update(buffer).digest("hex") : null;
+  return [[originalname, size, hash]];
 }
 
 function asText(parsed: unknown): string {
   if (typeof parsed === "string") return parsed;
-  // A validator may have made a BigInt, which JSON does not have.
-  return JSON.stringify(parsed, (_, value) => (typeof value === "bigint" ? `${value}n` : value)) ?? "";
+  try {
+    // A validator may have made a BigInt, which JSON does not have.
+    return JSON.stringify(parsed, (_, value) => (typeof value === "bigint" ? `${value}n` : value)) ?? "";
+  } catch {
+    throw invalid(
+      "idempotent: the parsed body is not plain data, so it cannot be compared with the first one. Set the option " +
+        'compareBody to false, or with @fastify/multipart, set attachFieldsToBody to "keyValues".',
+    );
+  }
 }

@@ -1,0 +1,53 @@
+import { expect, it, vi } from "vitest";
+import { type IdempotentOptions, idempotent } from "../../packages/sdk/idempotency/index.ts";
+import { memoryStore } from "../../packages/sdk/memory/index.ts";
+import { told } from "./app.ts";
+
+// With the options of the webhook guide, nothing but the key stands between a request and the work.
+
+function webhook(key: IdempotentOptions<[Request]>["key"] & {}, result: unknown = new Response()) {
+  const fulfil = vi.fn((_: Request) => result as Response);
+  const handle = idempotent(fulfil, {
+    store: memoryStore(),
+    key,
+    scope: () => "sender",
+    compareBody: false,
+    remember: ({ ok }) => ok,
+  });
+  const deliver = (init?: RequestInit) =>
+    handle(new Request("http://app/", { method: "POST", body: "{}", ...init }));
+  return { fulfil, deliver };
+}
+
+it.each(["stripe:undefined", "order_null", "null", "event:[object Object]"])(
+  "refuses the key %s, which all events without that field would share",
+  async (key) => {
+    const { fulfil, deliver } = webhook(() => key);
+    await expect(deliver()).rejects.toThrow(/made from a missing/);
+    expect(fulfil).not.toHaveBeenCalled();
+  },
+);
+
+it("takes a key in which such a word is part of another", async () => {
+  expect((await webhook(() => "order.annulled:7").deliver()).status).toBe(200);
+});
+
+it("checks the signature of an OPTIONS request whose body no header announces, as in HTTP/2", async () => {
+  const { fulfil, deliver } = webhook(() => undefined);
+  expect(await told(await deliver({ method: "OPTIONS" }))).toBe("400 key-missing");
+  expect(fulfil).not.toHaveBeenCalled();
+  // Some servers give a preflight an empty body.
+  expect((await deliver({ method: "OPTIONS", body: "" })).status).toBe(200);
+});
+
+it.each([
+  ["an object", { received: true }, '200 {"received":true}'],
+  ["null", null, "200 null"],
+  ["data()", { type: "DataWithResponseInit", data: 1, init: { status: 202 } }, "202 1"],
+])("does not repeat an action of React Router that has returned %s", async (_, result, replayed) => {
+  const { fulfil, deliver } = webhook(() => "event-1", result);
+  expect(await deliver()).toBe(result);
+  const again = await deliver();
+  expect(fulfil).toHaveBeenCalledOnce();
+  expect(`${again.status} ${await again.text()}`).toBe(replayed);
+});
