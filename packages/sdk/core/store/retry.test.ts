@@ -47,6 +47,15 @@ it.each(["network", "timeout", "status", "busy"] as const)(
   },
 );
 
+it.each([1000, 2000, 3000])(
+  "makes a last try at the end of a short patience of %i ms",
+  async (patienceMs) => {
+    const { endedAt } = await giveUpOn(LOST, { patienceMs });
+    expect(endedAt).toBeGreaterThanOrEqual(patienceMs);
+    expect(endedAt).toBeLessThanOrEqual(patienceMs + POLICY.minDelayMs);
+  },
+);
+
 it.each<[string, TryOutcome<string>, RunOptions]>([
   ["its caller has no wait", LOST, {}],
   ["its caller does not wait", { retry: "busy" }, { patienceMs: 0 }],
