@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { createLocks, HoldfastError, restStore, type Store } from "../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
@@ -9,13 +9,16 @@ const OUTAGE_MS = 700;
 type Call = (store: Store, name: string, fn: () => string) => Promise<unknown>;
 
 const CALLS: Record<string, Call> = {
+  "a job that does not wait": (store, job, fn) => createCron({ store }).run({ job, occurrence: "first" }, fn),
+  "a forced job": (store, job, fn) =>
+    createCron({ store }).run({ job, occurrence: "first", force: true }, fn),
   "a job that queues": (store, job, fn) =>
     createCron({ store }).run({ job, occurrence: "first", overlap: "queue" }, fn),
   "once with separate requests": (store, key, fn) =>
     createOnce({ store, locks: createLocks({ store }) })(key, fn, { shareFailure: true }),
 };
 
-onEveryEngine("a call that may wait", (f) => {
+onEveryEngine("a job or once", (f) => {
   /** A store whose replies are lost for a while, from one of its requests on. */
   function failingFrom(first: number): Store {
     let requests = 0;
@@ -40,5 +43,25 @@ onEveryEngine("a call that may wait", (f) => {
       expect(outcomes).toMatchObject(Array(5).fill({ outcome: "ran", result: "done" }));
       expect(fn).toHaveBeenCalledTimes(5);
     });
+  });
+
+  it("outlasts an outage that begins while a job asks who has its lock", async () => {
+    const { locks } = f.client();
+    const job = f.name();
+    let endsAt: number | undefined;
+    let queued: Promise<unknown> | undefined;
+    const inspect: typeof locks.inspect = async (name) => {
+      endsAt ??= Date.now() + OUTAGE_MS;
+      if (Date.now() < endsAt) throw new HoldfastError("unavailable", "the store did not answer.");
+      return locks.inspect(name);
+    };
+    const cron = createCron({ store: failingFrom(0), locks: { ...locks, inspect } });
+    await cron.run({ job, occurrence: "first" }, async () => {
+      queued = cron
+        .run({ job, occurrence: "second", overlap: "queue" }, () => "done")
+        .catch((error) => error);
+      await vi.waitFor(() => expect(endsAt).toBeDefined(), 10_000);
+    });
+    expect(await queued).toMatchObject({ outcome: "ran", result: "done" });
   });
 });

@@ -1,4 +1,5 @@
 import { checkKnown, checkWhole } from "../core/check.ts";
+import type { RunOptions } from "../core/store/store.ts";
 import { checkJob, TASK_LIMITS } from "./check.ts";
 import type { RunRecord, TaskRecord } from "./commands.ts";
 import type { Context } from "./context.ts";
@@ -33,8 +34,12 @@ export async function readOccurrence(
   return record;
 }
 
-export async function lookUp({ commands }: Context, task: JobTask | undefined): Promise<TaskRecord | null> {
+export async function lookUp(
+  { commands }: Context,
+  task: JobTask | undefined,
+  options: RunOptions = {},
+): Promise<TaskRecord | null> {
   if (!task) return null;
-  const { records } = await commands.look({ tasks: [task], results: true }, {});
+  const { records } = await commands.look({ tasks: [task], results: true }, options);
   return records[0] ?? null;
 }

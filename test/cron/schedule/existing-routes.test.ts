@@ -60,6 +60,7 @@ onEveryEngine("an existing route", (f) => {
         url: f.gateway.url,
         token: TOKEN,
         fetch: () => Promise.reject(new TypeError("down")),
+        retry: { retries: 0 },
       });
       const env = { CRON_SECRET };
       const answers = [

@@ -1,11 +1,12 @@
 import { invalid } from "../../core/errors.ts";
-import { HoldfastError } from "../../core/index.ts";
+import { HoldfastError, type RunOptions } from "../../core/index.ts";
 import type { Context } from "../context.ts";
 import { lookUp } from "../history.ts";
 import { FailedResponse, isFailedResponse } from "../run/failed-response.ts";
 import { withNamedErrors } from "../run/name-errors.ts";
+import { beginWait } from "../run/patience.ts";
 import { perform } from "../run/perform.ts";
-import type { Attempt, Ending } from "../run/plan.ts";
+import type { Attempt, Ending, Plan } from "../run/plan.ts";
 import { createStartRequests, mismatchError } from "../run/start.ts";
 import { type Missed, missedBeforeId, missedBetween } from "../status/missed.ts";
 import type { CronRunOptions } from "./options.ts";
@@ -86,7 +87,7 @@ async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun):
   // The occurrence of this name may be that of another schedule.
   const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).askOnArrival();
   if (known?.state === "mismatch") throw mismatchError(plan);
-  await commands.reopen({ ...task, force: true }, { signal: plan.signal });
+  await commands.reopen({ ...task, force: true }, startOptions(context, plan));
 }
 
 /**
@@ -94,13 +95,19 @@ async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun):
  */
 async function knownFromFormerName(
   context: Context,
-  { former }: ParsedRun,
+  { former, plan }: ParsedRun,
 ): Promise<Ending<never> | undefined> {
-  const record = await lookUp(context, former);
+  const record = await lookUp(context, former, startOptions(context, plan));
   if (record?.state === "running") return { state: "running" };
   if (record?.state !== "succeeded") return undefined;
   const { attempt, endedAt, result, remembered } = record;
   return { state: "succeeded", now: 0, attempt, endedAt: endedAt ?? 0, result, remembered, waited: false };
+}
+
+/** The options of a request that comes before the start of a run. */
+function startOptions({ clock }: Context, plan: Plan): RunOptions {
+  const whileWaiting = beginWait(clock, plan);
+  return { ...whileWaiting(), signal: plan.signal };
 }
 
 function reportMissed(context: Context, run: ParsedRun, attempt: number, previousAt: number | null): void {

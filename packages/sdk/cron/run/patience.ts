@@ -2,6 +2,9 @@ import { type Clock, instant, msUntil } from "../../core/clock.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 import type { Plan } from "./plan.ts";
 
+/** Many schedulers deliver only once, so a job outlasts an outage at its start even if it waits for no other run. */
+const JOB_START_MS = 10_000;
+
 /** The options of a request that is of use for `leftMs` more. It is repeated for one TTL at most, within `maxRequests`. */
 export function patienceFor({ ttlMs, budget }: Plan, leftMs: number): RunOptions {
   if (leftMs <= 0) return {};
@@ -11,7 +14,7 @@ export function patienceFor({ ttlMs, budget }: Plan, leftMs: number): RunOptions
 /** Begins the wait of a call. The returned function gives the options of a request that is sent during that wait. */
 export function beginWait(clock: Clock, plan: Plan): () => RunOptions {
   const { ask, waits, waitMs } = plan;
-  const mayWait = "once" in ask.task || waits.running || waits.busy;
-  const end = { from: instant(clock), ms: mayWait ? waitMs : 0 };
+  const jobWaitMs = Math.max(waits.running || waits.busy ? waitMs : 0, JOB_START_MS);
+  const end = { from: instant(clock), ms: "once" in ask.task ? waitMs : jobWaitMs };
   return () => patienceFor(plan, msUntil(clock, end));
 }

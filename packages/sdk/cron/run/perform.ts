@@ -3,6 +3,7 @@ import { randomFraction, sleep } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
+import { keepTrying } from "../../core/store/retry.ts";
 import type { Context } from "../context.ts";
 import { type Failure, runAttempt } from "./attempt.ts";
 import type { Attempt, AttemptEnding, Ending, Plan } from "./plan.ts";
@@ -81,7 +82,7 @@ export async function perform<T>(
 /** Asks why the lock is busy, and waits for it if that can help. */
 async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease> {
   const { context, plan, requests, remainingWaitMs } = delivery;
-  const askWhy = async (isFinal: boolean) => requests.askWhyBusy(await isHeldForTask(context, plan), isFinal);
+  const askWhy = async (isFinal: boolean) => requests.askWhyBusy(await isHeldForTask(delivery), isFinal);
   const maxRequests = delivery.waitRequests;
   const hasRequests = maxRequests >= REQUESTS_PER_CHECK;
   const reason = await askWhy(!hasRequests);
@@ -106,9 +107,13 @@ async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease>
 }
 
 /** Whether the lock is held for this very occurrence. Its attempt may not have started yet. */
-async function isHeldForTask({ locks }: Context, { ask, lockName }: Plan): Promise<boolean> {
+async function isHeldForTask<T>({ context, plan, requests }: Delivery<T>): Promise<boolean> {
+  const { ask, lockName, signal } = plan;
   if (ask.lock === "task") return true;
-  const { holders } = await locks.inspect(lockName);
+  const { holders } = await keepTrying(context.clock, requests.whileWaiting().patienceMs ?? 0, () => {
+    signal?.throwIfAborted();
+    return context.locks.inspect(lockName);
+  });
   const metadata = holders[0]?.metadata as { occurrence?: unknown } | null | undefined;
   return "job" in ask.task && metadata?.occurrence === ask.task.occurrence;
 }
