@@ -182,15 +182,18 @@ onEveryEngine("transaction", (fixture) => {
       },
     );
 
-    it.each([...MISTAKES, ["half a pair", [["HSET", "a", "b", 1, "c"]], "last pair"]])(
-      "in the writes, before any of them runs: %s",
-      async (_, writes, text) => {
-        const key = fixture.name();
-        const fn = () => [["SET", key, 1], ...(writes as never[])];
-        await expect(fixture.client().locks.transaction(key, [], fn)).rejects.toMatchObject(refusal(text));
-        expect([await redis("GET", key), await holders(key)]).toEqual([null, []]);
-      },
-    );
+    it.each([
+      ...MISTAKES,
+      ["half a pair", [["HSET", "a", "b", 1, "c"]], "last pair"],
+      ["a price with cents", [["HINCRBY", "a", "funds", -19.99]], "argument 3 of write 2"],
+      ["an amount as text", [["DECRBY", "a", "0.5"]], "must be a whole number"],
+      ["a fraction of a second", [["EXPIRE", "a", 1.5]], "must be a whole number"],
+    ])("in the writes, before any of them runs: %s", async (_, writes, text) => {
+      const key = fixture.name();
+      const fn = () => [["SET", key, 1], ...(writes as never[])];
+      await expect(fixture.client().locks.transaction(key, [], fn)).rejects.toMatchObject(refusal(text));
+      expect([await redis("GET", key), await holders(key)]).toEqual([null, []]);
+    });
 
     it.each([
       [[[], [], () => {}], "1 to 50 names"],

@@ -17,6 +17,18 @@ const MAX_COMMANDS = 1000;
 const MAX_WORDS = 1000;
 /** Commands whose arguments end in pairs, and the number of words before those. */
 const WORDS_BEFORE_PAIRS: Readonly<Record<string, number>> = { HMSET: 2, HSET: 2, MSET: 1, MSETNX: 1 };
+/** Where commands take an amount or a time, which callers compute. Redis would refuse a fraction after earlier writes. */
+const WHOLE_NUMBER_AT: Readonly<Record<string, number>> = {
+  DECRBY: 2,
+  INCRBY: 2,
+  HINCRBY: 3,
+  EXPIRE: 2,
+  EXPIREAT: 2,
+  PEXPIRE: 2,
+  PEXPIREAT: 2,
+  PSETEX: 2,
+  SETEX: 2,
+};
 
 /** @throws HoldfastError `invalid-argument` unless these are commands that a transaction can run. */
 export function parseBatch(kind: BatchKind, commands: unknown): Batch {
@@ -53,6 +65,11 @@ function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly
     );
   const words = [name, ...args.map((arg, i) => toWord(arg, `argument ${i + 1} of ${which} (${name})`))];
   checkLength(`${which} (${name})`, words, rule.arity);
+  const wholeAt = WHOLE_NUMBER_AT[name];
+  if (wholeAt !== undefined && !/^-?\d+$/.test(words[wholeAt] as string))
+    throw invalid(
+      `argument ${wholeAt} of ${which} (${name}) must be a whole number. Round it, or count in a smaller unit, such as cents.`,
+    );
   return { words, isKey: rule.isKey };
 }
 

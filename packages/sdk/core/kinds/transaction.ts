@@ -41,7 +41,8 @@ export interface TransactionResult {
   readonly readReplies: Reply[];
   /**
    * The reply to each write, like the result of `EXEC`. It is `undefined` if that answer was lost on the network: the
-   * repeated request then proves that the writes were applied, but the database does not keep their replies.
+   * repeated request then proves that the writes were applied, but the database does not keep their replies. A number
+   * above 2^53 is rounded here, though not in its key; a `GET` after the write gives all of its digits.
    */
   readonly writeReplies: Reply[] | undefined;
 }
