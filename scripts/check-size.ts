@@ -16,6 +16,7 @@ const IMPORTS = {
   '{ createCron } from "holdfast/cron"': 80_000,
   '{ createOnce } from "holdfast/cron"': 59_300,
   '{ createOnce } from "holdfast/once"': 58_700,
+  '{ idempotent } from "holdfast/idempotency"': 66_500,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 
