@@ -50,7 +50,7 @@ export function cell(row: Row | undefined): string {
 }
 
 /** The median, with the least and the greatest of the runs if they differ. */
-export function cellWithSpread(row: Row | undefined): string {
+function cellWithSpread(row: Row | undefined): string {
   if (row?.min == null || row.max === null || row.min === row.max) return cell(row);
   return `${cell(row)} (${figure(row.min)}–${figure(row.max)})`;
 }
