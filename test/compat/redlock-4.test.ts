@@ -80,7 +80,7 @@ besideRedis("redlock 4's documentation", (side) => {
       expect(error).toMatchObject({
         name: "LockError",
         attempts: expect.any(Number),
-        message: expect.stringContaining(`Exceeded 2 attempts to lock the resource "${resource}".`),
+        message: `Exceeded 2 attempts to lock the resource "${resource}".`,
       });
       expect(heard).not.toHaveBeenCalled();
       await redlock.release(lock);

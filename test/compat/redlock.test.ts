@@ -134,6 +134,14 @@ besideRedis("redlock's documentation", (side) => {
       await lock.release();
     });
 
+    it("a busy lock has the message by which programs recognize it", async () => {
+      const [redlock, name] = [make(side, { retryCount: 0 }), side.name()];
+      await redlock.acquire([name], 5000);
+      expect(await redlock.acquire([name], 1000).catch(String)).toBe(
+        "ExecutionError: The operation was unable to achieve a quorum during its retry window.",
+      );
+    });
+
     it("retries as often as the settings say, and without a limit with -1", async () => {
       const name = side.name();
       for (const settings of [{ retryCount: 100, retryDelay: 20, retryJitter: 10 }, { retryCount: -1 }]) {

@@ -193,7 +193,10 @@ export class Redlock extends ErrorEmitter<"clientError"> {
 function fail(message: string, error: unknown): never {
   const { name, code, attempts, message: why } = error as ExecutionError;
   if (name !== "ExecutionError") throw error;
-  throw new LockError(`${message} ${why}`, attempts.length, code, { cause: error });
+  // Programs recognize a busy lock by the original's message.
+  throw new LockError(code === "timeout" ? message : `${message} ${why}`, attempts.length, code, {
+    cause: error,
+  });
 }
 
 /** Called with an error, or with `null` and the result. */

@@ -3,6 +3,9 @@ import type { ExecutionStats } from "./holding.ts";
 
 export type Attempts = Promise<ExecutionStats>[];
 
+/** The original has no `code`, so programs recognize a busy lock by comparing this whole sentence. */
+const BUSY = "The operation was unable to achieve a quorum during its retry window.";
+
 /** A server did not vote for the lock because a resource is busy. The `code` is `timeout`. */
 export class ResourceLockedError extends HoldfastError {
   constructor(message: string, options?: ErrorOptions) {
@@ -13,7 +16,8 @@ export class ResourceLockedError extends HoldfastError {
 
 /**
  * No majority of the servers agreed. Unlike the original, it has a `code`: `timeout` if the resources were busy, `lost`
- * if the lock has ended, `unavailable` if servers did not answer.
+ * if the lock has ended, `unavailable` if servers did not answer. For busy resources the message is the original's, and
+ * `cause` says which lock was busy.
  */
 export class ExecutionError extends HoldfastError {
   /** The servers' votes in each try. */
@@ -42,10 +46,6 @@ export function lostVoteError(reasons: readonly Error[], attempts: Attempts): Ex
   if (isMajority("foreign")) throw reasons[codes.indexOf("foreign")];
   const code = codes.find(isMajority) as ErrorCode | undefined;
   const [cause] = reasons;
-  return new ExecutionError(
-    code ?? "unavailable",
-    `no majority of the servers: ${cause?.message ?? "too slow."}`,
-    attempts,
-    { cause },
-  );
+  const message = code === "timeout" ? BUSY : `no majority of the servers: ${cause?.message ?? "too slow."}`;
+  return new ExecutionError(code ?? "unavailable", message, attempts, { cause });
 }
