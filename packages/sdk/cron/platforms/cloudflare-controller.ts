@@ -27,7 +27,5 @@ export function asController(
 ): ScheduledRun & Controller {
   // The members of a native controller are on its prototype, so a spread alone would lose them.
   const { cron, scheduledTime } = controller;
-  const both = { ...controller, cron, scheduledTime, noRetry: () => controller.noRetry?.(), ...run };
-  // Many handlers log their controller as JSON, and the JSON of a lease has its secret owner token.
-  return Object.defineProperty(both, "toJSON", { value: () => ({ ...both, lease: undefined }) });
+  return { ...controller, cron, scheduledTime, noRetry: () => controller.noRetry?.(), ...run };
 }

@@ -129,7 +129,7 @@ async function callFunction<T>(
   // before any timer has fired.
   guardSignal(abort.signal, () => void lease.signal.aborted);
   const stopKeepAlive = keepAlive(lease);
-  const run: Attempt = {
+  const run = {
     attempt,
     interrupted,
     fence: lease.fence,
@@ -137,6 +137,7 @@ async function callFunction<T>(
     signal: abort.signal,
     startedAt,
     remainingMs: () => lease.remainingMs(),
+    toJSON: withoutLease,
   };
   try {
     return await unlessOverdue(clock, lease.signal, plan.graceMs, async () => fn(run));
@@ -148,6 +149,11 @@ async function callFunction<T>(
     abort.stop();
     stopKeepAlive();
   }
+}
+
+/** People log their run as JSON, and the JSON of a lease has its secret owner token. Copies of the run keep this. */
+function withoutLease(this: Attempt): object {
+  return { ...this, lease: undefined, toJSON: undefined };
 }
 
 /** Settles like the work, or rejects `graceMs` after its lease was lost, even if the work goes on. */

@@ -41,7 +41,7 @@ export interface Attempt {
   readonly interrupted: boolean;
   /** The fencing token: greater than that of every earlier run, so guarded writes refuse late ones. A safe integer. */
   readonly fence: number;
-  /** The lease, for guarded writes. */
+  /** The lease, for guarded writes. The JSON of a run leaves it out, since its owner token is a secret. */
   readonly lease: Lease;
   /** Aborts when the lease is lost, after `lockAtMostForMs` at the latest, and with the caller's own signal. */
   readonly signal: AbortSignal;

@@ -1,0 +1,26 @@
+import { expect, it } from "vitest";
+import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
+import { vercelCron } from "../../packages/sdk/cron/platforms/index.ts";
+import type { Attempt } from "../../packages/sdk/cron/run/plan.ts";
+import { memoryStore } from "../../packages/sdk/memory/index.ts";
+
+type Work = (run: Attempt) => void;
+
+function deliverOnVercel(work: Work): Promise<Response> {
+  const route = vercelCron("job", work, { store: memoryStore(), env: { CRON_SECRET: "secret" } });
+  return route(new Request("https://app.example/cron", { headers: { authorization: "Bearer secret" } }));
+}
+
+it.each<[string, (work: Work) => Promise<unknown>]>([
+  ["cron.run", (work) => createCron({ store: memoryStore() }).run({ job: "job", occurrence: "1" }, work)],
+  ["vercelCron", deliverOnVercel],
+  ["once", (work) => createOnce({ store: memoryStore() })("key", work)],
+])("the run of %s may be logged as JSON, which leaves out the lease's owner token", async (_, start) => {
+  let [line, owner] = ["", ""];
+  await start((run) => {
+    line = JSON.stringify({ ...run, message: "began" });
+    owner = run.lease.owner;
+  });
+  expect(JSON.parse(line)).toMatchObject({ message: "began", attempt: 1 });
+  expect(line).not.toContain(owner);
+});
