@@ -2,7 +2,7 @@ import { createBackground } from "../../core/background.ts";
 import { HoldfastError } from "../../core/index.ts";
 import { processVariables, readVariable } from "../../core/platform.ts";
 import { MINUTE_MS } from "../check.ts";
-import { FailedResponse } from "../run/failed-response.ts";
+import { FailedResponse, isResponse } from "../run/failed-response.ts";
 import { answerJson, answerWithAdvice } from "./answers.ts";
 import type { Exchange } from "./exchange.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
@@ -13,6 +13,9 @@ import { describeFiring } from "./vercel-firing.ts";
 const USUAL_LIMIT_MS = 5 * MINUTE_MS;
 /** A route cannot read its `maxDuration`. Its lock must not end before the function does, whatever that is. */
 const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
+
+/** A handler's own check of its caller may refuse a backup trigger. It has done nothing then. */
+const REFUSALS = [401, 403];
 
 const ADVICE =
   "the latest time of this schedule has already succeeded, so nothing was run. To run the job again by hand, call " +
@@ -63,20 +66,24 @@ export function createDelivery(
   };
 }
 
-/** A status of 500 or more on the framework's response is a failure, as it is on a returned one. */
+/** Throws for a refusal, and for a status of 500 or more on the framework's response. `cron.run` sees neither. */
 async function attemptWork(
   exchange: Exchange,
   work: () => unknown,
   giveUp: AbortController,
 ): Promise<unknown> {
-  const hasFailed = () => (exchange.status() ?? 0) >= 500;
+  function hasFailed(): boolean {
+    const status = exchange.status() ?? 0;
+    return status >= 500 || REFUSALS.includes(status);
+  }
   try {
     const result = await work();
     if (hasFailed()) throw new Error(`the handler answered with the status ${exchange.status()}.`);
+    if (isResponse(result) && REFUSALS.includes(result.status)) throw new FailedResponse(result);
     return result;
   } catch (error) {
-    // Another attempt would find the response used.
-    if (hasFailed() || exchange.hasAnswered()) giveUp.abort(error);
+    // Another attempt would be refused too, or find the response used.
+    if (error instanceof FailedResponse || hasFailed() || exchange.hasAnswered()) giveUp.abort(error);
     throw error;
   }
 }

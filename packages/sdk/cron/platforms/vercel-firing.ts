@@ -23,7 +23,7 @@ export async function describeFiring(
   const expression = request.headers.get("x-vercel-schedule-expression");
   const fired = { ...(expression && { firedBy: expression }), ...fromVercel(request) };
   const run = { ...withoutTime(fired, schedule), ...fired, job: nameJob(job, read) };
-  return { run, origin: { trigger: await nameTrigger(request) } };
+  return { run, origin: { trigger: await nameTrigger(request, read("CRON_SECRET")) } };
 }
 
 /** What a request needs besides if it does not say its scheduled time. */
@@ -40,12 +40,20 @@ function withoutTime(
 }
 
 /** Schedules with the same expression differ in their name; the older cron jobs, in their path and query. */
-async function nameTrigger({ url, headers }: WebRequest): Promise<string> {
+async function nameTrigger({ url, headers }: WebRequest, secret: string): Promise<string> {
   const { pathname, search } = new URL(url);
-  const name = readScheduleName(headers) ?? pathname + search;
+  const name = readScheduleName(headers) ?? pathname + withoutSecret(search, secret);
   if (name.length <= MAX_TRIGGER_LENGTH) return name;
   const hex = Array.from(await digest(name), (byte) => byte.toString(16).padStart(2, "0"));
   return hex.join("").slice(0, MAX_TRIGGER_LENGTH);
+}
+
+/** Many routes also take the secret in their query. It says who calls, not what has fired, and must not reach a log. */
+function withoutSecret(search: string, secret: string): string {
+  const endings = [`=${secret}`, `=${encodeURIComponent(secret)}`];
+  const parameters = search.slice(1).split("&");
+  const query = parameters.filter((one) => !endings.some((ending) => one.endsWith(ending))).join("&");
+  return query && `?${query}`;
 }
 
 /** Previews run schedules too. With production's database and the same name, they would take its runs. */

@@ -12,8 +12,9 @@ import { createDelivery } from "./vercel-delivery.ts";
  * option in the variables of the process; for `CRON_SECRET` it looks in both.
  * A request that names no schedule is a start by hand, and runs. A preview's job is `<job>@preview/<branch>`.
  *
- * A `Response` that the function returns or writes is the answer, and a failure if its status is 500 or more. Otherwise
- * the route answers as `answerFor` does. If the database cannot be used, the answer is a 503 or a 500 that says why.
+ * A `Response` that the function returns or writes is the answer, and a failure if its status is 401, 403, or 500 or
+ * more. Otherwise the route answers as `answerFor` does. If the database cannot be used, the answer is a 503 or a 500
+ * that says why.
  *
  * `run.signal` aborts 5 seconds before Vercel's usual limit of 5 minutes, unless you set `lockAtMostForMs` (default 30
  * minutes) or `waitMs`. The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
@@ -44,8 +45,8 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
 /**
  * Wraps the handler of a cron route that you have, so that it runs once for each time of each schedule that calls it.
  * The handler gets the arguments that it got before, and what it returns, writes or throws reaches the framework
- * unchanged. Its run has failed if it throws, or answers with a status of 500 or more. A `(req, res)` handler is done
- * when it has returned and has ended its response. Does no I/O.
+ * unchanged. Its run has failed if it throws, or answers with a status of 500 or more, or refuses its caller with 401 or
+ * 403. A `(req, res)` handler is done when it has returned and has ended its response. Does no I/O.
  *
  * Holdfast answers only the requests for which the handler is not called: those without `CRON_SECRET`, duplicates, and
  * those during an outage of the database. These answers, the frameworks and the options are those of `vercelCron`.
