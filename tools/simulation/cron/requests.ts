@@ -11,11 +11,14 @@ export interface TaskRequest {
   readonly ending?: { readonly run: string; readonly state: string };
 }
 
-/** The number of arguments of each script. */
+/** The number of arguments of each script. Those with the keys of a lock are told apart by that. */
 const BEGIN = 19;
 const FINISH = 11;
-const ACQUIRE_AND_BEGIN = 10;
+const BEGIN_ONCE = 9;
+const FINISH_ONCE = 10;
+const ACQUIRE_AND_BEGIN = 11;
 const FINISH_AND_RELEASE = 12;
+const KEYS_OF_A_LOCK = 5;
 
 /** Returns `undefined` for a command that neither begins nor finishes an attempt. */
 export function taskRequest(command: readonly string[]): TaskRequest | undefined {
@@ -24,12 +27,13 @@ export function taskRequest(command: readonly string[]): TaskRequest | undefined
   if (taskKey === undefined) return undefined;
   const request = { task: taskOf(taskKey), taskKey, keys };
   const args = command.slice(3 + keys.length);
-  if (args.length === BEGIN || args.length === ACQUIRE_AND_BEGIN) return request;
-  if (args.length === FINISH) {
+  const hasLock = keys.length > KEYS_OF_A_LOCK;
+  if ((hasLock ? [ACQUIRE_AND_BEGIN] : [BEGIN, BEGIN_ONCE]).includes(args.length)) return request;
+  if (!hasLock && [FINISH, FINISH_ONCE].includes(args.length)) {
     const [fence, round, state = ""] = args;
     return { ...request, ending: { run: `${fence}.${round}`, state } };
   }
-  if (args.length === FINISH_AND_RELEASE) {
+  if (hasLock && args.length === FINISH_AND_RELEASE) {
     const [, , fence, state = ""] = args;
     return { ...request, ending: { run: `${fence}.1`, state } };
   }
