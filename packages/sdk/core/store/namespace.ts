@@ -1,5 +1,6 @@
 import { checkNamespace } from "../names.ts";
 import { processVariables, readVariable } from "../platform.ts";
+import { isWorkerd } from "../request-scope.ts";
 import { warnOnce } from "../warn.ts";
 import type { Store } from "./store.ts";
 import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE } from "./variables.ts";
@@ -54,6 +55,8 @@ function following(current: () => string): Namespace {
 
 /** The command line obeys the variable, so it would not see the locks of this client. */
 function warnOfUnusedVariable(maker: string): void {
+  // workerd loads `process` at its first use, which takes most of the CPU that the free plan allows a request.
+  if (isWorkerd()) return;
   const variable = readVariable(processVariables(), NAMESPACE_VARIABLE);
   if (variable === "" || variable === DEFAULT_NAMESPACE) return;
   const isClass = /^[A-Z]/.test(maker);
