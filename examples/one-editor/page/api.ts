@@ -17,8 +17,10 @@ export async function listDocuments(): Promise<DocumentInfo[]> {
   return (await request("GET", "/api/documents")).json();
 }
 
-export async function loadText(id: string): Promise<string> {
-  return (await request("GET", `/api/documents/${id}`)).text();
+/** With a fencing token, it opens the document for editing. The server then refuses the saves of earlier editors. */
+export async function loadText(id: string, fence: number | undefined): Promise<string> {
+  if (fence === undefined) return (await request("GET", `/api/documents/${id}`)).text();
+  return (await request("POST", `/api/documents/${id}/open`, JSON.stringify({ fence }))).text();
 }
 
 export async function saveText(id: string, text: string, fence: number): Promise<void> {

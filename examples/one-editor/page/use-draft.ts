@@ -19,7 +19,7 @@ export function useDraft(id: string, fence: number | undefined) {
     if (!mustLoad) return;
     let isWanted = true;
     const load = async () => {
-      const text = await loadText(id).catch(() => undefined);
+      const text = await loadText(id, fence).catch(() => undefined);
       if (!isWanted) return;
       if (text === undefined) setTimeout(load, RETRY_MS);
       else setDraft({ text, savedText: text, fence });

@@ -1,7 +1,7 @@
 import { isHeldBy } from "holdfast/client";
 import { Hono } from "hono";
 import { z } from "zod";
-import { documents, saveUnlessOutdated } from "./documents.ts";
+import { documents, openUnlessOutdated, saveUnlessOutdated } from "./documents.ts";
 import { locks, service, signLockToken } from "./locks.ts";
 
 export const app = new Hono<{ Variables: { user: string } }>();
@@ -25,7 +25,21 @@ app.get("/api/documents/:id", (c) => {
   return document ? c.text(document.text) : c.notFound();
 });
 
-const saveBody = z.object({ text: z.string().max(100_000), fence: z.int() });
+const NOT_HOLDER = "You no longer hold the lock of this document.";
+const openBody = z.object({ fence: z.int() });
+const saveBody = openBody.extend({ text: z.string().max(100_000) });
+
+app.post("/api/documents/:id/open", async (c) => {
+  const document = documents.get(c.req.param("id"));
+  if (!document) return c.notFound();
+  const { data } = openBody.safeParse(await c.req.json().catch(() => undefined));
+  if (!data) return c.text("Send JSON with a fence.", 400);
+
+  const { fence } = data;
+  const isHolder = await isHeldBy(locks, `document:${document.id}`, { user: c.var.user, fence });
+  const text = isHolder ? openUnlessOutdated(document, fence) : undefined;
+  return text === undefined ? c.text(NOT_HOLDER, 409) : c.text(text);
+});
 
 app.put("/api/documents/:id", async (c) => {
   const document = documents.get(c.req.param("id"));
@@ -36,5 +50,5 @@ app.put("/api/documents/:id", async (c) => {
   const { text, fence } = data;
   const isHolder = await isHeldBy(locks, `document:${document.id}`, { user: c.var.user, fence });
   const isSaved = isHolder && saveUnlessOutdated(document, text, fence);
-  return isSaved ? c.body(null, 204) : c.text("You no longer hold the lock of this document.", 409);
+  return isSaved ? c.body(null, 204) : c.text(NOT_HOLDER, 409);
 });

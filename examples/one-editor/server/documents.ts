@@ -2,7 +2,7 @@ export interface StoredDocument {
   readonly id: string;
   readonly title: string;
   text: string;
-  /** The fencing token of the latest save. */
+  /** The fencing token of the latest editor. */
   fence: number;
 }
 
@@ -24,6 +24,13 @@ export const documents = new Map<string, StoredDocument>(
     return [id, { id, title, text, fence: 0 }];
   }),
 );
+
+/** In SQL: `UPDATE documents SET fence = $fence WHERE id = $id AND fence <= $fence RETURNING text`. */
+export function openUnlessOutdated(document: StoredDocument, fence: number): string | undefined {
+  if (fence < document.fence) return undefined;
+  document.fence = fence;
+  return document.text;
+}
 
 /** In SQL: `UPDATE documents SET text = $text, fence = $fence WHERE id = $id AND fence <= $fence`. */
 export function saveUnlessOutdated(document: StoredDocument, text: string, fence: number): boolean {

@@ -1,0 +1,65 @@
+import type { Hono } from "hono";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { startGateway } from "../../../packages/dev/gateway/index.ts";
+import { createClient } from "../../../packages/sdk/client/index.ts";
+
+// The server of examples/one-editor in this process, so that the test can hold back an answer of its database.
+
+const SERVER = new URL("../../../examples/one-editor/server/app.ts", import.meta.url).pathname;
+
+const stack = new AsyncDisposableStack();
+let app: Hono;
+/** Runs once, after the database has said who the holder's user is and before the server hears it. */
+let duringCheck: (() => Promise<void>) | undefined;
+
+beforeAll(async () => {
+  const gateway = stack.adopt(await startGateway({ port: 0, tokens: "redis-token" }), (it) => it.close());
+  vi.stubEnv("UPSTASH_REDIS_REST_URL", gateway.url);
+  vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", "redis-token");
+  vi.stubEnv("LOCK_OPERATOR_KEY", "operator-key-of-the-example-in-tests");
+  vi.stubEnv("LOCK_TOKEN_SECRET", "what-the-example-signs-tokens-with-in-tests");
+  const send = fetch;
+  vi.stubGlobal("fetch", async (...request: Parameters<typeof fetch>) => {
+    const response = await send(...request);
+    const meanwhile = duringCheck;
+    if (meanwhile && /mget.*:svc:caller:/i.test(String(request[1]?.body))) {
+      duringCheck = undefined;
+      await meanwhile();
+    }
+    return response;
+  });
+  ({ app } = await import(SERVER));
+});
+afterAll(() => stack.disposeAsync());
+
+function userOf(user: string) {
+  const call = async (method: string, path: string, body: object = {}) =>
+    app.request(`/api/${path}`, { method, headers: { "x-demo-user": user }, body: JSON.stringify(body) });
+  const locks = createClient({
+    url: "http://localhost/locks",
+    getToken: async () => (await call("POST", "lock-token")).text(),
+    fetch: async (url, init) => app.fetch(new Request(url, init)),
+  });
+  onTestFinished(() => locks.close());
+  return { locks, call };
+}
+
+it("refuses a save that passed the check, if the next editor has read the text meanwhile", async () => {
+  const [ann, bob] = [userOf("Ann"), userOf("Bob")];
+  const anns = await ann.locks.acquire("document:roadmap", { ttlMs: 60_000 });
+  let bobsText = "";
+  duringCheck = async () => {
+    const { fence } = await bob.locks.acquire("document:roadmap", { steal: true });
+    bobsText = await (await bob.call("POST", "documents/roadmap/open", { fence })).text();
+  };
+  const saved = await ann.call("PUT", "documents/roadmap", { text: "By Ann", fence: anns.fence });
+  expect(saved.status).toBe(409);
+  expect(bobsText).toContain("First quarter");
+});
+
+it("opens a document only for its holder, so that nobody can raise its token", async () => {
+  const [ann, bob] = [userOf("Ann"), userOf("Bob")];
+  const { fence } = await ann.locks.acquire("document:press-kit", { ttlMs: 60_000 });
+  expect((await bob.call("POST", "documents/press-kit/open", { fence: fence + 1 })).status).toBe(409);
+  expect((await ann.call("PUT", "documents/press-kit", { text: "By Ann", fence })).status).toBe(204);
+});
