@@ -60,6 +60,15 @@ test("an idle page saves while it holds the lock, and then lets go", async () =>
   expect(await isHeld()).toBe(false);
 });
 
+test("the signal tells an idle page that the lock is gone, but not while it saves", async () => {
+  const { lease } = await held();
+  keepInPage(lease, { idleMs: 60_000, onIdle: () => new Promise((saved) => setTimeout(saved, 5000)) });
+  await pass(63_000);
+  expect(lease.signal.aborted).toBe(false);
+  await pass(3000);
+  expect(lease.signal.aborted).toBe(true);
+});
+
 test("a user who comes back during the save keeps the lock", async () => {
   const { lease, isHeld } = await held();
   keepInPage(lease, { idleMs: 60_000, onIdle: () => new Promise((saved) => setTimeout(saved, 5000)) });
