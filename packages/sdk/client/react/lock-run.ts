@@ -32,11 +32,14 @@ export class LockRun {
   readonly #onChange: () => void;
   readonly #clock: Clock;
   readonly #waiting = new AbortController();
+  readonly #running = new AbortController();
   #state: LockState = WAITING;
   #lease: Lease | undefined;
   /** Identifies this run among the waiters of a watched lock. */
   #hash: string | undefined;
-  #hasEnded = false;
+  /** Whether the watched lock last showed this run among its holders. */
+  #wasSeenHolding = false;
+  #takingOver: Promise<void> | undefined;
   #stopIdling = () => {};
   #waited: Promise<void> | undefined;
 
@@ -63,19 +66,21 @@ export class LockRun {
   /** Releases the lease or leaves the queue. Never rejects. */
   async end(state: LockState = IDLE): Promise<void> {
     this.#show(state);
-    this.#hasEnded = true;
+    this.#running.abort();
     this.#stopIdling();
     this.#waiting.abort();
     await Promise.all([release(this.#lease), this.#waited]);
   }
 
-  /** Keeps its place in the queue until it has the lock, since the service may refuse. */
-  async takeOver(): Promise<void> {
-    const { locks, name, options } = this.#request;
-    this.#hold(await locks.acquire(name, { ...options, steal: true }));
+  /** Calls that overlap, as from a double click, share one request. A second one would end the lease of the first. */
+  takeOver(): Promise<void> {
+    this.#takingOver ??= this.#steal().finally(() => {
+      this.#takingOver = undefined;
+    });
+    return this.#takingOver;
   }
 
-  /** Takes what the watched lock says about this run: its position, and who has ended its lease. */
+  /** Takes what the watched lock says about this run: its position, and whether its lease has ended. */
   see({ holders, waiters }: WatchedLock): void {
     const state = this.#state;
     const position = waiters.findIndex((waiter) => this.isOwn(waiter)) + 1;
@@ -84,8 +89,11 @@ export class LockRun {
 
     const lease = this.#lease;
     const successor = lease && holders.find(({ fence }) => fence > lease.fence);
+    const isSeenHolding = holders.some((holder) => this.isOwn(holder));
+    const seemsEnded = successor || (this.#wasSeenHolding && !isSeenHolding);
+    this.#wasSeenHolding = isSeenHolding;
     // The lease would learn of its end only with its next renewal.
-    if (successor && state.status === "held") lease.extend().catch(() => {});
+    if (seemsEnded && state.status === "held") state.lease.extend().catch(() => {});
     if (successor?.tookOver && state.status === "lost" && state.reason === "taken" && !state.takenBy)
       this.#show({ ...state, takenBy: successor });
   }
@@ -112,10 +120,24 @@ export class LockRun {
     }
   }
 
+  /**
+   * Keeps its place in the queue until it has the lock, since the service may refuse. It stops with the run: a request
+   * that is repeated after that would take the lock from its holder for nobody.
+   */
+  async #steal(): Promise<void> {
+    const { locks, name, options } = this.#request;
+    const signal = completeSignal(this.#running.signal);
+    try {
+      this.#hold(await locks.acquire(name, { ...options, steal: true, signal }));
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    }
+  }
+
   #hold(lease: Lease): void {
     // Its turn may have come while it was taking over. The later lease has then ended the earlier one.
     const before = this.#lease;
-    if (this.#hasEnded || (before && before.fence > lease.fence)) return void release(lease);
+    if (this.#running.signal.aborted || (before && before.fence > lease.fence)) return void release(lease);
     this.#lease = lease;
     this.#waiting.abort();
     void release(before);
@@ -145,7 +167,7 @@ export class LockRun {
   }
 
   #show(state: LockState): void {
-    if (this.#hasEnded) return;
+    if (this.#running.signal.aborted) return;
     this.#state = state;
     this.#onChange();
   }

@@ -32,7 +32,8 @@ export type UseLock = LockState &
     /** Queues again after the lock was lost, failed or released. */
     retry(): void;
     /**
-     * Takes the lock away from its holder, ahead of the queue. The token needs the scope `locks:take-over`.
+     * Takes the lock away from its holder, ahead of the queue. The token needs the scope `locks:take-over`. It stops
+     * trying, and resolves, after `release()` and when the component goes away.
      *
      * @throws HoldfastError `unauthorized` without that scope, or `unavailable`. The component then waits in the queue.
      */
