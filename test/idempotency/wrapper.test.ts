@@ -1,13 +1,12 @@
 import { createHmac } from "node:crypto";
 import { Hono } from "hono";
-import { expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
+import { expect, expectTypeOf, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/idempotency/index.ts";
 import { idempotency } from "../../packages/service/hono/middleware/index.ts";
 import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
-import { serve } from "../support/serve.ts";
 import { byAnn, told } from "./app.ts";
 
 // What only the wrapper around a fetch handler does. forms/ has the cases that all forms share.
@@ -149,16 +148,6 @@ onEveryEngine("idempotent", (fixture) => {
     await writer.write("paid");
     await writer.close();
     await vi.waitFor(async () => expect(await (await handle(request())).text()).toBe("paid"), PATIENCE);
-  });
-
-  it("replays a response that the handler has fetched from a server which sends chunks", async () => {
-    const { url, stop } = await serve((_request, response) => response.write("pa", () => response.end("id")));
-    onTestFinished(stop);
-    const { handle } = wrap(() => fetch(url), { waitMs: 10_000 });
-    const request = requests();
-    const first = await handle(request());
-    expect([first.headers.get("transfer-encoding"), await first.text()]).toEqual(["chunked", "paid"]);
-    expect(await (await handle(request())).text()).toBe("paid");
   });
 
   it.each([

@@ -1,0 +1,15 @@
+import { expect, it } from "vitest";
+import { idempotent } from "../../../packages/sdk/idempotency/index.ts";
+import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+import { serve } from "../../support/serve.ts";
+import { byAnn } from "../app.ts";
+
+it("replays a response that the handler has fetched from a server which sends chunks", async () => {
+  await using bank = await serve((_request, response) => response.write("pa", () => response.end("id")));
+  const pay = idempotent(() => fetch(bank.url), { store: memoryStore(), waitMs: 10_000 });
+  const request = { method: "POST", headers: byAnn() };
+  const first = await pay(new Request("http://app/orders", request));
+  expect([first.headers.get("transfer-encoding"), await first.text()]).toEqual(["chunked", "paid"]);
+  const again = await pay(new Request("http://app/orders", request));
+  expect([again.headers.get("idempotent-replayed"), await again.text()]).toEqual(["true", "paid"]);
+});
