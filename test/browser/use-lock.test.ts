@@ -1,7 +1,7 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { chromiumPath } from "../../scripts/system-packages.ts";
-import { visibilityOf } from "../support/real-browsers.ts";
-import { useLab } from "./lab.ts";
+import { freeze, visibilityOf } from "../support/real-browsers.ts";
+import { PATIENCE, useLab } from "./lab.ts";
 import type { Lab } from "./pages/lab.ts";
 
 declare const lab: Lab;
@@ -70,6 +70,21 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     await expect(page.evaluate(() => lab.lock?.takeOver())).rejects.toThrow("locks:take-over");
     await other.release();
     await scene.shows(page, "held");
+  });
+
+  it("is never held by a turn that came and went while its tab was frozen", async () => {
+    const name = scene.service.name();
+    const first = await takeNext(name);
+    const page = await scene.open();
+    await page.evaluate((name) => lab.render(name, { ttlMs: 3000 }), name);
+    await vi.waitFor(async () => expect(await page.evaluate(() => lab.lock?.holder)).toBeDefined(), PATIENCE);
+    await scene.open();
+    const resume = await freeze(page);
+    await first.release();
+    await takeNext(name);
+    await resume();
+    await scene.until(name, { waiting: 1 });
+    expect(await page.evaluate(() => [...lab.statuses])).not.toContain("held");
   });
 
   it("saves and lets go after idleMs, and says why", async () => {

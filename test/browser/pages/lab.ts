@@ -22,12 +22,15 @@ const root = createRoot(document.getElementById("root") as HTMLElement);
 
 function Editor({ name, options }: { name: string; options: UseLockOptions }) {
   lab.lock = useLock(name, { ...options, onIdle: (lease) => lab.saves.push(lease.remainingMs() > 0) });
+  lab.statuses.add(lab.lock.status);
   return lab.lock.status;
 }
 
 const lab = {
   client,
   lock: undefined as UseLock | undefined,
+  /** Each status that the hook has rendered. */
+  statuses: new Set<string>(),
   /** For each call of `onIdle`, whether the lease was still held. */
   saves: [] as boolean[],
   /** The names of the leases that were lost, other than that of the hook. */
