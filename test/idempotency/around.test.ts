@@ -175,10 +175,10 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
   });
 
   it("a validator's error that onError answers with 400 frees the key", async () => {
-    const refuseTen: MiddlewareHandler = async (c, next) => {
-      if ((await c.req.text()) === "10") throw new RangeError("too little");
-      await next();
-    };
+    const refuseTen = validator("json", (amount) => {
+      if (amount === 10) throw new RangeError("too little");
+      return amount;
+    }) as MiddlewareHandler;
     const { hono, send } = payments((guard) => [guard, refuseTen]);
     hono.onError((error, c) => c.text(error.message, 400));
     expect([(await send({ body: "10" })).status, (await send({ body: "20" })).status]).toEqual([400, 201]);

@@ -1,7 +1,7 @@
 import { type Handler, Hono, type MiddlewareHandler } from "hono";
 import { HTTPException } from "hono/http-exception";
 import { validator } from "hono/validator";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/service/hono/middleware/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -120,10 +120,10 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
     /^\d{5}$/.test(order.postcode) ? order : c.json({ error: "postcode has five digits" }, 400),
   );
   const take: Handler = (c) => c.json({ order: 1 }, 201);
-  const throwing: MiddlewareHandler = async (c, next) => {
-    if ((await c.req.json()).postcode.length !== 5) throw new HTTPException(422, { message: "postcode" });
-    await next();
-  };
+  const throwing = validator("json", (order: { postcode: string }) => {
+    if (order.postcode.length !== 5) throw new HTTPException(422, { message: "postcode" });
+    return order;
+  });
   const everywhere = () => {
     const app = new Hono();
     app.use(idempotent());
@@ -141,8 +141,8 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
   it.each<[string, () => Pick<Hono, "request">]>([
     ["a validator behind it", () => new Hono().post("/orders", idempotent(), valid, take)],
     ["a validator before it", () => new Hono().post("/orders", valid, idempotent(), take)],
-    ["middleware that throws", () => new Hono().post("/orders", idempotent(), throwing, take)],
-    ["middleware for all routes", everywhere],
+    ["a validator that throws", () => new Hono().post("/orders", idempotent(), throwing, take)],
+    ["a validator for all routes", everywhere],
     ["a mounted app with its own onError", mounted],
   ])("can be corrected and sent with the same key: %s", async (_, create) => {
     const app = create();
@@ -187,19 +187,58 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
     },
   );
 
-  it.each<[string, (decline: () => Response) => Handler]>([
-    ["one parameter", (decline) => (_c) => decline()],
-    ["no parameter", (decline) => decline],
-  ])("is not that of a handler with %s which hides a later route", async (_, handlerOf) => {
-    let runs = 0;
-    const handler = handlerOf(() => Response.json({ run: ++runs }, { status: 402 }));
-    const routes = () => new Hono().post("/orders/:id", idempotent(), handler).post("/orders/new", take);
-    const part = routes().onError((_error, c) => c.text("", 500));
-    for (const app of [routes(), new Hono().route("/", part)]) {
-      runs = 0;
-      const headers = byAnn();
-      const send = async () => (await app.request("/orders/new", { method: "POST", headers })).json();
-      expect([await send(), await send()]).toEqual([{ run: 1 }, { run: 1 }]);
+  const declined = () => Response.json({ declined: true }, { status: 402 });
+  it.each<[string, Handler]>([
+    ["has no parameter", declined],
+    ["has one parameter", (_c) => declined()],
+    ["takes next", (_c, _next) => declined()],
+    ["takes next and throws its 402", (_c, _next) => Promise.reject(new HTTPException(402))],
+    [
+      "takes next and fails, which onError calls a 409",
+      (_c, _next) => Promise.reject(new Error("half done")),
+    ],
+  ])("is not that of a handler which hides a later route and %s", async (_, respond) => {
+    const charge = vi.fn();
+    // The proxy has as many parameters as the function.
+    const handler = new Proxy(respond, {
+      apply(target, _this, args) {
+        charge();
+        return Reflect.apply(target, undefined, args);
+      },
+    });
+    for (const laterPath of ["/orders/new", "/orders/:id"]) {
+      const routes = () =>
+        new Hono()
+          .onError((error, c) =>
+            error instanceof HTTPException ? error.getResponse() : c.text("sorry", 409),
+          )
+          .post("/orders/:id", idempotent(), handler)
+          .post(laterPath, take);
+      for (const app of [routes(), new Hono().route("/", routes())]) {
+        charge.mockClear();
+        const headers = byAnn();
+        const send = () => app.request("/orders/new", { method: "POST", headers });
+        const [first, again] = [await send(), await send()];
+        expect([again.status, again.headers.get("idempotent-replayed")]).toEqual([first.status, "true"]);
+        expect(charge).toHaveBeenCalledOnce();
+      }
     }
   });
+
+  it.each([
+    [400, 422],
+    [401, 201],
+    [429, 201],
+  ] as const)(
+    "other middleware is treated like a handler: after its %i, a change gets %i",
+    async (status, then) => {
+      const check: MiddlewareHandler = async (c, next) =>
+        (await c.req.text()) === "bad" ? c.text("refused", status) : next();
+      const app = new Hono().post("/orders", idempotent(), check, take);
+      const headers = byAnn();
+      const send = async (body: string) =>
+        (await app.request("/orders", { method: "POST", headers, body })).status;
+      expect([await send("bad"), await send("good")]).toEqual([status, then]);
+    },
+  );
 });

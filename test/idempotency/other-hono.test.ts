@@ -10,6 +10,7 @@ import { byAnn } from "./app.ts";
 
 /** The same version, but another copy: the CommonJS build has its own classes and symbols. */
 const other = createRequire(import.meta.url)("hono") as { Hono: new () => Hono };
+const { validator } = createRequire(import.meta.url)("hono/validator") as typeof import("hono/validator");
 
 onEveryEngine("an app with another copy of Hono than ours", (fixture) => {
   const redis = () => ({ url: fixture.gateway.url, token: TOKEN });
@@ -20,11 +21,12 @@ onEveryEngine("an app with another copy of Hono than ours", (fixture) => {
     app.post(
       "/orders",
       idempotency({ store: restStore(redis()) }),
-      async (c, next) => ((await c.req.text()) === "bad" ? c.text("bad", 400) : next()),
+      validator("json", (order, c) => (order === "bad" ? c.text("bad", 400) : order)),
       (c) => c.json({ run: ++runs }, 201),
     );
     const headers = byAnn();
-    const send = async (body: string) => {
+    const send = async (order: string) => {
+      const body = JSON.stringify(order);
       const response = await app.request("/orders", { method: "POST", headers, body });
       return `${response.status} ${response.headers.get("idempotent-replayed") ?? "new"}`;
     };

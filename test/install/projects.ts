@@ -76,13 +76,14 @@ locks.request("a", (lease) => console.log("fence", lease.fence));
 export const middlewareProgram = `
 import { idempotency, lockRoute } from "holdfast/hono/middleware";
 import { Hono } from "hono";
+import { validator } from "hono/validator";
 
 const caller = crypto.randomUUID();
 const options = { scope: () => caller, waitMs: 30_000 };
 let goOn;
 const timedOut = new Promise((resolve) => (goOn = resolve));
 let runs = 0;
-const validate = async (c, next) => ((await c.req.text()) === "bad" ? c.text("bad", 400) : next());
+const validate = validator("json", (order, c) => (order === "bad" ? c.text("bad", 400) : order));
 const mounted = new Hono().onError((error) => error.getResponse());
 mounted.post("/orders", idempotency(options), validate, lockRoute(caller), (c) => c.json(++runs, 201));
 const app = new Hono().route("/", mounted);
@@ -91,8 +92,9 @@ app.post("/slow", idempotency({ ...options, timeoutMs: 50 }), async (c) => {
   return c.redirect("/orders/" + ++runs, 303);
 });
 
-async function send(path, body) {
-  const response = await app.request(path, { method: "POST", headers: { "idempotency-key": path }, body });
+async function send(path, order) {
+  const headers = { "idempotency-key": path, "content-type": "application/json" };
+  const response = await app.request(path, { method: "POST", headers, body: JSON.stringify(order) });
   await response.text();
   return response.status;
 }

@@ -33,6 +33,9 @@ export interface IdempotencyVariables {
  * the status, body and selected headers of the first response, with `Idempotent-Replayed: true`. Once the handler has
  * begun, only its own response can free the key. A request that was cut off, as by a crash, is not repeated.
  *
+ * A 4xx of Hono's `validator()`, or of one that is built on it such as `zValidator`, leaves the key free for a corrected
+ * request. The response of any other middleware behind this one is treated like the handler's.
+ *
  * Add it after the middleware that authenticates the caller. GET, HEAD and OPTIONS are passed on unchanged; for PUT and
  * DELETE the key is optional.
  *

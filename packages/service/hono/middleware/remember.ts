@@ -44,10 +44,10 @@ export async function chooseWhatToStore(
 }
 
 function wasNothingDone(end: HandlingEnd, rules: StoreRules): boolean {
-  const { ownFailure, hasHandlerBegun, mayStillRun } = end;
+  const { ownFailure, isValidator, mayStillRun } = end;
   if (ownFailure === undefined || mayStillRun) return false;
-  // A validator has refused the request. The caller may correct it.
-  if (!hasHandlerBegun && ownFailure.status < 500) return true;
+  // The caller may correct the request.
+  if (isValidator && ownFailure.status < 500) return true;
   return freesKey(ownFailure, rules);
 }
 

@@ -31,8 +31,8 @@ export interface HandlingEnd {
   readonly ownFailure: Head | undefined;
   /** What that step has thrown. */
   readonly error: unknown;
-  /** Whether the handler has begun. If not, that step is a middleware, such as a validator. */
-  readonly hasHandlerBegun: boolean;
+  /** Whether that step is a validator, so that no handler has begun. */
+  readonly isValidator: boolean;
   /** Whether the caller got another response, such as that of a timeout. `c.res` must then be left alone. */
   readonly isOvertaken: boolean;
   /** Whether `next()` has rejected, so that `c.res` is not the response yet. */
@@ -80,16 +80,16 @@ export function startHandling(c: Context, next: Next): Handling {
   function closeCall(): void {
     openCalls--;
     if (openCalls > 0) return;
-    const { response, failure, isHandler, isLate, isCombined, thrown } = innermost;
+    const { response, failure, isValidator, isLast, isLate, isCombined, thrown } = innermost;
     ended.resolve({
       ownResponse: response,
       ownFailure: failure,
       error: thrown?.error,
-      hasHandlerBegun: isHandler,
+      isValidator,
       isOvertaken: isAnsweredEarly || isLate || isReplaced(response),
       hasRejected,
       mayStillRun: isCombined && isHttpException(thrown?.error),
-      isResponseHidden: isHandler && !response && !thrown,
+      isResponseHidden: isLast && !response && !thrown,
     });
   }
 
@@ -98,7 +98,7 @@ export function startHandling(c: Context, next: Next): Handling {
     try {
       await next();
       // The response of a handler that is combined with this middleware cannot be told from that of others.
-      if (!innermost.isHandler && innermost === first && c.finalized) noteResponse(c, first, c.res);
+      if (innermost === first && !first.isLast && c.finalized) noteResponse(c, first, c.res);
     } catch (error) {
       hasRejected = true;
       if (innermost === first) noteError(c, first, error);

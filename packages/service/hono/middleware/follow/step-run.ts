@@ -4,10 +4,15 @@ import { copyErrorResponse, onPartOfStep, onResponse } from "./context-writes.ts
 import { readHeaders } from "./late-headers.ts";
 import { isErrorUnanswered } from "./late-status.ts";
 
+export interface Step {
+  /** Any other step that responds may have done the work: Hono does not tell middleware from handlers. */
+  readonly isValidator: boolean;
+  /** Whether it is the last step of its route. Routes that match other requests too, such as a 404 page, may follow. */
+  readonly isLast: boolean;
+}
+
 /** What is known about a step that has begun. */
-export interface StepRun {
-  /** Whether it counts as the handler, and not as a middleware in front of one. */
-  readonly isHandler: boolean;
+export interface StepRun extends Step {
   /** Whether it is the handler and others in one, as made by `every()`. */
   isCombined: boolean;
   /** Whether a Retry-After was set before it began. Hono copies that header into its response. */
@@ -23,10 +28,10 @@ export interface StepRun {
 
 export type Head = Pick<Response, "status" | "headers">;
 
-export function beginRun(c: Context, isHandler: boolean): StepRun {
-  const run = { isHandler, isCombined: false, inheritsRetryAfter: hasRetryAfter(c), isLate: false };
+export function beginRun(c: Context, step: Step): StepRun {
+  const run = { ...step, isCombined: false, inheritsRetryAfter: hasRetryAfter(c), isLate: false };
   onPartOfStep(c, () => {
-    run.isCombined = isHandler;
+    run.isCombined = step.isLast;
   });
   return run;
 }
@@ -47,12 +52,12 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
 /** A mounted step answers its own errors, so this may be the response to one. */
 export function noteMountedResponse(c: Context, run: StepRun, response: Response): void {
   noteResponse(c, run, response, !run.thrown && isErrorUnanswered(c));
-  if (run.thrown && run.isHandler) noteFailure(c, run, describeError(run.thrown.error));
+  if (run.thrown && !run.isValidator) noteFailure(c, run, describeError(run.thrown.error));
 }
 
 /**
  * `onError` answers all errors alike, and does not know what the handler has done. So its response counts only for a
- * middleware, such as a validator that throws its library's errors.
+ * validator, which may throw its library's errors.
  */
 export function noteError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
@@ -63,8 +68,8 @@ export function noteError(c: Context, run: StepRun, error: unknown): void {
     // Hono 5 wraps what is not an Error.
     if (c.error !== error && c.error?.cause !== error) return;
     const response = run.isLate ? copyErrorResponse(given) : given;
-    if (run.isHandler) run.response = response;
-    else noteResponse(c, run, response);
+    if (run.isValidator) noteResponse(c, run, response);
+    else run.response = response;
   });
 }
 

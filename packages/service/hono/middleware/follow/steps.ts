@@ -4,7 +4,7 @@ import { invalid } from "../../../../sdk/core/errors.ts";
 import { matchedEntries, type RouterEntry } from "../../context.ts";
 import { runWithOwnHeaders, separateHeaders } from "./late-headers.ts";
 import { runMounted } from "./mounted.ts";
-import { beginRun, noteEnd, noteError, type StepRun } from "./step-run.ts";
+import { beginRun, noteEnd, noteError, type Step, type StepRun } from "./step-run.ts";
 
 // How the middleware follows a request through Hono. A step is a middleware or a handler that matches the request.
 //
@@ -35,7 +35,7 @@ export function observeLaterSteps(c: Context, observer: StepObserver): StepRun {
   separateHeaders(c);
   for (const entry of entries.slice(c.req.routeIndex + 1)) if (!wrapped.has(entry)) wrap(entry);
   observers.set(c, [...(observers.get(c) ?? []), observer]);
-  return beginRun(c, isHandler(c));
+  return beginRun(c, describeStep(c));
 }
 
 function wrap(entry: RouterEntry): void {
@@ -46,7 +46,7 @@ function wrap(entry: RouterEntry): void {
 
 async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next): Promise<unknown> {
   const all = observers.get(c) ?? [];
-  const run = beginRun(c, isHandler(c));
+  const run = beginRun(c, describeStep(c));
   const errorBefore = c.error;
   const isMounted = "__COMPOSED_HANDLER" in handler;
   const callStep = (given: Next) => (isMounted ? runMounted(c, call, given, run) : call(c, given));
@@ -74,19 +74,20 @@ async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next)
   }, run);
 }
 
-/**
- * Hono does not tell a validator from a handler, and only a validator's 4xx may free the key. So a step counts as the
- * handler unless it takes `next`, and a later step can be reached in no other way than through it.
- */
-function isHandler(c: Context): boolean {
+function describeStep(c: Context): Step {
   const [current, ...later] = matchedEntries(c).slice(c.req.routeIndex);
-  if (!current || !takesNext(current[1].handler)) return true;
-  return !later.some(([, route]) => covers(current[1], route));
+  if (!current || !later.some(([, route]) => covers(current[1], route)))
+    return { isLast: true, isValidator: false };
+  return { isLast: false, isValidator: isValidator(current[1].handler) };
 }
 
-function takesNext(step: RouterRoute["handler"]): boolean {
+/**
+ * Hono's `validator()`, on which those for zod and others are built, has no mark but the method that it calls. Minifiers
+ * keep that name. If a wrapper hides it, a key stays used, which is the safe side.
+ */
+function isValidator(step: RouterRoute["handler"]): boolean {
   const { __COMPOSED_HANDLER: mounted } = step as { __COMPOSED_HANDLER?: typeof step };
-  return mounted ? takesNext(mounted) : step.length > 1;
+  return mounted ? isValidator(mounted) : String(step).includes(".addValidatedData(");
 }
 
 /** Whether a route matches every request that another one does. Both match the current request. */
