@@ -24,8 +24,8 @@ export function readVariable(variables: object, name: string): string {
     const all = variables as Record<string, unknown>;
     // What has read a file may have kept its byte-order mark before the first name.
     const value = all[name] || all[`\uFEFF${name}`];
-    // A Worker's `vars` are JSON, so a namespace such as 2027 may arrive as a number.
-    if (typeof value === "number") return String(value);
+    // A Worker's `vars` are JSON, so a namespace such as 2027 may arrive as a number. A number is no secret.
+    if (typeof value === "number" && name === "HOLDFAST_NAMESPACE") return String(value);
     return typeof value === "string" ? unquote(bare(value)) : "";
   } catch {
     // Deno throws without `--allow-env`. The advice for a missing variable names that flag.
