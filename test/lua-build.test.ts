@@ -1,8 +1,9 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { bootValkey, type ValkeyConnection } from "../packages/dev/testing/simulation/valkey.ts";
 import { extendScript } from "../packages/sdk/core/commands/scripts.generated.ts";
+import { KEY_LOCKING } from "../packages/sdk/core/store/store.ts";
 import { createLinker } from "../scripts/lua/link.ts";
-import { locate } from "../scripts/lua/locate.ts";
+import { describeErrorLine } from "../scripts/lua/locate.ts";
 import { pathOfModule, readFile } from "../scripts/lua/sources.ts";
 
 const MODULE = "jobs.listing";
@@ -69,11 +70,18 @@ describe("the build of a script", () => {
     expect(() => build(script, module)).toThrow(message);
   });
 
-  it("lets an error of the server be traced to the line of the source", () => {
+  // Valkey does not know Upstash's flag, but counts the line that carries it in the same way.
+  it.each([
+    ["without key locking", ""],
+    ["with key locking", KEY_LOCKING.replace(/ flags=.*/, "")],
+  ])("lets an error of a server %s be traced to the line of the source", (kind, firstLine) => {
     server.call("SET", "lock", "mutex 1 1 1 1 9999999999999 owner attempt 5 - - - 0 0 0 0 0 -");
     const keys = ["lock", "lock:queue", "lock:holders", "lock:expiries", "lock:gone"];
-    const error = server.call("EVAL", extendScript.source, "5", ...keys, "attempt", "owner", "no number");
+    const source = firstLine + extendScript.source;
+    const error = server.call("EVAL", source, "5", ...keys, "attempt", "owner", "no number");
     const line = Number(/script:(\d+)/.exec(String(error))?.[1]);
-    expect(locate("extend", line)).toMatch(/lib\/holders\.lua:\d+: if holder\.expires_at >= .* ttl_ms then/);
+    const answers = describeErrorLine("extend", line).split("\n\n");
+    const answer = answers.find((one) => one.includes(kind));
+    expect(answer).toMatch(/lib\/holders\.lua:\d+: if holder\.expires_at >= .* ttl_ms then/);
   });
 });

@@ -1,11 +1,26 @@
+import { KEY_LOCKING } from "../../packages/sdk/core/store/store.ts";
 import { createLinker } from "./link.ts";
 import { FOLDERS, listScripts, readFile } from "./sources.ts";
 
+const KEY_LOCKING_LINES = countLines(KEY_LOCKING);
+
 /**
- * The file and line that became this line of a script, as "path:line: text". On Upstash a script has one more line in
- * front, for key locking, so subtract 1 from the line in its error.
+ * The source of the line that a server's error names. Key locking puts a line in front of the script, and the error does
+ * not show whether it was used, so this answers for both cases.
  */
-export function locate(name: string, line: number): string {
+export function describeErrorLine(name: string, line: number): string {
+  const withKeyLocking = locate(name, line - KEY_LOCKING_LINES);
+  const without = locate(name, line);
+  if (!withKeyLocking && !without)
+    throw new Error(`no source file has line ${line} of the script "${name}".`);
+  return [
+    `If it ran with key locking (on Upstash and the gateway, unless it is marked @plain):\n${withKeyLocking ?? "no such line"}`,
+    `If it ran without key locking (as on Redis and Valkey):\n${without ?? "no such line"}`,
+  ].join("\n\n");
+}
+
+/** The file and line that became this line of a script, as "path:line: text", or `undefined` if there is none. */
+export function locate(name: string, line: number): string | undefined {
   const scripts = Object.values(FOLDERS).flatMap(listScripts);
   const script = scripts.find((path) => path.endsWith(`/${name}.lua`));
   if (!script)
@@ -15,7 +30,11 @@ export function locate(name: string, line: number): string {
     const found = origin?.lines[rest - 1];
     if (origin && found)
       return `packages/sdk/${origin.path}:${found}: ${readFile(origin.path).split("\n")[found - 1]?.trim()}`;
-    rest -= text.split("\n").length - 1;
+    rest -= countLines(text);
   }
-  throw new Error(`no source file has line ${line} of the script "${name}".`);
+  return undefined;
+}
+
+function countLines(text: string): number {
+  return text.split("\n").length - 1;
 }
