@@ -1,13 +1,22 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { isHeldBy } from "../../packages/sdk/client/index.ts";
+import type { Lease } from "../../packages/sdk/core/index.ts";
 import { KEY, type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken, type TokenRights } from "./users.ts";
 
 // What the service knows of users, and what their tokens may do. It has no history here, which none of this needs.
 
+/** Two issuers in a tenant of their own. Only the second one sets its own limit for leases. */
+const STAFF = "https://staff.example";
+const GUESTS = "https://guests.example";
+const SHOP_ISSUERS = [
+  { ...ISSUER, issuer: STAFF, tenant: "shop" },
+  { ...ISSUER, issuer: GUESTS, tenant: "shop", maxTtlMs: 3_600_000 },
+];
+
 let service: RunningService;
 beforeAll(async () => {
-  service = await startService({ jwt: [ISSUER] });
+  service = await startService({ jwt: [ISSUER, ...SHOP_ISSUERS] });
 });
 afterAll(() => service[Symbol.asyncDispose]());
 
@@ -32,6 +41,24 @@ describe("isHeldBy", () => {
     expect(await isHeldBy(server, name, { user: "ann", fence })).toBe(false);
   });
 
+  it("is false for a reader and for a permit, which keep no other editor out", async () => {
+    const server = service.client().client;
+    const ann = clientOf("ann");
+    const isHeld = ({ name, fence }: Lease) => isHeldBy(server, name, { user: "ann", fence });
+    expect(await isHeld(await ann.readWrite(service.name()).read.acquire())).toBe(false);
+    expect(await isHeld(await ann.semaphore(service.name(), { permits: 2 }).acquire())).toBe(false);
+    expect(await isHeld(await ann.readWrite(service.name()).write.acquire())).toBe(true);
+  });
+
+  it("tells the users of two issuers apart, and does not guess which one is meant", async () => {
+    const name = service.name();
+    const server = service.client({ tenant: "shop" }).client;
+    const { fence } = await clientOf("ann", { issuer: STAFF }).acquire(name);
+    await expect(isHeldBy(server, name, { user: "ann", fence })).rejects.toThrow("several issuers");
+    expect(await isHeldBy(server, name, { user: "ann", fence, issuer: STAFF })).toBe(true);
+    expect(await isHeldBy(server, name, { user: "ann", fence, issuer: GUESTS })).toBe(false);
+  });
+
   it("refuses a missing user, which would match the holder of an API key", async () => {
     const name = service.name();
     const server = service.client().client;
@@ -44,7 +71,7 @@ describe("isHeldBy", () => {
 
   it("knows the user for as long as a longer lease lasts", async () => {
     const before = new Set(await callerKeys());
-    const lease = await clientOf("ann").acquire(service.name(), { ttlMs: 10_000 });
+    const lease = await clientOf("ann", { seconds: 3600 }).acquire(service.name(), { ttlMs: 10_000 });
     const [key = ""] = (await callerKeys()).filter((key) => !before.has(key));
     expect(await service.gateway.command("PTTL", key)).toBeLessThan(700_000);
     await lease.extend(3_600_000);
@@ -102,6 +129,46 @@ describe("nothing that a JWT creates outlives it", () => {
     const { expiresAt } = (await (await call(token, "POST", "keys", wanted)).json()) as { expiresAt: number };
     expect(expiresAt).toBeLessThanOrEqual(Date.now() + 60_000);
     expect((await call(token, "POST", "keys", { ...wanted, expiresAt: expiresAt + 1 })).status).toBe(403);
+  });
+
+  it("a lease can be taken or extended until five minutes after it, and no longer", async () => {
+    const client = clientOf("ann", { seconds: 30 });
+    const ttlMs = 360_000;
+    const tooLong = { code: "unauthorized", message: expect.stringContaining("after the token expires") };
+    await expect(client.acquire(service.name(), { ttlMs })).rejects.toMatchObject(tooLong);
+    await expect(client.acquire(service.name(), { lockDelayMs: ttlMs })).rejects.toMatchObject(tooLong);
+    await expect(client.acquireAll([service.name(), service.name()], { ttlMs })).rejects.toMatchObject(
+      tooLong,
+    );
+    const lease = await client.acquire(service.name(), { ttlMs: 300_000 });
+    await expect(lease.extend(ttlMs)).rejects.toMatchObject(tooLong);
+    const extension = { owner: lease.owner, ttlMs };
+    const token = await signToken("ann", { seconds: 30 });
+    expect((await call(token, "POST", `locks/${lease.name}/extend`, extension)).status).toBe(401);
+    expect(await lease.release()).toBe("released");
+  });
+
+  it("a long lease goes on with the next token when its own is nearly over", async () => {
+    const lifetimes = [60, 3600];
+    const getToken = () => signToken("ann", { seconds: lifetimes.shift() ?? 0 });
+    const lease = await service.client({ getToken }).client.acquire(service.name());
+    await lease.extend(3_600_000);
+    expect(lease.remainingMs()).toBeGreaterThan(3_000_000);
+  });
+
+  it("the key that it creates cannot take a longer lease either", async () => {
+    const token = await signToken("ann", { scope, seconds: 60 });
+    const created = await call(token, "POST", "keys", { label: "mine", scopes: ["locks:acquire"] });
+    const { key } = (await created.json()) as { key: string };
+    const acquire = (ttlMs: number) => call(key, "POST", `locks/${service.name()}/acquire`, { ttlMs });
+    expect((await acquire(3_600_000)).status).toBe(401);
+    expect((await acquire(60_000)).status).toBe(200);
+  });
+
+  it("an issuer's maxTtlMs allows longer leases on purpose", async () => {
+    const client = clientOf("ann", { issuer: GUESTS, seconds: 30 });
+    const lease = await client.acquire(service.name(), { ttlMs: 3_600_000 });
+    expect(lease.remainingMs()).toBeGreaterThan(3_000_000);
   });
 
   it("its user can still revoke a permanent key", async () => {

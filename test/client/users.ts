@@ -15,16 +15,17 @@ export const ISSUER: JwtIssuer = {
 };
 
 export interface TokenRights {
+  readonly issuer?: string;
   readonly scope?: string;
   readonly prefixes?: readonly string[];
   readonly seconds?: number;
 }
 
 export function signToken(user: string, rights: TokenRights = {}): Promise<string> {
-  const { scope = "locks:acquire locks:read", prefixes, seconds = 600 } = rights;
+  const { issuer = ISSUER.issuer, scope = "locks:acquire locks:read", prefixes, seconds = 600 } = rights;
   return new SignJWT({ scope, holdfast_prefixes: prefixes })
     .setProtectedHeader({ alg: "HS256" })
-    .setIssuer(ISSUER.issuer)
+    .setIssuer(issuer)
     .setAudience("locks")
     .setSubject(user)
     .setExpirationTime(`${seconds} seconds`)

@@ -12,17 +12,23 @@ export interface ExpectedHolder {
   readonly user: string;
   /** The fencing token that the page has sent, `lease.fence`. */
   readonly fence: number;
+  /**
+   * The claim `iss` of the user's JWT. It is required if the service has several issuers for the tenant, since each of
+   * them can have a user with this `sub`.
+   */
+  readonly issuer?: string | undefined;
 }
 
 /**
  * Checks a save on your server with one request: whether this user holds this lock now, with this fencing token. The
- * client needs the scope `locks:read` for the name.
+ * client needs the scope `locks:read` for the name. Only an exclusive lease counts, and neither a read lock nor a permit
+ * of a semaphore, since those keep no other editor out.
  *
  * The lease can still end between the check and your write. To rule that out, store the token with the data and refuse a
  * smaller one.
  *
- * @throws HoldfastError `invalid-argument` if `user` is no text or `fence` no number; `unavailable` if the service does
- * not answer.
+ * @throws HoldfastError `invalid-argument` if `user` is no text or `fence` no number, or if `issuer` is required and
+ * missing; `unavailable` if the service does not answer.
  * @example
  * ```ts
  * if (!(await isHeldBy(client, `document:${id}`, { user: session.userId, fence }))) return new Response(null, { status: 409 });
@@ -32,15 +38,20 @@ export async function isHeldBy(client: Client, name: string, expected: ExpectedH
   const internals = clientInternals.get(client);
   if (!internals) throw invalid("isHeldBy needs a client created by createClient.");
   checkName(name);
-  const { user, fence } = checkKnown(expected, ["user", "fence"], "isHeldBy option");
+  const { user, fence, issuer } = checkKnown(expected, ["user", "fence", "issuer"], "isHeldBy option");
   if (typeof user !== "string" || user === "")
     throw invalid("isHeldBy: user must be the text in the claim sub of the user's token.");
   if (typeof fence !== "number")
     throw invalid("isHeldBy: fence must be a number, the lease's fencing token.");
-  return internals.transport.call({ method: "GET", path: lockPath(name), name }, {}, ({ body }) => {
-    const { holders } = body as Partial<InspectionBody>;
-    return Array.isArray(holders)
-      ? holders.some((one) => one.user === user && one.fence === fence)
-      : undefined;
-  });
+  const { holders, hasSeveralIssuers } = await internals.transport.call(
+    { method: "GET", path: lockPath(name), name },
+    {},
+    ({ body }) => (Array.isArray(body.holders) ? (body as InspectionBody) : undefined),
+  );
+  if (hasSeveralIssuers && issuer === undefined)
+    throw invalid(
+      "isHeldBy: the service has several issuers, so pass issuer, the claim iss of the user's token.",
+    );
+  const holder = holders.find((one) => one.fence === fence && one.mode === "exclusive");
+  return holder?.user === user && (issuer === undefined || holder.issuer === issuer);
 }

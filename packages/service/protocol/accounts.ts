@@ -31,7 +31,9 @@ const rights = {
     .describe('The key can only use names with one of these prefixes. [""] allows all names.'),
   maxTtlMs: ttlMs
     .optional()
-    .describe("The longest lease that the key can acquire. Default: no limit for this key."),
+    .describe(
+      "The longest lease that the key can acquire. Default: until five minutes after the key expires.",
+    ),
   rateLimit: rateLimit.optional().describe("A sliding window. Default: no limit."),
 };
 

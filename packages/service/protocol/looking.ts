@@ -53,7 +53,13 @@ const holding = {
 };
 
 const holder = z
-  .object({ ...holding, user: user.optional(), fence, weight: z.int().min(1) })
+  .object({
+    ...holding,
+    user: user.optional(),
+    issuer: z.string().optional().describe("The claim `iss` of the user's JWT."),
+    fence,
+    weight: z.int().min(1),
+  })
   .openapi("Holder");
 
 const waiter = z
@@ -107,6 +113,12 @@ export const inspection = z
   .object({
     name: lockName,
     kind: kind.optional().describe("Missing for an unknown name."),
+    hasSeveralIssuers: z
+      .literal(true)
+      .optional()
+      .describe(
+        "Set if the tenant has several issuers of JWTs, so that two people can have the same `user`.",
+      ),
     held: z.boolean(),
     capacity: z.int().min(0),
     used: z.int().min(0).describe("The sum of the holders' weights."),

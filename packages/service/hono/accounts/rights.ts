@@ -3,7 +3,7 @@ import type { ServiceContext } from "../instance/context.ts";
 import type { Service } from "../instance/service.ts";
 import { maxTenantLength } from "../options/jwt.ts";
 import type { Principal } from "../options/options.ts";
-import { lacksScope, Problem, unprocessable } from "../problem.ts";
+import { invalidToken, lacksScope, Problem, unprocessable } from "../problem.ts";
 import { check } from "../validate.ts";
 
 /** Checks the principal's rights. Scopes are independent: locks:admin alone can neither acquire nor read locks. */
@@ -44,10 +44,23 @@ export function checkName(c: ServiceContext, name: string): void {
     );
 }
 
+/** How far a lease may reach past its token. A page thus renews to the last, also for the 150 s of earlier versions. */
+const MAX_MINUTES_PAST_EXPIRY = 5;
+
+/**
+ * Without `maxTtlMs`, the token's expiry is the limit. That refusal is a 401, so that clients fetch a new token and go on.
+ * A shorter lease in its place would end while its holder still relies on it.
+ */
 export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): void {
-  const { maxTtlMs } = c.get("principal");
+  const principal = c.get("principal");
+  const { maxTtlMs } = principal;
   if (maxTtlMs !== undefined && ttlMs > maxTtlMs)
     throw unprocessable([{ field, detail: `must be at most ${maxTtlMs} with this key.` }]);
+  if (maxTtlMs === undefined && ttlMs > msUntilExpiry(principal) + MAX_MINUTES_PAST_EXPIRY * 60_000)
+    throw invalidToken(
+      `${field} would end more than ${MAX_MINUTES_PAST_EXPIRY} minutes after the token expires. ` +
+        "Ask for less, use a token that lasts longer, or allow it with the maxTtlMs of the issuer or key.",
+    );
 }
 
 type Rights = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" | "expiresAt">;

@@ -5,6 +5,7 @@ import { readActors } from "../history/holds.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { tenantContext } from "../instance/tenant.ts";
+import type { CheckedIssuer } from "../options/jwt.ts";
 import { type Caller, readCallers } from "./callers.ts";
 import { createRequestLocks } from "./connection.ts";
 
@@ -23,17 +24,27 @@ export async function toInspectionBodies(
   const asOf = Date.now();
   const held = locks.filter((lock) => lock.held).map(({ name }) => name);
   const [findActor, callers] = await Promise.all([readActors(context, held), findCallers(context, locks)]);
+  const issuers = listIssuers(context);
+  const hasSeveralIssuers = issuers.length > 1 || undefined;
   return locks.map((lock) => {
     const holders = lock.holders.map((holder) => {
       const { actor = findActor(lock.name, holder.hash), user } = callers.get(holder.hash) ?? {};
-      return { ...holder, actor, user, renewedAt: holder.renewedAt ?? holder.since };
+      const issuer = user && issuers.find(({ name }) => actor === `${name}|${user}`)?.issuer;
+      return { ...holder, actor, user, issuer, renewedAt: holder.renewedAt ?? holder.since };
     });
     const waiters = lock.waiters.map((waiter) => {
       const { actor, user } = callers.get(waiter.hash) ?? {};
       return { ...waiter, actor, user };
     });
-    return { ...lock, holders, waiters, asOf } as InspectionBody;
+    return { ...lock, holders, waiters, hasSeveralIssuers, asOf } as InspectionBody;
   });
+}
+
+/** The issuers whose users can hold the locks of this tenant. */
+function listIssuers({ service, tenant }: TenantContext): CheckedIssuer[] {
+  return service.options.jwt.filter((issuer) =>
+    (issuer.tenants ?? [issuer.tenant]).some((one) => one === tenant),
+  );
 }
 
 /** Without issuers there are no users, and the history knows the holders. */

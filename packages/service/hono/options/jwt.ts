@@ -128,7 +128,10 @@ export interface JwtIssuer {
   readonly tenantClaim?: string;
   /** The tenants that `tenantClaim` can contain. */
   readonly tenants?: readonly string[];
-  /** The longest lease that its users can acquire, in milliseconds. Default: no limit for them. */
+  /**
+   * The longest lease that its users can acquire, in milliseconds. Default: a lease may last until five minutes after
+   * the token expires.
+   */
   readonly maxTtlMs?: number;
   /** A rate limit per user, with a sliding window. Default: no limit. */
   readonly rateLimit?: { readonly requests: number; readonly windowMs: number };
