@@ -42,7 +42,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
     files: [
       "packages/dev/testing/simulation/*.test.ts",
       "test/{released,stopped-scripts}/**/*.test.ts",
-      "test/memory/judge/long.test.ts",
+      "test/memory/{fake-timers,judge/long}.test.ts",
       "test/cron/schedule/{months,wall-times}.test.ts",
       "test/alerts/drawn/*.test.ts",
       "test/alerts/{alerts,blind-spots,dead-waiters,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",

@@ -1,4 +1,4 @@
-import { expect, it, vi } from "vitest";
+import { afterAll, expect, it, vi } from "vitest";
 import { survey } from "../packages/sdk/core/commands/index.ts";
 import * as core from "../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "./support/fixture.ts";
@@ -66,6 +66,9 @@ onEveryEngine("an app with two copies of the package", (f) => {
 });
 
 // An app of ES modules with one module in CommonJS loads this package twice, each with its own classes.
+
+// A copy that was loaded under virtual time takes those clocks for the platform's. Later files must not get it.
+afterAll(() => void vi.resetModules());
 
 /** A clustered database behind one address: it refuses scripts for several names. */
 const divided: typeof globalThis.fetch = async (url, init) => {
