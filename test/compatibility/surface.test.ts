@@ -80,9 +80,11 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
 
   it("every npm script that its pages told operators to run is still there", () => {
     const pages = readAll("docs/service/{README,deploy,operations}.md", releaseSources(commit));
-    const { scripts } = JSON.parse(readFileSync(installed("../package.json"), "utf8"));
+    const scriptsIn = (file: string) => JSON.parse(readFileSync(installed(file), "utf8")).scripts;
+    // Those of a clone, and of the project that `holdfast init` writes.
+    const scripts = { ...scriptsIn("../package.json"), ...scriptsIn("template/package.json") };
     const named = [...pages.matchAll(/\bnpm run (?:-s )?([\w:]+)/g)].map(([, name = ""]) => name);
-    expect(named).toContain("build");
+    expect(named.length).toBeGreaterThan(1);
     expect(named.filter((name) => !(name in scripts))).toEqual([]);
   });
 });
