@@ -94,7 +94,7 @@ export const JOBS: Mistakes = {
       find: "if lock and is_held(lock) then",
       replace: "if lock then",
       primitive: "once",
-      seed: 4,
+      seed: 12,
     },
   },
   "../cron/store/job-histories.ts": {
