@@ -26,6 +26,8 @@ onEveryEngine("P9 nothing leaks", (f) => {
   const expectLifetimes = async (namespace: string, mostMs: number) => {
     for (const key of await keys(namespace)) {
       const pttl = Number(await f.gateway.command("PTTL", key));
+      // A cleanup in the background has deleted it since it was listed.
+      if (pttl === -2) continue;
       // -1 means no TTL.
       expect.soft(pttl, key).toBeGreaterThan(0);
       expect.soft(pttl, key).toBeLessThanOrEqual(mostMs);
