@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import { bootValkey, type ValkeyConnection } from "../packages/dev/testing/simulation/valkey.ts";
 import { extendScript } from "../packages/sdk/core/commands/scripts.generated.ts";
@@ -23,7 +24,7 @@ function build(script: string, module = "local Sample = {}\nreturn Sample"): str
   return parts.map(({ text }) => text).join("");
 }
 
-const run = (source: string) => server.call("EVAL", source, "0");
+const run = (source: string, ...args: string[]) => server.call("EVAL", source, "0", ...args);
 
 describe("the build of a script", () => {
   it.each([
@@ -61,6 +62,27 @@ describe("the build of a script", () => {
     expect(source.indexOf("'late'")).toBeGreaterThan(source.indexOf("'early'"));
   });
 
+  const ONCE_NAMED = `local Sample = {}
+    local GREETING, log = 'hello', {}
+    local FAREWELL = 'bye'
+    local function note(...) log[#log + 1] = table.concat({ ... }, '+') end
+    local function twice(x) return x, x end
+    local function rare() return 'rare' end
+    local function down(n) if n == 0 then return 0 end return down(n - 1) end
+    function Sample.run(x)
+      local y = tostring(x)
+      note(twice(y))
+      if x == 0 then return rare() end
+      return { log[1], y, GREETING, FAREWELL:upper(), down(3) }
+    end
+    return Sample`;
+
+  it("writes a function that is named once in that place, where it sees none of the caller's locals", () => {
+    const source = build("return Sample.run(7)", ONCE_NAMED);
+    expect(run(source)).toEqual(["7+7", "7", "hello", "BYE", 0]);
+    expect(source.indexOf("'rare'")).toBeGreaterThan(source.indexOf("==0 then return("));
+  });
+
   it.each([
     ["return Sample.misspelled()", undefined, /sample\.lua:2: the module jobs\.listing has no "misspelled"/],
     ["return Sample[ARGV[1]]", undefined, /sample\.lua:2: .* can only be used as `Module\.name`/],
@@ -83,5 +105,41 @@ describe("the build of a script", () => {
     const answers = describeErrorLine("extend", line).split("\n\n");
     const answer = answers.find((one) => one.includes(kind));
     expect(answer).toMatch(/lib\/holders\.lua:\d+: if holder\.expires_at >= .* ttl_ms then/);
+  });
+});
+
+describe("the build of a form", () => {
+  // `unnamed` hides the form from the build, so that the loops of form.lua run.
+  const formModule = (separator: string) => `local Form = require('locks.form')
+    local Sample = {}
+    local NAMED = { separator = '${separator}', fields = { { 'a', tostring }, { 'n', tonumber }, { 'z', tostring } } }
+    local function unnamed()
+      return { separator = '${separator}', fields = { { 'a', tostring }, { 'n', tonumber }, { 'z', tostring } } }
+    end
+    function Sample.built(text)
+      local values = Form.decode(NAMED, text)
+      return values and { values.a, type(values.n), values.z, Form.encode(NAMED, values) }
+    end
+    function Sample.plain(text)
+      local values = Form.decode(unnamed(), text)
+      return values and { values.a, type(values.n), values.z, Form.encode(unnamed(), values) }
+    end
+    return Sample`;
+
+  it.each([" ", ","])("decodes and encodes like form.lua, with the separator %j", (separator) => {
+    const built = build("return Sample.built(ARGV[1])", formModule(separator));
+    const plain = build("return Sample.plain(ARGV[1])", formModule(separator));
+    expect([built, plain].map((source) => source.includes("separator"))).toEqual([false, true]);
+    const field = fc.constantFrom("", "0", "-3", "1.5", "1800000000000001", "x", "é%1\t\n\0", " ", ",");
+    const outcomes = new Set<boolean>();
+    fc.assert(
+      fc.property(fc.array(field, { maxLength: 5 }), (fields) => {
+        const expected = run(plain, fields.join(separator));
+        expect(run(built, fields.join(separator))).toEqual(expected);
+        outcomes.add(Array.isArray(expected));
+      }),
+      { seed: 1, numRuns: 500 },
+    );
+    expect(outcomes).toEqual(new Set([true, false]));
   });
 });

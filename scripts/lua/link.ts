@@ -1,31 +1,45 @@
 import { type Reference, shortName } from "./names.ts";
 import { parse, type Statement, type Word } from "./parse.ts";
-import { listModules, pathOfModule, type ReadFile } from "./sources.ts";
+import { FOLDERS, listModules, listScripts, pathOfModule, type ReadFile } from "./sources.ts";
 
 // Redis has no `require`, and defines a script's functions anew in each run. So a script gets only the definitions that it
 // uses, each right before the first of its statements that needs it: a script that returns early has not paid for the rest.
+// A function that is named in only one place is written there, and costs nothing unless that place is reached. Constant
+// texts and numbers are written wherever they are named.
 //
-// The names at the top of all modules become fields of one table, since Lua allows only 200 locals. A field has the same
-// name in every script, so that a bundle contains each definition once.
+// The other names at the top of the modules become fields of one table, since Lua allows only 200 locals. A field has the
+// same name in every script, so that a bundle contains each definition once.
 
 const TABLE = "_";
+
+/** A line of a source file. */
+export interface Origin {
+  readonly path: string;
+  readonly line: number;
+}
 
 /** A part of a script's source. It ends with a line break. */
 export interface Part {
   readonly text: string;
-  /** The file that it was made from, and the line in it for each line of the text. */
-  readonly origin?: { readonly path: string; readonly lines: readonly number[] };
+  /** What each line of the text was made from. */
+  readonly origins: readonly Origin[];
   /** What it defines, if it is from a module. */
   readonly defines?: Reference | undefined;
 }
 
-const OPENING: Part = { text: `local ${TABLE}={}\n` };
+/** Lua doubles a table as it fills, which is slow. Nine empty fields make it begin with room for 16: a fast path. */
+const OPENING: Part = { text: `local ${TABLE}={${"a=nil,".repeat(9)}}\n`, origins: [] };
 
 const keyOf = ({ module, name = "", isMember }: Reference) => `${module}${isMember ? "." : ":"}${name}`;
 
-/** Reads all modules. The result returns the parts of the script with a path. */
+/** Reads all modules and scripts. The result returns the parts of the script with a path. */
 export function createLinker(read: ReadFile): (script: string) => Part[] {
   const definitions = readModules(read);
+  const statementsOf = (script: string) => parse(script, read(script)).statements;
+  const inPlace = valuesInPlace(
+    definitions,
+    Object.values(FOLDERS).flatMap(listScripts).flatMap(statementsOf),
+  );
   const fields = new Map<string, { readonly text: string; readonly definition: Statement }>();
   for (const definition of definitions)
     for (const name of definition.defines) {
@@ -35,7 +49,7 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     }
 
   /** The text of a reference, and the definition that it needs. */
-  function resolve(reference: Reference, path: string, line: number) {
+  function resolve(reference: Reference, { path, line }: Origin) {
     const field = fields.get(keyOf(reference));
     if (field && reference.name !== undefined) return field;
     // A module's table has only what its constructor gave it, such as the numbers of limits.lua.
@@ -46,20 +60,32 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     throw new Error(`packages/sdk/${path}:${line}: the module ${reference.module} ${problem}.`);
   }
 
+  /** Returns the word, or the value that takes its place. */
+  function expand(word: Word): Word[] {
+    const value = typeof word.text === "string" ? undefined : inPlace.get(keyOf(word.text));
+    if (!value) return [word];
+    // Lua would read a statement that begins with "(" as a part of the previous one.
+    const opening = word.beginsCall ? `local ${TABLE}${TABLE}=(` : "(";
+    if (value.kind === "constant") return [{ ...word, text: `${opening}${value.words[0]?.text})` }];
+    return [{ ...word, text: opening }, ...value.words.flatMap(expand), { ...word, text: ")" }];
+  }
+
   const compiled = new Map<Statement, { readonly part: Part; readonly needs: readonly Statement[] }>();
   function compile(statement: Statement) {
     const known = compiled.get(statement);
     if (known) return known;
-    const { path, words, defines } = statement;
     const needs: Statement[] = [];
-    const lines = new Map<number, string>();
-    for (const { text, line } of words) {
-      const field = typeof text === "string" ? { text } : resolve(text, path, line);
+    const lines: (Origin & { text: string })[] = [];
+    for (const word of statement.words.flatMap(expand)) {
+      const { text, path, line } = word;
+      const field = typeof text === "string" ? { text } : resolve(text, word);
       if ("definition" in field) needs.push(field.definition);
-      lines.set(line, append(lines.get(line) ?? "", field.text));
+      const last = lines.at(-1);
+      if (last?.path === path && last.line === line) last.text = append(last.text, field.text);
+      else lines.push({ path, line, text: field.text });
     }
-    const text = [...lines.values()].map((line) => `${line}\n`).join("");
-    const made = { part: { text, origin: { path, lines: [...lines.keys()] }, defines: defines[0] }, needs };
+    const text = lines.map((line) => `${line.text}\n`).join("");
+    const made = { part: { text, origins: lines, defines: statement.defines[0] }, needs };
     compiled.set(statement, made);
     return made;
   }
@@ -67,7 +93,7 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
   return (script) => {
     const parts: Part[] = [];
     const defined = new Set<Statement>();
-    for (const statement of parse(script, read(script)).statements) {
+    for (const statement of statementsOf(script)) {
       const { part, needs } = compile(statement);
       const missing = new Set(needs.filter((need) => !defined.has(need)));
       // A loop over a set also visits what it adds.
@@ -79,6 +105,21 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     }
     return defined.size === 0 ? parts : [OPENING, ...parts.filter(({ text }) => text !== "")];
   };
+}
+
+/** The values that are written in the place of their names, by name. */
+function valuesInPlace(definitions: readonly Statement[], ofScripts: readonly Statement[]) {
+  const mentions = new Map<string, number>();
+  for (const { text } of [...definitions, ...ofScripts].flatMap(({ words }) => words))
+    if (typeof text !== "string") mentions.set(keyOf(text), (mentions.get(keyOf(text)) ?? 0) + 1);
+  const values = new Map<string, NonNullable<Statement["value"]>>();
+  for (const { defines, value } of definitions) {
+    if (!value || !defines[0]) continue;
+    const key = keyOf(defines[0]);
+    // The definition is one of the mentions.
+    if (value.kind === "constant" || mentions.get(key) === 2) values.set(key, value);
+  }
+  return values;
 }
 
 /** The definitions of all modules. Those of a module follow those of the modules that it requires. */

@@ -26,10 +26,10 @@ export function locate(name: string, line: number): string | undefined {
   if (!script)
     throw new Error(`there is no script "${name}". Use the name of a .lua file, such as "acquire".`);
   let rest = line;
-  for (const { origin, text } of createLinker(readFile)(script)) {
-    const found = origin?.lines[rest - 1];
-    if (origin && found)
-      return `packages/sdk/${origin.path}:${found}: ${readFile(origin.path).split("\n")[found - 1]?.trim()}`;
+  for (const { origins, text } of createLinker(readFile)(script)) {
+    const found = origins[rest - 1];
+    if (found)
+      return `packages/sdk/${found.path}:${found.line}: ${readFile(found.path).split("\n")[found.line - 1]?.trim()}`;
     rest -= countLines(text);
   }
   return undefined;

@@ -39,13 +39,15 @@ export function requiredBy(node: Node | undefined): string | undefined {
 }
 
 /**
- * Returns the replacements by their offset, and the modules that the file requires.
+ * Returns the replacements by their offset, the modules that the file requires, and the offsets of the calls that are
+ * statements.
  *
  * @param module - The name of the file, if it is a module.
  */
 export function resolveNames(chunk: Chunk, module: string | undefined) {
   const replacements = new Map<number, Replacement>();
   const required = new Set<string>();
+  const calls = new Set<number>();
   const top: Scope = new Map();
   let scope = top;
   /** Locals that are visible at the same time get different names. */
@@ -115,6 +117,10 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
         else visit(node.base);
         break;
       }
+      case "CallStatement":
+        calls.add(rangeOf(node)[0]);
+        visit(node.expression);
+        break;
       case "TableKeyString":
         visit(node.value);
         break;
@@ -153,5 +159,5 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
   }
 
   chunk.body.forEach(visit);
-  return { replacements, required: [...required] };
+  return { replacements, required: [...required], calls };
 }

@@ -1,11 +1,15 @@
 import luaparse, { type Node, type Statement as SyntaxStatement } from "luaparse";
+import { expandForms } from "./forms.ts";
 import { type Reference, rangeOf, requiredBy, resolveNames } from "./names.ts";
 
 /** A token without the space around it. A local has its short name already. */
 export interface Word {
   readonly text: string | Reference;
-  /** Its line in the file. */
+  readonly path: string;
+  /** Its line in that file. */
   readonly line: number;
+  /** Whether it is the first word of a call that is a statement of its own. */
+  readonly beginsCall?: boolean;
 }
 
 /** A statement at the top of a file. */
@@ -14,6 +18,8 @@ export interface Statement {
   readonly words: readonly Word[];
   /** What it defines, in a module. */
   readonly defines: readonly Reference[];
+  /** If that is a function, or a constant text or number: an expression that can stand in the place of its name. */
+  readonly value?: { readonly kind: "function" | "constant"; readonly words: readonly Word[] } | undefined;
 }
 
 export interface LuaFile {
@@ -31,7 +37,7 @@ const parsed = new Map<string, LuaFile>();
 export function parse(path: string, lua: string, module?: string): LuaFile {
   const key = `${path}\n${lua}`;
   try {
-    const file = parsed.get(key) ?? parseAnew(path, lua, module);
+    const file = parsed.get(key) ?? parseAnew(path, expandForms(lua), module);
     parsed.set(key, file);
     return file;
   } catch (cause) {
@@ -41,7 +47,7 @@ export function parse(path: string, lua: string, module?: string): LuaFile {
 
 function parseAnew(path: string, lua: string, module: string | undefined): LuaFile {
   const chunk = luaparse.parse(lua, OPTIONS);
-  const { replacements, required } = resolveNames(chunk, module);
+  const { replacements, required, calls } = resolveNames(chunk, module);
   const tokens = tokensOf(lua);
 
   function wordsOf(node: Node): Word[] {
@@ -51,7 +57,12 @@ function parseAnew(path: string, lua: string, module: string | undefined): LuaFi
       const [start, end] = range;
       if (start < from || start >= to) continue;
       const replacement = replacements.get(start);
-      words.push({ text: replacement?.by ?? lua.slice(start, end), line });
+      words.push({
+        text: replacement?.by ?? lua.slice(start, end),
+        path,
+        line,
+        beginsCall: calls.has(start),
+      });
       from = replacement?.end ?? end;
     }
     return words;
@@ -67,7 +78,8 @@ function parseAnew(path: string, lua: string, module: string | undefined): LuaFi
       );
     // The linker keeps these names in a table, where a name without a value needs no declaration.
     if (node.type === "LocalStatement" && node.init.length === 0) return { path, words: [], defines };
-    return { path, words: words[0]?.text === "local" ? words.slice(1) : words, defines };
+    const own = words[0]?.text === "local" ? words.slice(1) : words;
+    return { path, words: own, defines, value: findValue(node, defines, own) };
   }
 
   const own = chunk.body.filter((node) => !(node.type === "LocalStatement" && requiredBy(node.init[0])));
@@ -75,6 +87,20 @@ function parseAnew(path: string, lua: string, module: string | undefined): LuaFi
     ? own.filter(({ type }) => type !== "ReturnStatement").map(definition)
     : own.map((node) => ({ path, words: wordsOf(node), defines: [] }));
   return { statements, required };
+}
+
+/** `words`: those of the definition, which begin with `function name` or with `NAME =`. */
+function findValue(
+  node: SyntaxStatement,
+  defines: readonly Reference[],
+  words: readonly Word[],
+): Statement["value"] {
+  if (node.type === "FunctionDeclaration") return { kind: "function", words: words.toSpliced(1, 1) };
+  if (!("init" in node) || defines.length > 1) return undefined;
+  // Only a name in capitals promises that nothing assigns to it.
+  const isConstant = /^[A-Z_]+$/.test(defines[0]?.name ?? "");
+  const isLiteral = node.init[0]?.type === "NumericLiteral" || node.init[0]?.type === "StringLiteral";
+  return isConstant && isLiteral ? { kind: "constant", words: words.slice(2) } : undefined;
 }
 
 function targetsOf(node: SyntaxStatement): readonly Node[] {

@@ -84,13 +84,16 @@ function detached(maker: string): string {
 }
 
 /** Vercel, and other hosts of Next.js, keep the `waitUntil` of the current request under these global symbols. */
-const REQUEST_CONTEXTS = ["@vercel/request-context", "@next/request-context"];
+const REQUEST_CONTEXTS = [
+  /* @__PURE__ */ Symbol.for("@vercel/request-context"),
+  /* @__PURE__ */ Symbol.for("@next/request-context"),
+];
 
 type RequestContexts = Record<symbol, { get?(): { waitUntil?: WaitUntil } | undefined } | undefined>;
 
 function findWaitUntil(): WaitUntil | undefined {
-  for (const name of REQUEST_CONTEXTS) {
-    const context = (globalThis as unknown as RequestContexts)[Symbol.for(name)]?.get?.();
+  for (const symbol of REQUEST_CONTEXTS) {
+    const context = (globalThis as unknown as RequestContexts)[symbol]?.get?.();
     if (context?.waitUntil) return (work) => context.waitUntil?.(work);
   }
   return undefined;

@@ -188,6 +188,7 @@ onEveryEngine("transaction", (fixture) => {
       ["a price with cents", [["HINCRBY", "a", "funds", -19.99]], "argument 3 of write 2"],
       ["an amount as text", [["DECRBY", "a", "0.5"]], "must be a whole number"],
       ["a fraction of a second", [["EXPIRE", "a", 1.5]], "must be a whole number"],
+      ["the same as an option of SET", [["SET", "ex", "px", "NX", "ex", 1.5]], "argument 5 of write 2"],
     ])("in the writes, before any of them runs: %s", async (_, writes, text) => {
       const key = fixture.name();
       const fn = () => [["SET", key, 1], ...(writes as never[])];

@@ -48,7 +48,7 @@ function buildScripts(read: ReadFile): Map<string, Script> {
   const scripts = new Map<string, Script>();
   for (const path of Object.values(FOLDERS).flatMap(listScripts)) {
     const parts = link(path);
-    if (!parts.some(({ origin }) => origin?.path === FAST_PATH)) continue;
+    if (!parts.some(({ origins }) => origins.some((origin) => origin.path === FAST_PATH))) continue;
     const name = path.replace(/^.*\/|\.lua$/g, "");
     const source = traced(parts.map(({ text }) => text).join(""));
     const digest = createHash("sha1").update(source).digest("hex");

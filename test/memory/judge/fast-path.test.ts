@@ -98,10 +98,10 @@ const REQUESTS: readonly Request[] = [
   [scripts.writeAndReleaseScript, ["value"], write(FENCE, DIGEST)],
   [scripts.writeAndReleaseScript, ["value"], write(FENCE, "")],
   [scripts.writeAndReleaseScript, ["value"], write(FENCE - 1, DIGEST)],
-  [scripts.beginTransactionScript, ["value", "{n}:gone:mine"], [...acquire({}), "ak", "GET"]],
-  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE, 1, "aka", "APPEND", "new"]],
-  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE, 1, "ak", "INCR"]],
-  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE - 1, 1, "ak", "DEL"]],
+  [scripts.beginTransactionScript, ["value", "{n}:gone:mine"], [...acquire({}), "ak", "GET", ""]],
+  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE, 1, "aka", "APPEND", "", "new"]],
+  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE, 1, "ak", "INCR", ""]],
+  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE - 1, 1, "ak", "DEL", ""]],
   [ofCron.acquireAndBeginScript, ["task", "{n}:gone:mine"], [...acquire({}), "call", 1000, 1000, "", 0, 0]],
   [ofCron.finishAndReleaseScript, ["task"], finish(FENCE)],
   [ofCron.finishAndReleaseScript, ["task"], finish(FENCE - 1)],
@@ -128,6 +128,15 @@ describe("the fast path", () => {
     const bothWays = build();
     await tryAll(bothWays);
     for (const [{ name }] of REQUESTS) expect(bothWays.answered.get(name), name).toBeGreaterThan(3);
+  });
+
+  it("answers again once a lock-delay is over", async () => {
+    const { emptySides, answered } = build();
+    const { call, server, now } = emptySides();
+    call("SET", "{n}", `mutex 1 0 ${FENCE} 5 0 - - 0 - - expired 0 ${now - 1} 0 0 0 -`);
+    await server.store.run(scripts.acquireScript, [...KEYS, "{n}:gone:mine"], acquire({}).map(String));
+    await server.store.run(scripts.releaseScript, KEYS, ["mine", "owner", "0"]);
+    expect(answered.get("release")).toBe(1);
   });
 
   it.each(MUTANTS.filter(({ file }) => file.endsWith("fast-path.lua")))(

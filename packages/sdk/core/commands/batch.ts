@@ -30,6 +30,9 @@ const WHOLE_NUMBER_AT: Readonly<Record<string, number>> = {
   SETEX: 2,
 };
 
+/** The options of SET that are followed by a time. */
+const EXPIRY_OPTION = /^(EX|PX)(AT)?$/i;
+
 /** @throws HoldfastError `invalid-argument` unless these are commands that a transaction can run. */
 export function parseBatch(kind: BatchKind, commands: unknown): Batch {
   if (!Array.isArray(commands) || !Array.from(commands).every(Array.isArray)) {
@@ -42,8 +45,9 @@ export function parseBatch(kind: BatchKind, commands: unknown): Batch {
   for (const [i, command] of commands.entries()) {
     const { words, isKey } = parseCommand(kind, `${kind} ${i + 1} of the transaction`, command);
     batch.names.push(words[0] as string);
-    batch.args.push(words.map((_, at) => (isKey(at, words) ? "k" : "a")).join(""));
-    for (const [at, word] of words.entries()) (isKey(at, words) ? batch.keys : batch.args).push(word);
+    const letters = words.map((_, at) => (isKey(at, words) ? "k" : "a"));
+    batch.args.push(letters.join(""), ...words.map((word, at) => (letters[at] === "k" ? "" : word)));
+    batch.keys.push(...words.filter((_, at) => letters[at] === "k"));
   }
   return batch;
 }
@@ -63,14 +67,24 @@ function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly
     throw invalid(
       `${which} is ${name}, which writes. Reads may be repeated, so return it from the function.`,
     );
-  const words = [name, ...args.map((arg, i) => toWord(arg, `argument ${i + 1} of ${which} (${name})`))];
-  checkLength(`${which} (${name})`, words, rule.arity);
-  const wholeAt = WHOLE_NUMBER_AT[name];
-  if (wholeAt !== undefined && !/^-?\d+$/.test(words[wholeAt] as string))
+  const named = `${which} (${name})`;
+  const words = [name, ...args.map((arg, i) => toWord(arg, i + 1, named))];
+  checkLength(named, words, rule.arity);
+  const wholeAt = findWholeNumber(words);
+  if (wholeAt !== undefined && !/^-?\d+$/.test(words[wholeAt] ?? ""))
     throw invalid(
-      `argument ${wholeAt} of ${which} (${name}) must be a whole number. Round it, or count in a smaller unit, such as cents.`,
+      `argument ${wholeAt} of ${named} must be a whole number. Round it, or count in a smaller unit, such as cents.`,
     );
   return { words, isKey: rule.isKey };
+}
+
+/** Where the command needs a whole number, if it does. */
+function findWholeNumber(words: readonly string[]): number | undefined {
+  const [name = ""] = words;
+  if (name !== "SET") return WHOLE_NUMBER_AT[name];
+  // The key and the value may be any text.
+  const optionAt = words.findIndex((word, at) => at > 2 && EXPIRY_OPTION.test(word));
+  return optionAt < 0 ? undefined : optionAt + 1;
 }
 
 function checkLength(which: string, [name = "", ...args]: readonly string[], arity: number): void {
@@ -86,12 +100,15 @@ function checkLength(which: string, [name = "", ...args]: readonly string[], ari
     throw invalid(`${which} lacks the value of its last pair.`);
 }
 
-function toWord(arg: unknown, which: string): string {
+function toWord(arg: unknown, at: number, which: string): string {
   if (typeof arg === "number" && Number.isFinite(arg)) return String(arg);
   if (typeof arg !== "string") {
     const found = arg === null || typeof arg === "number" ? String(arg) : `of type ${typeof arg}`;
-    throw invalid(`${which} is ${found}. Pass a string (String, JSON.stringify) or a finite number.`);
+    throw invalid(
+      `argument ${at} of ${which} is ${found}. Pass a string (String, JSON.stringify) or a finite number.`,
+    );
   }
-  if (/\p{Cs}/u.test(arg)) throw invalid(`${which} has a lone surrogate, which Redis cannot store.`);
+  if (/\p{Cs}/u.test(arg))
+    throw invalid(`argument ${at} of ${which} has a lone surrogate, which Redis cannot store.`);
   return arg;
 }

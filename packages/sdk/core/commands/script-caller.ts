@@ -20,7 +20,9 @@ export type ScriptCaller = (
 export function scriptCaller(store: Store, namespace: string, emit: Emit): ScriptCaller {
   let muted = false;
   return async (script, during, names, args, options, moreKeys = []) => {
-    const keys = [...names.flatMap((name) => buildKeys(namespace, name)), ...moreKeys];
+    const keys: string[] = [];
+    for (const name of names) keys.push(...buildKeys(namespace, name));
+    for (const key of moreKeys) keys.push(key);
     let reply: Reply;
     try {
       reply = await store.run(script, keys, args.map(String), reporting(options, emit, names, during));

@@ -81,6 +81,7 @@ export function transactionCommands(
     prepare(kind, commands, names) {
       const batch = parseBatch(kind, commands);
       for (const key of batch.keys) checkValueKey(namespace, key);
+      if (!store.slotOf) return batch;
       const keys = [...names.map((name) => buildKeys(namespace, name)[0] as string), ...batch.keys];
       if (new Set(keys.map((key) => store.slotOf?.(key))).size > 1) throw inSeveralSlots(names);
       return batch;

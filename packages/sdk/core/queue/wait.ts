@@ -23,7 +23,8 @@ export class Wait {
   readonly #context: WaitContext;
   readonly #attempt: Attempt;
   readonly #call: Call;
-  readonly #polls: PollPlan;
+  /** Made once the name is found busy. */
+  #polls: PollPlan | undefined;
   #inbox: Inbox | undefined;
   #hasWaitedForStream = false;
   /** When the store last answered. */
@@ -35,7 +36,6 @@ export class Wait {
     this.#context = context;
     this.#attempt = attempt;
     this.#call = attempt.call;
-    this.#polls = new PollPlan(context.clock, attempt);
     this.#answeredAt = instant(context.clock);
   }
 
@@ -117,23 +117,25 @@ export class Wait {
    */
   async #pause(): Promise<Reservation | undefined> {
     const call = this.#call;
-    let pauseMs = this.#pauseAfterRequest();
+    this.#polls ??= new PollPlan(this.#context.clock, this.#attempt);
+    const polls = this.#polls;
+    let pauseMs = this.#pauseAfterRequest(polls);
     for (;;) {
-      const wakeUp = await this.#inbox?.next(this.#polls.withinWait(pauseMs), call.options.signal);
+      const wakeUp = await this.#inbox?.next(polls.withinWait(pauseMs), call.options.signal);
       if (wakeUp?.type === "granted") return wakeUp;
       if (call.leftMs() <= 0) throw this.#timeoutError();
       if (wakeUp?.type !== "first") break;
       // This waiter watches the holder now.
       const busy = call.busy as BusyAnswer;
       call.noteBusy({ ...busy, freeInMs: wakeUp.freeInMs, position: wakeUp.isDeputy ? busy.position : 1 });
-      pauseMs = this.#polls.nextMs({ position: 1, freeInMs: wakeUp.freeInMs }, true);
+      pauseMs = polls.nextMs({ position: 1, freeInMs: wakeUp.freeInMs }, true);
     }
     // Without requests left, the waiter would never learn that its turn has passed.
     if (call.pollsLeft() <= 0) throw this.#timeoutError();
     return undefined;
   }
 
-  #pauseAfterRequest(): number {
+  #pauseAfterRequest(polls: PollPlan): number {
     const { clock, wakeUps } = this.#context;
     const { weight, capacity } = this.#attempt.target;
     const { wasAnswered, wasListening, endedAt } = this.#latest;
@@ -143,7 +145,7 @@ export class Wait {
       const position = weight === capacity ? busy.position : 1;
       return unheardMs(this.#call.pollWindowMs, position, clock.now() - endedAt);
     }
-    return this.#polls.nextMs(wasAnswered ? busy : unanswered(busy), wakeUps.open);
+    return polls.nextMs(wasAnswered ? busy : unanswered(busy), wakeUps.open);
   }
 
   /** Turns a reservation into a lease of the whole TTL. Returns `undefined` if the wait goes on. */

@@ -118,7 +118,6 @@ function storeAt(
   const fetch = ownFetch ?? platformFetch;
   const { host, pathname } = new URL(url);
   const hasPath = pathname !== "/";
-  const pipelineUrl = joinUrl(url, "pipeline");
   const headers = {
     authorization: `Bearer ${token}`,
     "content-type": "application/json",
@@ -130,7 +129,7 @@ function storeAt(
       const [single, ...others] = commands;
       const pipelined = others.length > 0;
       const request = postRequest({ ...headers }, JSON.stringify(pipelined ? commands : single), signal());
-      const answer = await fetchText(fetch, pipelined ? pipelineUrl : url, request);
+      const answer = await fetchText(fetch, pipelined ? joinUrl(url, "pipeline") : url, request);
       if ("retry" in answer) return [answer];
       headers["upstash-sync-token"] =
         answer.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];

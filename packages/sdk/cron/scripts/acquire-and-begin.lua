@@ -18,7 +18,6 @@
 local Acquire = require('locks.acquire')
 local Clock = require('locks.clock')
 local FastPath = require('locks.fast-path')
-local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 local Once = require('jobs.once')
 local Task = require('jobs.task')
@@ -106,10 +105,8 @@ if answer then return { { 'skipped' }, answer } end
 local granted = FastPath.acquire(unpack(ARGV, 1, 5))
 if granted then return { granted, begin(granted[2]) } end
 
-local request = Acquire.request(unpack(ARGV, 1, 5))
-local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
-if not lock then return refusal end
-local lock_reply = Acquire.run(lock, request)
+local lock_reply, refusal = Acquire.run(unpack(ARGV, 1, 5))
+if refusal then return refusal end
 local status, fence = lock_reply[1], lock_reply[2]
 if status ~= 'granted' then return Notifications.mark_if_muted({ lock_reply, describe_holder() }) end
 return Notifications.mark_if_muted({ lock_reply, begin(fence) })

@@ -36,6 +36,7 @@ export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
 export function grant(lock: Lock, { target, claim, terms }: Request, leaseMs: number, now: number): Holder {
   lock.fence = nextFence(lock, now);
   lock.firstFence ||= lock.fence;
+  lock.closedUntil = 0;
   const holder: Holder = {
     attempt: claim.attempt,
     owner: claim.owner,

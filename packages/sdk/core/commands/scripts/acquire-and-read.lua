@@ -10,7 +10,6 @@
 --@acknowledged grantedWithWork
 local Acquire = require('locks.acquire')
 local FastPath = require('locks.fast-path')
-local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 local Value = require('locks.value')
 
@@ -19,11 +18,8 @@ local key = KEYS[6]
 local granted = FastPath.acquire(unpack(ARGV))
 if granted then return { granted, Value.read(key) } end
 
-local request = Acquire.request(unpack(ARGV))
-
-local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
-if not lock then return refusal end
-local reply = Acquire.run(lock, request)
+local reply, refusal = Acquire.run(unpack(ARGV))
+if refusal then return refusal end
 local found = {}
 if reply[1] == 'granted' then found = Value.read(key) end
 return Notifications.mark_if_muted({ reply, found })

@@ -24,14 +24,10 @@
 --@acknowledged granted
 local Acquire = require('locks.acquire')
 local FastPath = require('locks.fast-path')
-local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 
 local granted = FastPath.acquire(unpack(ARGV))
 if granted then return granted end
 
-local request = Acquire.request(unpack(ARGV))
-
-local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
-if not lock then return refusal end
-return Notifications.mark_if_muted(Acquire.run(lock, request))
+local reply, refusal = Acquire.run(unpack(ARGV))
+return refusal or Notifications.mark_if_muted(reply)

@@ -10,7 +10,6 @@
 local Acquire = require('locks.acquire')
 local Batch = require('locks.batch')
 local FastPath = require('locks.fast-path')
-local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 
 local reads = Batch.decode(6, 6)
@@ -18,10 +17,8 @@ local reads = Batch.decode(6, 6)
 local granted = FastPath.acquire(unpack(ARGV, 1, 5))
 if granted then return { granted, Batch.run(reads) } end
 
-local request = Acquire.request(unpack(ARGV, 1, 5))
-local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
-if not lock then return refusal end
-local reply = Acquire.run(lock, request)
+local reply, refusal = Acquire.run(unpack(ARGV, 1, 5))
+if refusal then return refusal end
 local result = {}
 if reply[1] == 'granted' then result = Batch.run(reads) end
 return Notifications.mark_if_muted({ reply, result })

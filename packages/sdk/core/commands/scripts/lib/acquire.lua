@@ -20,8 +20,7 @@ local MODES = {
   ['barge-steal'] = { barges = true, steals = true },
 }
 
--- Decodes the arguments of ../acquire.lua.
-function Acquire.request(kind, capacity, entry, mode, max_waiters)
+local function decode_request(kind, capacity, entry, mode, max_waiters)
   return {
     kind = kind,
     capacity = tonumber(capacity),
@@ -95,8 +94,12 @@ local function decide(lock, request)
   return wait(lock, request)
 end
 
--- Commits the lock, and returns the reply.
-function Acquire.run(lock, request)
+-- Acquires the first name in KEYS, and commits it. `...`: the arguments of ../acquire.lua. Returns the reply,
+-- or nil and the reply that refuses a record which this version cannot read.
+function Acquire.run(...)
+  local request = decode_request(...)
+  local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
+  if not lock then return nil, refusal end
   if lock.record.kind ~= request.kind then return Lock.mismatch(lock) end
   lock.caller = request.waiter
   Handover.expire(lock)

@@ -1,26 +1,23 @@
 -- The caller's own commands: the reads or the writes of a transaction.
 --
--- In ARGV, each command begins with its shape, which has a letter for each of its words. "k" stands for the
--- next of KEYS, "a" for the next of ARGV. So HGET cart:1 total is "aka", "HGET", "total", with cart:1 in
--- KEYS, where a cluster, key locking and a client's key prefix expect it.
+-- In ARGV, each command is its shape and then its words. The shape has a letter for each word: "a" for an
+-- argument, "k" for a key. The word of a key is empty, and stands for the next of KEYS, where a cluster, key
+-- locking and a client's key prefix expect it. So HGET cart:1 total is "aka", "HGET", "", "total", with
+-- cart:1 in KEYS.
 local Batch = {}
 
 -- Returns the commands that begin at these positions of KEYS and ARGV, each as a list of words.
-function Batch.decode(key_at, argument_at)
+function Batch.decode(key_at, shape_at)
   local commands = {}
-  while argument_at <= #ARGV do
-    local shape, words = ARGV[argument_at], {}
-    argument_at = argument_at + 1
-    for letter in string.gmatch(shape, '.') do
-      if letter == 'k' then
-        table.insert(words, KEYS[key_at])
-        key_at = key_at + 1
-      else
-        table.insert(words, ARGV[argument_at])
-        argument_at = argument_at + 1
-      end
+  while shape_at <= #ARGV do
+    local shape = ARGV[shape_at]
+    local words = { unpack(ARGV, shape_at + 1, shape_at + #shape) }
+    for position in string.gmatch(shape, '()k') do
+      words[position] = KEYS[key_at]
+      key_at = key_at + 1
     end
     table.insert(commands, words)
+    shape_at = shape_at + #shape + 1
   end
   return commands
 end

@@ -2,7 +2,8 @@
 --
 --   { separator = ' ', fields = { { name, tonumber or tostring }, ... } }
 --
--- Only the last field may contain the separator.
+-- Only the last field may contain the separator. The build replaces a call that names its form with code that
+-- does the same without a loop (scripts/lua/forms.ts).
 local Form = {}
 
 -- A number with all its digits. Lua's own conversion keeps only 14, and a fencing token has 16.
@@ -20,19 +21,14 @@ end
 
 -- Returns the fields by name, or nil if the text has another form.
 function Form.decode(form, text)
-  -- This loop is where a handover spends the most, so it looks nothing up twice.
-  local find, sub, tonumber = string.find, string.sub, tonumber
-  local fields, separator, count = form.fields, form.separator, #form.fields
   local values, from = {}, 1
-  for i = 1, count do
-    local field = fields[i]
+  for i, field in ipairs(form.fields) do
+    local name, convert = field[1], field[2]
     -- The last field takes the rest of the text.
-    local separator_at = i == count and #text + 1 or find(text, separator, from, true)
+    local separator_at = i == #form.fields and #text + 1 or string.find(text, form.separator, from, true)
     if not separator_at then return nil end
-    local value = sub(text, from, separator_at - 1)
-    if field[2] == tonumber then value = tonumber(value) end
-    if not value then return nil end
-    values[field[1]] = value
+    values[name] = convert(string.sub(text, from, separator_at - 1))
+    if not values[name] then return nil end
     from = separator_at + 1
   end
   return values
@@ -41,10 +37,8 @@ end
 function Form.encode(form, values)
   local texts = {}
   for i, field in ipairs(form.fields) do
-    local name = field[1]
-    local value = values[name]
-    if type(value) == 'number' then value = Form.digits(value) end
-    texts[i] = value
+    local name, convert = field[1], field[2]
+    texts[i] = convert == tonumber and Form.digits(values[name]) or values[name]
   end
   return table.concat(texts, form.separator)
 end

@@ -75,6 +75,8 @@ function Holders.grant(lock, waiter, lease_ms, fence)
   table.insert(record.holders, holder)
   record.fence = fence
   if record.oldest_fence == 0 then record.oldest_fence = fence end
+  -- A lock-delay is over by now. Its time would keep a busy name off the fast path.
+  record.closed_until = 0
   return holder
 end
 

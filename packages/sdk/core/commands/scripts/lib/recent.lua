@@ -1,14 +1,17 @@
 -- A list of the latest attempts, as the record stores it: newest first, with commas; "-" if it is empty.
-local Recent = { EMPTY = '-', MAX_LENGTH = 16 }
+local Recent = {}
+
+Recent.EMPTY = '-'
+Recent.MAX_LENGTH = 16
 
 -- Returns the list with the attempt in front. The oldest one makes room.
 function Recent.add(list, attempt)
   if list == Recent.EMPTY then return attempt end
   local longer = attempt .. ',' .. list
   -- Cut it at the comma that follows its MAX_LENGTH-th attempt, if there is one.
-  local comma_at = 0
+  local find, comma_at = string.find, 0
   for _ = 1, Recent.MAX_LENGTH do
-    comma_at = string.find(longer, ',', comma_at + 1, true)
+    comma_at = find(longer, ',', comma_at + 1, true)
     if not comma_at then return longer end
   end
   return string.sub(longer, 1, comma_at - 1)

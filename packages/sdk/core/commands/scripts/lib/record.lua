@@ -63,25 +63,20 @@ local STORED = {
 local FIRST = { separator = ' ', fields = { { 'ticket', tonumber }, { 'entry', tostring } } }
 
 -- The fields that are stored as they are.
-local PLAIN_FIELDS = {
-  'kind',
-  'capacity',
-  'fence',
-  'oldest_fence',
-  'released',
-  'broken',
-  'cancelled_until',
-  'closed_until',
-  'keys_until',
-  'waiters_behind',
-  'last_ticket',
-}
-
-local function copy_plain_fields(from, to)
-  for _, name in ipairs(PLAIN_FIELDS) do
-    to[name] = from[name]
-  end
-  return to
+local function copy_plain_fields(from)
+  return {
+    kind = from.kind,
+    capacity = from.capacity,
+    fence = from.fence,
+    oldest_fence = from.oldest_fence,
+    released = from.released,
+    broken = from.broken,
+    cancelled_until = from.cancelled_until,
+    closed_until = from.closed_until,
+    keys_until = from.keys_until,
+    waiters_behind = from.waiters_behind,
+    last_ticket = from.last_ticket,
+  }
 end
 
 local function is_shared(record)
@@ -142,8 +137,9 @@ function Record.decode(text)
   local stored = Form.decode(STORED, string.sub(text, 1, extra_fields_at - 1))
   if not stored or not string.find(stored.kind, '^%l+$') then return nil, 'foreign' end
 
-  local record = { holders = {}, overflow_weight = 0, hidden = {}, resized_at = 0, roll_call_since = 0 }
-  copy_plain_fields(stored, record)
+  local record = copy_plain_fields(stored)
+  record.holders, record.overflow_weight, record.hidden = {}, 0, {}
+  record.resized_at, record.roll_call_since = 0, 0
   if is_shared(record) then
     local shared = SharedField.decode(stored.details)
     if not shared then return nil, 'newer' end
@@ -162,9 +158,9 @@ function Record.decode(text)
 end
 
 function Record.encode(record)
-  local stored = { used = 0, owner = '-', attempt = '-', lock_delay_ms = 0, details = '-', first = '-' }
-  copy_plain_fields(record, stored)
-  stored.time = record.roll_call_since
+  local stored = copy_plain_fields(record)
+  stored.used, stored.time, stored.first = 0, record.roll_call_since, '-'
+  stored.owner, stored.attempt, stored.lock_delay_ms, stored.details = '-', '-', 0, '-'
   if is_shared(record) then
     encode_shared(record, stored)
   else

@@ -1,0 +1,81 @@
+import luaparse, { type Expression, type Node, type Statement } from "luaparse";
+import { rangeOf } from "./names.ts";
+
+// `Form.decode` and `Form.encode` (lib/form.lua) loop over the fields of a form, and a script would build each form anew in
+// each run. So each form becomes two functions that do the same for its fields, without a loop.
+
+interface Field {
+  readonly name: string;
+  readonly isNumber: boolean;
+}
+
+interface Form {
+  readonly separator: string;
+  readonly fields: readonly Field[];
+}
+
+/** Lua returns at most this many captures of a pattern. */
+const MAX_FIELDS = 32;
+
+/**
+ * Adds these functions to each form at the top of a file, and lets the calls that name the form use them. The linker then
+ * drops the form itself. All lines keep their numbers.
+ */
+export function expandForms(lua: string): string {
+  if (!/\bForm\.(decode|encode)\([A-Z]/.test(lua)) return lua;
+  let expanded = lua;
+  const names: string[] = [];
+  // From the end, so that the offsets of the earlier statements stay the same.
+  for (const node of luaparse.parse(lua, { luaVersion: "5.1", ranges: true }).body.toReversed()) {
+    const [name, form] = formOf(node) ?? [];
+    if (!name || !form) continue;
+    const [start] = rangeOf(node);
+    expanded = `${expanded.slice(0, start)}${decoder(name, form)} ${encoder(name, form)} ${expanded.slice(start)}`;
+    names.push(name);
+  }
+  return expanded.replace(/\bForm\.(decode|encode)\((\w+),/g, (call, verb, name) =>
+    names.includes(name) ? `${verb}_${name}(` : call,
+  );
+}
+
+function decoder(form: string, { separator, fields }: Form): string {
+  const pattern = `^${`([^${separator}]*)${separator}`.repeat(fields.length - 1)}(.*)`;
+  const names = fields.map(({ name }) => name);
+  const numbers = fields.filter(({ isNumber }) => isNumber).map(({ name }) => name);
+  return [
+    `local function decode_${form}(_text)`,
+    `local ${names} = string.match(_text, '${pattern}')`,
+    `if not ${names[0]} then return nil end`,
+    ...numbers.map((name) => `${name} = tonumber(${name}) if not ${name} then return nil end`),
+    `return { ${names.map((name) => `${name} = ${name}`)} } end`,
+  ].join(" ");
+}
+
+function encoder(form: string, { separator, fields }: Form): string {
+  const texts = fields.map(({ name, isNumber }) =>
+    isNumber ? `Form.digits(values.${name})` : `values.${name}`,
+  );
+  return `local function encode_${form}(values) return ${texts.join(` .. '${separator}' .. `)} end`;
+}
+
+/** Reads `local NAME = { separator = ' ', fields = { { 'name', tonumber }, … } }`. */
+function formOf(node: Statement): [name: string, form: Form] | undefined {
+  if (node.type !== "LocalStatement") return undefined;
+  const [separatorNode, fieldsNode] = valuesOf(node.init[0]);
+  const separator = textOf(separatorNode);
+  const fields = valuesOf(fieldsNode).map((field) => {
+    const [name, type] = valuesOf(field);
+    return { name: textOf(name) ?? "", isNumber: type?.type === "Identifier" && type.name === "tonumber" };
+  });
+  // Other separators would have a meaning in the pattern.
+  const isForm = (separator === " " || separator === ",") && fields.length > 0 && fields.length <= MAX_FIELDS;
+  return isForm && node.variables[0] ? [node.variables[0].name, { separator, fields }] : undefined;
+}
+
+function valuesOf(table: Node | undefined): Expression[] {
+  return table?.type === "TableConstructorExpression" ? table.fields.map(({ value }) => value) : [];
+}
+
+function textOf(node: Node | undefined): string | undefined {
+  return node?.type === "StringLiteral" ? node.raw.slice(1, -1) : undefined;
+}
