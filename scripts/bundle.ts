@@ -38,5 +38,7 @@ export async function bundledSize(
   from: string,
   external: InputOptions["external"] = [],
 ): Promise<number> {
-  return gzipSync(await bundled(program, from, { external }, { minify: true }), { level: 9 }).length;
+  // The paths of tsconfig.json would lead to the package's sources instead of its build.
+  const code = await bundled(program, from, { external, tsconfig: false }, { minify: true });
+  return gzipSync(code, { level: 9 }).length;
 }

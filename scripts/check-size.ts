@@ -15,7 +15,7 @@ const IMPORTS = {
   '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 39_600,
   '{ createCron } from "holdfast/cron"': 80_000,
   '{ createOnce } from "holdfast/cron"': 59_300,
-  '{ createOnce } from "holdfast/once"': 58_700,
+  '{ createOnce } from "holdfast/once"': 59_300,
   '{ idempotent } from "holdfast/idempotency"': 66_500,
 };
 const MAX_DASHBOARD_BYTES = 80_000;

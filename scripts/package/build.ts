@@ -5,6 +5,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { type Plugin, rolldown } from "rolldown";
 import { minifySync } from "rolldown/utils";
 import { NO_TYPES } from "../start/libraries.mjs";
+import { compiledAtLoad } from "./compiled-at-load.ts";
 import { writeDeclarations } from "./declarations.ts";
 import {
   ENTRIES,
@@ -110,6 +111,7 @@ async function bundle(
     ],
     plugins: [
       installed.includes("zod") && usersZod,
+      platform === "neutral" && compiledAtLoad,
       ownVersion,
       oneLanguage,
       libraries.plugin,

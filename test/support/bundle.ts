@@ -13,21 +13,30 @@ const packageSources: Plugin = {
   },
 };
 
+/** Resolves the package to its build, as the root of the repository does. */
+const builtPackage: Plugin = {
+  name: "built-package",
+  resolveId(id) {
+    return /^holdfast(?=\/|$)/.test(id) ? this.resolve(id, `${PACKAGES}/../package.json`) : null;
+  },
+};
+
 /**
- * Bundles an app into one module from the sources of the package, so that no build is needed.
+ * Bundles an app into one module. By default it takes the sources of the package, so that no build is needed.
  *
  * @param platform - `neutral` for Workers and Deno.
  */
 export async function bundleApp(
   input: string,
   platform: "neutral" | "node" | "browser" = "neutral",
+  from: "sources" | "build" = "sources",
 ): Promise<string> {
   const build = await rolldown({
     input,
     platform,
     logLevel: "silent",
     resolve: { mainFields: ["module", "main"] },
-    plugins: [packageSources],
+    plugins: [from === "build" ? builtPackage : packageSources],
   });
   try {
     const { output } = await build.generate({ format: "esm", codeSplitting: false });

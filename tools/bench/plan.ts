@@ -23,14 +23,16 @@ const keepers: readonly Peer[] = [holdfast, redisSemaphore, redlock];
 const twenty: ContentionScenario = { waiters: 20, holdMs: 20, spacingMs: 0, clients: "each" };
 
 const once = (bench: Bench): Bench => ({ ...bench, runs: 1 });
+/** For times of a few milliseconds or less, which vary by half on a shared machine. */
+const often = (bench: Bench): Bench => ({ ...bench, runs: 5 * bench.runs });
 
 type Parts = Readonly<Record<string, (bench: Bench) => Promise<void>>>;
 
 /** The parts that run by default. Each has its tables in docs/maintainers/benchmarks.md. */
 export const DEFAULT_PARTS: Parts = {
   "round-trips": (bench) => roundTrips(bench, [5, 50]),
-  cpu: (bench) => workerCpu(bench, 100),
-  server: (bench) => serverCpu(bench, 40),
+  cpu: (bench) => workerCpu(often(bench), 100),
+  server: (bench) => serverCpu(often(bench), 40),
   size: sizes,
   async contention(bench) {
     const peers = [holdfast, holdfastShort, holdfastPolling, upstashLock(20), redisSemaphore, redlock];

@@ -22,7 +22,7 @@ export function bundleLibraries(): Promise<EdgeLibrary[]> {
   return Promise.all(
     Object.entries(ENTRIES).map(async ([name, entry]) => ({
       name,
-      code: await bundleApp(fileURLToPath(entry)),
+      code: await bundleApp(fileURLToPath(entry), "neutral", "build"),
     })),
   );
 }

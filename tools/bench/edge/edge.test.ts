@@ -3,6 +3,7 @@ import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
 import { type Bench, createMeasurements } from "../bench.ts";
 import { type Network, startNetwork } from "../network.ts";
 import { workerCpu } from "./cpu.ts";
+import { bundleLibraries } from "./edge-worker.ts";
 import { roundTrips, roundTripTables } from "./round-trips.ts";
 
 let network: Network;
@@ -23,6 +24,12 @@ it("measures six uses of three libraries in workerd", { timeout: 120_000 }, asyn
   expect(ours("read, change and write", "requests")).toBe(2);
   expect(ours("once, a repetition", "requests")).toBe(1);
   expect(roundTripTables(rows)).toMatch(/\| a free lock around work +\| +[\d.]+ \/ 2 \/ 7 \|/);
+});
+
+it("a Worker gets the functions of a lock in parentheses, so that V8 compiles them before its first request", async () => {
+  const holdfast = (await bundleLibraries()).find(({ name }) => name === "holdfast");
+  for (const name of ["checkName", "requestLock", "runScript"])
+    expect(holdfast?.code).toMatch(new RegExp(`${name} = \\((async )?function `));
 });
 
 it.runIf(process.platform === "linux")("measures the CPU time of workerd", { timeout: 120_000 }, async () => {

@@ -1,6 +1,7 @@
 import { Redis } from "ioredis";
 import { type Remote, startRemote } from "../../../test/support/remote.ts";
 import { type Bench, begin, inTurns } from "../bench.ts";
+import { microsIn } from "../command-stats.ts";
 import { GUARDS, type GuardName, rivalOf } from "./guards.ts";
 import { audit } from "./market.ts";
 import type { Traded, TraderCalls } from "./trader.ts";
@@ -50,6 +51,7 @@ export async function marketplace(
       const add = begin(bench, title, guard, rttMs);
       await redis.flushall();
       await Promise.all(present.map((trader, i) => trader.call("enter", port, guard, userOf(crowd, i))));
+      await redis.config("RESETSTAT");
       const { sellers, buyers } = await openMarket(redis, present, crowd, openMs);
       const perSecond = (of: readonly Traded[]) =>
         (of.reduce((sum, { counted }) => sum + counted, 0) * 1000) / openMs;
@@ -58,6 +60,8 @@ export async function marketplace(
       add("purchases", "per second", Math.round(perSecond(buyers)));
       const ofBook = latestPurchases.get(rivalOf(guard)) ?? Number.NaN;
       add("purchases ÷ the book's", "ratio", perSecond(buyers) / ofBook);
+      const trades = [...sellers, ...buyers].reduce((sum, { all }) => sum + all, 0);
+      add("scripts of a trade", "µs", Math.round((await microsIn(redis, ["evalsha"])) / trades));
     });
   }
 }

@@ -8,6 +8,7 @@ import {
 } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/redis/index.ts";
 import { type Bench, begin, newMark, newName, quantile } from "../bench.ts";
+import { microsIn } from "../command-stats.ts";
 
 /** Each is requested with its whole capacity, so that there is one holder and all others wait. */
 const KINDS: Record<string, (locks: Locks, name: string) => Verbs> = {
@@ -87,11 +88,6 @@ async function startScriptBench(port: number) {
   const { run } = ioredisStore(redis);
   let watched = Promise.withResolvers<ScriptCall>();
 
-  async function microsInScripts(): Promise<number> {
-    const stats = await redis.info("commandstats");
-    return Number(/^cmdstat_evalsha:calls=\d+,usec=(\d+)/m.exec(stats)?.[1] ?? 0);
-  }
-
   /** Executes the SDK's commands. It cannot stream. */
   const store: Store = {
     async run(script, keys, args, options) {
@@ -109,9 +105,9 @@ async function startScriptBench(port: number) {
     },
     /** The server's time in scripts during `work`, in microseconds. */
     async microsOf(work: () => Promise<unknown>) {
-      const before = await microsInScripts();
+      const before = await microsIn(redis, ["evalsha"]);
       await work();
-      return (await microsInScripts()) - before;
+      return (await microsIn(redis, ["evalsha"])) - before;
     },
     async [Symbol.asyncDispose]() {
       await redis.quit();

@@ -2,6 +2,7 @@ import { Redis } from "ioredis";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/redis/index.ts";
 import { type Bench, begin, newName, quantile } from "../bench.ts";
+import { microsIn } from "../command-stats.ts";
 import { bookLock, type Locked } from "../marketplace/book-lock.ts";
 
 const BOOK = "the book's lock";
@@ -48,12 +49,4 @@ export async function serverCpu(bench: Bench, batches: number): Promise<void> {
         add(`${title} ÷ the book's`, "ratio", median(peer) / median(BOOK));
       }
     }
-}
-
-async function microsIn(redis: Redis, commands: readonly string[]): Promise<number> {
-  const rows = (await redis.info("commandstats")).matchAll(/^cmdstat_(\w+):calls=\d+,usec=(\d+)/gm);
-  return [...rows].reduce(
-    (sum, [, name = "", micros]) => sum + (commands.includes(name) ? Number(micros) : 0),
-    0,
-  );
 }

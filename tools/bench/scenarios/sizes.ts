@@ -5,8 +5,8 @@ import { withVersion } from "../peers/peer.ts";
 
 /** The size of an import with all dependencies, bundled, minified and gzipped. Node's own modules do not count. */
 const IMPORTS: Record<string, string> = {
-  holdfast: `export { createMutexes, restStore } from "../../../packages/sdk/core/mutex/index.ts";`,
-  "holdfast (every kind)": `export { createLocks, restStore } from "../../../packages/sdk/core/index.ts";`,
+  holdfast: `export { createMutexes, restStore } from "../../../dist/mutex.js";`,
+  "holdfast (every kind)": `export { createLocks, restStore } from "../../../dist/index.js";`,
   [withVersion("@upstash/lock")]:
     `export { Lock } from "@upstash/lock"; export { Redis } from "@upstash/redis/cloudflare";`,
   [withVersion("redis-semaphore")]:

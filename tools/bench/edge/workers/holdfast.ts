@@ -1,5 +1,5 @@
-import { createMutexes, restStore } from "../../../../packages/sdk/core/mutex/index.ts";
-import { createOnce } from "../../../../packages/sdk/cron/once/index.ts";
+import { createMutexes, restStore } from "holdfast/mutex";
+import { createOnce } from "holdfast/once";
 import { TTL_MS, worker } from "./worker.ts";
 
 const PATIENT = { ttlMs: TTL_MS, waitMs: 60_000 };
