@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import {
   type AcquireOptions,
   createLocks,
@@ -60,6 +60,20 @@ onEveryEngine("found by simulation", (fixture) => {
     const [waiting] = await enqueue(fixture, name, [() => polling(fixture).locks.acquire(name, options)]);
     await holder.release();
     await expect(waiting).rejects.toMatchObject({ code: "timeout" });
+  });
+
+  it("update seed 11: a wait with few requests polls when the lease expires, even if it was told of that twice", async () => {
+    const name = fixture.name();
+    const { locks, network } = await fixture.warmClient();
+    const holder = await fixture.client().locks.acquire(name, { ttlMs: 2000 });
+    const before = digestRequests(network).length;
+    const started = performance.now();
+    const waiting = locks.acquire(name, { waitMs: 60_000, maxRequests: 6 });
+    // It has joined the queue, and has polled once after opening its stream.
+    await vi.waitFor(() => expect(digestRequests(network).length - before).toBe(2), 1000);
+    await holder.extend(holder.remainingMs() + 50);
+    await (await waiting).release();
+    expect(performance.now() - started).toBeLessThan(10_000);
   });
 
   it("mutex seed 1: an endless wait stops when it has sent maxRequests", async () => {

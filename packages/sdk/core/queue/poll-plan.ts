@@ -22,8 +22,8 @@ export class PollPlan {
   readonly #attempt: Attempt;
   readonly #polling: Pace;
   readonly #notified: Pace;
-  /** The latest expiry that was polled for, in milliseconds since the start of the call. */
-  #polledExpiryMs = 0;
+  /** The latest expiry for which a poll was planned, in milliseconds since the start of the call, and its requests by then. */
+  #planned = { expiryMs: 0, requests: 0 };
 
   constructor(clock: Clock, attempt: Attempt) {
     this.#attempt = attempt;
@@ -55,9 +55,11 @@ export class PollPlan {
     if (polls <= 0) return hasEnd ? Number.POSITIVE_INFINITY : pauseMs;
     const stretchedMs = hasEnd ? Math.max(pauseMs, call.leftMs() / polls) : pauseMs;
     const expiryMs = call.waitedMs() + freeInMs;
-    const isNewExpiry = expiryMs > this.#polledExpiryMs + SAME_EXPIRY_MS;
-    if (position !== 1 || freeInMs >= stretchedMs || !isNewExpiry) return stretchedMs;
-    this.#polledExpiryMs = expiryMs;
+    // A notification or a broken stream may end the pause before the planned poll, which is then planned again.
+    const hasPolled = call.requests > this.#planned.requests && call.waitedMs() >= this.#planned.expiryMs;
+    const isPolledExpiry = hasPolled && expiryMs <= this.#planned.expiryMs + SAME_EXPIRY_MS;
+    if (position !== 1 || freeInMs >= stretchedMs || isPolledExpiry) return stretchedMs;
+    this.#planned = { expiryMs, requests: call.requests };
     // Not early, even if the server's clock is slower: there is only one poll for this expiry.
     const driftMs = freeInMs - reliableMs(freeInMs);
     return freeInMs + driftMs + 1;
