@@ -8,8 +8,6 @@ const wholeMarket = () => MARKET;
 const eachItem = (item: string) => item;
 
 const OPTIONS = { ttlMs: TTL_MS, waitMs: Number.POSITIVE_INFINITY, renew: false };
-/** A lease within the claim window needs no confirmation. */
-const SHORT_TTL_MS = 2000;
 
 /** Ways to protect concurrent trades, by their name in the tables. */
 export const GUARDS = {
@@ -17,7 +15,6 @@ export const GUARDS = {
   WATCH: async (redis) => watchedTrades(redis),
   "holdfast, request": async (redis) => lockedTrades(redis, holdfastLock(redis), wholeMarket),
   "holdfast, transaction": async (redis) => transactions(redis, wholeMarket),
-  "holdfast, transaction, short lease": async (redis) => transactions(redis, wholeMarket, SHORT_TTL_MS),
   "the book's lock, per item": async (redis) => lockedTrades(redis, await bookLock(redis), eachItem),
   "holdfast, request, per item": async (redis) => lockedTrades(redis, holdfastLock(redis), eachItem),
   "holdfast, transaction, per item": async (redis) => transactions(redis, eachItem),
@@ -43,8 +40,7 @@ function holdfastLock(redis: Redis): Locked {
   return (name, work) => locks.request(name, OPTIONS, work);
 }
 
-function transactions(redis: Redis, nameFor: (item: string) => string, ttlMs = TTL_MS): Trades {
+function transactions(redis: Redis, nameFor: (item: string) => string): Trades {
   const locks = createLocks({ store: ioredisStore(redis) });
-  const options = { ...OPTIONS, ttlMs };
-  return transactedTrades((item, reads, decide) => locks.transaction(nameFor(item), reads, decide, options));
+  return transactedTrades((item, reads, decide) => locks.transaction(nameFor(item), reads, decide, OPTIONS));
 }
