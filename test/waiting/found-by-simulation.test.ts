@@ -76,6 +76,18 @@ onEveryEngine("found by simulation", (fixture) => {
     expect(performance.now() - started).toBeLessThan(10_000);
   });
 
+  it.each([
+    ["is about to expire", { ttlMs: 80 }],
+    ["has a short lock-delay", { ttlMs: 500, lockDelayMs: 80 }],
+  ])("such a wait also gets the lock of a dead holder whose lease %s", async (_, options) => {
+    const name = fixture.name();
+    await fixture.client().locks.acquire(name, options);
+    const started = performance.now();
+    const lease = await polling(fixture).locks.acquire(name, { waitMs: 60_000, maxRequests: 6 });
+    expect(performance.now() - started).toBeLessThan(10_000);
+    await lease.release();
+  });
+
   it("mutex seed 1: an endless wait stops when it has sent maxRequests", async () => {
     const { name } = await heldName(fixture);
     const { locks, network } = polling(fixture);

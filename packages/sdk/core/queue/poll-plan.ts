@@ -2,8 +2,6 @@ import { type Clock, reliableMs } from "../clock.ts";
 import type { Attempt } from "./attempt.ts";
 import { type Pace, pollingPace, type QueueState, wokenPace } from "./pace.ts";
 
-/** Two answers about the same expiry differ by less than this. */
-const SAME_EXPIRY_MS = 100;
 /** The last poll is sent two round trips before the end of the wait, and at least this long. */
 const MIN_LAST_POLL_MS = 50;
 
@@ -22,8 +20,6 @@ export class PollPlan {
   readonly #attempt: Attempt;
   readonly #polling: Pace;
   readonly #notified: Pace;
-  /** The latest expiry for which a poll was planned, in milliseconds since the start of the call, and its requests by then. */
-  #planned = { expiryMs: 0, requests: 0 };
 
   constructor(clock: Clock, attempt: Attempt) {
     this.#attempt = attempt;
@@ -45,7 +41,7 @@ export class PollPlan {
   }
 
   /**
-   * Stretches a pause so that the remaining polls last for the whole wait. The first waiter still polls once at each known
+   * Stretches a pause so that the remaining polls last for the whole wait. The first waiter still polls at each known
    * expiry, in case the holder is gone.
    */
   #ration(pauseMs: number, { position, freeInMs }: QueueState): number {
@@ -54,13 +50,8 @@ export class PollPlan {
     const hasEnd = Number.isFinite(call.options.waitMs);
     if (polls <= 0) return hasEnd ? Number.POSITIVE_INFINITY : pauseMs;
     const stretchedMs = hasEnd ? Math.max(pauseMs, call.leftMs() / polls) : pauseMs;
-    const expiryMs = call.waitedMs() + freeInMs;
-    // A notification or a broken stream may end the pause before the planned poll, which is then planned again.
-    const hasPolled = call.requests > this.#planned.requests && call.waitedMs() >= this.#planned.expiryMs;
-    const isPolledExpiry = hasPolled && expiryMs <= this.#planned.expiryMs + SAME_EXPIRY_MS;
-    if (position !== 1 || freeInMs >= stretchedMs || isPolledExpiry) return stretchedMs;
-    this.#planned = { expiryMs, requests: call.requests };
-    // Not early, even if the server's clock is slower: there is only one poll for this expiry.
+    if (position !== 1 || freeInMs >= stretchedMs) return stretchedMs;
+    // Not early, even if the server's clock is slower: that would take a second poll.
     const driftMs = freeInMs - reliableMs(freeInMs);
     return freeInMs + driftMs + 1;
   }
