@@ -65,9 +65,10 @@ export interface Locks extends Mutexes {
    * lease is still held. That takes two round trips if the locks are free. `fn` runs once, and no write is applied twice.
    * Unlike `WATCH`, it keeps away only those writers that take one of the same locks.
    *
-   * Reads and writes are up to 1,000 commands each, with up to 999 arguments. They may be the commands of strings, hashes,
-   * lists, sets, sorted sets, streams and JSON that name their keys and do not block, and `PUBLISH`. Keys get no
-   * namespace. Values must be UTF-8 text, and a reply that is an integer is exact up to 2^53.
+   * Reads and writes are up to 1,000 commands each, with up to 999 arguments in a command and 20,000 in all. They may
+   * be the commands of strings, hashes, lists, sets, sorted sets, streams and JSON that name their keys and do not
+   * block, and `PUBLISH`. Keys get no namespace. Values must be UTF-8 text, and a reply that is an integer is exact up
+   * to 2^53.
    *
    * @param locks - The name of a lock, or 1 to 50 names. On a cluster it is one name, which is the hash tag of every key.
    * @throws CommandFailedError if Redis refused a command; the writes before it stay. HoldfastError `unknown-outcome` if

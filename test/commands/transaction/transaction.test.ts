@@ -166,6 +166,7 @@ onEveryEngine("transaction", (fixture) => {
       ["too many arguments", [["GET", "a", "b"]], "has 2 arguments, but needs 1."],
       ["more arguments than Lua can pass", [["MGET", ...Array(1000).fill("a")]], "more than 999"],
       ["too many commands", Array(1001).fill(["GET", "a"]), "at most 1000"],
+      ["too many arguments in all", Array(21).fill(["MGET", ...Array(999).fill("a")]), "at most 20000"],
       ["undefined", [["HGET", "a", undefined]], "of type undefined"],
       ["NaN", [["LINDEX", "a", Number.NaN]], "is NaN"],
       ["a lone surrogate", [["GET", "\ud800"]], "lone surrogate"],

@@ -15,6 +15,8 @@ export type BatchKind = "read" | "write";
 const MAX_COMMANDS = 1000;
 /** Lua passes the words of a command on its stack, which is small on some servers. */
 const MAX_WORDS = 1000;
+/** ioredis passes all words of a request as the arguments of one function, of which V8 allows about 100,000. */
+const MAX_ARGUMENTS_IN_ALL = 20_000;
 /** Commands whose arguments end in pairs, and the number of words before those. */
 const WORDS_BEFORE_PAIRS: Readonly<Record<string, number>> = { HMSET: 2, HSET: 2, MSET: 1, MSETNX: 1 };
 /** Where commands take an amount or a time, which callers compute. Redis would refuse a fraction after earlier writes. */
@@ -41,6 +43,11 @@ export function parseBatch(kind: BatchKind, commands: unknown): Batch {
   }
   if (commands.length > MAX_COMMANDS)
     throw invalid(`a transaction has at most ${MAX_COMMANDS} ${kind}s; this one has ${commands.length}.`);
+  const count = commands.reduce((sum, command) => sum + command.length - 1, 0);
+  if (count > MAX_ARGUMENTS_IN_ALL)
+    throw invalid(
+      `the ${kind}s of a transaction have at most ${MAX_ARGUMENTS_IN_ALL} arguments together; these have ${count}.`,
+    );
   const batch = { names: [] as string[], keys: [] as string[], args: [] as string[] };
   for (const [i, command] of commands.entries()) {
     const { words, isKey } = parseCommand(kind, `${kind} ${i + 1} of the transaction`, command);
@@ -82,9 +89,11 @@ function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly
 function findWholeNumber(words: readonly string[]): number | undefined {
   const [name = ""] = words;
   if (name !== "SET") return WHOLE_NUMBER_AT[name];
-  // The key and the value may be any text.
-  const optionAt = words.findIndex((word, at) => at > 2 && EXPIRY_OPTION.test(word));
-  return optionAt < 0 ? undefined : optionAt + 1;
+  // The key, the value and that of IFEQ may be any text, such as "ex".
+  const timeAt = words.findIndex(
+    (word, at) => at > 3 && EXPIRY_OPTION.test(words[at - 1] as string) && /^[\d.]+$/.test(word),
+  );
+  return timeAt < 0 ? undefined : timeAt;
 }
 
 function checkLength(which: string, [name = "", ...args]: readonly string[], arity: number): void {

@@ -1,0 +1,12 @@
+import { expect, it } from "vitest";
+import { parseBatch } from "./batch.ts";
+
+// The tests on real servers are in test/commands/transaction. Not all of those servers know IFEQ.
+it.each([
+  ["SET", "ex", "1.5"],
+  ["SET", "key", "px", "EX", 5],
+  ["SET", "key", "value", "IFEQ", "px"],
+  ["SET", "key", "value", "IFEQ", "px", "EX", 5],
+])("does not take a text for the option of an expiry: %s %s %s %s %s", (...command) => {
+  expect(parseBatch("write", [command]).names).toEqual(["SET"]);
+});
