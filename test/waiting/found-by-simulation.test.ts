@@ -68,7 +68,7 @@ onEveryEngine("found by simulation", (fixture) => {
     const holder = await fixture.client().locks.acquire(name, { ttlMs: 2000 });
     const before = digestRequests(network).length;
     const started = performance.now();
-    const waiting = locks.acquire(name, { waitMs: 60_000, maxRequests: 6 });
+    const waiting = locks.acquire(name, { waitMs: 60_000, maxRequests: 4 });
     // It has joined the queue, and has polled once after opening its stream.
     await vi.waitFor(() => expect(digestRequests(network).length - before).toBe(2), 1000);
     await holder.extend(holder.remainingMs() + 50);
@@ -87,6 +87,20 @@ onEveryEngine("found by simulation", (fixture) => {
     expect(performance.now() - started).toBeLessThan(10_000);
     await lease.release();
   });
+
+  it.each([
+    [10, 10_000],
+    [5, 16_000],
+  ])(
+    "a writer with %i requests does not spend them all on the expiries of dead readers",
+    async (maxRequests, byMs) => {
+      const { read, write } = (await fixture.warmClient()).locks.readWrite(fixture.name());
+      for (let i = 0; i < 12; i++) await read.acquire({ ttlMs: 2000 + 25 * i });
+      const started = performance.now();
+      await (await write.acquire({ waitMs: 15_000, maxRequests })).release();
+      expect(performance.now() - started).toBeLessThan(byMs);
+    },
+  );
 
   it("mutex seed 1: an endless wait stops when it has sent maxRequests", async () => {
     const { name } = await heldName(fixture);
