@@ -1,6 +1,7 @@
 import { vi } from "vitest";
 import { createRandom, type VirtualTime } from "../../../packages/dev/testing/simulation/index.ts";
 import { EPOCH_MS } from "../../../packages/dev/testing/simulation/server.ts";
+import { systemClock } from "../../../packages/sdk/core/clock.ts";
 
 /** Any date that no test expects to be in the past. */
 const START_MS = Date.UTC(2030, 0, 1);
@@ -39,6 +40,9 @@ export function startVirtualTime(): () => void {
 function replacePlatform(): () => void {
   const { waitFor, waitUntil } = vi;
   const { timeout } = AbortSignal;
+  // The SDK keeps random bytes for a second, and each start repeats the same date and the same bytes. A draw at the real
+  // date makes it drop those of the previous start, which would otherwise come twice and give two attempts one id.
+  systemClock.randomBytes(1);
   vi.useFakeTimers({
     now: START_MS,
     toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "Date", "performance"],
