@@ -35,7 +35,6 @@ export class BackgroundReleases {
 
   /** Makes the call after the releases of these names; at once if there are none. */
   after<T>(names: readonly string[], signal: AbortSignal | undefined, call: () => Promise<T>): Promise<T> {
-    if (this.#byName.size === 0) return call();
     const releases = names.flatMap((name) => [...(this.#byName.get(name) ?? [])]);
     return releases.length === 0 ? call() : this.#awaitEnds(releases, signal).then(call);
   }

@@ -20,6 +20,7 @@ export type ScriptCaller = (
 export function scriptCaller(store: Store, namespace: string, emit: Emit): ScriptCaller {
   let muted = false;
   return async (script, during, names, args, options, moreKeys = []) => {
+    // Every request passes here, and `flatMap` is slow.
     const keys: string[] = [];
     for (const name of names) keys.push(...buildKeys(namespace, name));
     for (const key of moreKeys) keys.push(key);
