@@ -11,15 +11,16 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
   /** Locks in real time, on a real server. `quick` runs the same files under virtual time. */
   timed: {
     files: [
-      "test/{commands,election,fenced-writes,idempotency,latch,promises,sharing,waiting,web-locks}/**/*.test.ts",
-      "test/cron/{*,stopped/*}.test.ts",
-      "test/*.test.ts",
+      "test/core/{commands,election,fenced-writes,latch,sharing,waiting}/**/*.test.ts",
+      "test/{http,promises,web-locks}/**/*.test.ts",
+      "test/{core,cron,lua,once,stores}/*.test.ts",
     ],
     // Nothing in them depends on time, or they use a real server in `quick` as well.
     but: [
-      "test/scripts.test.ts",
+      "test/core/background.test.ts",
+      "test/lua/scripts.test.ts",
       "test/promises/p12-{nothing-sent,set-up}.test.ts",
-      "test/waiting/timeout-error.test.ts",
+      "test/core/waiting/timeout-error.test.ts",
       "test/web-locks/set-up.test.ts",
     ],
     quickToo: true,
@@ -27,14 +28,14 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
   /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them. */
   servers: {
     files: [
-      "packages/sdk/redis/*.test.ts",
+      "packages/sdk/stores/redis/*.test.ts",
       "packages/dev/testing/node/*.test.ts",
-      "packages/sdk/upstash/{store-contract,upstash-store}.test.ts",
+      "packages/sdk/stores/upstash/{store-contract,upstash-store}.test.ts",
       "packages/dev/gateway/{conformance,engine}/*.test.ts",
-      "test/{chaos,replication}/*.test.ts",
-      "test/{compat/red*,redis/one-endpoint}.test.ts",
-      "test/quorum/*.test.ts",
-      "test/{acl,misuse}.test.ts",
+      "test/{chaos,core/replication}/*.test.ts",
+      "test/{compat/red*,stores/redis/one-endpoint}.test.ts",
+      "test/core/quorum/*.test.ts",
+      "test/core/{acl,misuse}.test.ts",
     ],
   },
   /** Under virtual time: many seeds, the mutants and models that check the checks, and released versions beside this one. */
@@ -42,10 +43,10 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
     files: [
       "packages/dev/testing/simulation/*.test.ts",
       "test/{released,stopped-scripts}/**/*.test.ts",
-      "test/memory/{fake-timers,judge/long}.test.ts",
+      "test/stores/memory/{fake-timers,judge/long}.test.ts",
       "test/cron/schedule/{months,wall-times}.test.ts",
-      "test/alerts/drawn/*.test.ts",
-      "test/alerts/{alerts,blind-spots,dead-waiters,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",
+      "test/service/alerts/drawn/*.test.ts",
+      "test/service/alerts/{alerts,blind-spots,dead-waiters,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",
       "tools/{quorum-model,simulation}/**/*.test.ts",
     ],
     time: "virtual",
@@ -53,11 +54,13 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
   /** What people deploy: the service, the dashboard, the command line and the example apps, each where it runs. */
   apps: {
     files: [
-      "packages/service/hono/{accounts,history,locks,overview}/*.test.ts",
-      "test/{browser,cli,client,dashboard,platforms,service}/**/*.test.ts",
-      "test/cron/{over-service,platforms/*}.test.ts",
-      "test/fenced-writes/durable-object.test.ts",
-      "test/idempotency/{lock-route,workerd,forms/*}.test.ts",
+      "packages/service/server/{accounts,history,locks,overview}/*.test.ts",
+      "test/{browser,cli,client,platforms,service/dashboard}/**/*.test.ts",
+      "test/service/*.test.ts",
+      "test/cron/{over-service,platforms/platforms}.test.ts",
+      "test/cron/platforms/vercel/{guarded-routes,next-throws,node-routes}.test.ts",
+      "test/core/fenced-writes/durable-object.test.ts",
+      "test/http/{lock-route,workerd,forms/*}.test.ts",
     ],
   },
   /** What developers use: the built packages, `npm start`, the code in the documents, and the programs that measure. */

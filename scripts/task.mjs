@@ -23,8 +23,9 @@ const BUILDS = {
  * for whoever changes them: under virtual time, `quick` proves the same with them.
  */
 const IN_REAL_TIME = [
-  ...["promises/", "waiting/", "close.", "events.", "store-contract.", "cron/run.", "latch/waiting."],
-  ...["election/campaign.", "fenced-writes/guard.", "idempotency/requests.", "web-locks/machines."],
+  ...["promises/", "core/waiting/", "core/close.", "core/events.", "core/latch/waiting."],
+  ...["core/election/campaign.", "core/fenced-writes/guard.", "stores/store-contract."],
+  ...["cron/run.", "http/requests.", "web-locks/machines."],
 ].map((path) => `test/${path}`);
 
 /**

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { createClient } from "../sdk/client/index.ts";
 import { createLocks, restStore } from "../sdk/core/index.ts";
-import { lockService } from "../service/hono/index.ts";
-import { OPERATOR, testService } from "../service/hono/test-service.ts";
+import { lockService } from "../service/server/index.ts";
+import { OPERATOR, testService } from "../service/server/test-service.ts";
 import { watchLocks } from "./list-locks.ts";
 
 const service = testService();

@@ -1,8 +1,8 @@
-import { readPage } from "../sdk/client/answers.ts";
 import type { Client } from "../sdk/client/index.ts";
 import { clientInternals } from "../sdk/client/internals.ts";
-import { pagePath } from "../sdk/client/requests.ts";
-import type { Answer } from "../sdk/client/transport.ts";
+import { readPage } from "../sdk/client/transport/answers.ts";
+import { pagePath } from "../sdk/client/transport/requests.ts";
+import type { Answer } from "../sdk/client/transport/transport.ts";
 import { hasCode } from "../sdk/core/errors.ts";
 import type { Inspection, Locks } from "../sdk/core/index.ts";
 import { inspection } from "../sdk/core/kinds/inspection.ts";

@@ -5,9 +5,9 @@ import { createLinker } from "./link.ts";
 import { camelCase, joinParts, type Piece } from "./pieces.ts";
 import { FOLDERS, listScripts, type ReadFile, readFile } from "./sources.ts";
 
-const HEADER = "// Made from scripts/**/*.lua by `npm run generate`. Do not edit.\n";
+const HEADER = "// Made from ../lua/**/*.lua by `npm run generate`. Do not edit.\n";
 
-/** Names the rule, of the folder's `acknowledged.ts`, by which replicas must have what was written. */
+/** Names the rule, of `commands/acknowledged.ts` in `core` or `runs`, by which replicas must have what was written. */
 const ACKNOWLEDGED = /^--@acknowledged (\w+)$/m;
 /** The script uses keys that are not in KEYS. */
 const PLAIN = /^--@plain$/m;
@@ -34,11 +34,11 @@ export function generate(read: ReadFile = readFile): Map<string, string> {
   const files = new Map<string, string>();
   for (const [prefix, folder] of Object.entries(FOLDERS)) {
     const own = scripts.filter(({ path }) => path.startsWith(folder));
-    files.set(`${folder}scripts.generated.ts`, scriptsFile(folder, own));
+    files.set(`${folder}commands/scripts.generated.ts`, scriptsFile(folder, own));
     const constants = [...sharedPieces(prefix, scripts)].map(
       ([name, text]) => `export const ${name}: string = ${JSON.stringify(text)};\n`,
     );
-    files.set(`${folder}modules.generated.ts`, HEADER + constants.join("\n"));
+    files.set(`${folder}commands/modules.generated.ts`, HEADER + constants.join("\n"));
   }
   return files;
 }
@@ -51,16 +51,19 @@ function sharedPieces(prefix: string, scripts: readonly Linked[]): Map<string, s
 
 function scriptsFile(folder: string, scripts: readonly Linked[]): string {
   const importLine = (names: readonly string[], path: string) => {
-    const from = posix.relative(folder, path).replace(/^(?!\.)/, "./");
+    const from = posix.relative(`${folder}commands`, path).replace(/^(?!\.)/, "./");
     return names.length === 0 ? "" : `import { ${names.join(", ")} } from "${from}";\n`;
   };
   const rules = new Set(scripts.flatMap(({ lua }) => ACKNOWLEDGED.exec(lua)?.[1] ?? []));
   return [
     HEADER,
     importLine(["type Script", "script"], "core/store/store.ts"),
-    importLine([...rules].sort(), `${folder}acknowledged.ts`),
+    importLine(
+      [...rules].sort(),
+      `${folder === FOLDERS.locks ? folder : FOLDERS.runs}commands/acknowledged.ts`,
+    ),
     ...Object.entries(FOLDERS).map(([prefix, other]) =>
-      importLine([...sharedPieces(prefix, scripts).keys()], `${other}modules.generated.ts`),
+      importLine([...sharedPieces(prefix, scripts).keys()], `${other}commands/modules.generated.ts`),
     ),
     ...scripts.map(scriptConstant),
   ].join("");

@@ -6,10 +6,15 @@ import { posix } from "node:path";
 export const SDK = new URL("../../packages/sdk/", import.meta.url);
 
 /**
- * The folders with a `scripts/` folder, by the first part of their modules' names. Each `scripts/<name>.lua` is a script,
- * and `require('locks.queue')` is `scripts/lib/queue.lua` of `locks`.
+ * The rooms with a `lua/` folder, by the first part of their modules' names. Each `lua/<name>.lua` is a script, and
+ * `require('locks.queue')` is `lua/lib/queue.lua` of `locks`. What is generated from them goes to the room's `commands/`.
  */
-export const FOLDERS: Readonly<Record<string, string>> = { locks: "core/commands/", jobs: "cron/" };
+export const FOLDERS: Readonly<Record<string, string>> = {
+  locks: "core/",
+  runs: "runs/",
+  once: "once/",
+  jobs: "cron/",
+};
 
 /** Returns the text of a file. Tests pass their own, to see what a change of a script does. */
 export type ReadFile = (path: string) => string;
@@ -25,24 +30,27 @@ function luaFilesIn(folder: string): string[] {
 }
 
 export function listLuaFiles(): string[] {
-  return Object.values(FOLDERS).flatMap((folder) => luaFilesIn(`${folder}scripts/`));
+  return Object.values(FOLDERS).flatMap((folder) => luaFilesIn(`${folder}lua/`));
 }
 
 /** The paths of a folder's scripts, without its modules. */
 export function listScripts(folder: string): string[] {
-  return luaFilesIn(`${folder}scripts/`).filter((path) => !path.includes("/lib/"));
+  return luaFilesIn(`${folder}lua/`).filter((path) => !path.includes("/lib/"));
 }
 
 /** The names of all modules, those of `locks` first. */
 export function listModules(): string[] {
   return Object.entries(FOLDERS).flatMap(([prefix, folder]) =>
-    luaFilesIn(`${folder}scripts/lib/`).map((path) => `${prefix}.${posix.basename(path, ".lua")}`),
+    luaFilesIn(`${folder}lua/lib/`).map((path) => `${prefix}.${posix.basename(path, ".lua")}`),
   );
 }
 
 export function pathOfModule(name: string): string {
   const [prefix = "", file] = name.split(".");
   const folder = FOLDERS[prefix];
-  if (!folder || !file) throw new Error(`require('${name}'): write 'locks.<file>' or 'jobs.<file>'.`);
-  return `${folder}scripts/lib/${file}.lua`;
+  if (!folder || !file)
+    throw new Error(
+      `require('${name}'): write '<room>.<file>', with one of ${Object.keys(FOLDERS).join(", ")}.`,
+    );
+  return `${folder}lua/lib/${file}.lua`;
 }

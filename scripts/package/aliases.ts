@@ -3,13 +3,43 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ENTRIES, ESM_ONLY, fileOf } from "./entries.ts";
+import { ESM_ONLY, fileOf } from "./entries.ts";
 
 // `npm run tool -- aliases FOLDER` packs `@holdfast/core`, `@holdfast/cron` and the others into a folder, for programs
 // that import these names of the first versions. Each passes on the exports of `holdfast`.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const { version, license, engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+
+/** The packages of the first releases. Each has its import paths, with the entry of `holdfast` that they lead to. */
+const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  core: {
+    ".": ".",
+    "./mutex": "./mutex",
+    "./store": "./store",
+    "./commands": "./commands",
+    "./compat/upstash-lock": "./compat/upstash-lock",
+    "./compat/redlock": "./compat/redlock",
+    "./compat/redlock-4": "./compat/redlock-4",
+  },
+  upstash: { ".": "./upstash" },
+  redis: { ".": "./redis", "./ioredis": "./redis/ioredis", "./node-redis": "./redis/node-redis" },
+  "web-locks": { ".": "./web-locks" },
+  cron: { ".": "./cron", "./platforms": "./cron/platforms", "./once": "./once" },
+  client: { ".": "./client", "./cron": "./client/cron", "./react": "./react" },
+  protocol: { ".": "./protocol" },
+  dashboard: { ".": "./dashboard" },
+  hono: { ".": "./hono", "./middleware": "./hono/middleware", "./opentelemetry": "./hono/opentelemetry" },
+  testing: {
+    ".": "./testing",
+    "./node": "./testing/node",
+    "./contract": "./testing/contract",
+    "./history": "./testing/history",
+    "./simulation": "./testing/simulation",
+  },
+  gateway: { ".": "./gateway" },
+  cli: {},
+};
 
 /** The commands that were packages of their own, and their files. */
 const COMMANDS: Readonly<Record<string, readonly [name: string, file: string]>> = {
@@ -19,25 +49,18 @@ const COMMANDS: Readonly<Record<string, readonly [name: string, file: string]>> 
 
 const target = resolve(process.argv[2] ?? ".");
 mkdirSync(target, { recursive: true });
-// A source names the package that it was in: sdk/core/mutex/index.ts was `@holdfast/core/mutex`.
-const names = new Set([
-  ...Object.values(ENTRIES).map((source) => source.split("/")[1] ?? ""),
-  ...Object.keys(COMMANDS),
-]);
-for (const name of names) await pack(name);
+for (const [name, paths] of Object.entries(PACKAGES)) await pack(name, paths);
 
-async function pack(name: string): Promise<void> {
+async function pack(name: string, paths: Readonly<Record<string, string>>): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-alias-"));
   const write = (file: string, text: string) => {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
   };
   const exports: Record<string, unknown> = { "./package.json": "./package.json" };
-  for (const [subpath, source] of Object.entries(ENTRIES)) {
-    const [, part, ...path] = dirname(source).split("/");
-    if (part !== name) continue;
+  for (const [path, subpath] of Object.entries(paths)) {
     const entry = join("holdfast", subpath);
-    const file = path.join("/") || "index";
+    const file = fileOf(path);
     const hasDefault = "default" in (await import(join(ROOT, "dist", `${fileOf(subpath)}.js`)));
     const text = `export * from "${entry}";\n${hasDefault ? `export { default } from "${entry}";\n` : ""}`;
     write(`${file}.js`, text);
@@ -46,7 +69,7 @@ async function pack(name: string): Promise<void> {
       write(`${file}.cjs`, `module.exports = require("${entry}");\n`);
       write(`${file}.d.cts`, text);
     }
-    exports[path.length === 0 ? "." : `./${file}`] = ESM_ONLY.has(subpath)
+    exports[path] = ESM_ONLY.has(subpath)
       ? `./${file}.js`
       : { import: `./${file}.js`, require: `./${file}.cjs` };
   }

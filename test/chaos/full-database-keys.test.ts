@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { startScene } from "../alerts/scene.ts";
+import { startScene } from "../service/alerts/scene.ts";
 import { onRealEngine } from "../support/fixture.ts";
 
 // The engine of virtual time accepts transactions when it is full, unlike redis-server.

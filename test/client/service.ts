@@ -3,7 +3,7 @@ import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { type Client, type ClientOptions, createClient } from "../../packages/sdk/client/index.ts";
 import { createLocks, type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
-import { type LockServiceOptions, lockService } from "../../packages/service/hono/index.ts";
+import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
 import { serve } from "../support/serve.ts";
 import { ifTryFails } from "../support/tries.ts";
 

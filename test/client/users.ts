@@ -1,5 +1,5 @@
 import { SignJWT } from "jose";
-import type { JwtIssuer } from "../../packages/service/hono/index.ts";
+import type { JwtIssuer } from "../../packages/service/server/index.ts";
 
 const SECRET = "what-the-tests-sign-their-tokens-with";
 

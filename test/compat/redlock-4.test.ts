@@ -2,9 +2,9 @@
 
 import Original from "redlock-4";
 import { describe, expect, it, vi } from "vitest";
-import Facade from "../../packages/sdk/core/compat/redlock-4/index.ts";
+import Facade from "../../packages/sdk/compat/redlock-4/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../packages/sdk/redis/index.ts";
+import { ioredisStore } from "../../packages/sdk/stores/redis/index.ts";
 import { besideRedis, type Side } from "../support/beside-redis.ts";
 
 interface Options {

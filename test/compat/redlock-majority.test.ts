@@ -2,7 +2,7 @@
 
 import Original from "redlock";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import Facade, { type ExecutionError, type Settings } from "../../packages/sdk/core/compat/redlock/index.ts";
+import Facade, { type ExecutionError, type Settings } from "../../packages/sdk/compat/redlock/index.ts";
 import { besideRedis, type Side, startSide } from "../support/beside-redis.ts";
 import { gate } from "../support/order.ts";
 

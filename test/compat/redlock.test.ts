@@ -2,9 +2,9 @@
 
 import Original, * as original from "redlock";
 import { describe, expect, it, vi } from "vitest";
-import Facade, * as facade from "../../packages/sdk/core/compat/redlock/index.ts";
+import Facade, * as facade from "../../packages/sdk/compat/redlock/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../packages/sdk/redis/index.ts";
+import { ioredisStore } from "../../packages/sdk/stores/redis/index.ts";
 import { besideRedis, type Side } from "../support/beside-redis.ts";
 import { gate } from "../support/order.ts";
 

@@ -2,9 +2,9 @@
 
 import { Redis } from "@upstash/redis";
 import { expect, it, vi } from "vitest";
-import { Lock, type LockSource } from "../../packages/sdk/core/compat/upstash-lock/index.ts";
+import { Lock, type LockSource } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { upstashStore } from "../../packages/sdk/upstash/index.ts";
+import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { about } from "../support/keys.ts";
 

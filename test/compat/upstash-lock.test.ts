@@ -1,7 +1,7 @@
 import { Lock as Original } from "@upstash/lock";
 import { Redis } from "@upstash/redis";
 import { describe, expect, it, vi } from "vitest";
-import { Lock as Facade } from "../../packages/sdk/core/compat/upstash-lock/index.ts";
+import { Lock as Facade } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 /**

@@ -1,15 +1,21 @@
 import { globSync, readFileSync } from "node:fs";
 import { Redis } from "@upstash/redis";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import type { Gateway } from "../packages/dev/gateway/index.ts";
-import { createGuard, createLocks, type Locks, restStore, type Store } from "../packages/sdk/core/index.ts";
-import { upstashStore } from "../packages/sdk/upstash/index.ts";
-import { cronClient } from "./cron/client.ts";
-import { onRealEngine, TOKEN } from "./support/fixture.ts";
+import type { Gateway } from "../../packages/dev/gateway/index.ts";
+import {
+  createGuard,
+  createLocks,
+  type Locks,
+  restStore,
+  type Store,
+} from "../../packages/sdk/core/index.ts";
+import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
+import { cronClient } from "../cron/client.ts";
+import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
 // A token with exactly the rights listed in docs/guides/stores.md. On the engine, it belongs to the user of the gateway.
 
-const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const documented =
   /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(read("docs/guides/stores.md"))?.[1]?.split(" ") ?? [];
 /** What jobs need besides. */
@@ -150,8 +156,8 @@ onRealEngine("a token with the documented rights", (f) => {
 });
 
 it("the documentation lists exactly the commands that the scripts call", () => {
-  const scripts = globSync("packages/sdk/core/commands/scripts/**/*.lua", {
-    cwd: new URL("..", import.meta.url),
+  const scripts = globSync("packages/sdk/core/lua/**/*.lua", {
+    cwd: new URL("../..", import.meta.url),
   });
   const calls = scripts.flatMap((script) => read(script).match(/redis\.p?call\([^,)]+/g) ?? []);
   // The commands of a transaction are its caller's own.

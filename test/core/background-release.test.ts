@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import type { Locks } from "../packages/sdk/core/index.ts";
-import { type ClientOptions, onEveryEngine } from "./support/fixture.ts";
+import type { Locks } from "../../packages/sdk/core/index.ts";
+import { type ClientOptions, onEveryEngine } from "../support/fixture.ts";
 
 const BACKGROUND = { release: "background" } as const;
 

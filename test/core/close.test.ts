@@ -1,8 +1,8 @@
 import { expect, it, vi } from "vitest";
-import { createLocks, LockLostError, type Locks, restStore } from "../packages/sdk/core/index.ts";
-import { createMutexes } from "../packages/sdk/core/mutex/index.ts";
-import { named } from "./properties/calls.ts";
-import { onEveryEngine, TOKEN } from "./support/fixture.ts";
+import { createLocks, LockLostError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
+import { named } from "../properties/calls.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { restOptions } from "./waiting/queue.ts";
 
 onEveryEngine("close() of locks", (f) => {

@@ -1,8 +1,8 @@
 import { afterAll, expect, it, vi } from "vitest";
-import { survey } from "../packages/sdk/core/commands/index.ts";
-import * as core from "../packages/sdk/core/index.ts";
-import { onEveryEngine, TOKEN } from "./support/fixture.ts";
-import { releases } from "./support/releases.ts";
+import { survey } from "../../packages/sdk/core/commands/index.ts";
+import * as core from "../../packages/sdk/core/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { releases } from "../support/releases.ts";
 
 const [first] = releases;
 
@@ -10,7 +10,7 @@ const [first] = releases;
 const copies = {
   "another copy": async () => {
     vi.resetModules();
-    return import("../packages/sdk/core/index.ts");
+    return import("../../packages/sdk/core/index.ts");
   },
   ...(first && { "the first version": async (): Promise<typeof core> => first.core }),
 };

@@ -1,12 +1,12 @@
 import { Redis } from "@upstash/redis";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { Redlock } from "../packages/sdk/core/compat/redlock/index.ts";
-import { Lock } from "../packages/sdk/core/compat/upstash-lock/index.ts";
-import { createGuard, createLocks, restStore } from "../packages/sdk/core/index.ts";
-import { createMutexes } from "../packages/sdk/core/mutex/index.ts";
-import { createCron, createOnce } from "../packages/sdk/cron/index.ts";
-import { upstashStore } from "../packages/sdk/upstash/index.ts";
-import { onEveryEngine, TOKEN } from "./support/fixture.ts";
+import { Redlock } from "../../packages/sdk/compat/redlock/index.ts";
+import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
+import { createGuard, createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
+import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
+import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 const VARIABLES = [
   "UPSTASH_REDIS_REST_URL",

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
-import { createLocksFor } from "../packages/sdk/core/create-locks.ts";
-import { type LocksOptions, restStore } from "../packages/sdk/core/index.ts";
-import { createQuorum } from "../packages/sdk/core/quorum/quorum.ts";
-import { createCron, createOnce } from "../packages/sdk/cron/index.ts";
-import { onEveryEngine, TOKEN } from "./support/fixture.ts";
+import { createLocksFor } from "../../packages/sdk/core/create-locks.ts";
+import { type LocksOptions, restStore } from "../../packages/sdk/core/index.ts";
+import { createQuorum } from "../../packages/sdk/core/quorum/quorum.ts";
+import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 let warn: MockInstance<typeof console.warn>;
 beforeEach(() => {

@@ -1,17 +1,17 @@
 import { describe, expect, it, vi } from "vitest";
-import { startGateway } from "../packages/dev/gateway/index.ts";
-import { faultyFetch } from "../packages/dev/testing/index.ts";
-import { redisServerPath, startReplicatedRedis } from "../packages/dev/testing/node/index.ts";
+import { startGateway } from "../../packages/dev/gateway/index.ts";
+import { faultyFetch } from "../../packages/dev/testing/index.ts";
+import { redisServerPath, startReplicatedRedis } from "../../packages/dev/testing/node/index.ts";
 import {
   createLocks,
   HoldfastError,
   type Locks,
   type RestStoreOptions,
   restStore,
-} from "../packages/sdk/core/index.ts";
-import { type Client, onEveryEngine, TOKEN } from "./support/fixture.ts";
-import { keysOf } from "./support/keys.ts";
-import { serve } from "./support/serve.ts";
+} from "../../packages/sdk/core/index.ts";
+import { type Client, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { keysOf } from "../support/keys.ts";
+import { serve } from "../support/serve.ts";
 
 const QUICK = { minDelayMs: 5, maxDelayMs: 20 };
 

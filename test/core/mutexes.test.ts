@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
-import { HoldfastError, LockTimeoutError } from "../packages/sdk/core/index.ts";
-import * as small from "../packages/sdk/core/mutex/index.ts";
-import { onEveryEngine, TOKEN } from "./support/fixture.ts";
+import { HoldfastError, LockTimeoutError } from "../../packages/sdk/core/index.ts";
+import * as small from "../../packages/sdk/core/mutex/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 onEveryEngine("createMutexes", (f) => {
   const mutexes = () =>

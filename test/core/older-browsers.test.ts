@@ -1,13 +1,13 @@
 import { fileURLToPath } from "node:url";
 import { createContext, runInContext } from "node:vm";
 import { beforeAll, expect, it, vi } from "vitest";
-import type * as core from "../packages/sdk/core/index.ts";
-import { bundleApp } from "./support/bundle.ts";
-import { onEveryEngine, TOKEN } from "./support/fixture.ts";
+import type * as core from "../../packages/sdk/core/index.ts";
+import { bundleApp } from "../support/bundle.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 let code: string;
 beforeAll(async () => {
-  const input = fileURLToPath(new URL("../packages/sdk/core/index.ts", import.meta.url));
+  const input = fileURLToPath(new URL("../../packages/sdk/core/index.ts", import.meta.url));
   code = (await bundleApp(input)).replace(/export \{(.*)\};?\s*$/s, (_, names: string) => {
     return `globalThis.holdfast = {${names.replace(/(\w+) as (\w+)/g, "$2: $1")}};`;
   });

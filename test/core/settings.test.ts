@@ -1,12 +1,12 @@
 import { Redis } from "@upstash/redis";
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
-import { connected } from "../packages/cli/connect.ts";
-import { createLocks, restStore } from "../packages/sdk/core/index.ts";
-import { createCron, createOnce, storeCommands } from "../packages/sdk/cron/index.ts";
-import { cloudflareCron } from "../packages/sdk/cron/platforms/index.ts";
-import { upstashStore } from "../packages/sdk/upstash/index.ts";
-import { lockService, optionsFromVariables } from "../packages/service/hono/index.ts";
-import { onEveryEngine, TOKEN } from "./support/fixture.ts";
+import { connected } from "../../packages/cli/connect.ts";
+import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { createCron, createOnce, storeCommands } from "../../packages/sdk/cron/index.ts";
+import { cloudflareCron } from "../../packages/sdk/cron/platforms/index.ts";
+import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
+import { lockService, optionsFromVariables } from "../../packages/service/server/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 let warn: MockInstance<typeof console.warn>;
 beforeEach(() => {

@@ -1,5 +1,6 @@
 import { type FetchFault, faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore, type Script, systemClock } from "../../packages/sdk/core/index.ts";
+import { beginScript, finishScript } from "../../packages/sdk/cron/commands/scripts.generated.ts";
 import {
   type Cron,
   type CronEvent,
@@ -9,7 +10,6 @@ import {
   createOnce,
   type JobStatus,
 } from "../../packages/sdk/cron/index.ts";
-import { beginScript, finishScript } from "../../packages/sdk/cron/scripts.generated.ts";
 import { disconnect, type Fixture, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { ifTryFails } from "../support/tries.ts";

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import type { JobStatus } from "../../packages/sdk/cron/index.ts";
-import { jobKeys } from "../../packages/sdk/cron/store/keys.ts";
+import { jobKeys } from "../../packages/sdk/runs/commands/keys.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { distantHour, withinOneHour } from "../support/stalls.ts";
 import { allJobs, cronClient, fails, startRun } from "./client.ts";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
 import { vercelCron } from "../../packages/sdk/cron/platforms/index.ts";
-import type { Attempt } from "../../packages/sdk/cron/run/plan.ts";
-import { memoryStore } from "../../packages/sdk/memory/index.ts";
+import type { Attempt } from "../../packages/sdk/runs/attempt/plan.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 
 type Work = (run: Attempt) => void;
 

@@ -3,10 +3,10 @@ import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
-import { onceChannel } from "../../packages/sdk/cron/store/keys.ts";
+import { onceChannel } from "../../packages/sdk/runs/commands/keys.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
+import { slowly } from "../once/clients.ts";
 import { gate } from "../support/order.ts";
-import { slowly } from "./once-clients.ts";
 
 // The same jobs over the lock service, for handlers without the database's token.
 

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
+import { storeCommands } from "../../packages/sdk/cron/commands/store-commands.ts";
 import {
   type CronRunOptions,
   type JobStatus,
@@ -7,7 +8,6 @@ import {
   missedTimes,
   type RunRecord,
 } from "../../packages/sdk/cron/index.ts";
-import { storeCommands } from "../../packages/sdk/cron/store/store-commands.ts";
 import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { withinOneHour } from "../support/stalls.ts";
 import { cronClient, fails, startRun } from "./client.ts";

@@ -7,7 +7,7 @@ import { timeout } from "hono/timeout";
 import { validator } from "hono/validator";
 import { expect, inject, it } from "vitest";
 import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { byAnn } from "./app.ts";
 

@@ -7,7 +7,7 @@ import {
   type IdempotencyOptions,
   type IdempotentRun,
   idempotency,
-} from "../../packages/service/hono/middleware/index.ts";
+} from "../../packages/sdk/http/hono/index.ts";
 import { type Fixture, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { type Serving, serve } from "../support/serve.ts";

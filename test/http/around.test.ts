@@ -9,7 +9,7 @@ import { timeout } from "hono/timeout";
 import { validator } from "hono/validator";
 import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { type AppOptions, appOver, byAnn, told } from "./app.ts";

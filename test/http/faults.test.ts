@@ -4,8 +4,8 @@ import { streamText } from "hono/streaming";
 import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
-import { waitingFor } from "../../packages/service/hono/test-service.ts";
+import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { waitingFor } from "../../packages/service/server/test-service.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { type AppOptions, appOver, busyApp, byAnn, type Sent, told } from "./app.ts";
 

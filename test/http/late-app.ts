@@ -3,7 +3,7 @@ import { HTTPException } from "hono/http-exception";
 import { stream, streamText } from "hono/streaming";
 import { timeout } from "hono/timeout";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 
 // An app for any runtime, whose handlers end after their caller has got a 504. Each server has a `Response` of its own,
 // and treats one that it has sent in its own way. The test names its servers in headers.

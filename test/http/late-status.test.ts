@@ -2,7 +2,7 @@ import { type Context, type ErrorHandler, type Handler, Hono, type MiddlewareHan
 import { HTTPException } from "hono/http-exception";
 import { describe, expect, it, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { byAnn } from "./app.ts";

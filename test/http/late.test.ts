@@ -5,7 +5,7 @@ import { HTTPException } from "hono/http-exception";
 import { stream, streamText } from "hono/streaming";
 import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { byAnn } from "./app.ts";

@@ -2,11 +2,7 @@ import { type Context, Hono } from "hono";
 import { streamText } from "hono/streaming";
 import { expect, it, vi } from "vitest";
 import { createLocks, type Lease, LockLostError, restStore } from "../../packages/sdk/core/index.ts";
-import {
-  type LockRouteOptions,
-  lockRoute,
-  type RouteLocks,
-} from "../../packages/service/hono/middleware/index.ts";
+import { type LockRouteOptions, lockRoute, type RouteLocks } from "../../packages/sdk/http/hono/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { serveApp, told } from "./app.ts";

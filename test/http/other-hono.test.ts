@@ -2,9 +2,9 @@ import { createRequire } from "node:module";
 import type { Hono } from "hono";
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { lockService, type RequestEvent } from "../../packages/service/hono/index.ts";
-import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
-import { AS_OPERATOR, OPERATOR } from "../../packages/service/hono/test-service.ts";
+import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { lockService, type RequestEvent } from "../../packages/service/server/index.ts";
+import { AS_OPERATOR, OPERATOR } from "../../packages/service/server/test-service.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { byAnn } from "./app.ts";
 

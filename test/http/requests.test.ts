@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { streamSSE } from "hono/streaming";
 import { expect, it } from "vitest";
-import { idempotency } from "../../packages/service/hono/middleware/index.ts";
+import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { fails } from "../cron/client.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";

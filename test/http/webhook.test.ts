@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { type IdempotentOptions, idempotent } from "../../packages/sdk/idempotency/index.ts";
-import { memoryStore } from "../../packages/sdk/memory/index.ts";
+import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { told } from "./app.ts";
 
 // With the options of the webhook guide, nothing but the key stands between a request and the work.

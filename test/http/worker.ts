@@ -1,7 +1,7 @@
 import { Hono } from "hono";
 import { streamText } from "hono/streaming";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { type IdempotentRun, idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { type IdempotentRun, idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 
 // A Worker whose bindings come with each request, as in production.
 

@@ -1,14 +1,16 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import * as generated from "../packages/sdk/core/commands/scripts.generated.ts";
-import { KEY_LOCKING, type Reply, type Script } from "../packages/sdk/core/store/index.ts";
-import * as ofCron from "../packages/sdk/cron/scripts.generated.ts";
-import { generate } from "../scripts/lua/generate.ts";
-import { locate } from "../scripts/lua/locate.ts";
-import { readFile } from "../scripts/lua/sources.ts";
-import { onEveryEngine } from "./support/fixture.ts";
+import * as generated from "../../packages/sdk/core/commands/scripts.generated.ts";
+import { KEY_LOCKING, type Reply, type Script } from "../../packages/sdk/core/store/index.ts";
+import * as ofCron from "../../packages/sdk/cron/commands/scripts.generated.ts";
+import * as ofOnce from "../../packages/sdk/once/commands/scripts.generated.ts";
+import * as ofRuns from "../../packages/sdk/runs/commands/scripts.generated.ts";
+import { generate } from "../../scripts/lua/generate.ts";
+import { locate } from "../../scripts/lua/locate.ts";
+import { readFile } from "../../scripts/lua/sources.ts";
+import { onEveryEngine } from "../support/fixture.ts";
 
-const scripts: Script[] = [...Object.values(generated), ...Object.values(ofCron)];
+const scripts: Script[] = [generated, ofRuns, ofOnce, ofCron].flatMap((file) => Object.values(file));
 
 describe("scripts", () => {
   it.each([...generate()])("in %s are those of the Lua files", (path, text) => {

@@ -1,6 +1,6 @@
 import { describe } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { createOnce, type Once } from "../../packages/sdk/cron/once/index.ts";
+import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 /**

@@ -1,10 +1,10 @@
 import { expect, inject, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createOnce } from "../../packages/sdk/cron/index.ts";
-import { onceChannel } from "../../packages/sdk/cron/store/keys.ts";
+import { onceChannel } from "../../packages/sdk/runs/commands/keys.ts";
+import { cronClient } from "../cron/client.ts";
 import { type Fixture, onEveryEngine, onRealEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
-import { cronClient } from "./client.ts";
 
 const ROUND_TRIP_MS = 100;
 

@@ -1,10 +1,10 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createLocks } from "../../packages/sdk/core/index.ts";
-import { createOnce, createOnceOver } from "../../packages/sdk/cron/once/index.ts";
-import { storeCommands } from "../../packages/sdk/cron/store/store-commands.ts";
-import { memoryStore } from "../../packages/sdk/memory/index.ts";
-import { fails } from "./client.ts";
-import { inBothWays } from "./once-clients.ts";
+import { storeCommands } from "../../packages/sdk/cron/commands/store-commands.ts";
+import { createOnce, createOnceOver } from "../../packages/sdk/once/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { fails } from "../cron/client.ts";
+import { inBothWays } from "./clients.ts";
 
 inBothWays("a key of once", (connect, f) => {
   it("can be looked at without running it", async () => {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { inBothWays, slowly } from "./once-clients.ts";
+import { inBothWays, slowly } from "./clients.ts";
 
 inBothWays("a Response as the result of once", (connect, f) => {
   async function twice(create: () => Response | Promise<Response>, maxResultLength = 10_000) {

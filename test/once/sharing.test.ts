@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from "vitest";
-import type { OnceOptions } from "../../packages/sdk/cron/once/index.ts";
+import type { OnceOptions } from "../../packages/sdk/once/index.ts";
+import { cronClient } from "../cron/client.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
-import { cronClient } from "./client.ts";
-import { inBothWays, slowly } from "./once-clients.ts";
+import { inBothWays, slowly } from "./clients.ts";
 
 inBothWays("what once shares with the calls that wait", (connect, f) => {
   function together<T>(key: string, fn: () => Promise<T>, options: OnceOptions<T>) {

@@ -1,5 +1,5 @@
 import { waitUntil } from "cloudflare:workers";
-import { BackgroundReleases } from "../../packages/sdk/core/client/background-releases.ts";
+import { BackgroundReleases } from "../../packages/sdk/core/calls/background-releases.ts";
 import { systemClock } from "../../packages/sdk/core/clock.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
 

@@ -1,6 +1,6 @@
 import { env, waitUntil } from "cloudflare:workers";
 import { createClient } from "../../packages/sdk/client/index.ts";
-import { Lock } from "../../packages/sdk/core/compat/upstash-lock/index.ts";
+import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import {
   createGuard,
   createLocks,

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
+import { eventually, readState } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { eventually, readState } from "../waiting/queue.ts";
 
 const TTL_MS = 10_000;
 /** The allowance: 1 % of the TTL for clock rates, 2 ms for clocks that count whole milliseconds. */

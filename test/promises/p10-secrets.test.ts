@@ -10,9 +10,9 @@ import {
   type Locks,
   restStore,
 } from "../../packages/sdk/core/index.ts";
+import { eventually } from "../core/waiting/queue.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { keysOf } from "../support/keys.ts";
-import { eventually } from "../waiting/queue.ts";
 
 const WRONG_TOKEN = "the-wrong-secret-token";
 const ATTEMPT = "attempt-id-of-the-caller";

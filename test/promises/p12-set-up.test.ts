@@ -10,8 +10,8 @@ import {
   restStore,
 } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { ioredisStore, nodeRedisStore } from "../../packages/sdk/redis/index.ts";
-import { upstashStore } from "../../packages/sdk/upstash/index.ts";
+import { ioredisStore, nodeRedisStore } from "../../packages/sdk/stores/redis/index.ts";
+import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/unsent.ts";
 
 const network = forbiddenFetch();

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
+import { heldName, readState } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { recordEndsAt } from "../support/server-view.ts";
-import { heldName, readState } from "../waiting/queue.ts";
 
 const FREE = { held: false };
 

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
+import { eventually, readState } from "../core/waiting/queue.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { about } from "../support/keys.ts";
 import { Order } from "../support/order.ts";
 import { STALL_MS } from "../support/stalls.ts";
-import { eventually, readState } from "../waiting/queue.ts";
 
 /** Long, so that a name that is free within a test was released and did not expire. */
 const TTL_MS = 60_000;

@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
 import type { Lease, LockEvent, LockLostError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
+import { eventually, PATIENCE } from "../core/waiting/queue.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/stalls.ts";
-import { eventually, PATIENCE } from "../waiting/queue.ts";
 
 const TTL_MS = 600 + STALL_MS;
 

@@ -2,9 +2,9 @@ import { expect, it, vi } from "vitest";
 import { watchListeners } from "../../packages/dev/testing/index.ts";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
+import { eventually, PATIENCE, untilWaiting } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/stalls.ts";
-import { eventually, PATIENCE, untilWaiting } from "../waiting/queue.ts";
 
 const TTL_MS = 3000;
 /** How long a name is remembered after its lease, so that repeated requests get the first answer. */

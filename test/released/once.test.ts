@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { expect, it, vi } from "vitest";
-import { slowly } from "../cron/once-clients.ts";
+import { slowly } from "../once/clients.ts";
 import { gate } from "../support/order.ts";
 import { storeOf, whereVersionsContend } from "../support/releases.ts";
 

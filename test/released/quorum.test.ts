@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Locks, QuorumOptions, QuorumStore, Store } from "../../packages/sdk/core/index.ts";
-import { onNodes, type QuorumFixture } from "../quorum/support/nodes.ts";
+import { onNodes, type QuorumFixture } from "../core/quorum/support/nodes.ts";
 import { CAPACITY, contend } from "../support/contend.ts";
 import { TOKEN } from "../support/fixture.ts";
 import { current, meetings, releases, type Version } from "../support/releases.ts";

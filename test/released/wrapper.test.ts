@@ -1,6 +1,6 @@
 import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
-import { idempotent } from "../../packages/sdk/idempotency/index.ts";
+import { idempotent } from "../../packages/sdk/http/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { current, releases, storeOf } from "../support/releases.ts";
 

@@ -17,7 +17,7 @@ import { bunFile, denoFile } from "./columns.ts";
 
 // `app.request()` sends nothing, so it hides what a real server does to the response of a timeout.
 
-const sourceOf = (file: string) => fileURLToPath(new URL(`../idempotency/${file}`, import.meta.url));
+const sourceOf = (file: string) => fileURLToPath(new URL(`../http/${file}`, import.meta.url));
 
 async function startProcess(stack: AsyncDisposableStack, file: string, ...args: string[]): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-late-"));

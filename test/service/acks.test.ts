@@ -2,8 +2,8 @@ import type { Hono } from "hono";
 import { expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import type { AcksOptions } from "../../packages/sdk/core/index.ts";
-import { lockService } from "../../packages/service/hono/index.ts";
-import { expectProblem, OPERATOR, send, testService } from "../../packages/service/hono/test-service.ts";
+import { lockService } from "../../packages/service/server/index.ts";
+import { expectProblem, OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
 
 // The lock service with a database without replicas, so that no write is ever acknowledged.
 

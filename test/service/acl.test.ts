@@ -5,8 +5,8 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
-import { lockService } from "../../packages/service/hono/index.ts";
-import { complete, OPERATOR } from "../../packages/service/hono/test-service.ts";
+import { lockService } from "../../packages/service/server/index.ts";
+import { complete, OPERATOR } from "../../packages/service/server/test-service.ts";
 import { clearBeforeSecondTry } from "../support/second-try.ts";
 
 // A token with exactly the rights in docs/guides/service/README.md. On the real engine, the gateway uses an ACL user with

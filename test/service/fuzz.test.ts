@@ -3,8 +3,8 @@ import fc from "fast-check";
 import type { Hono } from "hono";
 import { generateSync } from "json-schema-faker";
 import { beforeAll, expect, test } from "vitest";
-import { lockService } from "../../packages/service/hono/index.ts";
-import { OPERATOR, send, testService } from "../../packages/service/hono/test-service.ts";
+import { lockService } from "../../packages/service/server/index.ts";
+import { OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
 import { clearBeforeSecondTry } from "../support/second-try.ts";
 
 // Sends random requests to all routes of the API. Every response must match the API's description.

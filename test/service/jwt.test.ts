@@ -1,6 +1,6 @@
 import { exportJWK, generateKeyPair, type JWK, type JWTPayload, SignJWT } from "jose";
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
-import type { JwtIssuer } from "../../packages/service/hono/options/jwt.ts";
+import type { JwtIssuer } from "../../packages/service/server/options/jwt.ts";
 import {
   type Ask,
   type Caller,
@@ -8,7 +8,7 @@ import {
   expectProblem,
   INVALID_TOKEN,
   testService,
-} from "../../packages/service/hono/test-service.ts";
+} from "../../packages/service/server/test-service.ts";
 import { type Serving, serve } from "../support/serve.ts";
 
 const SECRET = "a secret that is thirty-two bytes or longer";

@@ -2,8 +2,8 @@ import type { Hono } from "hono";
 import { beforeAll, expect, test, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { lockService } from "../../packages/service/hono/index.ts";
-import { SOON, send, testService } from "../../packages/service/hono/test-service.ts";
+import { lockService } from "../../packages/service/server/index.ts";
+import { SOON, send, testService } from "../../packages/service/server/test-service.ts";
 
 // A large installation. The requests of the dashboard must be fast, and their responses small.
 

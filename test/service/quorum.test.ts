@@ -2,9 +2,9 @@ import type { Hono } from "hono";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
-import { type LockServiceOptions, lockService } from "../../packages/service/hono/index.ts";
-import { newLock, OPERATOR, SOON, send, waitingFor } from "../../packages/service/hono/test-service.ts";
-import { onNodes } from "../quorum/support/nodes.ts";
+import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
+import { newLock, OPERATOR, SOON, send, waitingFor } from "../../packages/service/server/test-service.ts";
+import { onNodes } from "../core/quorum/support/nodes.ts";
 import { TOKEN } from "../support/fixture.ts";
 
 // The lock service with locks on three nodes, and everything else in a separate database.

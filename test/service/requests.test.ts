@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { startServer } from "../../packages/cli/serve/server.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { OPERATOR, testService } from "../../packages/service/hono/test-service.ts";
+import { OPERATOR, testService } from "../../packages/service/server/test-service.ts";
 import { serve } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
 

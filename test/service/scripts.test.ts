@@ -3,8 +3,8 @@ import { fileURLToPath } from "node:url";
 import { getRequestListener } from "@hono/node-server";
 import type { Hono } from "hono";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { lockService } from "../../packages/service/hono/index.ts";
-import { OPERATOR, send, testService } from "../../packages/service/hono/test-service.ts";
+import { lockService } from "../../packages/service/server/index.ts";
+import { OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
 import { type Serving, serve } from "../support/serve.ts";
 
 // The scripts for operators: `scripts/keys.ts`, which runs `holdfast keys`, and `scripts/smoke.ts`.

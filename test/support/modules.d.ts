@@ -1,7 +1,7 @@
 /** redlock's types cannot be resolved through its `exports`. The replacement's are the same, except for the clients. */
 declare module "redlock" {
-  type Facade = typeof import("../../packages/sdk/core/compat/redlock/index.ts");
-  type Settings = import("../../packages/sdk/core/compat/redlock/index.ts").Settings;
+  type Facade = typeof import("../../packages/sdk/compat/redlock/index.ts");
+  type Settings = import("../../packages/sdk/compat/redlock/index.ts").Settings;
 
   export const ExecutionError: Facade["ExecutionError"];
   export const ResourceLockedError: Facade["ResourceLockedError"];
@@ -11,8 +11,8 @@ declare module "redlock" {
 }
 /** redlock 4 has no types. Its documentation describes those of the replacement, except for the clients. */
 declare module "redlock-4" {
-  type Facade = typeof import("../../packages/sdk/core/compat/redlock-4/index.ts").default;
-  type Options = import("../../packages/sdk/core/compat/redlock-4/index.ts").Options;
+  type Facade = typeof import("../../packages/sdk/compat/redlock-4/index.ts").default;
+  type Options = import("../../packages/sdk/compat/redlock-4/index.ts").Options;
 
   const Redlock: Pick<Facade, "Lock" | "LockError"> &
     (new (

@@ -6,8 +6,8 @@ import * as client from "../../packages/sdk/client/index.ts";
 import * as commands from "../../packages/sdk/core/commands/index.ts";
 import * as core from "../../packages/sdk/core/index.ts";
 import * as cron from "../../packages/sdk/cron/index.ts";
-import * as hono from "../../packages/service/hono/index.ts";
-import * as middleware from "../../packages/service/hono/middleware/index.ts";
+import * as middleware from "../../packages/sdk/http/hono/index.ts";
+import * as hono from "../../packages/service/server/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "./fixture.ts";
 import { RELEASES, releaseFolder } from "./released.ts";
 

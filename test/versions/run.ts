@@ -15,14 +15,14 @@ const SERVERS = {
 };
 /** Every script runs in at least one of these. */
 const TESTS = [
-  "test/commands",
-  "test/cron/once.test.ts",
-  "test/fenced-writes/guard.test.ts",
-  "test/latch/opening.test.ts",
-  "test/sharing/kinds.test.ts",
-  "test/sharing/semaphore.test.ts",
-  "test/store-contract.test.ts",
-  "test/waiting/order.test.ts",
+  "test/core/commands",
+  "test/once/once.test.ts",
+  "test/core/fenced-writes/guard.test.ts",
+  "test/core/latch/opening.test.ts",
+  "test/core/sharing/kinds.test.ts",
+  "test/core/sharing/semaphore.test.ts",
+  "test/stores/store-contract.test.ts",
+  "test/core/waiting/order.test.ts",
 ];
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));

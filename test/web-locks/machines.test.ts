@@ -6,8 +6,8 @@ import {
   type Lock as FencedLock,
   type LockManagerOptions,
 } from "../../packages/sdk/web-locks/index.ts";
+import { PATIENCE } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { PATIENCE } from "../waiting/queue.ts";
 import { ask, hold, isFree, look } from "./requests.ts";
 
 // Cases that a single browser does not have: holders on other machines that crash, are stolen from, or lose their

@@ -3,8 +3,8 @@ import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
+import { PATIENCE } from "../core/waiting/queue.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { PATIENCE } from "../waiting/queue.ts";
 import { look } from "./requests.ts";
 
 // Random sequences of calls, over a network that delays, repeats and loses messages. The manager must do the same as

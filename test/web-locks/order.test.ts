@@ -2,9 +2,9 @@ import { expect, it, vi } from "vitest";
 import { type FaultyFetch, faultyFetch } from "../../packages/dev/testing/index.ts";
 import { type RetryPolicy, restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager, type Lock as FencedLock } from "../../packages/sdk/web-locks/index.ts";
+import { PATIENCE } from "../core/waiting/queue.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { type Gate, gate } from "../support/order.ts";
-import { PATIENCE } from "../waiting/queue.ts";
 import { ask, hold, isFree, look } from "./requests.ts";
 
 // A manager's calls take effect in order, although concurrent requests can overtake each other. Here the network delays

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { type LockServiceOptions, lockService } from "../../packages/service/hono/index.ts";
 import type { CreatedKey, LeaseAnswer } from "../../packages/service/protocol/index.ts";
+import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
 import { markdownTable } from "../support/markdown.ts";
 import type { Month } from "./month.ts";
 import { measureMonths } from "./months.ts";

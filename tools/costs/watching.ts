@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
 import { MAX_PAUSE_MS } from "../../packages/sdk/client/watch/watcher.ts";
 import { createLocks, restStore, systemClock } from "../../packages/sdk/core/index.ts";
-import { lockService } from "../../packages/service/hono/index.ts";
-import { LIFETIME_MS, READ_EVERY_MS } from "../../packages/service/hono/locks/watch.ts";
+import { lockService } from "../../packages/service/server/index.ts";
+import { LIFETIME_MS, READ_EVERY_MS } from "../../packages/service/server/locks/watch.ts";
 import { type Month, perMonth } from "./month.ts";
 
 // What a tab costs that watches a list of locks, none of which changes.

@@ -11,7 +11,7 @@ import {
   optionsFromVariables,
   Problem,
   type ServiceVariables,
-} from "../../service/hono/index.ts";
+} from "../../service/server/index.ts";
 import { backgroundWork, waitAtMost } from "../background.ts";
 
 /** Load balancers keep idle connections for 60 s. If the server closed them earlier, requests could be lost. */

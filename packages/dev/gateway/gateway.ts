@@ -2,11 +2,11 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { Engine } from "./engine/engine.ts";
-import { Executor, readServerFacts } from "./executor.ts";
-import { type FaultControl, Faults } from "./faults.ts";
+import { Executor, readServerFacts } from "./execution/executor.ts";
+import { type FaultControl, Faults } from "./execution/faults.ts";
+import { Meter, type MeterReading } from "./execution/meter.ts";
 import { createApp } from "./http/app.ts";
 import { tokenCheck } from "./http/context.ts";
-import { Meter, type MeterReading } from "./meter.ts";
 import { type GatewayOptions, parseOptions } from "./options.ts";
 import { plainValue } from "./reply.ts";
 

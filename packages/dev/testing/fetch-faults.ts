@@ -1,5 +1,5 @@
 import type { Clock } from "../../sdk/core/index.ts";
-import { disturb, type Wire } from "../gateway/disturb.ts";
+import { disturb, type Wire } from "../gateway/execution/disturb.ts";
 
 /** Which requests a fault affects. */
 export interface FaultTarget {

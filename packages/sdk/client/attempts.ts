@@ -1,8 +1,8 @@
 import { groupBy } from "../core/commands/slots.ts";
 import type { AttemptTerms, Claim, Target } from "../core/commands/target.ts";
 import type { Clock } from "../core/index.ts";
-import { countBytes, releases, withdrawals } from "./requests.ts";
-import type { Call } from "./transport.ts";
+import { countBytes, releases, withdrawals } from "./transport/requests.ts";
+import type { Call } from "./transport/transport.ts";
 
 /** What an attempt may have at the service: a lease, a queue entry, or a request that is still being sent. */
 export interface Open {

@@ -7,6 +7,8 @@ import { type EventListener, HoldfastError } from "../core/index.ts";
 import type { KeeperCommands } from "../core/lease/extend.ts";
 import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
+import type { Attempts } from "./attempts.ts";
+import type { StandIn } from "./page/stand-in.ts";
 import {
   readAcquire,
   readAcquireAll,
@@ -19,9 +21,7 @@ import {
   readOutcome,
   readPage,
   readRemaining,
-} from "./answers.ts";
-import type { Attempts } from "./attempts.ts";
-import type { StandIn } from "./page/stand-in.ts";
+} from "./transport/answers.ts";
 import {
   acquireAllBody,
   acquireBody,
@@ -31,8 +31,8 @@ import {
   pagePath,
   releases,
   withdrawals,
-} from "./requests.ts";
-import type { Answer, Call, Transport } from "./transport.ts";
+} from "./transport/requests.ts";
+import type { Answer, Call, Transport } from "./transport/transport.ts";
 
 type LockEvent = Parameters<EventListener>[0];
 type Verb = Extract<LockEvent, { type: "retried" }>["during"];

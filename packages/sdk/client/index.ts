@@ -4,7 +4,7 @@ export { type ExpectedHolder, isHeldBy } from "./is-held-by.ts";
 export { keepInPage } from "./keep-in-page.ts";
 export type { ClientOptions } from "./options.ts";
 export type { IdleOptions } from "./page/idle.ts";
-export type { GetToken } from "./tokens.ts";
+export type { GetToken } from "./transport/tokens.ts";
 export { watchLocks } from "./watch/watch-locks.ts";
 export type { WatchedHolder, WatchedLock, WatchedWaiter } from "./watch/watched-lock.ts";
 export { watchWorker } from "./worker.ts";

@@ -2,7 +2,7 @@ import type { Clock } from "../core/index.ts";
 import type { Subscribe } from "../core/store/store.ts";
 import type { AttemptListener, Open } from "./attempts.ts";
 import type { SharedStream } from "./shared-stream.ts";
-import type { Transport } from "./transport.ts";
+import type { Transport } from "./transport/transport.ts";
 
 /** What the rest of this package uses of a client. It is not part of the public API. */
 export interface ClientInternals {

@@ -4,7 +4,7 @@ import { invalid } from "../core/errors.ts";
 import { checkName } from "../core/names.ts";
 import type { Client } from "./client.ts";
 import { clientInternals } from "./internals.ts";
-import { lockPath } from "./requests.ts";
+import { lockPath } from "./transport/requests.ts";
 
 /** The holder that a server expects. */
 export interface ExpectedHolder {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createLocks } from "../core/index.ts";
-import { memoryStore } from "../memory/index.ts";
+import { memoryStore } from "../stores/memory/index.ts";
 import { keepInPage } from "./keep-in-page.ts";
 
 // A page with a manual clock. test/browser has the hidden, frozen and blocked ones.

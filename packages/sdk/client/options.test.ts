@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { LIMITS } from "../../service/protocol/index.ts";
 import { createClient } from "./create-client.ts";
-import { extensions } from "./requests.ts";
+import { extensions } from "./transport/requests.ts";
 
 const fine = { url: "https://locks.example/api", token: "key" };
 

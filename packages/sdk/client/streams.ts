@@ -4,7 +4,7 @@ import type { Clock } from "../core/index.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
 import type { Session } from "./commands.ts";
 import { inSlot } from "./page/stream-slots.ts";
-import type { Call, Transport } from "./transport.ts";
+import type { Call, Transport } from "./transport/transport.ts";
 
 /** The service sends comments more often than this. A stream that is silent for longer is dead. */
 const SILENCE_MS = 40_000;

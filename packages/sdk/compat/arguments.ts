@@ -1,6 +1,6 @@
-import { checkMs } from "../check.ts";
-import { MAX_TIMER_MS } from "../clock.ts";
-import { invalid } from "../errors.ts";
+import { checkMs } from "../core/check.ts";
+import { MAX_TIMER_MS } from "../core/clock.ts";
+import { invalid } from "../core/errors.ts";
 
 // The originals take more than Holdfast's own calls do, and programs rely on that.
 

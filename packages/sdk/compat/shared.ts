@@ -1,11 +1,11 @@
-import type { LocksOptions } from "../client/context.ts";
-import { systemClock } from "../clock.ts";
-import { hasCode } from "../errors.ts";
-import type { Mutexes } from "../kinds/mutexes.ts";
-import type { Lease } from "../lease/lease.ts";
-import { wrongClient } from "../store/adapters.ts";
-import { restStore } from "../store/rest-store.ts";
-import type { Store } from "../store/store.ts";
+import type { LocksOptions } from "../core/calls/context.ts";
+import { systemClock } from "../core/clock.ts";
+import { hasCode } from "../core/errors.ts";
+import type { Mutexes } from "../core/kinds/mutexes.ts";
+import type { Lease } from "../core/lease/lease.ts";
+import { wrongClient } from "../core/store/adapters.ts";
+import { restStore } from "../core/store/rest-store.ts";
+import type { Store } from "../core/store/store.ts";
 
 /** A database's REST endpoint, as Upstash shows it. */
 export interface RestEndpoint {

@@ -1,11 +1,11 @@
-import { checkKnown, checkWhole } from "./check.ts";
 import {
   CLIENT_OPTIONS,
   type ClientOptions,
   connectToStore,
   createContext,
   type LocksOptions,
-} from "./client/context.ts";
+} from "./calls/context.ts";
+import { checkKnown, checkWhole } from "./check.ts";
 import { latchChannel } from "./commands/channels.ts";
 import type { Connection } from "./commands/connection.ts";
 import { lockCommands } from "./commands/lock-scripts.ts";

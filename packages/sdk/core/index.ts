@@ -1,5 +1,5 @@
-export type { LockVerbs } from "./client/calls.ts";
-export type { LocksOptions } from "./client/context.ts";
+export type { LockVerbs } from "./calls/calls.ts";
+export type { LocksOptions } from "./calls/context.ts";
 export { type Clock, systemClock } from "./clock.ts";
 export type { LockKind } from "./commands/target.ts";
 export { createLocks, type Locks } from "./create-locks.ts";

@@ -1,7 +1,7 @@
 import { createBackground } from "../core/background.ts";
 import { invalid } from "../core/errors.ts";
-import { createOnce } from "../cron/once/index.ts";
-import type { OnceCall } from "../cron/once/options.ts";
+import { createOnce } from "../once/index.ts";
+import type { OnceCall } from "../once/options.ts";
 import { clientFor, type Platform } from "./connection.ts";
 import { digest } from "./digest.ts";
 import { fingerprintsOf } from "./fingerprint.ts";

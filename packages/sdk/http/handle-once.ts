@@ -1,8 +1,8 @@
 import { abortedBy } from "../core/abort.ts";
 import type { Background } from "../core/background.ts";
 import { hasCode } from "../core/errors.ts";
-import type { OnceCall, OnceOptions } from "../cron/once/options.ts";
-import type { OnceOutcome, OnceRun } from "../cron/once/outcome.ts";
+import type { OnceCall, OnceOptions } from "../once/options.ts";
+import type { OnceOutcome, OnceRun } from "../once/outcome.ts";
 import type { Fingerprints } from "./fingerprint.ts";
 import type { CheckedOptions } from "./options.ts";
 import { Problem, problemFor, responseToDisconnected } from "./problem.ts";

@@ -1,7 +1,7 @@
 import { checkFlag, checkKnown, checkWhole } from "../core/check.ts";
 import { invalid } from "../core/errors.ts";
-import { checkFunction } from "../cron/check.ts";
-import type { OnceCall, OnceOptions } from "../cron/once/options.ts";
+import type { OnceCall, OnceOptions } from "../once/options.ts";
+import { checkFunction } from "../runs/check.ts";
 import type { ConnectionOptions } from "./connection.ts";
 import { isFinal, type StoreRules } from "./remember.ts";
 import { checkTimeout } from "./time-limit.ts";

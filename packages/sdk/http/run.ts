@@ -1,4 +1,4 @@
-import type { OnceRun } from "../cron/once/outcome.ts";
+import type { OnceRun } from "../once/outcome.ts";
 
 /** The run of a handler for a key. */
 export interface IdempotentRun extends OnceRun {

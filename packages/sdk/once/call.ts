@@ -1,9 +1,9 @@
-import { hasCode } from "../../core/errors.ts";
-import { leave } from "../../core/lease/held-lease.ts";
-import type { TaskContext } from "../context.ts";
-import { MAX_STALE_LEASES, mismatchError, unknownStateError } from "../run/start.ts";
-import { answerOf, recreateThrow } from "../run/thrown-success.ts";
-import type { Succeeded } from "../store/once-commands.ts";
+import { hasCode } from "../core/errors.ts";
+import { leave } from "../core/lease/held-lease.ts";
+import { MAX_STALE_LEASES, mismatchError, unknownStateError } from "../runs/attempt/start.ts";
+import type { TaskContext } from "../runs/context.ts";
+import { answerOf, recreateThrow } from "../runs/results/thrown-success.ts";
+import type { Succeeded } from "./commands/once-commands.ts";
 import { recreateFailure } from "./failure.ts";
 import type { OncePlan } from "./options.ts";
 import type { OnceOutcome, OnceRun, OnceSkipped } from "./outcome.ts";

@@ -1,14 +1,14 @@
-import { releaseWith, tryAcquireWith } from "../../core/client/work.ts";
-import { elapsedMs, instant } from "../../core/clock.ts";
-import { randomToken } from "../../core/commands/target.ts";
-import type { AcquireArguments } from "../../core/commands/work.ts";
-import type { Lease } from "../../core/index.ts";
-import { leave } from "../../core/lease/held-lease.ts";
-import type { OwnDatabase, TaskContext } from "../context.ts";
-import { beginWait } from "../run/patience.ts";
-import { type Finish, finishCommand, withdraw } from "../run/record.ts";
-import { leaseOptions, unknownStateError } from "../run/start.ts";
-import type { OnceCallId, OnceCommands } from "../store/once-commands.ts";
+import { releaseWith, tryAcquireWith } from "../core/calls/work.ts";
+import { elapsedMs, instant } from "../core/clock.ts";
+import { randomToken } from "../core/commands/target.ts";
+import type { AcquireArguments } from "../core/commands/work.ts";
+import type { Lease } from "../core/index.ts";
+import { leave } from "../core/lease/held-lease.ts";
+import { beginWait } from "../runs/attempt/patience.ts";
+import { type Finish, finishCommand, withdraw } from "../runs/attempt/record.ts";
+import { leaseOptions, unknownStateError } from "../runs/attempt/start.ts";
+import type { OwnDatabase, TaskContext } from "../runs/context.ts";
+import type { OnceCallId, OnceCommands } from "./commands/once-commands.ts";
 import type { OncePlan } from "./options.ts";
 import type { Start, TryStart } from "./requests.ts";
 

@@ -1,23 +1,26 @@
-import { carriesWork } from "../../core/client/work.ts";
-import { invalid } from "../../core/errors.ts";
+import { carriesWork } from "../core/calls/work.ts";
+import { invalid } from "../core/errors.ts";
+import { withNamedErrors } from "../runs/attempt/name-errors.ts";
 import {
   backendContext,
   type CronBackend,
   type CronClientOptions,
-  type CronOptions,
   contextWith,
+  type StoreContextOptions,
   type TaskContext,
-} from "../context.ts";
-import { withNamedErrors } from "../run/name-errors.ts";
-import { keyCommands } from "../store/key-commands.ts";
-import { onceCommands } from "../store/once-commands.ts";
+} from "../runs/context.ts";
 import { callOnce } from "./call.ts";
 import { startWithLock } from "./carried-requests.ts";
+import { keyCommands } from "./commands/key-commands.ts";
+import { onceCommands } from "./commands/once-commands.ts";
 import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
 import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome.ts";
 import { type ForgetOptions, forget, peek } from "./records.ts";
 import { SEPARATE_REQUESTS_PER_TRY, startSeparately } from "./separate-requests.ts";
 import { createWaits } from "./wait.ts";
+
+/** The options of `createOnce`. */
+export interface CreateOnceOptions extends StoreContextOptions {}
 
 /** Runs a function once for a key, and remembers its result. */
 export interface Once extends OnceCall {
@@ -61,7 +64,7 @@ export interface Once extends OnceCall {
  * const { result } = await once(`charge:${order.id}`, () => charge(order));
  * ```
  */
-export function createOnce(options: CronOptions = {}): Once {
+export function createOnce(options: CreateOnceOptions = {}): Once {
   return onceOver(contextWith("createOnce", options, keyCommands));
 }
 

@@ -1,5 +1,4 @@
-export type { CronOptions as CreateOnceOptions } from "../context.ts";
-export { createOnce, createOnceOver, type Once } from "./create-once.ts";
+export { type CreateOnceOptions, createOnce, createOnceOver, type Once } from "./create-once.ts";
 export type { OnceOptions, SkippingOnceOptions } from "./options.ts";
 export type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome.ts";
 export type { ForgetOptions } from "./records.ts";

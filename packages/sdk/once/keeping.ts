@@ -1,6 +1,6 @@
-import { checkMs } from "../../core/check.ts";
-import { HoldfastError } from "../../core/errors.ts";
-import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
+import { checkMs } from "../core/check.ts";
+import { HoldfastError } from "../core/errors.ts";
+import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../runs/check.ts";
 
 /** How long one result is kept. */
 export interface Keeping {

@@ -1,9 +1,9 @@
-import { checkFlag, checkKnown } from "../../core/check.ts";
-import { warnOnce } from "../../core/warn.ts";
-import { checkFunction, checkOneOf, checkText, TASK_LIMITS } from "../check.ts";
-import { COMMON, type CommonOptions, parsePlan } from "../run/options.ts";
-import type { Plan } from "../run/plan.ts";
-import type { ThrownAnswer } from "../run/thrown-success.ts";
+import { checkFlag, checkKnown } from "../core/check.ts";
+import { warnOnce } from "../core/warn.ts";
+import { COMMON, type CommonOptions, parsePlan } from "../runs/attempt/options.ts";
+import type { Plan } from "../runs/attempt/plan.ts";
+import { checkFunction, checkOneOf, checkText, TASK_LIMITS } from "../runs/check.ts";
+import type { ThrownAnswer } from "../runs/results/thrown-success.ts";
 import { type KeepRule, parseKeepRule } from "./keeping.ts";
 import type { OnceOutcome, OnceRun } from "./outcome.ts";
 

@@ -1,5 +1,5 @@
-import type { Attempt } from "../run/plan.ts";
-import type { ThrownAnswer } from "../run/thrown-success.ts";
+import type { Attempt } from "../runs/attempt/plan.ts";
+import type { ThrownAnswer } from "../runs/results/thrown-success.ts";
 
 /** The argument of the function that `once` runs. */
 export type OnceRun = Attempt;

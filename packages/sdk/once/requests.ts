@@ -1,5 +1,5 @@
-import type { StartedAttempt } from "../run/attempt.ts";
-import type { Failed, Succeeded } from "../store/once-commands.ts";
+import type { StartedAttempt } from "../runs/attempt/attempt.ts";
+import type { Failed, Succeeded } from "./commands/once-commands.ts";
 
 /** Another call holds the key's lock. */
 export interface Busy {

@@ -1,5 +1,5 @@
-import { onAbort } from "../../core/abort.ts";
-import { ReadResponse } from "../run/codecs.ts";
+import { onAbort } from "../core/abort.ts";
+import { ReadResponse } from "../runs/results/codecs.ts";
 
 /** A cookie belongs to the first caller. The others describe one transfer, and the next one sets its own. */
 const HEADERS_NOT_STORED = ["set-cookie", "content-length", "transfer-encoding", "connection", "keep-alive"];

@@ -1,10 +1,10 @@
-import { hasCode } from "../../core/errors.ts";
-import type { TaskContext } from "../context.ts";
-import { runAttempt, type StartedAttempt } from "../run/attempt.ts";
-import { FailedResponse, isFailedResponse, isResponse } from "../run/failed-response.ts";
-import type { EndRecord, Finish } from "../run/record.ts";
-import { decodeResult } from "../run/result.ts";
-import { ThrownSuccess } from "../run/thrown-success.ts";
+import { hasCode } from "../core/errors.ts";
+import { runAttempt, type StartedAttempt } from "../runs/attempt/attempt.ts";
+import type { EndRecord, Finish } from "../runs/attempt/record.ts";
+import type { TaskContext } from "../runs/context.ts";
+import { FailedResponse, isFailedResponse, isResponse } from "../runs/results/failed-response.ts";
+import { decodeResult } from "../runs/results/result.ts";
+import { ThrownSuccess } from "../runs/results/thrown-success.ts";
 import { describeError, describeResponse } from "./failure.ts";
 import type { Keeping } from "./keeping.ts";
 import type { OncePlan } from "./options.ts";

@@ -1,8 +1,8 @@
-import { WHOLE_NOTATION } from "../run/codecs.ts";
-import { isResponse } from "../run/failed-response.ts";
-import { decodeResult, encodeResult, refusalFor, type StoredResult } from "../run/result.ts";
-import type { StoredThrow, ThrownSuccess } from "../run/thrown-success.ts";
-import type { Succeeded } from "../store/once-commands.ts";
+import { WHOLE_NOTATION } from "../runs/results/codecs.ts";
+import { isResponse } from "../runs/results/failed-response.ts";
+import { decodeResult, encodeResult, refusalFor, type StoredResult } from "../runs/results/result.ts";
+import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.ts";
+import type { Succeeded } from "./commands/once-commands.ts";
 import { readResponse } from "./response.ts";
 
 // Earlier versions may run beside this one, and would return a value of a type that they do not know as plain JSON. So

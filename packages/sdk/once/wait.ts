@@ -1,10 +1,10 @@
-import { atMost, type Clock, elapsedMs, instant, randomFraction, sleep } from "../../core/clock.ts";
-import { randomToken } from "../../core/commands/target.ts";
-import { LockTimeoutError } from "../../core/index.ts";
-import { WakeUps } from "../../core/queue/wake-ups.ts";
-import { perRequest } from "../../core/request-scope.ts";
-import type { Subscribe } from "../../core/store/store.ts";
-import { onceChannel } from "../store/keys.ts";
+import { atMost, type Clock, elapsedMs, instant, randomFraction, sleep } from "../core/clock.ts";
+import { randomToken } from "../core/commands/target.ts";
+import { LockTimeoutError } from "../core/index.ts";
+import { WakeUps } from "../core/queue/wake-ups.ts";
+import { perRequest } from "../core/request-scope.ts";
+import type { Subscribe } from "../core/store/store.ts";
+import { onceChannel } from "../runs/commands/keys.ts";
 import type { OncePlan } from "./options.ts";
 import type { Busy } from "./requests.ts";
 

@@ -10,9 +10,8 @@ import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
-import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands.ts";
-import { type InspectsLocks, inspectLocks, type LockState } from "./store/job-histories.ts";
-import { storeCommands } from "./store/store-commands.ts";
+import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands/task-commands.ts";
+import { type InspectsLocks, inspectLocks, type LockState } from "./commands/task-reader.ts";
 
 /** An event about this client's runs. Durations are in milliseconds. No event contains a result or a secret. */
 export type RunEvent =
@@ -43,7 +42,7 @@ export interface CronBackend {
   readonly locks: Locks;
 }
 
-/** The options that every client for jobs has, whatever carries its commands. */
+/** The options that every client for jobs or `once` has, whatever carries its commands. */
 export interface CronClientOptions {
   /** This client's name in the history: 1 to 128 UTF-16 units. Default: none. */
   readonly host?: string;
@@ -55,8 +54,8 @@ export interface CronClientOptions {
   readonly clock?: Clock;
 }
 
-/** The options of `createCron` and `createOnce`. */
-export interface CronOptions extends CronClientOptions, StoreOption {
+/** What `createOnce` and `createCron` need to reach their store. */
+export interface StoreContextOptions extends CronClientOptions, StoreOption {
   /**
    * Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default: the variable
    * `HOLDFAST_NAMESPACE` if the database comes from variables too, and otherwise `holdfast`.
@@ -92,15 +91,10 @@ export type TaskContext = Context<TaskCommands>;
 
 const CLIENT_OPTIONS: readonly string[] = ["host", "onEvent", "waitUntil", "clock"];
 
-/** The context of a client over a store. `maker` is the public function that was called. */
-export function storeContext(maker: string, options: CronOptions): Context {
-  return contextWith(maker, options, storeCommands);
-}
-
-/** The same with the commands that the client needs. */
+/** The context of a client over a store, with the commands that it needs. `maker` is the public function that was called. */
 export function contextWith<Commands extends TaskCommands>(
   maker: string,
-  options: CronOptions,
+  options: StoreContextOptions,
   createCommands: (store: Store, namespace: string, locks?: InspectsLocks) => Commands,
 ): Context<Commands> {
   const store = chooseStore(maker, options);

@@ -1,7 +1,7 @@
 import type { z } from "@hono/zod-openapi";
 import type { MiddlewareHandler } from "hono";
+import { takeBody } from "../../sdk/http/hono/take-body.ts";
 import { type FieldError, LIMITS } from "../protocol/index.ts";
-import { takeBody } from "./bodies.ts";
 import { misconfigured, Problem, unprocessable } from "./problem.ts";
 
 /** Parses requests. Errors name fields, but never repeat values, since they may be secret. */

@@ -1,8 +1,8 @@
 import { Redis } from "@upstash/redis";
 import { expect, it } from "vitest";
-import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { upstashStore } from "../../packages/sdk/upstash/index.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 // A process has about a thousand file descriptors, and each open request uses one.
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 
 onEveryEngine("a forced release of one lease", (fixture) => {
   it("ends the lease with this fencing token, and not that of the next holder", async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { HoldfastError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
-import { cronClient } from "../cron/client.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import { HoldfastError, type Locks, restStore } from "../../../packages/sdk/core/index.ts";
+import { cronClient } from "../../cron/client.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 
 const ALWAYS = Number.POSITIVE_INFINITY;
 const QUOTA = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000.";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { named } from "../properties/calls.ts";
-import { type Client, type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import type { Lease, Locks } from "../../../packages/sdk/core/index.ts";
+import { named } from "../../properties/calls.ts";
+import { type Client, type Fixture, onEveryEngine } from "../../support/fixture.ts";
+import { STALL_MS } from "../../support/stalls.ts";
 
 const WAIT_MS = 100 + STALL_MS;
 

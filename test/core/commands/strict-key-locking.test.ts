@@ -1,12 +1,12 @@
 import { Redis } from "@upstash/redis";
 import { afterEach, beforeEach, describe, expect, it, test } from "vitest";
-import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { survey } from "../../packages/sdk/core/commands/index.ts";
-import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { upstashStore } from "../../packages/sdk/upstash/index.ts";
-import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { everyPage, listPages } from "../support/pages.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
+import { survey } from "../../../packages/sdk/core/commands/index.ts";
+import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
+import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
+import { everyPage, listPages } from "../../support/pages.ts";
+import { STALL_MS } from "../../support/stalls.ts";
 import { eventually } from "../waiting/queue.ts";
 
 // A database that holds every script to the keys it names: no script may scan, or look at what it finds.

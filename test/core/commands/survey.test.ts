@@ -1,16 +1,16 @@
 import { expect, it, vi } from "vitest";
-import { faultyFetch } from "../../packages/dev/testing/index.ts";
+import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import {
   readRecord,
   recordPattern,
   type SurveyedLock,
   type SurveyOptions,
   survey,
-} from "../../packages/sdk/core/commands/index.ts";
-import { restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { everyPage } from "../support/pages.ts";
-import { serverMicros } from "../support/server-view.ts";
+} from "../../../packages/sdk/core/commands/index.ts";
+import { restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
+import { everyPage } from "../../support/pages.ts";
+import { serverMicros } from "../../support/server-view.ts";
 import { eventually, PATIENCE, restOptions } from "../waiting/queue.ts";
 
 let namespaces = 0;

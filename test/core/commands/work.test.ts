@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { carriesWork, tryAcquireWith } from "../../packages/sdk/core/client/work.ts";
-import { workScripts } from "../../packages/sdk/core/commands/work.ts";
-import { createLocks, quorumStore, restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { carriesWork, tryAcquireWith } from "../../../packages/sdk/core/calls/work.ts";
+import { workScripts } from "../../../packages/sdk/core/commands/work.ts";
+import { createLocks, quorumStore, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 onEveryEngine("work that travels with a grant", (fixture) => {
   it("ends the call without another request if it needs no lock", async () => {

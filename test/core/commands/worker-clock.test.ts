@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { faultyFetch } from "../../packages/dev/testing/index.ts";
-import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { workerTime } from "../support/worker-clock.ts";
+import { faultyFetch } from "../../../packages/dev/testing/index.ts";
+import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { workerTime } from "../../support/worker-clock.ts";
 
 onEveryEngine("on the clock of a deployed Worker", (fixture) => {
   function worker() {

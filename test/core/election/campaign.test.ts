@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { untilWaiting } from "../waiting/queue.ts";
 
 onEveryEngine("election: campaign", (f) => {

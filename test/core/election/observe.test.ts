@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
-import { manualClock } from "../../packages/dev/testing/index.ts";
-import { createLocks, type Leader, type Reply } from "../../packages/sdk/core/index.ts";
-import { countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import { manualClock } from "../../../packages/dev/testing/index.ts";
+import { createLocks, type Leader, type Reply } from "../../../packages/sdk/core/index.ts";
+import { countingClock } from "../../../packages/sdk/core/test-clock.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 
 const FOREVER = 3_600_000;
 

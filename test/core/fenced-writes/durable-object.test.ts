@@ -1,6 +1,6 @@
 import { Miniflare } from "miniflare";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { documented } from "../../tools/support/markdown.ts";
+import { documented } from "../../../tools/support/markdown.ts";
 
 const [shown = ""] = documented("guides/fenced-writes.md", "Durable Objects", "js");
 

@@ -1,9 +1,9 @@
 import { DatabaseSync } from "node:sqlite";
 import { expect, it } from "vitest";
-import { faultyFetch } from "../../packages/dev/testing/index.ts";
-import { createGuard, createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { documented } from "../../tools/support/markdown.ts";
-import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { faultyFetch } from "../../../packages/dev/testing/index.ts";
+import { createGuard, createLocks, restStore } from "../../../packages/sdk/core/index.ts";
+import { documented } from "../../../tools/support/markdown.ts";
+import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { lastRequest } from "../waiting/queue.ts";
 
 /** Locks and a guard, as in a process of their own. */

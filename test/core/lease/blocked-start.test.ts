@@ -1,11 +1,11 @@
 import { Hono } from "hono";
 import { describe, expect, it } from "vitest";
-import { type Clock, createLocks, type Lease } from "../../packages/sdk/core/index.ts";
-import { createCron, createCronOver, createOnce, storeCommands } from "../../packages/sdk/cron/index.ts";
-import { memoryStore } from "../../packages/sdk/memory/index.ts";
-import { lockRoute } from "../../packages/service/hono/middleware/index.ts";
-import { movableClock, onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
+import { type Clock, createLocks, type Lease } from "../../../packages/sdk/core/index.ts";
+import { createCron, createCronOver, createOnce, storeCommands } from "../../../packages/sdk/cron/index.ts";
+import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { movableClock, onEveryEngine } from "../../support/fixture.ts";
+import { gate } from "../../support/order.ts";
 
 // Grants that arrive together start their work one after the other. Here each blocks the thread for a part of the TTL.
 

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { createLocksOver, storeConnection } from "../../packages/sdk/core/commands/index.ts";
-import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import { createLocksOver, storeConnection } from "../../../packages/sdk/core/commands/index.ts";
+import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { restOptions } from "../waiting/queue.ts";
 
 const never = () => new Promise<Response>(() => {});

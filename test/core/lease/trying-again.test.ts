@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
-import type { FetchFault } from "../../packages/dev/testing/index.ts";
-import type { Locks } from "../../packages/sdk/core/index.ts";
-import { cronClient, FINISH } from "../cron/client.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import type { FetchFault } from "../../../packages/dev/testing/index.ts";
+import type { Locks } from "../../../packages/sdk/core/index.ts";
+import { cronClient, FINISH } from "../../cron/client.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 
 const UNAVAILABLE: FetchFault = { action: "status", status: 503 };
 const FAILOVER: FetchFault = {

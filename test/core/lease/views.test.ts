@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
-import { createLocks } from "../../packages/sdk/core/index.ts";
-import { memoryStore } from "../../packages/sdk/memory/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { readState } from "../waiting/queue.ts";
 
 onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { createLocksOver, storeConnection } from "../../packages/sdk/core/commands/index.ts";
-import { type Lease, type Locks, restStore } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import { createLocksOver, storeConnection } from "../../../packages/sdk/core/commands/index.ts";
+import { type Lease, type Locks, restStore } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, killableNetwork, onEveryWay, readState, restOptions } from "../waiting/queue.ts";
 
 const TTL_MS = 60_000;

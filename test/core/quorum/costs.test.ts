@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { onNodes, type QuorumClient } from "./support/nodes.ts";
 
-const page = readFileSync(new URL("../../docs/guides/quorum.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../docs/guides/quorum.md", import.meta.url), "utf8");
 
 /** The cells of a row in the table of costs: rounds, then requests and billed commands to acquire, extend and release. */
 function documented(row: string): string[] {

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { voteScript, writeBackScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
-import { foundQuorum } from "../../packages/sdk/core/index.ts";
+import { voteScript, writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
+import { foundQuorum } from "../../../packages/sdk/core/index.ts";
 import { onNodes, type QuorumClient } from "./support/nodes.ts";
 
 const HOUR_MICROS = 3_600_000_000;

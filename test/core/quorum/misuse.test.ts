@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { startGateway } from "../../packages/dev/gateway/index.ts";
+import { startGateway } from "../../../packages/dev/gateway/index.ts";
 import {
   createGuard,
   createLocks,
@@ -7,8 +7,8 @@ import {
   quorumStore,
   restStore,
   type Store,
-} from "../../packages/sdk/core/index.ts";
-import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
+} from "../../../packages/sdk/core/index.ts";
+import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 
 /** A store that must not be used. */
 const untouched = (): Store => ({

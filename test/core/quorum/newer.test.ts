@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { foundQuorum } from "../../packages/sdk/core/index.ts";
+import { foundQuorum } from "../../../packages/sdk/core/index.ts";
 import { onNodes } from "./support/nodes.ts";
 
 // Records that a newer version of Holdfast may have stored on the nodes.

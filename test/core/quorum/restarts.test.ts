@@ -1,15 +1,15 @@
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { type RedisServer, startRedisServer } from "../../packages/dev/testing/node/index.ts";
+import { type RedisServer, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import {
   createLocks,
   foundQuorum,
   type QuorumOptions,
   quorumStore,
   restStore,
-} from "../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../packages/sdk/redis/index.ts";
-import { TOKEN } from "../support/fixture.ts";
+} from "../../../packages/sdk/core/index.ts";
+import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
+import { TOKEN } from "../../support/fixture.ts";
 import { onNodes } from "./support/nodes.ts";
 
 /** Long enough to observe a recovering node, and short enough to wait for its recovery. */

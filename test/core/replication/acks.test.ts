@@ -3,8 +3,8 @@ import {
   type ReplicatedRedis,
   realRedis,
   startReplicatedRedis,
-} from "../../packages/dev/testing/node/index.ts";
-import { type AcksOptions, createGuard } from "../../packages/sdk/core/index.ts";
+} from "../../../packages/dev/testing/node/index.ts";
+import { type AcksOptions, createGuard } from "../../../packages/sdk/core/index.ts";
 import { type Client, clients, KINDS, type Kind } from "./clients.ts";
 
 const TTL_MS = 20_000;

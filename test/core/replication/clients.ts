@@ -1,9 +1,9 @@
 import { Redis as UpstashRedis } from "@upstash/redis";
 import { createClientPool } from "redis";
 import { afterAll } from "vitest";
-import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { faultyFetch, type RecordedRequest } from "../../packages/dev/testing/index.ts";
-import type { RedisServer } from "../../packages/dev/testing/node/index.ts";
+import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
+import { faultyFetch, type RecordedRequest } from "../../../packages/dev/testing/index.ts";
+import type { RedisServer } from "../../../packages/dev/testing/node/index.ts";
 import {
   createLocks,
   type LockEvent,
@@ -11,10 +11,10 @@ import {
   restStore,
   type Store,
   type StoreTiming,
-} from "../../packages/sdk/core/index.ts";
-import { ioredisStore, nodeRedisStore } from "../../packages/sdk/redis/index.ts";
-import { testClients } from "../../packages/sdk/redis/test-clients.ts";
-import { upstashStore } from "../../packages/sdk/upstash/index.ts";
+} from "../../../packages/sdk/core/index.ts";
+import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
+import { testClients } from "../../../packages/sdk/stores/redis/test-clients.ts";
+import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 
 const TOKEN = "token";
 

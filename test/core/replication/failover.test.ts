@@ -1,7 +1,7 @@
 import { Redis } from "ioredis";
 import { describe, expect, test } from "vitest";
-import { realRedis, startReplicatedRedis } from "../../packages/dev/testing/node/index.ts";
-import type { Lease } from "../../packages/sdk/core/index.ts";
+import { realRedis, startReplicatedRedis } from "../../../packages/dev/testing/node/index.ts";
+import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { clients, type Kind } from "./clients.ts";
 
 const TTL_MS = 4000;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { type Client, onEveryEngine } from "../support/fixture.ts";
+import { type Client, onEveryEngine } from "../../support/fixture.ts";
 
 // These run under virtual time only, where a duration is a count of round trips.
 // `npm run bench` measures the same in real time.

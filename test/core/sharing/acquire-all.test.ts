@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { keysOf } from "../support/keys.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
+import { keysOf } from "../../support/keys.ts";
+import { STALL_MS } from "../../support/stalls.ts";
 import {
   digestRequests,
   enqueue,

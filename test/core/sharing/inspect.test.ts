@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { Json } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import type { Json } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, eventually, readState } from "../waiting/queue.ts";
 
 onEveryEngine("inspect", (fixture) => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Locks } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import type { Locks } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { readState } from "../waiting/queue.ts";
 
 /** For each kind, the calls that use a name as this kind. The first one leaves it in use. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, inject, it } from "vitest";
-import type { Locks } from "../../packages/sdk/core/index.ts";
-import { type Fixture, onEveryEngine } from "../support/fixture.ts";
+import type { Locks } from "../../../packages/sdk/core/index.ts";
+import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { grantedAt, killableNetwork, polling, readState, untilWaiting } from "./queue.ts";
 
 const CLAIM_MS = 1000;

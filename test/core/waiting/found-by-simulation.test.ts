@@ -6,8 +6,8 @@ import {
   type Lease,
   type Locks,
   restStore,
-} from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+} from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { digestRequests, enqueue, heldName, polling, restOptions } from "./queue.ts";
 
 // Bugs found by `npm run simulate`, each with the first seed that showed it.

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { movableClock, onEveryEngine } from "../support/fixture.ts";
+import { movableClock, onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, heldName, subscriptions } from "./queue.ts";
 
 /** A network whose open streams go silent with each freeze, as on Lambda. */

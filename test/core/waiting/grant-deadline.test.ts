@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, listeningClient } from "./queue.ts";
 
 const CLAIM_MS = 1000;

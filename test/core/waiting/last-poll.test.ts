@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, inject, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, heldName, listeningClient } from "./queue.ts";
 
 onEveryEngine("the end of a wait", (fixture) => {

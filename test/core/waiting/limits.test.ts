@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { LockTimeoutError } from "../../packages/sdk/core/index.ts";
+import { LockTimeoutError } from "../../../packages/sdk/core/index.ts";
 import {
   digestRequests,
   enqueue,

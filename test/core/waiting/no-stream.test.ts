@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { faultyFetch } from "../../packages/dev/testing/index.ts";
-import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { type Fixture, onEveryEngine } from "../support/fixture.ts";
+import { faultyFetch } from "../../../packages/dev/testing/index.ts";
+import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { digestRequests, heldName, restOptions, untilWaiting } from "./queue.ts";
 
 type Subscribe = NonNullable<Store["subscribe"]>;

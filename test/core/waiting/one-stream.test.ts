@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import type { FaultRequest } from "../../packages/dev/gateway/index.ts";
-import type { Locks } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import type { FaultRequest } from "../../../packages/dev/gateway/index.ts";
+import type { Locks } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import {
   digestRequests,
   enqueue,

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { type LockTimeoutError, restStore } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import { type LockTimeoutError, restStore } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, eventually, heldName, polling, restOptions, untilWaiting } from "./queue.ts";
 
 onEveryEngine("a temporary outage", (fixture) => {

@@ -1,7 +1,13 @@
 import { describe, expect, vi } from "vitest";
-import { type FaultyFetch, faultyFetch, type RecordedRequest } from "../../packages/dev/testing/index.ts";
-import { type Inspection, type Lease, restStore } from "../../packages/sdk/core/index.ts";
-import { type Client, type ClientOptions, type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { type FaultyFetch, faultyFetch, type RecordedRequest } from "../../../packages/dev/testing/index.ts";
+import { type Inspection, type Lease, restStore } from "../../../packages/sdk/core/index.ts";
+import {
+  type Client,
+  type ClientOptions,
+  type Fixture,
+  onEveryEngine,
+  TOKEN,
+} from "../../support/fixture.ts";
 
 /** How waiters learn that they have been granted the lock. */
 export type Way = "woken" | "polling";

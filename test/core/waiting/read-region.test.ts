@@ -1,8 +1,8 @@
 import { Redis } from "@upstash/redis";
 import { afterEach, expect, test, vi } from "vitest";
-import { createLocks } from "../../packages/sdk/core/index.ts";
-import { upstashStore } from "../../packages/sdk/upstash/index.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { untilWaiting } from "./queue.ts";
 
 const SYNC_TOKEN = "upstash-sync-token";

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 const HELD_UP_MS = 1200;
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, inject, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, heldName, polling } from "./queue.ts";
 
 onEveryEngine("a waiter that polls for a lease shorter than its claim window", (fixture) => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { LockLostError } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import { LockLostError } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, eventually, heldName, readState } from "./queue.ts";
 
 onEveryEngine("stealing", (f) => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { onRealEngine } from "../support/fixture.ts";
+import { onRealEngine } from "../../support/fixture.ts";
 
 const messageOf = (wait: Promise<unknown>) => wait.then(String, (error) => error.message);
 

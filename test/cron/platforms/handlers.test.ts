@@ -1,16 +1,16 @@
 import { once } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../packages/sdk/core/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import {
   answerFor,
   cloudflareCron,
   fromVercel,
   vercelCron,
 } from "../../../packages/sdk/cron/platforms/index.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { cronClient, fails } from "../client.ts";
-import { goTo } from "./time.ts";
+import { goTo } from "../schedule/time.ts";
 
 const SECRET = "0123456789abcdef";
 const [FULL, SMALL] = ["0 6 * * *", "*/15 * * * *"];

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import type { Missed } from "../../../packages/sdk/cron/index.ts";
 import { answerFor } from "../../../packages/sdk/cron/platforms/index.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { cronClient } from "../client.ts";
 import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./schedulers.ts";

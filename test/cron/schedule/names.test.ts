@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import { identify } from "../../../packages/sdk/cron/job/identify.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
 
 /** A field of an expression, and the values that it stands for. */
 type Field = readonly [text: string, values: readonly number[]];

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/index.ts";
-import { MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import { type CronRunOptions, createCron } from "../../../packages/sdk/cron/index.ts";
-import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
 // These calls name no zone, so they warn.
 beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));

@@ -1,6 +1,6 @@
-import { MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
 import type { CronRunOptions } from "../../../packages/sdk/cron/index.ts";
 import { fromCloudflare, fromVercel } from "../../../packages/sdk/cron/platforms/index.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
 
 // Schedules and the schedulers that fire them, described without the code under test.
 

@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
 
 // For tests under virtual time.
 

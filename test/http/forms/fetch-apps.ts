@@ -1,6 +1,6 @@
 import { Hono } from "hono";
-import { idempotent } from "../../../packages/sdk/idempotency/index.ts";
-import { idempotency } from "../../../packages/service/hono/middleware/index.ts";
+import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
+import { idempotent } from "../../../packages/sdk/http/index.ts";
 
 // The routes of examples/next, in each shape that a fetch handler has.
 

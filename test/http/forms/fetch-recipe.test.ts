@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { Hono } from "hono";
 import { expect, it } from "vitest";
-import { idempotent } from "../../../packages/sdk/idempotency/index.ts";
-import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+import { idempotent } from "../../../packages/sdk/http/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { blocksOf } from "../../docs/markdown.ts";
 import { startChromium } from "../../support/chromium.ts";
 import { gate } from "../../support/order.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { idempotent } from "../../../packages/sdk/idempotency/index.ts";
-import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+import { idempotent } from "../../../packages/sdk/http/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { serve } from "../../support/serve.ts";
 import { byAnn } from "../app.ts";
 

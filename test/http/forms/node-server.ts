@@ -1,8 +1,8 @@
 import { Readable } from "node:stream";
 import express from "express";
 import { fastify } from "fastify";
-import * as forExpress from "../../../packages/sdk/idempotency/express/index.ts";
-import * as forFastify from "../../../packages/sdk/idempotency/fastify/index.ts";
+import * as forExpress from "../../../packages/sdk/http/express/index.ts";
+import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 
 // The routes of examples/next in Express or in Fastify.
 

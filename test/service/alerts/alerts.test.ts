@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { createCron } from "../../packages/sdk/cron/index.ts";
-import { lockService } from "../../packages/service/hono/index.ts";
-import { OPERATOR, send } from "../../packages/service/hono/test-service.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { lockService } from "../../../packages/service/server/index.ts";
+import { OPERATOR, send } from "../../../packages/service/server/test-service.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 const MINUTE_MS = 60_000;
 const WEBHOOK = "https://alerts.example.com/holdfast";

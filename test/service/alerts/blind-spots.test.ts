@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { startVirtualGateway } from "../support/virtual/gateway.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { startVirtualGateway } from "../../support/virtual/gateway.ts";
 import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 onEveryEngine("alerts have no blind spots", (fixture) => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 onEveryEngine("waiters that have died", (fixture) => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 const DAY_MS = 86_400_000;

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 onEveryEngine("a database that is full", (fixture) => {

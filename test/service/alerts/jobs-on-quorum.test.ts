@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from "vitest";
-import { createLocks, foundQuorum, quorumStore, restStore } from "../../packages/sdk/core/index.ts";
-import { createCron } from "../../packages/sdk/cron/index.ts";
-import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { startVirtualGateway } from "../support/virtual/gateway.ts";
+import { createLocks, foundQuorum, quorumStore, restStore } from "../../../packages/sdk/core/index.ts";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { startVirtualGateway } from "../../support/virtual/gateway.ts";
 import { MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 /** A service on a quorum, and a client of jobs that keeps its locks on them. */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { restStore } from "../../packages/sdk/core/index.ts";
-import { createCron } from "../../packages/sdk/cron/index.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { restStore } from "../../../packages/sdk/core/index.ts";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 onEveryEngine("alerts that come again", (fixture) => {

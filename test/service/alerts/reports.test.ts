@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 onEveryEngine("alerts", (fixture) => {

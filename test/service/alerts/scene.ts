@@ -1,17 +1,17 @@
 import type { Hono } from "hono";
 import { onTestFinished } from "vitest";
-import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { type CronRunOptions, createCron } from "../../packages/sdk/cron/index.ts";
-import type { Alert } from "../../packages/service/hono/alerts/alert.ts";
-import { checkAll } from "../../packages/service/hono/alerts/check.ts";
+import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
+import { type CronRunOptions, createCron } from "../../../packages/sdk/cron/index.ts";
+import type { Alert } from "../../../packages/service/server/alerts/alert.ts";
+import { checkAll } from "../../../packages/service/server/alerts/check.ts";
 import {
   type LockServiceOptions,
   lockService,
   type ServiceEvent,
-} from "../../packages/service/hono/index.ts";
-import type { AlertsOptions } from "../../packages/service/hono/options/alerts.ts";
-import { type Ask, complete, lockApp, OPERATOR } from "../../packages/service/hono/test-service.ts";
-import { type Fixture, TOKEN } from "../support/fixture.ts";
+} from "../../../packages/service/server/index.ts";
+import type { AlertsOptions } from "../../../packages/service/server/options/alerts.ts";
+import { type Ask, complete, lockApp, OPERATOR } from "../../../packages/service/server/test-service.ts";
+import { type Fixture, TOKEN } from "../../support/fixture.ts";
 
 export const MINUTE_MS = 60_000;
 export const WEBHOOK = "https://alerts.example.com/holdfast";

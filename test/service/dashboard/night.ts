@@ -6,7 +6,7 @@ import type {
   LockPageBody,
   LockRow,
   StuckBody,
-} from "../../packages/service/protocol/types.ts";
+} from "../../../packages/service/protocol/types.ts";
 
 // What the person on call finds at night: a lock with 246 waiters, of which 60 have died, and jobs that failed hours
 // ago. A real service would need that long to get there, so its answers are replaced. Everything else is real.

@@ -2,12 +2,12 @@ import { fileURLToPath } from "node:url";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { test as base, expect, vi } from "vitest";
-import { startGateway } from "../../packages/dev/gateway/index.ts";
-import { createLocks, foundQuorum, restStore } from "../../packages/sdk/core/index.ts";
-import { createCron } from "../../packages/sdk/cron/index.ts";
-import { chromiumPath } from "../../scripts/system-packages.ts";
-import { startChromium } from "../support/chromium.ts";
-import { startWorker } from "../support/worker.ts";
+import { startGateway } from "../../../packages/dev/gateway/index.ts";
+import { createLocks, foundQuorum, restStore } from "../../../packages/sdk/core/index.ts";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { chromiumPath } from "../../../scripts/system-packages.ts";
+import { startChromium } from "../../support/chromium.ts";
+import { startWorker } from "../../support/worker.ts";
 
 // The dashboard in a real environment: Chromium, and the Worker in workerd with a real engine.
 

@@ -1,12 +1,12 @@
 import { text } from "node:stream/consumers";
 import { sign } from "hono/jwt";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { lockService, optionsFromVariables } from "../../packages/service/hono/index.ts";
-import { SOON } from "../../packages/service/hono/test-service.ts";
-import { clearBeforeSecondTry } from "../support/second-try.ts";
-import { serve } from "../support/serve.ts";
-import { type RunningWorker, startWorker } from "../support/worker.ts";
+import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
+import { lockService, optionsFromVariables } from "../../../packages/service/server/index.ts";
+import { SOON } from "../../../packages/service/server/test-service.ts";
+import { clearBeforeSecondTry } from "../../support/second-try.ts";
+import { serve } from "../../support/serve.ts";
+import { type RunningWorker, startWorker } from "../../support/worker.ts";
 
 // The service and its pages as a Worker: its variables, and what depends on the runtime.
 

@@ -6,7 +6,7 @@ import {
   finishAndReleaseScript,
   forgetScript,
   withdrawStartScript,
-} from "../../../packages/sdk/cron/scripts.generated.ts";
+} from "../../../packages/sdk/once/commands/scripts.generated.ts";
 import { cronClient, fails, running } from "../../cron/client.ts";
 import { onRealEngine } from "../../support/fixture.ts";
 

@@ -1,9 +1,9 @@
 import { mock } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { createLocks, type HoldfastError } from "../../packages/sdk/core/index.ts";
-import { createOnce } from "../../packages/sdk/cron/once/index.ts";
-import { memoryStore } from "../../packages/sdk/memory/index.ts";
+import { createLocks, type HoldfastError } from "../../../packages/sdk/core/index.ts";
+import { createOnce } from "../../../packages/sdk/once/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
 // A memory store under fake timers that replace only some of the clocks. Jest's are those of Vitest.
 

@@ -1,10 +1,10 @@
 import { Hono } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { killable } from "../../packages/dev/testing/contract/clients.ts";
-import { createLocks, type Store } from "../../packages/sdk/core/index.ts";
-import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
-import { memoryStore } from "../../packages/sdk/memory/index.ts";
-import { idempotency, lockRoute } from "../../packages/service/hono/middleware/index.ts";
+import { killable } from "../../../packages/dev/testing/contract/clients.ts";
+import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
+import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
+import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
 // Jobs, `once` and the middlewares over a memory store, under Vitest's fake timers as they come.
 

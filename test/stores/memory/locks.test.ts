@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { killable } from "../../packages/dev/testing/contract/clients.ts";
-import { manualClock } from "../../packages/dev/testing/index.ts";
-import { survey } from "../../packages/sdk/core/commands/index.ts";
-import { Redlock } from "../../packages/sdk/core/compat/redlock/index.ts";
-import { Redlock as Redlock4 } from "../../packages/sdk/core/compat/redlock-4/index.ts";
-import { Lock } from "../../packages/sdk/core/compat/upstash-lock/index.ts";
-import { createGuard, createLocks, quorumStore, type Store } from "../../packages/sdk/core/index.ts";
-import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
-import { memoryStore } from "../../packages/sdk/memory/index.ts";
-import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
+import { killable } from "../../../packages/dev/testing/contract/clients.ts";
+import { manualClock } from "../../../packages/dev/testing/index.ts";
+import { Redlock } from "../../../packages/sdk/compat/redlock/index.ts";
+import { Redlock as Redlock4 } from "../../../packages/sdk/compat/redlock-4/index.ts";
+import { Lock } from "../../../packages/sdk/compat/upstash-lock/index.ts";
+import { survey } from "../../../packages/sdk/core/commands/index.ts";
+import { createGuard, createLocks, quorumStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { createMutexes } from "../../../packages/sdk/core/mutex/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { createLockManager } from "../../../packages/sdk/web-locks/index.ts";
 
 // What users do with a memory store, under Vitest's fake timers as they come.
 

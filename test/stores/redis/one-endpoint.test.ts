@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { Redis } from "ioredis";
 import { createSentinel } from "redis";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { freePort } from "../../packages/dev/testing/node/free-port.ts";
+import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import {
   type RedisServer,
   type ReplicatedRedis,
@@ -13,15 +13,15 @@ import {
   redisServerPath,
   startRedisServer,
   startReplicatedRedis,
-} from "../../packages/dev/testing/node/index.ts";
-import { type Reaper, startReaper } from "../../packages/dev/testing/node/redis-process.ts";
-import { survey } from "../../packages/sdk/core/commands/index.ts";
-import { createLocks, type LockEvent, type Locks } from "../../packages/sdk/core/index.ts";
-import { createCron } from "../../packages/sdk/cron/index.ts";
-import { ioredisStore } from "../../packages/sdk/redis/ioredis/index.ts";
-import { nodeRedisStore } from "../../packages/sdk/redis/node-redis/index.ts";
-import { allJobs } from "../cron/client.ts";
-import { type Client, clients } from "../replication/clients.ts";
+} from "../../../packages/dev/testing/node/index.ts";
+import { type Reaper, startReaper } from "../../../packages/dev/testing/node/redis-process.ts";
+import { survey } from "../../../packages/sdk/core/commands/index.ts";
+import { createLocks, type LockEvent, type Locks } from "../../../packages/sdk/core/index.ts";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.ts";
+import { nodeRedisStore } from "../../../packages/sdk/stores/redis/node-redis/index.ts";
+import { type Client, clients } from "../../core/replication/clients.ts";
+import { allJobs } from "../../cron/client.ts";
 
 const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore"] as const;
 

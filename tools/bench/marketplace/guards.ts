@@ -1,6 +1,6 @@
 import type { Redis } from "ioredis";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../../packages/sdk/redis/ioredis/index.ts";
+import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.ts";
 import { bookLock, type Locked, TTL_MS } from "./book-lock.ts";
 import { MARKET, type Trades, trades, transactedTrades, watchedTrades } from "./market.ts";
 

@@ -8,7 +8,7 @@ import {
   restStore,
   type Store,
 } from "../../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../../packages/sdk/redis/index.ts";
+import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { redisAt, withVersion } from "../peers/peer.ts";
 import { nodeAhead } from "./fence-order.ts";
 import { NODE_TIMEOUT_MS, type Reach } from "./nodes.ts";

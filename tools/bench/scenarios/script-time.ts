@@ -6,7 +6,7 @@ import {
   type Script,
   type Store,
 } from "../../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../../packages/sdk/redis/index.ts";
+import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { type Bench, begin, newMark, newName, quantile } from "../bench.ts";
 import { microsIn } from "../command-stats.ts";
 

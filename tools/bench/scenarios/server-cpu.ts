@@ -1,6 +1,6 @@
 import { Redis } from "ioredis";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../../packages/sdk/redis/index.ts";
+import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { type Bench, begin, newName, quantile } from "../bench.ts";
 import { microsIn } from "../command-stats.ts";
 import { bookLock, type Locked } from "../marketplace/book-lock.ts";

@@ -1,6 +1,6 @@
 import { Redis } from "ioredis";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
-import { ioredisStore } from "../../../packages/sdk/redis/index.ts";
+import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { type Bench, begin, compare, newMark, newName, quantile, timed } from "../bench.ts";
 import type { Peer } from "../peers/peer.ts";
 

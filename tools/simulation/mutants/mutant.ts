@@ -27,7 +27,7 @@ export interface Mistake {
 }
 
 /**
- * By file, relative to `packages/sdk/core`, and by name. For Lua, the file is the script, not what is generated from it.
+ * By file, relative to `packages/sdk`, and by name. For Lua, the file is the script, not what is generated from it.
  */
 export type Mistakes = Readonly<Record<string, Readonly<Record<string, Mistake>>>>;
 
@@ -37,22 +37,20 @@ export interface Mutant extends Mistake {
   readonly file: string;
 }
 
-const SOURCES = new URL("../../../packages/sdk/core/", import.meta.url);
-
 /**
  * Loads the mutant with everything that depends on it, as a separate module.
  *
- * @param entries - The files whose exports are returned, relative to `packages/sdk/core`.
+ * @param entries - The files whose exports are returned, relative to `packages/sdk`.
  * @throws Error if `find` does not occur exactly once, because the code has changed.
  */
 export async function loadMutant<Exports = Code>(
   mutant: Mutant,
-  entries: readonly string[] = ["index.ts", "../cron/index.ts"],
+  entries: readonly string[] = ["core/index.ts", "cron/index.ts"],
 ): Promise<Exports> {
   const sources = changedSources(mutant);
   const program = entries.map((entry) => `export * from ${JSON.stringify(path(entry))};`).join("");
   const changed: Plugin = { name: "mutant", load: (id) => sources.get(id) ?? null };
-  const code = await bundled(program, path("index.ts"), { platform: "neutral", plugins: [changed] });
+  const code = await bundled(program, path("core/index.ts"), { platform: "neutral", plugins: [changed] });
   return await import(`data:text/javascript,${encodeURIComponent(code)}#${mutant.name}`);
 }
 
@@ -66,11 +64,10 @@ function changedSources({ name, file, find, replace }: Mutant): Map<string, stri
     );
   const source = original.replace(find, () => replace);
   if (!file.endsWith(".lua")) return new Map([[path(file), source]]);
-  const inSdk = (other: string) => fileURLToPath(new URL(other, SDK));
-  const generated = generate((other) => (inSdk(other) === path(file) ? source : readFile(other)));
-  return new Map([...generated].map(([other, text]) => [inSdk(other), text]));
+  const generated = generate((other) => (other === file ? source : readFile(other)));
+  return new Map([...generated].map(([other, text]) => [path(other), text]));
 }
 
 function path(file: string): string {
-  return fileURLToPath(new URL(file, SOURCES));
+  return fileURLToPath(new URL(file, SDK));
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Script } from "../../../packages/sdk/core/index.ts";
+import { FOLDERS } from "../../../scripts/lua/sources.ts";
 import { runKind } from "../run-kind.ts";
 import { MUTANTS } from "./list/index.ts";
 import { loadMutant, type Mutant } from "./mutant.ts";
@@ -22,10 +23,8 @@ describe(`the list of ${MUTANTS.length} mutants`, () => {
       const code = await loadMutant(mutant);
       expect(code.createLocks).toBeTypeOf("function");
       if (!mutant.file.endsWith(".lua")) return;
-      const generated = mutant.file.startsWith("../cron")
-        ? "../cron/scripts.generated.ts"
-        : "commands/scripts.generated.ts";
-      const scripts = await loadMutant<Record<string, Script>>(mutant, [generated]);
+      const generated = Object.values(FOLDERS).map((folder) => `${folder}commands/scripts.generated.ts`);
+      const scripts = await loadMutant<Record<string, Script>>(mutant, generated);
       for (const { source, digest } of Object.values(scripts))
         expect(server.command("SCRIPT", "LOAD", source)).toBe(digest);
     },
@@ -53,7 +52,7 @@ describe("some mutants", () => {
     ["no-write-back", "fences"],
     ["nothing-given-back", "leftovers"],
     ["restart-votes-at-once", "exclusion"],
-    ...MUTANTS.filter(({ file }) => file.startsWith("../cron")).map(({ name }) => [name, "jobs"] as const),
+    ...MUTANTS.filter(({ file }) => !file.startsWith("core/")).map(({ name }) => [name, "jobs"] as const),
   ])("%s: found by the check %s", { timeout: 240_000 }, async (name, check) => {
     const mutant = MUTANTS.find((one) => one.name === name) as Mutant;
     const { seed = 1, primitive = "mutex", scene = "busy", faults } = mutant;

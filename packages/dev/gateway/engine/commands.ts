@@ -1,6 +1,6 @@
-import type { Argument } from "./engine/connection.ts";
-import type { TokenAccess } from "./options.ts";
-import type { Reply } from "./reply.ts";
+import type { TokenAccess } from "../options.ts";
+import type { Reply } from "../reply.ts";
+import type { Argument } from "./connection.ts";
 
 /** The engine's description of a command. */
 export interface CommandInfo {

@@ -1,10 +1,10 @@
-import { type Command, type CommandTable, readCommandTable, refusal } from "./commands.ts";
-import type { CommandRunner } from "./engine/connection.ts";
-import type { CommandEngine } from "./engine/engine.ts";
-import type { TokenAccess } from "./options.ts";
-import type { Reply } from "./reply.ts";
-import { type FindScriptFault, ScriptDisturber } from "./scripts/disturber.ts";
-import { KeyLocking, type KeyLockingOptions, type Prepared } from "./scripts/key-locking.ts";
+import { type Command, type CommandTable, readCommandTable, refusal } from "../engine/commands.ts";
+import type { CommandRunner } from "../engine/connection.ts";
+import type { CommandEngine } from "../engine/engine.ts";
+import type { TokenAccess } from "../options.ts";
+import type { Reply } from "../reply.ts";
+import { type FindScriptFault, ScriptDisturber } from "../scripts/disturber.ts";
+import { KeyLocking, type KeyLockingOptions, type Prepared } from "../scripts/key-locking.ts";
 
 /** Valkey omits the second sentence, but clients compare the whole text. */
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");

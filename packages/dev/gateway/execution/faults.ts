@@ -1,4 +1,4 @@
-import type { FindScriptFault, ScriptRun } from "./scripts/disturber.ts";
+import type { FindScriptFault, ScriptRun } from "../scripts/disturber.ts";
 
 const ACTIONS = [
   "drop-reply",

@@ -1,6 +1,6 @@
-import type { Argument } from "./engine/connection.ts";
-import type { Engine } from "./engine/engine.ts";
-import type { Reply } from "./reply.ts";
+import type { Argument } from "../engine/connection.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Reply } from "../reply.ts";
 
 /** What clients have used since the start of the gateway or the last reset. */
 export interface MeterReading {

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import type { RequestListener } from "node:http";
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
-import { disturb } from "../disturb.ts";
 import { EngineUnavailableError } from "../engine/connection.ts";
-import type { Fault } from "../faults.ts";
+import { disturb } from "../execution/disturb.ts";
+import type { Fault } from "../execution/faults.ts";
 import { type Answer, answerOf, errorBody, JSON_TYPE, type ReplyForm } from "../reply.ts";
 import { readBody, readCommands, readTarget } from "./body.ts";
 import {

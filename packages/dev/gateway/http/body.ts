@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { isLosslessNumber, parse } from "lossless-json";
-import { type Command, command } from "../commands.ts";
+import { type Command, command } from "../engine/commands.ts";
 import type { Argument } from "../engine/connection.ts";
 import type { RequestKind } from "../reply.ts";
 import { RequestProblem } from "./context.ts";

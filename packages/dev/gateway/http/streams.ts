@@ -1,8 +1,8 @@
 import { PassThrough } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
-import { disturb } from "../disturb.ts";
 import { ErrorReply } from "../engine/connection.ts";
-import type { FaultRequest } from "../faults.ts";
+import { disturb } from "../execution/disturb.ts";
+import type { FaultRequest } from "../execution/faults.ts";
 import type { Answer, Reply } from "../reply.ts";
 import { decodeSegment } from "./body.ts";
 import { type AdmittedCall, httpWire, type Parts, READABLE, RequestProblem } from "./context.ts";

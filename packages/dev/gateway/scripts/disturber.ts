@@ -1,4 +1,4 @@
-import type { Command } from "../commands.ts";
+import type { Command } from "../engine/commands.ts";
 import type { Argument, CommandRunner } from "../engine/connection.ts";
 import type { CommandEngine } from "../engine/engine.ts";
 import { type Disturbance, disturbed, readOutcome, type ScriptOutcome } from "./disturbed.ts";

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { type Command, type CommandTable, word } from "../commands.ts";
+import { type Command, type CommandTable, word } from "../engine/commands.ts";
 import type { Argument } from "../engine/connection.ts";
 import type { Reply } from "../reply.ts";
 import { type KeyCheck, keyCheck, rewritten } from "./prologue.ts";

@@ -1,4 +1,4 @@
-import type { CommandTable } from "../commands.ts";
+import type { CommandTable } from "../engine/commands.ts";
 import type { Argument } from "../engine/connection.ts";
 
 /** Puts Lua code without comments on one line, so that the script behind it keeps its line numbers. */

@@ -1,5 +1,5 @@
 export type { CheckOptions, Violation } from "./check.ts";
-export { CHECKS, checkHistory } from "./check-history.ts";
+export { CHECKS, checkHistory } from "./checks/check-history.ts";
 export type * from "./events.ts";
 export { type FormatOptions, formatHistory } from "./format-history.ts";
 export { type LockModel, mutexModel, semaphoreModel } from "./linearizable/configuration.ts";

@@ -1,4 +1,4 @@
-import type { CommandTable } from "../../gateway/commands.ts";
+import type { CommandTable } from "../../gateway/engine/commands.ts";
 import type { Argument } from "../../gateway/engine/connection.ts";
 import { readCommands, readTarget } from "../../gateway/http/body.ts";
 import { RequestProblem } from "../../gateway/http/context.ts";

@@ -1,5 +1,5 @@
 import type { CommandEngine } from "../../gateway/engine/engine.ts";
-import { Executor, readServerFacts } from "../../gateway/executor.ts";
+import { Executor, readServerFacts } from "../../gateway/execution/executor.ts";
 import { readCommands, readTarget } from "../../gateway/http/body.ts";
 import { RequestProblem } from "../../gateway/http/context.ts";
 import { answerOf, errorBody, plainValue, type Reply } from "../../gateway/reply.ts";

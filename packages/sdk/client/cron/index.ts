@@ -1,5 +1,4 @@
 import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
-import { TASK_LIMITS } from "../../cron/check.ts";
 import type {
   BeginAsk,
   BeginReply,
@@ -8,10 +7,11 @@ import type {
   FinishReply,
   Reopened,
 } from "../../cron/index.ts";
+import { TASK_LIMITS } from "../../runs/check.ts";
 import type { Client } from "../client.ts";
 import { clientInternals } from "../internals.ts";
-import { fits, pagePath, segment } from "../requests.ts";
-import type { Answer } from "../transport.ts";
+import { fits, pagePath, segment } from "../transport/requests.ts";
+import type { Answer } from "../transport/transport.ts";
 
 /**
  * Returns the commands for the state of jobs over the lock service, for `createCronOver` and `createOnceOver`.

@@ -1,7 +1,17 @@
-import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "../../service/protocol/index.ts";
-import type { NamePage } from "../core/commands/lock-commands.ts";
-import type { AcquireAllReply, AcquireReply, ConvertReply, InspectReply } from "../core/commands/replies.ts";
-import { DAY_MS } from "../core/limits.ts";
+import type {
+  InspectionBody,
+  LeaseBody,
+  LockPageBody,
+  QueuedAnswer,
+} from "../../../service/protocol/index.ts";
+import type { NamePage } from "../../core/commands/lock-commands.ts";
+import type {
+  AcquireAllReply,
+  AcquireReply,
+  ConvertReply,
+  InspectReply,
+} from "../../core/commands/replies.ts";
+import { DAY_MS } from "../../core/limits.ts";
 import type { Answer } from "./transport.ts";
 
 // Convert responses to replies of commands. They return `undefined` for anything that the lock service would not send,

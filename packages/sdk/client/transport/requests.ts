@@ -3,10 +3,10 @@ import type {
   AcquireRequest,
   ExtendAllRequest,
   ReleaseAllRequest,
-} from "../../service/protocol/index.ts";
-import type { NameQuery } from "../core/commands/lock-commands.ts";
-import type { AttemptTerms, Claim, Target } from "../core/commands/target.ts";
-import { invalid } from "../core/errors.ts";
+} from "../../../service/protocol/index.ts";
+import type { NameQuery } from "../../core/commands/lock-commands.ts";
+import type { AttemptTerms, Claim, Target } from "../../core/commands/target.ts";
+import { invalid } from "../../core/errors.ts";
 import type { Call } from "./transport.ts";
 
 // Convert commands on locks to requests of the API.

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { systemClock } from "../core/index.ts";
-import { createClient } from "./create-client.ts";
+import { systemClock } from "../../core/index.ts";
+import { createClient } from "../create-client.ts";
 import { type GetToken, providedToken } from "./tokens.ts";
 
 function wallAt(ms: number) {

@@ -1,4 +1,4 @@
-import type { Clock } from "../core/index.ts";
+import type { Clock } from "../../core/index.ts";
 
 /**
  * Returns the token for requests. With `refresh`, the service has refused the last token or it expires soon, so do not

@@ -1,6 +1,6 @@
-import { atMost } from "../core/clock.ts";
-import { hasCode, invalid } from "../core/errors.ts";
-import { platformFetch } from "../core/store/exchange.ts";
+import { atMost } from "../../core/clock.ts";
+import { hasCode, invalid } from "../../core/errors.ts";
+import { platformFetch } from "../../core/store/exchange.ts";
 import {
   type Clock,
   exchange,
@@ -10,8 +10,8 @@ import {
   type TryFailure,
   type TryOutcome,
   withRetries,
-} from "../core/store/index.ts";
-import type { RunOptions } from "../core/store/store.ts";
+} from "../../core/store/index.ts";
+import type { RunOptions } from "../../core/store/store.ts";
 import { isTemporary, ownTitle, type Problem, problemError } from "./problems.ts";
 import type { Tokens } from "./tokens.ts";
 

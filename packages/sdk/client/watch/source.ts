@@ -1,8 +1,8 @@
 import { systemClock } from "../../core/clock.ts";
 import type { Clock, Locks } from "../../core/index.ts";
 import { clientInternals } from "../internals.ts";
-import { namePortions } from "../requests.ts";
-import { type Answer, parseJson } from "../transport.ts";
+import { namePortions } from "../transport/requests.ts";
+import { type Answer, parseJson } from "../transport/transport.ts";
 import { isPeople, type People } from "./watched-lock.ts";
 
 /** Where the states of locks come from. Both ways leave out the names that the token does not allow. */

@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
 import { checkName } from "../../core/names.ts";
-import { segment } from "../requests.ts";
+import { segment } from "../transport/requests.ts";
 import { unknownLock, type WatchedLock } from "./watched-lock.ts";
 import { watcherOf } from "./watcher.ts";
 

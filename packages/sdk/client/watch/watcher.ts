@@ -2,7 +2,7 @@ import { completeSignal } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
-import { asError } from "../problems.ts";
+import { asError } from "../transport/problems.ts";
 import { type Source, sourceOf } from "./source.ts";
 import { type People, unknownLock, type WatchedLock, watchedLock } from "./watched-lock.ts";
 

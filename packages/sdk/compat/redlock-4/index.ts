@@ -1,4 +1,4 @@
-import { type ErrorCode, HoldfastError, hasCode } from "../../errors.ts";
+import { type ErrorCode, HoldfastError, hasCode } from "../../core/errors.ts";
 import { ErrorEmitter } from "../redlock/emitter.ts";
 import {
   type Client,

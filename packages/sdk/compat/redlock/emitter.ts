@@ -1,4 +1,4 @@
-import { notify } from "../../events.ts";
+import { notify } from "../../core/events.ts";
 
 type Listener = (error: Error) => unknown;
 

@@ -1,4 +1,4 @@
-import { type ErrorCode, HoldfastError } from "../../errors.ts";
+import { type ErrorCode, HoldfastError } from "../../core/errors.ts";
 import type { ExecutionStats } from "./holding.ts";
 
 export type Attempts = Promise<ExecutionStats>[];

@@ -1,8 +1,8 @@
-import { randomFraction, sleep, systemClock } from "../../clock.ts";
-import { createLocksFor, type Locks } from "../../create-locks.ts";
-import { invalid } from "../../errors.ts";
-import { checkNames } from "../../kinds/acquire-all.ts";
-import { checkTtl } from "../../lease/options.ts";
+import { randomFraction, sleep, systemClock } from "../../core/clock.ts";
+import { createLocksFor, type Locks } from "../../core/create-locks.ts";
+import { invalid } from "../../core/errors.ts";
+import { checkNames } from "../../core/kinds/acquire-all.ts";
+import { checkTtl } from "../../core/lease/options.ts";
 import { nameOf } from "../arguments.ts";
 import { resolveLocks, tryThenWait } from "../shared.ts";
 import { ErrorEmitter } from "./emitter.ts";

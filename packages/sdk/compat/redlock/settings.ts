@@ -1,5 +1,5 @@
-import { checkKnown } from "../../check.ts";
-import { invalid } from "../../errors.ts";
+import { checkKnown } from "../../core/check.ts";
+import { invalid } from "../../core/errors.ts";
 import { checkAtLeast, checkDelay, retriesMs } from "../arguments.ts";
 
 /** The original's settings with its defaults. */

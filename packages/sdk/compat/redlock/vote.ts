@@ -1,4 +1,4 @@
-import { hasCode } from "../../errors.ts";
+import { hasCode } from "../../core/errors.ts";
 import { ResourceLockedError } from "./errors.ts";
 import type { Client, ExecutionStats } from "./holding.ts";
 

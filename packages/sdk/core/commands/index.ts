@@ -1,6 +1,6 @@
 // The entry `holdfast/commands`. Code inside the package imports from the files themselves.
 
-export type { ClientOptions } from "../client/context.ts";
+export type { ClientOptions } from "../calls/context.ts";
 export { createLocksOver } from "../create-locks.ts";
 export { CrossSlotError, UnacknowledgedError } from "../errors.ts";
 export type { EventListener } from "../events.ts";

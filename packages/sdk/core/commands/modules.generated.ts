@@ -1,4 +1,4 @@
-// Made from scripts/**/*.lua by `npm run generate`. Do not edit.
+// Made from ../lua/**/*.lua by `npm run generate`. Do not edit.
 export const locksClockMicros: string = "function _.d()\nif not _.b then\nlocal a=redis.call('TIME')\nlocal b,c=tonumber(a[1]),tonumber(a[2])\n_.b=b*1000000+c\nend\nreturn _.b\nend\nfunction _.e(a)\nreturn math.floor(a/1000)\nend\nfunction _.f()\nif not _.c then _.c=_.e(_.d())end\nreturn _.c\nend\n";
 
 export const locksFormDigits: string = "function _.h(a)\nif a==0 then return'0'end\nreturn string.format('%.17g',a)\nend\n";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { RunOptions, Store } from "../store/store.ts";
 import { lockCommands } from "./lock-scripts.ts";
 
-// Requests to a store with several slots, such as a Redis Cluster. packages/sdk/redis tests the same on a real one.
+// Requests to a store with several slots, such as a Redis Cluster. packages/sdk/stores/redis tests the same on a real one.
 
 interface Request {
   readonly script: string;

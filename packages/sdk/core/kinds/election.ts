@@ -1,6 +1,6 @@
 import { abortWith, onAbort } from "../abort.ts";
+import type { LocksContext } from "../calls/context.ts";
 import { checkKnown, checkMs, checkSignal } from "../check.ts";
-import type { LocksContext } from "../client/context.ts";
 import { randomFraction, sleep } from "../clock.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { mutex } from "../commands/target.ts";

@@ -1,5 +1,5 @@
+import type { LocksContext } from "../calls/context.ts";
 import { checkKnown, checkMs, checkWhole } from "../check.ts";
-import type { LocksContext } from "../client/context.ts";
 import { elapsedMs, instant, randomFraction } from "../clock.ts";
 import { randomToken } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";

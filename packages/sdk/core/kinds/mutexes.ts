@@ -4,9 +4,9 @@ import {
   type RequestArguments,
   requestLock,
   tryAcquireLock,
-} from "../client/calls.ts";
-import { type ClientContext, connectToStore, createContext, type LocksOptions } from "../client/context.ts";
-import { allowWork } from "../client/work.ts";
+} from "../calls/calls.ts";
+import { type ClientContext, connectToStore, createContext, type LocksOptions } from "../calls/context.ts";
+import { allowWork } from "../calls/work.ts";
 import { leaseCommands, leaseCommandsWithoutValues } from "../commands/lease-scripts.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";

@@ -1,5 +1,5 @@
-import { type LockVerbs, lockVerbs } from "../client/calls.ts";
-import type { LocksContext } from "../client/context.ts";
+import { type LockVerbs, lockVerbs } from "../calls/calls.ts";
+import type { LocksContext } from "../calls/context.ts";
 import { invalid, withLock } from "../errors.ts";
 import { convert, MODE_WEIGHTS, type SendConvert } from "../lease/convert.ts";
 import { isHeldLease } from "../lease/held-lease.ts";

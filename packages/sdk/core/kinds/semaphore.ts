@@ -1,6 +1,6 @@
+import { type LockVerbs, lockVerbs } from "../calls/calls.ts";
+import type { LocksContext } from "../calls/context.ts";
 import { checkKnown, checkWhole } from "../check.ts";
-import { type LockVerbs, lockVerbs } from "../client/calls.ts";
-import type { LocksContext } from "../client/context.ts";
 import { randomToken, type Target } from "../commands/target.ts";
 import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
 import { MAX_PERMITS } from "../limits.ts";

@@ -1,7 +1,7 @@
-import type { LocksContext } from "../client/context.ts";
-import { parseRelease, runToEnd, runUnder } from "../client/run-under.ts";
-import { takeWith } from "../client/work.ts";
-import { type Doubts, writeOnce } from "../client/write-once.ts";
+import type { LocksContext } from "../calls/context.ts";
+import { parseRelease, runToEnd, runUnder } from "../calls/run-under.ts";
+import { takeWith } from "../calls/work.ts";
+import { type Doubts, writeOnce } from "../calls/write-once.ts";
 import type { Batch, BatchKind } from "../commands/batch.ts";
 import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
 import { MAX_CHANGED_NAMES } from "../commands/slots.ts";

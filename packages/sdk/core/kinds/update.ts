@@ -1,8 +1,8 @@
+import type { ClientContext } from "../calls/context.ts";
+import { parseRelease, runToEnd, runUnder } from "../calls/run-under.ts";
+import { takeWith } from "../calls/work.ts";
+import { writeOnce } from "../calls/write-once.ts";
 import { checkMs } from "../check.ts";
-import type { ClientContext } from "../client/context.ts";
-import { parseRelease, runToEnd, runUnder } from "../client/run-under.ts";
-import { takeWith } from "../client/work.ts";
-import { writeOnce } from "../client/write-once.ts";
 import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
 import type { ValueCommands, ValueFound, ValueWrite } from "../commands/value-commands.ts";
 import { HoldfastError, invalid, withLock } from "../errors.ts";

@@ -20,7 +20,7 @@
 --
 -- One step, because holders, queue, the next fencing token and the grant must belong to the same state.
 --
--- The next line says which replies wait for replicas, if the store has `acks` (../acknowledged.ts).
+-- The next line says which replies wait for replicas, if the store has `acks` (../commands/acknowledged.ts).
 --@acknowledged granted
 local Acquire = require('locks.acquire')
 local FastPath = require('locks.fast-path')

@@ -1,4 +1,4 @@
-export type { LocksOptions } from "../client/context.ts";
+export type { LocksOptions } from "../calls/context.ts";
 export { type Clock, systemClock } from "../clock.ts";
 export {
   type ErrorCode,

@@ -2,11 +2,12 @@ import { scanKeys } from "../../core/commands/list-keys.ts";
 import { decodeTexts } from "../../core/commands/replies.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import { decodeName, encodeName } from "../../core/names.ts";
-import { TASK_LIMITS } from "../check.ts";
-import { noteFailureScript, readListScript, updateListScript } from "../scripts.generated.ts";
-import { createReader, type RunScript } from "./job-histories.ts";
-import { failuresKey, jobPattern, listKeys, parseJobKey } from "./keys.ts";
-import type { FoundJob } from "./replies.ts";
+import { TASK_LIMITS } from "../../runs/check.ts";
+import { failuresKey, jobPattern, listKeys, parseJobKey } from "../../runs/commands/keys.ts";
+import type { FoundJob } from "../../runs/commands/replies.ts";
+import type { RunScript } from "../../runs/commands/task-reader.ts";
+import { createReader } from "./job-reader.ts";
+import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
 /** A page scans at most 10,000 keys, which limits its cost. */

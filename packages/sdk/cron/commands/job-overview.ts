@@ -1,9 +1,10 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import { TASK_LIMITS } from "../check.ts";
-import type { RunRecord } from "../commands.ts";
-import { createReader, type InspectsLocks, type RunScript } from "./job-histories.ts";
+import { TASK_LIMITS } from "../../runs/check.ts";
+import type { FoundJob } from "../../runs/commands/replies.ts";
+import type { RunRecord } from "../../runs/commands/task-commands.ts";
+import { type InspectsLocks, scriptRunner } from "../../runs/commands/task-reader.ts";
 import { createJobList } from "./job-list.ts";
-import type { FoundJob } from "./replies.ts";
+import { createReader } from "./job-reader.ts";
 
 /**
  * The list of jobs and a way to read them by name, for the lock service, which decides itself when to scan.
@@ -11,7 +12,7 @@ import type { FoundJob } from "./replies.ts";
  * @param locks - The locks of the runs, if they are not in this store.
  */
 export function createJobOverview(store: Store, namespace: string, locks?: InspectsLocks) {
-  const run: RunScript = (script, keys, args, options) => store.run(script, keys, args.map(String), options);
+  const run = scriptRunner(store);
   const reader = createReader(store, namespace, locks, run);
   return {
     list: createJobList(store, namespace, run),

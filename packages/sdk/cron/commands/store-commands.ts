@@ -2,15 +2,9 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import { checkNamespace } from "../../core/names.ts";
 import { checkKeepsValues } from "../../core/store/adapters.ts";
 import { chooseNamespace } from "../../core/store/namespace.ts";
-import type { BeginAsk, CronCommands, FinishAsk, JobHistory, Reopened, Task } from "../commands.ts";
-import { listedForMs } from "../schedule/retention.ts";
-import { beginScript, finishScript, removeJobScript, reopenScript } from "../scripts.generated.ts";
-import { isCronStore } from "./cron-store.ts";
-import { createReader, type InspectsLocks, type Reader, type RunScript } from "./job-histories.ts";
-import { createJobList, isThere } from "./job-list.ts";
-import { readJobs } from "./job-overview.ts";
-import { keyCommands, scriptRunner } from "./key-commands.ts";
-import { jobKeys, taskKeys } from "./keys.ts";
+import { keyCommands } from "../../once/commands/key-commands.ts";
+import { isCronStore } from "../../runs/commands/cron-store.ts";
+import { jobKeys, taskKeys } from "../../runs/commands/keys.ts";
 import {
   decodeBegin,
   decodeFinish,
@@ -20,7 +14,21 @@ import {
   isUnlisted,
   newerFormat,
   type RunDetails,
-} from "./replies.ts";
+} from "../../runs/commands/replies.ts";
+import type {
+  BeginAsk,
+  CronCommands,
+  FinishAsk,
+  JobHistory,
+  Reopened,
+  Task,
+} from "../../runs/commands/task-commands.ts";
+import { type InspectsLocks, type RunScript, scriptRunner } from "../../runs/commands/task-reader.ts";
+import { listedForMs } from "../schedule/retention.ts";
+import { createJobList, isThere } from "./job-list.ts";
+import { readJobs } from "./job-overview.ts";
+import { createReader, type Reader } from "./job-reader.ts";
+import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
 
 /**
  * Creates the commands for a store. A service can offer them to clients that must not access the store. Does no I/O.

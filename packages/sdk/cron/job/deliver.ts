@@ -1,18 +1,18 @@
 import { invalid } from "../../core/errors.ts";
 import { HoldfastError, type RunOptions } from "../../core/index.ts";
-import type { Context } from "../context.ts";
-import { lookUp } from "../history.ts";
-import { FailedResponse, isFailedResponse } from "../run/failed-response.ts";
-import { withNamedErrors } from "../run/name-errors.ts";
-import { beginWait } from "../run/patience.ts";
-import { perform } from "../run/perform.ts";
-import type { Attempt, Ending, Plan } from "../run/plan.ts";
-import { createStartRequests, mismatchError } from "../run/start.ts";
+import { withNamedErrors } from "../../runs/attempt/name-errors.ts";
+import { beginWait } from "../../runs/attempt/patience.ts";
+import type { Attempt, Ending, Plan } from "../../runs/attempt/plan.ts";
+import { createStartRequests, mismatchError } from "../../runs/attempt/start.ts";
+import type { Context } from "../../runs/context.ts";
+import { FailedResponse, isFailedResponse } from "../../runs/results/failed-response.ts";
+import { lookUp } from "../status/history.ts";
 import { type Missed, missedBeforeId, missedBetween } from "../status/missed.ts";
 import type { CronRunOptions } from "./options.ts";
 import type { Origin } from "./origin.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
 import { type ParsedRun, parseRun, parseRunBeside } from "./parse-run.ts";
+import { perform } from "./perform.ts";
 
 /** The argument of a run's function. */
 export interface Run extends Attempt {

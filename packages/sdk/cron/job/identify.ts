@@ -1,6 +1,6 @@
 import { checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { DAY_MS } from "../check.ts";
+import { DAY_MS } from "../../runs/check.ts";
 import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_USUAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
 import { namedOccurrence, type Occurrence, occurrenceAt } from "../schedule/occurrence.ts";
 import { occurrenceInOtherZone } from "../schedule/other-zone.ts";

@@ -1,6 +1,6 @@
 import type { Json } from "../../core/index.ts";
-import type { CommonOptions } from "../run/options.ts";
-import type { Backoff } from "../run/plan.ts";
+import type { CommonOptions } from "../../runs/attempt/options.ts";
+import type { Backoff } from "../../runs/attempt/plan.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
 import type { Missed } from "../status/missed.ts";
 

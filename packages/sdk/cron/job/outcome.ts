@@ -1,6 +1,6 @@
-import { MINUTE_MS } from "../check.ts";
-import type { Ending } from "../run/plan.ts";
-import { decodeResult } from "../run/result.ts";
+import type { Ending } from "../../runs/attempt/plan.ts";
+import { MINUTE_MS } from "../../runs/check.ts";
+import { decodeResult } from "../../runs/results/result.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
 interface Named {

@@ -1,11 +1,11 @@
 import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { checkFunction, checkJob, checkOneOf, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../check.ts";
-import { COMMON, parsePlan } from "../run/options.ts";
-import type { Backoff, Plan } from "../run/plan.ts";
+import { COMMON, parsePlan } from "../../runs/attempt/options.ts";
+import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
+import { checkFunction, checkJob, checkOneOf, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../../runs/check.ts";
+import { jobLock, taskLock } from "../../runs/commands/keys.ts";
 import { formerName, type JobTask } from "../schedule/former-name.ts";
 import { defaultKeepMs } from "../schedule/retention.ts";
-import { jobLock, taskLock } from "../store/keys.ts";
 import { type Delivery, identify } from "./identify.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
 import type { Origin } from "./origin.ts";

@@ -4,10 +4,8 @@ import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { leave } from "../../core/lease/held-lease.ts";
 import { keepTrying } from "../../core/store/retry.ts";
-import type { Context } from "../context.ts";
-import { type Failure, runAttempt } from "./attempt.ts";
-import type { Attempt, AttemptEnding, Ending, Plan } from "./plan.ts";
-import { encodeResult } from "./result.ts";
+import { type Failure, runAttempt } from "../../runs/attempt/attempt.ts";
+import type { Attempt, AttemptEnding, Ending, Plan } from "../../runs/attempt/plan.ts";
 import {
   type Began,
   createStartRequests,
@@ -17,8 +15,10 @@ import {
   type Refusal,
   type StartRequests,
   unknownStateError,
-} from "./start.ts";
-import { ThrownSuccess } from "./thrown-success.ts";
+} from "../../runs/attempt/start.ts";
+import type { Context } from "../../runs/context.ts";
+import { encodeResult } from "../../runs/results/result.ts";
+import { ThrownSuccess } from "../../runs/results/thrown-success.ts";
 
 const MIN_WAIT_MS = 500;
 /** How often to check for the end of a run that holds another lock. */

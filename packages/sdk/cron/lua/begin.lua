@@ -21,7 +21,7 @@ local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Refuse = require('jobs.refuse')
 local Start = require('jobs.start')
-local Task = require('jobs.task')
+local Task = require('runs.task')
 
 local args = {
   -- 0 without a lease.

@@ -11,7 +11,7 @@
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
-local Task = require('jobs.task')
+local Task = require('runs.task')
 
 local args = {
   fence = tonumber(ARGV[1]),

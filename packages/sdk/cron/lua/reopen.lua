@@ -11,7 +11,7 @@ local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
-local Task = require('jobs.task')
+local Task = require('runs.task')
 
 local force = ARGV[1] == '1'
 local abandoned_id = ARGV[2]

@@ -8,7 +8,7 @@
 -- One step, so that the list always has a TTL.
 local Form = require('locks.form')
 local Listing = require('jobs.listing')
-local Ttl = require('jobs.ttl')
+local Ttl = require('runs.ttl')
 
 local names_key, scan_key = KEYS[1], KEYS[2]
 local action, ttl_ms = ARGV[1], tonumber(ARGV[2])

@@ -1,6 +1,6 @@
 import { HoldfastError } from "../../core/index.ts";
+import { FailedResponse, isResponse } from "../../runs/results/failed-response.ts";
 import type { Outcome } from "../job/outcome.ts";
-import { FailedResponse, isResponse } from "../run/failed-response.ts";
 
 const REASONS = {
   running: "it is running elsewhere, and may still fail. Deliver it again, or set whenRunning to wait.",

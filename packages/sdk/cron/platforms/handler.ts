@@ -1,13 +1,14 @@
 import { abortedBy } from "../../core/abort.ts";
 import { checkKnown, checkSignal } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { checkFunction, checkJob, MINUTE_MS } from "../check.ts";
-import { type Context, type CronEvent, type CronOptions, storeContext } from "../context.ts";
+import { COMMON } from "../../runs/attempt/options.ts";
+import { checkFunction, checkJob, MINUTE_MS } from "../../runs/check.ts";
+import type { Context, CronEvent } from "../../runs/context.ts";
+import { type CronOptions, storeContext } from "../job/context.ts";
 import { deliver, type Run } from "../job/deliver.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
 import type { Origin } from "../job/origin.ts";
 import type { Outcome } from "../job/outcome.ts";
-import { COMMON } from "../run/options.ts";
 import { abortBeforeLimit } from "./time-limit.ts";
 
 // What the handlers of Cloudflare and Vercel share.

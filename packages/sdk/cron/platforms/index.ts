@@ -1,11 +1,11 @@
 export { answerFor, requireDone } from "./answers.ts";
-export { type CloudflareTrigger, fromCloudflare } from "./cloudflare.ts";
-export { type CloudflareJob, cloudflareCron } from "./cloudflare-handler.ts";
-export type { CloudflareContext } from "./cloudflare-work.ts";
+export { type CloudflareJob, cloudflareCron } from "./cloudflare/handler.ts";
+export { type CloudflareTrigger, fromCloudflare } from "./cloudflare/occurrence.ts";
+export type { CloudflareContext } from "./cloudflare/work.ts";
 export { fromDeno } from "./deno.ts";
 export { fromEventBridge, type ScheduledEvent } from "./eventbridge.ts";
 export type { CronHandlerOptions, ScheduledRun } from "./handler.ts";
 export { fromQStash } from "./qstash.ts";
 export { carriesSecret } from "./secret.ts";
-export { fromVercel, type VercelRun } from "./vercel.ts";
-export { vercelCron, withVercelCron } from "./vercel-route.ts";
+export { fromVercel, type VercelRun } from "./vercel/occurrence.ts";
+export { vercelCron, withVercelCron } from "./vercel/route.ts";

@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { HOUR_MS, MINUTE_MS } from "../check.ts";
+import { HOUR_MS, MINUTE_MS } from "../../runs/check.ts";
 import type { Schedule } from "./schedule.ts";
 import { createTimes, type Times } from "./times.ts";
 

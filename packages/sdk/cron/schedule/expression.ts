@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { checkOneOf } from "../check.ts";
+import { checkOneOf } from "../../runs/check.ts";
 import { type Field, translateCron, translateQuartz, WEEKDAY } from "./fields.ts";
 import { tidy } from "./tidy.ts";
 

@@ -1,5 +1,5 @@
-import { DAY_MS, TASK_LIMITS } from "../check.ts";
-import type { BeginAsk } from "../commands.ts";
+import { DAY_MS, TASK_LIMITS } from "../../runs/check.ts";
+import type { BeginAsk } from "../../runs/commands/task-commands.ts";
 import { parseStored, type Schedule, timesBetween } from "./schedule.ts";
 
 // How long occurrences and jobs are remembered.

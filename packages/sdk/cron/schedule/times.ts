@@ -1,5 +1,5 @@
 import { Cron } from "croner";
-import { DAY_MS } from "../check.ts";
+import { DAY_MS } from "../../runs/check.ts";
 
 // The times of an expression, computed by croner. All are in milliseconds since the epoch.
 

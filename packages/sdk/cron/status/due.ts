@@ -1,5 +1,5 @@
-import { HOUR_MS, MINUTE_MS } from "../check.ts";
-import type { JobHistory, RunRecord } from "../commands.ts";
+import { HOUR_MS, MINUTE_MS } from "../../runs/check.ts";
+import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import { MAX_USUAL_DELAY_MS } from "../schedule/derive-time.ts";
 import { parseStored } from "../schedule/schedule.ts";
 

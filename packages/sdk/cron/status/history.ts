@@ -1,11 +1,11 @@
-import { checkKnown, checkWhole } from "../core/check.ts";
-import type { RunOptions } from "../core/store/store.ts";
-import { checkJob, TASK_LIMITS } from "./check.ts";
-import type { RunRecord, TaskRecord } from "./commands.ts";
-import type { Context } from "./context.ts";
-import { formerName, type JobTask } from "./schedule/former-name.ts";
-import { namedOccurrence } from "./schedule/occurrence.ts";
-import { newerFormat } from "./store/replies.ts";
+import { checkKnown, checkWhole } from "../../core/check.ts";
+import type { RunOptions } from "../../core/store/store.ts";
+import { checkJob, TASK_LIMITS } from "../../runs/check.ts";
+import { newerFormat } from "../../runs/commands/replies.ts";
+import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
+import type { Context } from "../../runs/context.ts";
+import { formerName, type JobTask } from "../schedule/former-name.ts";
+import { namedOccurrence } from "../schedule/occurrence.ts";
 
 export async function readHistory(
   { commands }: Context,

@@ -1,12 +1,12 @@
 import { checkKnown, checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { checkJob, DAY_MS, TASK_LIMITS } from "../check.ts";
-import type { JobHistory, RunRecord, TaskRecord } from "../commands.ts";
-import type { Context } from "../context.ts";
+import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/check.ts";
+import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
+import { inParts } from "../../runs/commands/task-reader.ts";
+import type { Context } from "../../runs/context.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
 import type { JobTask } from "../schedule/former-name.ts";
 import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
-import { inParts } from "../store/job-histories.ts";
 import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
 
 /** A scheduled time without a success. */

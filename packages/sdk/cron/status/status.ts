@@ -1,5 +1,5 @@
-import { DAY_MS } from "../check.ts";
-import type { JobHistory, RunRecord } from "../commands.ts";
+import { DAY_MS } from "../../runs/check.ts";
+import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import { parseStored, type Schedule } from "../schedule/schedule.ts";
 import { allowedDelayMs, hasStarted, MAX_EARLY_MS, runTime, showsSuccess } from "./due.ts";
 

@@ -1,5 +1,5 @@
-import { isResponse } from "../../cron/run/failed-response.ts";
-import { asThrownSuccess } from "../../cron/run/thrown-success.ts";
+import { isResponse } from "../../runs/results/failed-response.ts";
+import { asThrownSuccess } from "../../runs/results/thrown-success.ts";
 import { discardRest, isStream } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
 import { freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";

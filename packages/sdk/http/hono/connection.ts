@@ -1,8 +1,7 @@
 import type { Context, Env } from "hono";
-import type { Store } from "../../../sdk/core/index.ts";
-import { isWorkerd } from "../../../sdk/core/request-scope.ts";
-import type { ConnectionOptions, Platform } from "../../../sdk/idempotency/connection.ts";
-import { waitUntilOf } from "../context.ts";
+import type { Store } from "../../core/index.ts";
+import { isWorkerd } from "../../core/request-scope.ts";
+import type { ConnectionOptions, Platform } from "../connection.ts";
 
 /** The store for the middleware's state. */
 export interface StoreOptions<E extends Env> extends Pick<ConnectionOptions<[]>, "namespace" | "waitUntil"> {
@@ -21,4 +20,15 @@ export type DefaultStoreOptions<E extends Env> = Omit<ConnectionOptions<[c: Cont
 export function platformOf(c: Context): Platform {
   // Elsewhere `c.env` has objects of the server, and no variables.
   return { env: isWorkerd() ? c.env : undefined, waitUntil: waitUntilOf(c) };
+}
+
+/** `undefined` in processes that outlive their requests. */
+export function waitUntilOf(c: Context): ((work: Promise<unknown>) => void) | undefined {
+  try {
+    const { executionCtx } = c;
+    return (work) => executionCtx.waitUntil(work);
+  } catch {
+    // Hono throws without an execution context.
+    return undefined;
+  }
 }

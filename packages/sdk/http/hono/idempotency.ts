@@ -1,8 +1,8 @@
 import type { Context, Env, MiddlewareHandler, Next } from "hono";
-import type { OnceCall } from "../../../sdk/cron/once/options.ts";
-import { createGuard, type Guard } from "../../../sdk/idempotency/guard.ts";
-import type { RequestRules } from "../../../sdk/idempotency/options.ts";
-import type { IdempotentRun } from "../../../sdk/idempotency/run.ts";
+import type { OnceCall } from "../../once/options.ts";
+import { createGuard, type Guard } from "../guard.ts";
+import type { RequestRules } from "../options.ts";
+import type { IdempotentRun } from "../run.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
 import { type Handling, startHandling } from "./follow/handling.ts";
 import { realContext } from "./follow/mounted.ts";

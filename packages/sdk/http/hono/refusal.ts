@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import { HTTPException } from "hono/http-exception";
-import { Problem, type ProblemExtras, type RefusalCode } from "../../../sdk/idempotency/problem.ts";
+import { Problem, type ProblemExtras, type RefusalCode } from "../problem.ts";
 
 /**
  * The error that the middleware throws: an `HTTPException` of Hono, so that `app.onError` can change its format. By

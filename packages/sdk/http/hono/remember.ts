@@ -1,12 +1,7 @@
 import type { Context } from "hono";
-import { freesKey, type StoreRules, type Verdict } from "../../../sdk/idempotency/remember.ts";
-import {
-  INTERRUPTED,
-  readResponse,
-  type StoredParts,
-  type StoredResponse,
-} from "../../../sdk/idempotency/stored-response.ts";
-import { discardBody, watchEnd } from "./body-end.ts";
+import { freesKey, type StoreRules, type Verdict } from "../remember.ts";
+import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "../stored-response.ts";
+import { discardBody, watchEnd } from "./follow/body-end.ts";
 import type { HandlingEnd } from "./follow/handling.ts";
 import { isRefusalBeforeHandler, Refusal } from "./refusal.ts";
 

@@ -1,8 +1,8 @@
 import type { Context } from "hono";
-import { HoldfastError } from "../../../sdk/core/errors.ts";
-import type { Bytes } from "../../../sdk/idempotency/bodies.ts";
-import { bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../../../sdk/idempotency/request.ts";
-import { takeBody } from "../bodies.ts";
+import { HoldfastError } from "../../core/errors.ts";
+import type { Bytes } from "../bodies.ts";
+import { bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../request.ts";
+import { takeBody } from "./take-body.ts";
 
 /** Reads the body. Later handlers can read it again. */
 export async function readBody(c: Context, maxBytes: number): Promise<RequestBody> {

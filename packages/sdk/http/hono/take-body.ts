@@ -1,5 +1,5 @@
 import type { Context } from "hono";
-import { type Bytes, readUpTo } from "../../sdk/idempotency/bodies.ts";
+import { type Bytes, readUpTo } from "../bodies.ts";
 
 /** Reads the body of a request. Later handlers can read it again. Returns nothing if it is too long. */
 export async function takeBody(c: Context, maxBytes: number): Promise<Bytes | undefined> {

@@ -1,12 +1,12 @@
 import { storedChannel } from "../../core/commands/channels.ts";
 import { subscribeTo } from "../../core/commands/connection.ts";
 import type { Store } from "../../core/index.ts";
-import type { BeginAsk, FinishAsk, TaskCommands } from "../commands.ts";
-import { beginOnceScript, finishOnceScript, forgetScript } from "../scripts.generated.ts";
-import { isCronStore } from "./cron-store.ts";
-import { createTaskReader, type InspectsLocks, type RunScript } from "./job-histories.ts";
-import { onceChannel, taskKeys, taskLock } from "./keys.ts";
-import { decodeBegin, decodeFinish, decodeForget } from "./replies.ts";
+import { isCronStore } from "../../runs/commands/cron-store.ts";
+import { onceChannel, taskKeys, taskLock } from "../../runs/commands/keys.ts";
+import { decodeBegin, decodeFinish, decodeForget } from "../../runs/commands/replies.ts";
+import type { BeginAsk, FinishAsk, TaskCommands } from "../../runs/commands/task-commands.ts";
+import { createTaskReader, type InspectsLocks, scriptRunner } from "../../runs/commands/task-reader.ts";
+import { beginOnceScript, finishOnceScript, forgetScript } from "./scripts.generated.ts";
 
 /** Creates the commands for the keys of `once`. They bring no code of jobs into a bundle. Does no I/O. */
 export function keyCommands(store: Store, namespace: string, locks?: InspectsLocks): TaskCommands {
@@ -31,10 +31,6 @@ export function keyCommands(store: Store, namespace: string, locks?: InspectsLoc
       decodeForget(await run(forgetScript, taskKeys(namespace, { once }), [id, fence], options)),
     subscribe: subscribeTo(store, namespace),
   };
-}
-
-export function scriptRunner(store: Store): RunScript {
-  return (script, keys, args, options) => store.run(script, keys, args.map(String), options);
 }
 
 function beginArguments(ask: BeginAsk): unknown[] {

@@ -9,10 +9,10 @@ import {
 } from "../../core/commands/work.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Reply, RunOptions, Store } from "../../core/index.ts";
-import type { BeginAsk, FinishAsk, FinishReply } from "../commands.ts";
-import { acquireAndBeginScript, finishAndReleaseScript, withdrawStartScript } from "../scripts.generated.ts";
-import { onceChannel, taskKeys, taskLock } from "./keys.ts";
-import { newerFormat } from "./replies.ts";
+import { onceChannel, taskKeys, taskLock } from "../../runs/commands/keys.ts";
+import { newerFormat } from "../../runs/commands/replies.ts";
+import type { BeginAsk, FinishAsk, FinishReply } from "../../runs/commands/task-commands.ts";
+import { acquireAndBeginScript, finishAndReleaseScript, withdrawStartScript } from "./scripts.generated.ts";
 
 /** One try of a call of `once` to start. `id` is the same in all repetitions of its request. */
 export type OnceCallId = Pick<BeginAsk, "task" | "id">;

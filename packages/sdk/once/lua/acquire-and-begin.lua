@@ -19,8 +19,8 @@ local Acquire = require('locks.acquire')
 local Clock = require('locks.clock')
 local FastPath = require('locks.fast-path')
 local Notifications = require('locks.notifications')
-local Once = require('jobs.once')
-local Task = require('jobs.task')
+local Once = require('once.once')
+local Task = require('runs.task')
 
 local args = {
   call_id = ARGV[6],

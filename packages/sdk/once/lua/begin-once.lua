@@ -8,7 +8,7 @@
 -- One step, so that only one of two concurrent calls starts an attempt.
 --@acknowledged began
 local Clock = require('locks.clock')
-local Task = require('jobs.task')
+local Task = require('runs.task')
 
 local args = {
   -- 0 without a lease.

@@ -14,9 +14,9 @@ local Form = require('locks.form')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
-local Once = require('jobs.once')
+local Once = require('once.once')
 local Release = require('locks.release')
-local Task = require('jobs.task')
+local Task = require('runs.task')
 
 local task_key = KEYS[6]
 local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }

@@ -8,8 +8,8 @@
 -- One step, so that an attempt cannot overwrite a later one.
 --@acknowledged recorded
 local Clock = require('locks.clock')
-local Once = require('jobs.once')
-local Task = require('jobs.task')
+local Once = require('once.once')
+local Task = require('runs.task')
 
 local ending = {
   fence = tonumber(ARGV[1]),

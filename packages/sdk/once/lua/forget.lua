@@ -10,7 +10,7 @@
 --@acknowledged forgotten
 local Clock = require('locks.clock')
 local Recent = require('locks.recent')
-local Task = require('jobs.task')
+local Task = require('runs.task')
 
 local call_id = ARGV[1]
 local meant_fence = tonumber(ARGV[2])

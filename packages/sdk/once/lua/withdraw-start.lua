@@ -7,8 +7,8 @@
 --
 -- One step, since another attempt could start between two. Token and round stay, so that a delayed request
 -- is refused as stale.
-local Once = require('jobs.once')
-local Task = require('jobs.task')
+local Once = require('once.once')
+local Task = require('runs.task')
 
 local call_id = ARGV[1]
 

@@ -5,10 +5,10 @@ import { beginWork } from "../../core/lease/begin-work.ts";
 import { keepAlive } from "../../core/lease/held-lease.ts";
 import { TASK_LIMITS } from "../check.ts";
 import type { TaskContext } from "../context.ts";
+import type { StoredResult } from "../results/result.ts";
+import { asThrownSuccess, type ThrownSuccess } from "../results/thrown-success.ts";
 import type { Attempt, AttemptEnding, Plan } from "./plan.ts";
 import { type EndRecord, type Finish, NO_RESULT, recordEnd, WITHDRAWN, withdraw } from "./record.ts";
-import type { StoredResult } from "./result.ts";
-import { asThrownSuccess, type ThrownSuccess } from "./thrown-success.ts";
 
 /** An attempt that the store has recorded as started. */
 export interface StartedAttempt {

@@ -1,7 +1,7 @@
 import type { Lease } from "../../core/index.ts";
-import type { BeginAsk, BeginReply } from "../commands.ts";
+import type { BeginAsk, BeginReply } from "../commands/task-commands.ts";
+import type { StoredResult } from "../results/result.ts";
 import type { RequestBudget } from "./budget.ts";
-import type { StoredResult } from "./result.ts";
 
 /** Pauses between attempts within one call. */
 export interface Backoff {

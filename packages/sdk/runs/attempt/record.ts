@@ -3,7 +3,7 @@ import { hasCode } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
 import { leaveAfter } from "../../core/lease/held-lease.ts";
 import { FINISHED_WAIT_MS, keepTrying } from "../../core/store/retry.ts";
-import type { FinishAsk, FinishReply } from "../commands.ts";
+import type { FinishAsk, FinishReply } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
 import type { Plan } from "./plan.ts";
 

@@ -1,7 +1,7 @@
 import { randomToken } from "../../core/commands/target.ts";
 import { HoldfastError, type Lease, type RunOptions } from "../../core/index.ts";
 import { PATIENCE, type WithPatience } from "../../core/lease/options.ts";
-import type { BeginAsk, BeginReply } from "../commands.ts";
+import type { BeginAsk, BeginReply } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
 import type { StartedAttempt } from "./attempt.ts";
 import { beginWait, patienceFor } from "./patience.ts";

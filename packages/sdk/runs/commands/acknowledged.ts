@@ -1,4 +1,4 @@
-import type { Script } from "../core/index.ts";
+import type { Script } from "../../core/index.ts";
 
 // Which replies promise something that must survive a failover: see `acknowledged.ts` in holdfast.
 

@@ -1,6 +1,6 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import type { CronCommands, Reopened, Task } from "../commands.ts";
-import type { InspectsLocks } from "./job-histories.ts";
+import type { CronCommands, Reopened, Task } from "./task-commands.ts";
+import type { InspectsLocks } from "./task-reader.ts";
 
 /** A store that implements the commands of jobs and `once` itself, as a `CommandStore` does for locks. */
 export interface CronStore extends Store {

@@ -1,6 +1,6 @@
 import { latchChannel } from "../../core/commands/channels.ts";
 import { decodeName, encodeName } from "../../core/names.ts";
-import type { Task, TaskLock } from "../commands.ts";
+import type { Task, TaskLock } from "./task-commands.ts";
 
 /** The name of the lock that all runs of a job share. */
 export function jobLock(job: string): string {

@@ -10,7 +10,7 @@ import type {
   SkipReason,
   TaskLock,
   TaskRecord,
-} from "../commands.ts";
+} from "./task-commands.ts";
 
 export function decodeBegin(reply: Reply): BeginReply {
   const [state, at, a, b, c, d, e] = list(reply);

@@ -1,5 +1,5 @@
-import type { Json, RunOptions } from "../core/index.ts";
-import type { Subscribe } from "../core/store/store.ts";
+import type { Json, RunOptions } from "../../core/index.ts";
+import type { Subscribe } from "../../core/store/store.ts";
 
 // Commands on the state of tasks. Their arguments are JSON, so that they work over a store and over HTTP. Repeating a
 // command changes nothing. Times are the server's, in milliseconds since the epoch.

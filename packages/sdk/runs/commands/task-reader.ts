@@ -4,14 +4,13 @@ import { scriptCaller } from "../../core/commands/script-caller.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
 import { createSlotLookup, perSlot } from "../../core/commands/slots.ts";
 import type { Json, Reply, RunOptions, Script, Store } from "../../core/index.ts";
-import type { RunRecord, Task } from "../commands.ts";
-import { historyScript, lookScript } from "../scripts.generated.ts";
-import { chooseLockName, jobKeys, jobLock, taskKeys } from "./keys.ts";
-import { decodeHistories, decodeLook, type FoundJob, type FoundTask } from "./replies.ts";
+import { chooseLockName, taskKeys } from "./keys.ts";
+import { decodeLook, type FoundTask } from "./replies.ts";
+import { lookScript } from "./scripts.generated.ts";
+import type { Task } from "./task-commands.ts";
 
-/** Limits per script, since a long script is stopped. A task costs one command, a job three. */
+/** A long script is stopped, and each task costs one command. */
 const TASKS_PER_SCRIPT = 50;
-const JOBS_PER_SCRIPT = 15;
 
 export type RunScript = (
   script: Script,
@@ -19,6 +18,10 @@ export type RunScript = (
   args: readonly unknown[],
   options: RunOptions,
 ) => Promise<Reply>;
+
+export function scriptRunner(store: Store): RunScript {
+  return (script, keys, args, options) => store.run(script, keys, args.map(String), options);
+}
 
 /** What is known of a run's lock. `kind` is "unused" or missing if the database does not know the name. */
 export interface LockState {
@@ -30,13 +33,14 @@ export interface InspectsLocks {
   inspect(name: string): Promise<LockState>;
 }
 
-/** Reads records in as many scripts as needed. */
-export interface Reader {
-  tasks(tasks: readonly Task[], results: boolean, options: RunOptions): Promise<FoundTasks>;
-  jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
-}
+/** Reads the records of tasks in as many scripts as needed. */
+export type ReadTasks = (
+  tasks: readonly Task[],
+  results: boolean,
+  options: RunOptions,
+) => Promise<FoundTasks>;
 
-function createBatcher(store: Store, namespace: string) {
+export function createBatcher(store: Store, namespace: string) {
   const slotOf = createSlotLookup(store, namespace);
 
   /** Makes a request for up to `most` rows in each slot. A row has the slot of its lock. */
@@ -58,7 +62,7 @@ export function createTaskReader(
   namespace: string,
   locks: InspectsLocks | undefined,
   run: RunScript,
-): Reader["tasks"] {
+): ReadTasks {
   const inScripts = createBatcher(store, namespace);
 
   async function look(tasks: readonly Task[], results: boolean, options: RunOptions): Promise<FoundTasks> {
@@ -89,53 +93,6 @@ export function createTaskReader(
     };
     return { now, found: found.map((run, i) => (run && hasEnded(run, i) ? asAbandoned(run) : run)) };
   };
-}
-
-export function createReader(
-  store: Store,
-  namespace: string,
-  locks: InspectsLocks | undefined,
-  run: RunScript,
-): Reader {
-  const inScripts = createBatcher(store, namespace);
-  const readTasks = createTaskReader(store, namespace, locks, run);
-  return {
-    tasks: readTasks,
-    async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]> {
-      const found = await inScripts(jobs, JOBS_PER_SCRIPT, jobLock, async (part) => {
-        const keys = part.flatMap((job) => jobKeys(namespace, job));
-        return decodeHistories(await run(historyScript, keys, [limit], options), part);
-      });
-      // The history can be outdated: see `settled`.
-      const running = found.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));
-      if (running.length === 0) return found;
-      const { found: tasks } = await readTasks(running, false, options);
-      const known = new Map(running.map((run, i) => [run, tasks[i] ?? null]));
-      return found.map((job) => {
-        const runs = job.runs.flatMap((run) => settled(run, known.get(run)));
-        const successes = runs.flatMap((run) => (run.state === "succeeded" ? (run.endedAt ?? 0) : 0));
-        const lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, ...successes) || null;
-        return { ...job, runs, lastSucceededAt };
-      });
-    },
-  };
-}
-
-/**
- * Returns the true state of a run that the history shows as running. The task's record is written first, so a stopped
- * script or a crash can leave the history outdated.
- *
- * @param task `undefined`: the run has ended, and the history is right.
- */
-function settled(run: RunRecord, task: FoundTask | null | undefined): RunRecord[] {
-  if (task === undefined || task?.record.state === "unknown") return [run];
-  // The record outlives every run of its task. If it belongs to a later run, this one has not succeeded.
-  if (task === null || task.runId !== run.id) return [{ ...run, state: "abandoned" }];
-  const { state, endedAt, error } = task.record;
-  if (state === "running") return [run];
-  // The attempt was withdrawn: it never ran.
-  if (state === "idle") return [];
-  return [{ ...run, state, endedAt, error }];
 }
 
 function asAbandoned(run: FoundTask): FoundTask {

@@ -12,7 +12,7 @@
 -- One step, so that all records are of the same moment.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
-local Task = require('jobs.task')
+local Task = require('runs.task')
 
 local with_results = ARGV[1] == '1'
 

@@ -1,9 +1,10 @@
-import { subscribeTo } from "../core/commands/connection.ts";
-import type { RunOptions, Store } from "../core/store/store.ts";
-import type { CronStoreCommands } from "../cron/store/cron-store.ts";
-import type { InspectsLocks } from "../cron/store/job-histories.ts";
-import type { OnceCommands } from "../cron/store/once-commands.ts";
-import type { Step } from "./database.ts";
+import { subscribeTo } from "../../core/commands/connection.ts";
+import type { RunOptions, Store } from "../../core/store/store.ts";
+import type { OnceCommands } from "../../once/commands/once-commands.ts";
+import type { CronStoreCommands } from "../../runs/commands/cron-store.ts";
+import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
+import type { Step } from "./database/database.ts";
+import { stepRunner } from "./database/run.ts";
 import { begin } from "./jobs/begin.ts";
 import { finish } from "./jobs/finish.ts";
 import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once.ts";
@@ -13,7 +14,6 @@ import { forget, reopen } from "./jobs/reset.ts";
 import { type AttemptId, listRunning } from "./jobs/task.ts";
 import { KEEP_MS } from "./lock/lock.ts";
 import { lockCommands } from "./lock-commands.ts";
-import { stepRunner } from "./run.ts";
 
 /** The commands of jobs and `once` in one namespace. `locks`: those of the runs, if they are not this store's. */
 export function cronCommands(

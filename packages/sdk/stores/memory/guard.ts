@@ -1,6 +1,6 @@
-import type { GuardReply, GuardRequest } from "../core/commands/guard-command.ts";
-import { openTable, type Step } from "./database.ts";
-import type { Table } from "./table.ts";
+import type { GuardReply, GuardRequest } from "../../core/commands/guard-command.ts";
+import { openTable, type Step } from "./database/database.ts";
+import type { Table } from "./database/table.ts";
 
 /** A string of the user. */
 export interface Value {

@@ -1,7 +1,7 @@
-import { latchChannel } from "../core/commands/channels.ts";
-import type { LatchAsk } from "../core/commands/lock-commands.ts";
-import { publish, type Step } from "./database.ts";
-import { kindMismatch, names } from "./names.ts";
+import { latchChannel } from "../../core/commands/channels.ts";
+import type { LatchAsk } from "../../core/commands/lock-commands.ts";
+import { publish, type Step } from "./database/database.ts";
+import { kindMismatch, names } from "./database/names.ts";
 
 /** A latch exists from its first count. At zero it is open, and stays so until it is forgotten. */
 export interface Latch {

@@ -1,16 +1,16 @@
-import { listNames } from "../core/commands/list-keys.ts";
-import type { StoreCommands } from "../core/commands/lock-commands.ts";
-import { noLock } from "../core/commands/lock-scripts.ts";
-import { checkValueKey } from "../core/commands/value-commands.ts";
-import type { Store } from "../core/store/store.ts";
-import type { Step } from "./database.ts";
+import { listNames } from "../../core/commands/list-keys.ts";
+import type { StoreCommands } from "../../core/commands/lock-commands.ts";
+import { noLock } from "../../core/commands/lock-scripts.ts";
+import { checkValueKey } from "../../core/commands/value-commands.ts";
+import type { Store } from "../../core/store/store.ts";
+import type { Step } from "./database/database.ts";
+import { stepRunner } from "./database/run.ts";
 import { latch } from "./latch.ts";
 import { acquire } from "./lock/acquire.ts";
 import { acquireAll } from "./lock/acquire-all.ts";
 import { inspect } from "./lock/inspect.ts";
 import { cancel, convert, extend, release } from "./lock/leases.ts";
 import { forceRelease, resize } from "./lock/operate.ts";
-import { stepRunner } from "./run.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 /** The commands of locks in one namespace. `store` is a memory store, or a wrapper of one. */

@@ -1,20 +1,20 @@
-import { checkKnown } from "../core/check.ts";
-import { type Clock, checkClock } from "../core/clock.ts";
-import type { CommandStore } from "../core/commands/command-store.ts";
-import type { GuardStore } from "../core/commands/guard-command.ts";
-import { buildKeys } from "../core/names.ts";
-import { isWorkerd } from "../core/request-scope.ts";
-import type { StoreWithClock } from "../core/store/shared-clock.ts";
-import type { Store } from "../core/store/store.ts";
-import type { CronStore } from "../cron/store/cron-store.ts";
-import type { OnceStore } from "../cron/store/once-commands.ts";
+import { checkKnown } from "../../core/check.ts";
+import { type Clock, checkClock } from "../../core/clock.ts";
+import type { CommandStore } from "../../core/commands/command-store.ts";
+import type { GuardStore } from "../../core/commands/guard-command.ts";
+import { buildKeys } from "../../core/names.ts";
+import { isWorkerd } from "../../core/request-scope.ts";
+import type { StoreWithClock } from "../../core/store/shared-clock.ts";
+import type { Store } from "../../core/store/store.ts";
+import type { OnceStore } from "../../once/commands/once-commands.ts";
+import type { CronStore } from "../../runs/commands/cron-store.ts";
 import { cronCommands, onceCommands } from "./cron-commands.ts";
-import { createDatabase, type Database } from "./database.ts";
+import { createDatabase, type Database } from "./database/database.ts";
+import { names } from "./database/names.ts";
+import { runScript, stepRunner } from "./database/run.ts";
 import { guard } from "./guard.ts";
 import { summarize } from "./lock/inspect.ts";
 import { lockCommands } from "./lock-commands.ts";
-import { names } from "./names.ts";
-import { runScript, stepRunner } from "./run.ts";
 import { storeTime, testClock, watchLeaseEnds } from "./time.ts";
 
 /** The options of `memoryStore`. */

@@ -1,7 +1,7 @@
-import { backgroundTimer, type Clock, elapsedMs, instant, systemClock } from "../core/clock.ts";
-import type { Database } from "./database.ts";
+import { backgroundTimer, type Clock, elapsedMs, instant, systemClock } from "../../core/clock.ts";
+import type { Database } from "./database/database.ts";
+import { names } from "./database/names.ts";
 import { findLock } from "./lock/lock.ts";
-import { names } from "./names.ts";
 
 // A test may replace the timers, `Date` and `performance`, each without the others: `node:test` never replaces
 // `performance`. If a store and its clients read different ones, a lease expires in the store while its holder relies

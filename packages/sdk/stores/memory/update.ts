@@ -1,8 +1,8 @@
-import type { AcquireMode } from "../core/commands/lease-commands.ts";
-import type { Claim } from "../core/commands/target.ts";
-import type { ValueRead, ValueWrite, WriteStatus } from "../core/commands/value-commands.ts";
-import type { AcquiredWith, ReleasedWith } from "../core/commands/work.ts";
-import type { Step } from "./database.ts";
+import type { AcquireMode } from "../../core/commands/lease-commands.ts";
+import type { Claim } from "../../core/commands/target.ts";
+import type { ValueRead, ValueWrite, WriteStatus } from "../../core/commands/value-commands.ts";
+import type { AcquiredWith, ReleasedWith } from "../../core/commands/work.ts";
+import type { Step } from "./database/database.ts";
 import { values } from "./guard.ts";
 import { acquire } from "./lock/acquire.ts";
 import { endLease, findOwnLease } from "./lock/holders.ts";

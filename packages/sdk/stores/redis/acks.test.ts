@@ -2,8 +2,8 @@ import { connect, createServer, type Server } from "node:net";
 import { Redis } from "ioredis";
 import { createClientPool, createCluster, createSentinel } from "redis";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type RedisServer, realRedis, startRedisServer } from "../../dev/testing/node/index.ts";
-import { type AcksOptions, createLocks, type Store } from "../core/index.ts";
+import { type RedisServer, realRedis, startRedisServer } from "../../../dev/testing/node/index.ts";
+import { type AcksOptions, createLocks, type Store } from "../../core/index.ts";
 import { ioredisStore, nodeRedisStore } from "./index.ts";
 import { testClients } from "./test-clients.ts";
 

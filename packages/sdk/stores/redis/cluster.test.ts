@@ -6,9 +6,9 @@ import {
   type RedisServer,
   realRedis,
   startRedisCluster,
-} from "../../dev/testing/node/index.ts";
-import { survey } from "../core/commands/index.ts";
-import { createGuard, createLocks, type Locks, type Store } from "../core/index.ts";
+} from "../../../dev/testing/node/index.ts";
+import { survey } from "../../core/commands/index.ts";
+import { createGuard, createLocks, type Locks, type Store } from "../../core/index.ts";
 import { ioredisStore } from "./ioredis/index.ts";
 import { clusterStores, testClients } from "./test-clients.ts";
 

@@ -1,7 +1,7 @@
 import type { Redis } from "ioredis";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { type RedisServer, realRedis, startRedisServer } from "../../dev/testing/node/index.ts";
-import { createLocks, type LockEvent, type Locks, type Store } from "../core/index.ts";
+import { type RedisServer, realRedis, startRedisServer } from "../../../dev/testing/node/index.ts";
+import { createLocks, type LockEvent, type Locks, type Store } from "../../core/index.ts";
 import { ioredisStore, nodeRedisStore } from "./index.ts";
 import { type TestClients, testClients } from "./test-clients.ts";
 

@@ -5,9 +5,9 @@ import { Redis as Redis5 } from "ioredis-5";
 import { createClientPool } from "redis";
 import { createClient as createClient5 } from "redis-5";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { freePort } from "../../dev/testing/node/free-port.ts";
-import { type RedisServer, realRedis, startRedisServer } from "../../dev/testing/node/index.ts";
-import { createLocks, type Store } from "../core/index.ts";
+import { freePort } from "../../../dev/testing/node/free-port.ts";
+import { type RedisServer, realRedis, startRedisServer } from "../../../dev/testing/node/index.ts";
+import { createLocks, type Store } from "../../core/index.ts";
 import { ioredisStore, nodeRedisStore } from "./index.ts";
 import { testClients } from "./test-clients.ts";
 

@@ -2,8 +2,8 @@ import { createServer, type Server } from "node:net";
 import { Redis } from "ioredis";
 import { createClient } from "redis";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type RedisServer, realRedis, startRedisServer } from "../../dev/testing/node/index.ts";
-import { createLocks, HoldfastError, type Store } from "../core/index.ts";
+import { type RedisServer, realRedis, startRedisServer } from "../../../dev/testing/node/index.ts";
+import { createLocks, HoldfastError, type Store } from "../../core/index.ts";
 import { ioredisStore, nodeRedisStore } from "./index.ts";
 import { testClients } from "./test-clients.ts";
 

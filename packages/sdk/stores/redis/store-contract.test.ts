@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import { storeContract } from "../../dev/testing/contract/index.ts";
+import { storeContract } from "../../../dev/testing/contract/index.ts";
 import {
   type RedisCluster,
   type RedisServer,
   realRedis,
   startRedisCluster,
   startRedisServer,
-} from "../../dev/testing/node/index.ts";
+} from "../../../dev/testing/node/index.ts";
 import { clusterStores, singleStores, testClients } from "./test-clients.ts";
 
 const clients = testClients();

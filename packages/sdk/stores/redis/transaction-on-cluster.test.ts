@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type RedisCluster, realRedis, startRedisCluster } from "../../dev/testing/node/index.ts";
-import { createLocks } from "../core/index.ts";
+import { type RedisCluster, realRedis, startRedisCluster } from "../../../dev/testing/node/index.ts";
+import { createLocks } from "../../core/index.ts";
 import { ioredisStore } from "./index.ts";
 import { clusterStores, testClients } from "./test-clients.ts";
 

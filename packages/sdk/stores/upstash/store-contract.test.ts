@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { storeContract } from "../../dev/testing/contract/index.ts";
+import { storeContract } from "../../../dev/testing/contract/index.ts";
 import { upstashStore } from "./index.ts";
 import { CLIENTS, testGateway } from "./test-gateway.ts";
 

@@ -3,8 +3,8 @@ import { Redis } from "@upstash/redis";
 import { Redis as CloudflareRedis } from "@upstash/redis/cloudflare";
 import { Redis as FastlyRedis } from "@upstash/redis/fastly";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import type { FaultRequest } from "../../dev/gateway/index.ts";
-import { createLocks, HoldfastError, type LockEvent, type Locks } from "../core/index.ts";
+import type { FaultRequest } from "../../../dev/gateway/index.ts";
+import { createLocks, HoldfastError, type LockEvent, type Locks } from "../../core/index.ts";
 import { upstashStore } from "./index.ts";
 import { CLIENTS, testGateway } from "./test-gateway.ts";
 

@@ -13,9 +13,9 @@ import {
   type Transport,
   traitsOf,
   wrongClient,
-} from "../core/store/index.ts";
-import { notConfigured } from "../core/store/not-configured.ts";
-import { withoutToken } from "../core/store/redact.ts";
+} from "../../core/store/index.ts";
+import { notConfigured } from "../../core/store/not-configured.ts";
+import { withoutToken } from "../../core/store/redact.ts";
 import { passOnSyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Time limit, retries and replica acknowledgement. The client's own retries count toward the time limit. */

@@ -1,4 +1,4 @@
-import { failuresKey } from "../../../sdk/cron/store/keys.ts";
+import { failuresKey } from "../../../sdk/runs/commands/keys.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { perService } from "../instance/service.ts";
 import { sharedKeys, type TenantContext } from "../instance/tenant.ts";

@@ -1,10 +1,10 @@
 import type { MiddlewareHandler } from "hono";
 import { notify } from "../../../sdk/core/events.ts";
+import { matchedEntries } from "../../../sdk/http/hono/follow/router.ts";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
 import { auditRefusal } from "../accounts/audit.ts";
 import { noteUse } from "../accounts/key-uses.ts";
 import { checkSometimes } from "../alerts/check.ts";
-import { matchedEntries } from "../context.ts";
 import { processSometimes } from "../history/processing.ts";
 import type { ServiceContext, ServiceEnv } from "../instance/context.ts";
 import { toProblem, unexpected } from "../instance/errors.ts";

@@ -1,6 +1,6 @@
 import { decodeName, encodeName } from "../../../sdk/core/names.ts";
+import { createJobOverview } from "../../../sdk/cron/commands/job-overview.ts";
 import { TASK_LIMITS } from "../../../sdk/cron/index.ts";
-import { createJobOverview } from "../../../sdk/cron/store/job-overview.ts";
 import { tenant as tenantName } from "../../protocol/index.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";

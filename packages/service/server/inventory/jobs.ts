@@ -1,9 +1,9 @@
+import { findNewFailures, isThere, mayLackFailures } from "../../../sdk/cron/commands/job-list.ts";
+import { createJobOverview } from "../../../sdk/cron/commands/job-overview.ts";
 import { jobStatus } from "../../../sdk/cron/index.ts";
 import { allowedDelayMs } from "../../../sdk/cron/status/due.ts";
-import { findNewFailures, isThere, mayLackFailures } from "../../../sdk/cron/store/job-list.ts";
-import { createJobOverview } from "../../../sdk/cron/store/job-overview.ts";
-import { failuresKey } from "../../../sdk/cron/store/keys.ts";
-import type { FoundJob } from "../../../sdk/cron/store/replies.ts";
+import { failuresKey } from "../../../sdk/runs/commands/keys.ts";
+import type { FoundJob } from "../../../sdk/runs/commands/replies.ts";
 import type { StuckBody } from "../../protocol/index.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";

@@ -1,5 +1,4 @@
 import type { Store } from "../../../sdk/core/index.ts";
-import type { ForgetAsk } from "../../../sdk/cron/commands.ts";
 import {
   type CronCommands,
   jobStatus,
@@ -7,6 +6,7 @@ import {
   storeCommands,
   taskLock,
 } from "../../../sdk/cron/index.ts";
+import type { ForgetAsk } from "../../../sdk/runs/commands/task-commands.ts";
 import type { JobHistoryBody, JobPageBody, RunManyAgainAnswer } from "../../protocol/index.ts";
 import { audit } from "../accounts/audit.ts";
 import { checkName, mayName } from "../accounts/rights.ts";

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
-import type { RecordedRequest } from "../../../packages/dev/testing/index.ts";
-import type { RedisCommand } from "../../../packages/sdk/core/index.ts";
-import { type Client, onEveryEngine } from "../../support/fixture.ts";
+import type { RecordedRequest } from "../../../../packages/dev/testing/index.ts";
+import type { RedisCommand } from "../../../../packages/sdk/core/index.ts";
+import { type Client, onEveryEngine } from "../../../support/fixture.ts";
 
 const isCommit = (commands: readonly (readonly string[])[]) => commands.flat().includes("APPEND");
 

@@ -1,15 +1,15 @@
 import { describe, expect, it, vi } from "vitest";
-import { createClient } from "../../../packages/sdk/client/index.ts";
-import { commandRules } from "../../../packages/sdk/core/commands/redis-commands.ts";
+import { createClient } from "../../../../packages/sdk/client/index.ts";
+import { commandRules } from "../../../../packages/sdk/core/commands/redis-commands.ts";
 import {
   CommandFailedError,
   createLocks,
   type Locks,
   quorumStore,
   restStore,
-} from "../../../packages/sdk/core/index.ts";
-import { memoryStore } from "../../../packages/sdk/memory/index.ts";
-import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+} from "../../../../packages/sdk/core/index.ts";
+import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
+import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 
 /** Each account is a hash, and has the lock of its name. */
 function transfer(locks: Locks, from: string, to: string, amount: number) {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Locks } from "../../../packages/sdk/core/index.ts";
-import { onRealEngine } from "../../support/fixture.ts";
+import type { Locks } from "../../../../packages/sdk/core/index.ts";
+import { onRealEngine } from "../../../support/fixture.ts";
 
 onRealEngine("what writes with a release cost", (fixture) => {
   /** The first call loads the scripts. */

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "@upstash/redis";
 import { describe, expect, it, vi } from "vitest";
-import type { RecordedRequest } from "../../../packages/dev/testing/index.ts";
-import { createLocks, type Lease } from "../../../packages/sdk/core/index.ts";
-import { upstashStore } from "../../../packages/sdk/upstash/index.ts";
-import { type Client, onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import type { RecordedRequest } from "../../../../packages/dev/testing/index.ts";
+import { createLocks, type Lease } from "../../../../packages/sdk/core/index.ts";
+import { upstashStore } from "../../../../packages/sdk/stores/upstash/index.ts";
+import { type Client, onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 const isWrite = (commands: readonly (readonly string[])[]) => commands.flat().includes("mine");

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
-import { createLocks, quorumStore, restStore } from "../../../packages/sdk/core/index.ts";
-import { createMutexes } from "../../../packages/sdk/core/mutex/index.ts";
-import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { createLocks, quorumStore, restStore } from "../../../../packages/sdk/core/index.ts";
+import { createMutexes } from "../../../../packages/sdk/core/mutex/index.ts";
+import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 

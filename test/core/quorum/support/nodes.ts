@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import type { Gateway } from "../../../packages/dev/gateway/index.ts";
-import { type FaultyFetch, faultyFetch } from "../../../packages/dev/testing/index.ts";
-import { engines, type TestEngine } from "../../../packages/dev/testing/node/index.ts";
+import type { Gateway } from "../../../../packages/dev/gateway/index.ts";
+import { type FaultyFetch, faultyFetch } from "../../../../packages/dev/testing/index.ts";
+import { engines, type TestEngine } from "../../../../packages/dev/testing/node/index.ts";
 import {
   createLocks,
   foundQuorum,
@@ -13,8 +13,8 @@ import {
   quorumStore,
   restStore,
   type Store,
-} from "../../../packages/sdk/core/index.ts";
-import { type Backend, startReal, TOKEN } from "../../support/fixture.ts";
+} from "../../../../packages/sdk/core/index.ts";
+import { type Backend, startReal, TOKEN } from "../../../support/fixture.ts";
 
 type Node = Backend<Gateway>;
 

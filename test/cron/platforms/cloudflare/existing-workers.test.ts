@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { restStore } from "../../../packages/sdk/core/index.ts";
-import { DAY_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
-import { type CloudflareContext, cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { cronClient, fails } from "../client.ts";
-import { goTo } from "./time.ts";
+import { restStore } from "../../../../packages/sdk/core/index.ts";
+import { type CloudflareContext, cloudflareCron } from "../../../../packages/sdk/cron/platforms/index.ts";
+import { DAY_MS, MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
+import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
+import { cronClient, fails } from "../../client.ts";
+import { goTo } from "../../schedule/time.ts";
 
 // The `scheduled` handlers that Workers have before they are wrapped.
 

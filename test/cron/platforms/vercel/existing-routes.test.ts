@@ -1,11 +1,11 @@
 import { type Context, Hono } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { restStore } from "../../../packages/sdk/core/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/cron/check.ts";
-import { answerFor, vercelCron, withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { cronClient, fails } from "../client.ts";
-import { goTo } from "./time.ts";
+import { restStore } from "../../../../packages/sdk/core/index.ts";
+import { answerFor, vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
+import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
+import { cronClient, fails } from "../../client.ts";
+import { goTo } from "../../schedule/time.ts";
 
 // The cron routes that apps have before they are wrapped. Those with `(req, res)` are in ../platforms/node-routes.test.ts.
 

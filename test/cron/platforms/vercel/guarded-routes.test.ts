@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { createCron } from "../../../packages/sdk/cron/index.ts";
-import { vercelCron, withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { memoryStore } from "../../../packages/sdk/memory/index.ts";
-import { gate } from "../../support/order.ts";
-import { distantHour } from "../../support/stalls.ts";
+import { createCron } from "../../../../packages/sdk/cron/index.ts";
+import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
+import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
+import { gate } from "../../../support/order.ts";
+import { distantHour } from "../../../support/stalls.ts";
 
 // Routes that check their caller themselves, and that a second scheduler calls too.
 

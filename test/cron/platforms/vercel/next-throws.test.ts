@@ -1,7 +1,7 @@
 import { createRequire } from "node:module";
 import { expect, it, vi } from "vitest";
-import { createOnce } from "../../../packages/sdk/cron/index.ts";
-import { memoryStore } from "../../../packages/sdk/memory/index.ts";
+import { createOnce } from "../../../../packages/sdk/cron/index.ts";
+import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 
 // What the installed Next.js throws, and whether it accepts what a repetition throws.
 
@@ -13,7 +13,7 @@ interface Navigation {
   unstable_rethrow(error: unknown): void;
 }
 
-const requireInExample = createRequire(new URL("../../../examples/next/package.json", import.meta.url));
+const requireInExample = createRequire(new URL("../../../../examples/next/package.json", import.meta.url));
 const next: Navigation = requireInExample("next/navigation");
 
 it.each([

@@ -1,11 +1,11 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { createCron } from "../../../packages/sdk/cron/index.ts";
-import { vercelCron, withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { memoryStore } from "../../../packages/sdk/memory/index.ts";
-import { gate } from "../../support/order.ts";
-import { serve } from "../../support/serve.ts";
-import { distantHour } from "../../support/stalls.ts";
+import { createCron } from "../../../../packages/sdk/cron/index.ts";
+import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
+import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
+import { gate } from "../../../support/order.ts";
+import { serve } from "../../../support/serve.ts";
+import { distantHour } from "../../../support/stalls.ts";
 
 // Routes that get `(req, res)`, as in the pages router of Next.js, in Vercel's api folder and in Express.
 

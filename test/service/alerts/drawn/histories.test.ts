@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { createRandom, type Random } from "../../../packages/dev/testing/simulation/index.ts";
-import type { Alert } from "../../../packages/service/hono/alerts/alert.ts";
-import { onEveryEngine } from "../../support/fixture.ts";
+import { createRandom, type Random } from "../../../../packages/dev/testing/simulation/index.ts";
+import type { Alert } from "../../../../packages/service/server/alerts/alert.ts";
+import { onEveryEngine } from "../../../support/fixture.ts";
 import { MINUTE_MS, type Scene, sleep, startScene, WEBHOOK } from "../scene.ts";
 import { playOverlappingJob, playScheduledJob, playSerialJob } from "./jobs.ts";
 import { playLock } from "./locks.ts";

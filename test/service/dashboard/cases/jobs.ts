@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { untilWithinOneHour } from "../../support/stalls.ts";
+import { untilWithinOneHour } from "../../../support/stalls.ts";
 import { type Scene, SOON, test } from "../scene.ts";
 
 const HOUR = 3_600_000;

@@ -1,7 +1,13 @@
 import { createHash } from "node:crypto";
-import type { Reply, Script } from "../../../packages/sdk/core/index.ts";
-import { createLinker } from "../../../scripts/lua/link.ts";
-import { FOLDERS, listScripts, pathOfModule, type ReadFile, readFile } from "../../../scripts/lua/sources.ts";
+import type { Reply, Script } from "../../../../packages/sdk/core/index.ts";
+import { createLinker } from "../../../../scripts/lua/link.ts";
+import {
+  FOLDERS,
+  listScripts,
+  pathOfModule,
+  type ReadFile,
+  readFile,
+} from "../../../../scripts/lua/sources.ts";
 import { Disagreement } from "./judge.ts";
 import { type Sides, startSides } from "./sides.ts";
 

@@ -1,10 +1,15 @@
-import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
-import type { ListedLock } from "../../../packages/sdk/core/commands/records.ts";
-import type { InspectReply } from "../../../packages/sdk/core/commands/replies.ts";
-import type { JobHistory, JobPage } from "../../../packages/sdk/cron/commands.ts";
-import { hasSubscriber } from "../../../packages/sdk/memory/database.ts";
-import type { Lock, Waiter } from "../../../packages/sdk/memory/lock/lock.ts";
-import { findWaiter, hasTimedOut, isAbsent, listQueue } from "../../../packages/sdk/memory/lock/queue.ts";
+import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
+import type { ListedLock } from "../../../../packages/sdk/core/commands/records.ts";
+import type { InspectReply } from "../../../../packages/sdk/core/commands/replies.ts";
+import type { JobHistory, JobPage } from "../../../../packages/sdk/runs/commands/task-commands.ts";
+import { hasSubscriber } from "../../../../packages/sdk/stores/memory/database/database.ts";
+import type { Lock, Waiter } from "../../../../packages/sdk/stores/memory/lock/lock.ts";
+import {
+  findWaiter,
+  hasTimedOut,
+  isAbsent,
+  listQueue,
+} from "../../../../packages/sdk/stores/memory/lock/queue.ts";
 import { Disagreement } from "./judge.ts";
 import type { LockTrial } from "./locks/trial.ts";
 import { NAMESPACE, type Sides } from "./sides.ts";

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";
-import * as scripts from "../../../packages/sdk/core/commands/scripts.generated.ts";
-import type { Script } from "../../../packages/sdk/core/index.ts";
-import * as ofCron from "../../../packages/sdk/cron/scripts.generated.ts";
-import { readFile } from "../../../scripts/lua/sources.ts";
-import { MUTANTS } from "../../../tools/simulation/mutants/list/index.ts";
+import * as scripts from "../../../../packages/sdk/core/commands/scripts.generated.ts";
+import type { Script } from "../../../../packages/sdk/core/index.ts";
+import * as ofOnce from "../../../../packages/sdk/once/commands/scripts.generated.ts";
+import { readFile } from "../../../../scripts/lua/sources.ts";
+import { MUTANTS } from "../../../../tools/simulation/mutants/list/index.ts";
 import { type BothWays, replaceOnce, startBothWays } from "./both-ways.ts";
 
 // The judge sends each state that it reaches down both ways (seeds.ts). Here are the borders of the fast path, which random
@@ -102,9 +102,9 @@ const REQUESTS: readonly Request[] = [
   [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE, 1, "aka", "APPEND", "", "new"]],
   [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE, 1, "ak", "INCR", ""]],
   [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE - 1, 1, "ak", "DEL", ""]],
-  [ofCron.acquireAndBeginScript, ["task", "{n}:gone:mine"], [...acquire({}), "call", 1000, 1000, "", 0, 0]],
-  [ofCron.finishAndReleaseScript, ["task"], finish(FENCE)],
-  [ofCron.finishAndReleaseScript, ["task"], finish(FENCE - 1)],
+  [ofOnce.acquireAndBeginScript, ["task", "{n}:gone:mine"], [...acquire({}), "call", 1000, 1000, "", 0, 0]],
+  [ofOnce.finishAndReleaseScript, ["task"], finish(FENCE)],
+  [ofOnce.finishAndReleaseScript, ["task"], finish(FENCE - 1)],
 ];
 
 /** Sends each request to each record, and to a name without one. Rejects where the two ways differ. */

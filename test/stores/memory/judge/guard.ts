@@ -2,8 +2,8 @@ import {
   type GuardAction,
   type GuardRequest,
   guardCommand,
-} from "../../../packages/sdk/core/commands/guard-command.ts";
-import { fences, values } from "../../../packages/sdk/memory/guard.ts";
+} from "../../../../packages/sdk/core/commands/guard-command.ts";
+import { fences, values } from "../../../../packages/sdk/stores/memory/guard.ts";
 import { agree, askBoth, drawJump, drawWeighted, type Move, type Subject } from "./judge.ts";
 import type { Sides } from "./sides.ts";
 

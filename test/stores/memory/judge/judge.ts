@@ -1,6 +1,6 @@
 import { inspect, isDeepStrictEqual } from "node:util";
-import { createRandom, type Random } from "../../../packages/dev/testing/random.ts";
-import { HoldfastError } from "../../../packages/sdk/core/index.ts";
+import { createRandom, type Random } from "../../../../packages/dev/testing/random.ts";
+import { HoldfastError } from "../../../../packages/sdk/core/index.ts";
 import type { Side, Sides } from "./sides.ts";
 
 // Sends the same sequence of requests to the memory store and to the scripts on a real server, and compares all that a

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
-import { type Target, UNQUEUED } from "../../../packages/sdk/core/commands/target.ts";
-import type { Reply, Store } from "../../../packages/sdk/core/index.ts";
+import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
+import { type Target, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
+import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
 import { NAMESPACE, type Side, type Sides, startSides } from "./sides.ts";
 
 const CLAIM_MS = 2000;

@@ -1,7 +1,7 @@
-import { bootValkey, type ValkeyConnection } from "../../../packages/dev/testing/simulation/valkey.ts";
-import type { Reply, Store } from "../../../packages/sdk/core/index.ts";
-import { createDatabase, type Step } from "../../../packages/sdk/memory/database.ts";
-import { storeOver } from "../../../packages/sdk/memory/memory-store.ts";
+import { bootValkey, type ValkeyConnection } from "../../../../packages/dev/testing/simulation/valkey.ts";
+import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
+import { createDatabase, type Step } from "../../../../packages/sdk/stores/memory/database/database.ts";
+import { storeOver } from "../../../../packages/sdk/stores/memory/memory-store.ts";
 
 export const NAMESPACE = "judged";
 const START_MS = Date.UTC(2030, 0, 1);

@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in the SDK: in time, transport, waiting, and what it believes of a lease. */
 export const CLIENT: Mistakes = {
-  "clock.ts": {
+  "core/clock.ts": {
     "no-drift-allowance": {
       what: "A lease ignores that the local clock may run slower than the server's.",
       find: "return driftFree(remainingMs) - ROUNDING_MS;",
@@ -23,7 +23,7 @@ export const CLIENT: Mistakes = {
       seed: 7,
     },
   },
-  "store/rest-store.ts": {
+  "core/store/rest-store.ts": {
     "server-trouble-is-an-answer": {
       what: "A request is not repeated after HTTP 5xx.",
       find: "if (status === 429 || status >= 500)",
@@ -37,14 +37,14 @@ export const CLIENT: Mistakes = {
       faults: ["garbage"],
     },
   },
-  "store/time-limit.ts": {
+  "core/store/time-limit.ts": {
     "no-time-limit": {
       what: "An unanswered request has no timeout.",
       find: "await atMost(clock, limitMs, answer,",
       replace: "await atMost(clock, 2 ** 31 - 1, answer,",
     },
   },
-  "store/script-runner.ts": {
+  "core/store/script-runner.ts": {
     "scripts-sent-once": {
       what: "A script is not sent again after the server has lost it.",
       find: `if ("error" in reply && reply.error.includes("NOSCRIPT")) {`,
@@ -54,7 +54,7 @@ export const CLIENT: Mistakes = {
       faults: ["flush-scripts"],
     },
   },
-  "lease/lease-state.ts": {
+  "core/lease/lease-state.ts": {
     "loss-not-told-at-the-deadline": {
       what: "The signal aborts only when the lease is read, not by itself.",
       find: "    this.#timer.set();\n  }\n\n  get terms",
@@ -67,14 +67,14 @@ export const CLIENT: Mistakes = {
       faults: [],
     },
   },
-  "lease/extend.ts": {
+  "core/lease/extend.ts": {
     "renewal-from-the-reply": {
       what: "A renewed lease counts from the arrival of the answer.",
       find: "const remaining = await commands.extend(portion, { ...options, onSend });",
       replace: "const remaining = await commands.extend(portion, { ...options, onSend }).finally(onSend);",
     },
   },
-  "lease/renewal.ts": {
+  "core/lease/renewal.ts": {
     "renewal-without-an-end": {
       what: "Renewal goes on after maxHoldMs.",
       find: "ms: maxHoldMs }",
@@ -87,7 +87,7 @@ export const CLIENT: Mistakes = {
       faults: [],
     },
   },
-  "lease/release.ts": {
+  "core/lease/release.ts": {
     "release-not-asked": {
       what: "A release answers from the client's own state and informs the server later.",
       find: "await sendRelease(keeper, lease, plainRelease(keeper, lease), options)",
@@ -103,7 +103,7 @@ export const CLIENT: Mistakes = {
       seed: 37,
     },
   },
-  "lease/convert.ts": {
+  "core/lease/convert.ts": {
     "refused-upgrade-is-taken-for-one": {
       what: "A reader whose upgrade was refused believes that it is the writer.",
       find: "  return reply.status;",
@@ -111,7 +111,7 @@ export const CLIENT: Mistakes = {
       primitive: "rw",
     },
   },
-  "lease/clean-up.ts": {
+  "core/lease/clean-up.ts": {
     "take-back-tried-once": {
       what: "An unanswered acquire is withdrawn with a single request, which may be lost.",
       find: "if (second || mayBeTemporary(error)) return removals.map(() => error);",
@@ -121,14 +121,14 @@ export const CLIENT: Mistakes = {
       seed: 2,
     },
   },
-  "queue/acquire.ts": {
+  "core/queue/acquire.ts": {
     "cancel-leaves-its-place": {
       what: "A cancelled waiter stays in the queue.",
       find: "    const cancelled = attempt.cancel();",
       replace: "    const cancelled = Promise.resolve();",
     },
   },
-  "queue/attempt.ts": {
+  "core/queue/attempt.ts": {
     "new-attempt-for-each-request": {
       what: "Each request of a wait has a new attempt id.",
       find: "reply = await send(target, claim, this.terms,",
@@ -155,7 +155,7 @@ export const CLIENT: Mistakes = {
       replace: "serverClock.note(instant(clock), reply.serverNow);",
     },
   },
-  "queue/grant.ts": {
+  "core/queue/grant.ts": {
     "late-reply-is-a-grant": {
       what: "An answer that arrives after the lease has expired counts as a grant.",
       find: "if (msUntil(clock, deadline) <= 0)",
@@ -166,7 +166,7 @@ export const CLIENT: Mistakes = {
       seed: 1246,
     },
   },
-  "queue/wait.ts": {
+  "core/queue/wait.ts": {
     "claim-not-confirmed": {
       what: "A reservation is handed out as the lease, which then ends with its claim window.",
       find: "    const grant = this.#wholeLease(reservation);",
@@ -196,14 +196,14 @@ export const CLIENT: Mistakes = {
       seed: 15,
     },
   },
-  "queue/server-clock.ts": {
+  "core/queue/server-clock.ts": {
     "grant-counted-from-its-wake-up": {
       what: "A grant from the queue counts from the arrival of the wake-up.",
       find: "const from = elapsedMs(clock, granted) < 0 ? instant(clock) : granted;",
       replace: "const from = instant(clock);",
     },
   },
-  "queue/wake-ups.ts": {
+  "core/queue/wake-ups.ts": {
     "nonce-not-checked": {
       what: "A wake-up is given to any waiter of the client.",
       find: "this.#inboxes.get(nonce)?.put(wakeUp);",
@@ -225,7 +225,7 @@ export const CLIENT: Mistakes = {
       faults: ["cut-stream"],
     },
   },
-  "kinds/acquire-all.ts": {
+  "core/kinds/acquire-all.ts": {
     "unknown-of-several-names-not-taken-back": {
       what: "An unanswered acquire of several names is not withdrawn.",
       find: "    if (this.#openRequests > 0) this.#cancelRequests();\n",

@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in the way of a mutex that nobody waits for. */
 export const FAST_PATH: Mistakes = {
-  "commands/scripts/lib/fast-path.lua": {
+  "core/lua/lib/fast-path.lua": {
     "fast-acquire-of-a-held-mutex": {
       what: "A mutex without waiters is granted although it is held.",
       find: "if not mutex or mutex.is_held then",

@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in jobs, and in functions that run once. */
 export const JOBS: Mistakes = {
-  "../cron/job/parse-run.ts": {
+  "cron/job/parse-run.ts": {
     "lock-of-its-own": {
       what: "Each occurrence has its own lock, although occurrences must not overlap.",
       find: 'lockName: lock === "job" ? jobLock(task.job) : taskLock(task)',
@@ -11,7 +11,7 @@ export const JOBS: Mistakes = {
       seed: 2,
     },
   },
-  "../cron/scripts/lib/task.lua": {
+  "runs/lua/lib/task.lua": {
     "lifetime-last": {
       what: "A new record gets its TTL in a second step.",
       find: "if not exists then Ttl.create(task.key, Ttl.HASH, ttl_ms) end",
@@ -36,7 +36,7 @@ export const JOBS: Mistakes = {
       seed: 1,
     },
   },
-  "../cron/scripts/begin.lua": {
+  "cron/lua/begin.lua": {
     "success-forgotten": {
       what: "A task that has succeeded begins again.",
       find: "if task.state == 'succeeded' then",
@@ -52,7 +52,7 @@ export const JOBS: Mistakes = {
       seed: 2,
     },
   },
-  "../cron/scripts/lib/start.lua": {
+  "cron/lua/lib/start.lua": {
     "hold-shortened": {
       what: "The period of lockAtLeastForMs starts at 0 instead of at the attempt.",
       find: "{ reserved_until = reserved_until,",
@@ -69,7 +69,7 @@ export const JOBS: Mistakes = {
       seed: 115,
     },
   },
-  "../cron/scripts/finish.lua": {
+  "cron/lua/finish.lua": {
     "history-first": {
       what: "A success is written to the history before the task's record.",
       find: "  record_in_task()\n",
@@ -79,7 +79,7 @@ export const JOBS: Mistakes = {
       seed: 1,
     },
   },
-  "../cron/scripts/acquire-and-begin.lua": {
+  "once/lua/acquire-and-begin.lua": {
     "result-ignored": {
       what: "A key of once that has succeeded begins again.",
       find: "  if task.state == 'succeeded' then",
@@ -88,7 +88,7 @@ export const JOBS: Mistakes = {
       seed: 1,
     },
   },
-  "../cron/scripts/finish-and-release.lua": {
+  "once/lua/finish-and-release.lua": {
     "lost-lease-records": {
       what: "An attempt of once whose lease was lost overwrites a later one.",
       find: "if lock and is_held(lock) then",
@@ -97,7 +97,7 @@ export const JOBS: Mistakes = {
       seed: 12,
     },
   },
-  "../cron/store/job-histories.ts": {
+  "runs/commands/task-reader.ts": {
     "history-believed": {
       what: "Runs that the history shows as running are never updated.",
       find: "if (running.length === 0) return found;",

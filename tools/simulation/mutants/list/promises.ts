@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes after which a lease still tells the truth about itself, but its caller does not get what it asked for. */
 export const PROMISES: Mistakes = {
-  "lease/keeper.ts": {
+  "core/lease/keeper.ts": {
     "close-releases-what-was-handed-over": {
       what: "close() releases a lease on which its adopter relies.",
       find: ".filter(({ isHandedOver }) => !isHandedOver)",
@@ -22,7 +22,7 @@ export const PROMISES: Mistakes = {
       seed: 21,
     },
   },
-  "lease/lease-state.ts": {
+  "core/lease/lease-state.ts": {
     "adopted-mode-believed": {
       what: "An adopted lease has the mode of its JSON, which may be from before a downgrade.",
       find: "if (!this.isModeKnown) return true;",
@@ -42,7 +42,7 @@ export const PROMISES: Mistakes = {
       seed: 5,
     },
   },
-  "lease/nested.ts": {
+  "core/lease/nested.ts": {
     "nested-lease-keeps-its-mode": {
       what: "A nested write lease outlives the downgrade of the outermost one.",
       find: 'return mode === "shared" ? mode : lease.mode;',
@@ -61,7 +61,7 @@ export const PROMISES: Mistakes = {
       seed: 3,
     },
   },
-  "lease/renewer.ts": {
+  "core/lease/renewer.ts": {
     "renewal-waits-for-its-answer": {
       what: "A renewal without an answer is not sent again in time, so a short outage costs the lease.",
       find: "return Math.max(leftMs * RESEND_SHARE, MIN_RESEND_MS);",
@@ -72,7 +72,7 @@ export const PROMISES: Mistakes = {
       seed: 5,
     },
   },
-  "queue/attempt.ts": {
+  "core/queue/attempt.ts": {
     "one-clock-for-all-shards": {
       what: "A notification is dated by the clock of whichever shard has answered last.",
       find: "this.serverClock = createServerClock(clock);",
@@ -83,7 +83,7 @@ export const PROMISES: Mistakes = {
       seed: 4,
     },
   },
-  "queue/poll-plan.ts": {
+  "core/queue/poll-plan.ts": {
     "no-last-poll": {
       what: "A wait times out without asking once more.",
       find: "hasTimeForPoll ? lastPollInMs : leftMs",
@@ -94,7 +94,7 @@ export const PROMISES: Mistakes = {
       seed: 451,
     },
   },
-  "queue/wake-ups.ts": {
+  "core/queue/wake-ups.ts": {
     "stream-trusted-after-a-freeze": {
       what: "A thawed Lambda listens on a stream that was dropped while it was frozen.",
       find: "const FROZEN_MS = 2500;",
@@ -105,7 +105,7 @@ export const PROMISES: Mistakes = {
       seed: 7,
     },
   },
-  "store/retry.ts": {
+  "core/store/retry.ts": {
     "impatient-call-hangs": {
       what: "A call that does not wait for the lock waits for a silent server as long as any other.",
       find: "Math.max(options.patienceMs ?? Number.POSITIVE_INFINITY,",
@@ -116,7 +116,7 @@ export const PROMISES: Mistakes = {
       seed: 471,
     },
   },
-  "store/share-requests.ts": {
+  "core/store/share-requests.ts": {
     "shared-requests-of-any-size": {
       what: "Calls share a request however large they are together.",
       find: " && bytes <= MAX_SHARED_BYTES",
@@ -127,7 +127,7 @@ export const PROMISES: Mistakes = {
       seed: 5,
     },
   },
-  "commands/slots.ts": {
+  "core/commands/slots.ts": {
     "scripts-for-any-number-of-leases": {
       what: "One script renews or cancels more leases than fit into the server's time limit.",
       find: "MAX_CHANGED_NAMES = 50",
@@ -138,7 +138,7 @@ export const PROMISES: Mistakes = {
       seed: 471,
     },
   },
-  "kinds/acquire-all.ts": {
+  "core/kinds/acquire-all.ts": {
     "token-of-one-shard": {
       what: "A lease of several names has the greatest of their tokens, which the other names do not know.",
       find: "minFence: fence",
@@ -148,7 +148,7 @@ export const PROMISES: Mistakes = {
       faults: [],
     },
   },
-  "commands/scripts/lib/lifetimes.lua": {
+  "core/lua/lib/lifetimes.lua": {
     "lock-delay-forgotten": {
       what: "The record expires a minute after a lease, however long its lock-delay is.",
       find: "holder.expires_at + holder.lock_delay_ms",
@@ -171,7 +171,7 @@ export const PROMISES: Mistakes = {
       scene: "idle",
     },
   },
-  "commands/scripts/lib/acquire.lua": {
+  "core/lua/lib/acquire.lua": {
     "repetition-gets-the-rest": {
       what: "After a lost reply, the caller gets only the rest of its lease.",
       find: "  Holders.extend(lock, holder, waiter.ttl_ms)\n",
@@ -182,7 +182,7 @@ export const PROMISES: Mistakes = {
       seed: 5,
     },
   },
-  "commands/scripts/lib/handover.lua": {
+  "core/lua/lib/handover.lua": {
     "a-reservation-for-each-dead-waiter": {
       what: "Each waiter that died with the holder costs a claim window.",
       find: "    RollCall.consider(lock.record, holder)\n",
@@ -193,7 +193,7 @@ export const PROMISES: Mistakes = {
       seed: 3,
     },
   },
-  "store/server-error.ts": {
+  "core/store/server-error.ts": {
     "refusals-without-their-reason": {
       what: "A database at its limit cannot be told from a wrong request.",
       find: "return new HoldfastError(code, message, { reason });",
@@ -204,7 +204,7 @@ export const PROMISES: Mistakes = {
       seed: 4,
     },
   },
-  "errors.ts": {
+  "core/errors.ts": {
     "errors-without-their-lock": {
       what: "An error of the store does not say which lock it is about.",
       find: "export function withLock(",

@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes between the nodes of a quorum. */
 export const QUORUM: Mistakes = {
-  "commands/scripts/vote.lua": {
+  "core/lua/vote.lua": {
     "any-token-taken": {
       what: "A node takes the token that a client proposes, though it has a greater one.",
       find: "  return math.max(latest + 1, proposed_fence)",
@@ -16,7 +16,7 @@ export const QUORUM: Mistakes = {
       seed: 1,
     },
   },
-  "commands/scripts/lib/membership.lua": {
+  "core/lua/lib/membership.lua": {
     "restart-votes-at-once": {
       what: "A node that came back without its data, or is new, votes at once.",
       find: "    state = Membership.RECOVERING,",
@@ -39,7 +39,7 @@ export const QUORUM: Mistakes = {
       seed: 23,
     },
   },
-  "commands/scripts/membership.lua": {
+  "core/lua/membership.lua": {
     "admitted-without-a-floor": {
       what: "A node that forgot its fences goes on by its own clock.",
       find: "member.max_fence, tonumber(min_fence))",
@@ -47,7 +47,7 @@ export const QUORUM: Mistakes = {
       faults: [],
     },
   },
-  "quorum/quorum.ts": {
+  "core/quorum/quorum.ts": {
     "majority-off-by-one": {
       what: "Half of the nodes are enough.",
       find: "Math.floor(nodes.length / 2) + 1",
@@ -55,7 +55,7 @@ export const QUORUM: Mistakes = {
       seed: 1,
     },
   },
-  "quorum/elect.ts": {
+  "core/quorum/elect.ts": {
     "nothing-given-back": {
       what: "The votes of a failed try are not withdrawn.",
       find: ".filter((node) => matches(ballot.votes.get(node)))",
@@ -83,7 +83,7 @@ export const QUORUM: Mistakes = {
       seed: 12,
     },
   },
-  "quorum/ballot.ts": {
+  "core/quorum/ballot.ts": {
     "no-write-back": {
       what: "The greatest fencing token is not written to any node.",
       find: "if (!this.#client.writeBack || ",
@@ -97,7 +97,7 @@ export const QUORUM: Mistakes = {
       seed: 2,
     },
   },
-  "quorum/poll.ts": {
+  "core/quorum/poll.ts": {
     "extended-by-a-minority": {
       what: "A lease continues if one node says so.",
       find: "if (yes.length >= majority) return reachedBy(yes, majority);",

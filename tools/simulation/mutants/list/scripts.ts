@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in the scripts that grant, convert and end leases. */
 export const SCRIPTS: Mistakes = {
-  "commands/scripts/lib/save.lua": {
+  "core/lua/lib/save.lua": {
     "record-without-a-lifetime": {
       what: "The record of a name never expires.",
       find: "set_record(lock, 'PX', Form.digits(ttl_ms))",
@@ -15,7 +15,7 @@ export const SCRIPTS: Mistakes = {
         "  local now = require('locks.clock').now()\n  ttl_ms = math.max(lock.record.closed_until - now, 1)\n  for _, holder in ipairs(lock.record.holders) do ttl_ms = math.max(ttl_ms, holder.expires_at - now) end\n  set_record(lock, 'PX', Form.digits(ttl_ms))",
     },
   },
-  "commands/scripts/lib/new-key.lua": {
+  "core/lua/lib/new-key.lua": {
     "holders-without-a-lifetime": {
       what: "The keys beside the record have no TTL.",
       find: "'RESTORE', key, Form.digits(ttl_ms), dump",
@@ -23,7 +23,7 @@ export const SCRIPTS: Mistakes = {
       primitive: "semaphore",
     },
   },
-  "commands/scripts/lib/holders.lua": {
+  "core/lua/lib/holders.lua": {
     "fence-by-count-only": {
       what: "Fencing tokens are a counter, which restarts after a data loss.",
       find: "math.max(record.fence + 1, Clock.micros())",
@@ -79,14 +79,14 @@ export const SCRIPTS: Mistakes = {
       replace: "",
     },
   },
-  "commands/scripts/lib/recent.lua": {
+  "core/lua/lib/recent.lua": {
     "ended-attempts-forgotten": {
       what: "Ended leases are not remembered, so a repeated acquire is granted again.",
       find: "if list == Recent.EMPTY then return attempt end",
       replace: "if list == Recent.EMPTY then return list end",
     },
   },
-  "commands/scripts/lib/overflow.lua": {
+  "core/lua/lib/overflow.lua": {
     "moved-holders-stay-in-the-record": {
       what: "Holders that were copied to the overflow also count in the record.",
       find: "  for _ = 1, count do\n    local holder = table.remove(record.holders, 1)",
@@ -95,7 +95,7 @@ export const SCRIPTS: Mistakes = {
       seed: 9,
     },
   },
-  "commands/scripts/lib/record.lua": {
+  "core/lua/lib/record.lua": {
     "holders-of-the-record-counted-twice": {
       what: "The weight of the holders in the record counts twice.",
       find: "  stored.used = record.overflow_weight\n",
@@ -104,7 +104,7 @@ export const SCRIPTS: Mistakes = {
       primitive: "rw",
     },
   },
-  "commands/scripts/lib/release.lua": {
+  "core/lua/lib/release.lua": {
     "release-of-any-holder": {
       what: "A release frees a mutex that another client holds by now.",
       find: "  local holder = Holders.find(lock, lease.attempt)\n  local is_held = holder ~= nil and holder.owner == lease.owner",
@@ -112,7 +112,7 @@ export const SCRIPTS: Mistakes = {
         "  local holder = Holders.find(lock, lease.attempt) or lock.record.holders[1]\n  local is_held = holder ~= nil",
     },
   },
-  "commands/scripts/lib/acquire.lua": {
+  "core/lua/lib/acquire.lua": {
     "fence-kept-for-a-free-mutex": {
       what: "The next holder of a free mutex gets the previous fencing token.",
       find: "Holders.next_fence(lock.record)",
@@ -153,14 +153,14 @@ export const SCRIPTS: Mistakes = {
       primitive: "mutex",
     },
   },
-  "commands/scripts/lib/join.lua": {
+  "core/lua/lib/join.lua": {
     "queue-too-long-not-noticed": {
       what: "A queue that is full takes one more.",
       find: "+ 1 >= max_waiters",
       replace: "+ 1 > max_waiters",
     },
   },
-  "commands/scripts/lib/acquire-all.lua": {
+  "core/lua/lib/acquire-all.lua": {
     "all-names-by-the-first": {
       what: "Several names are granted together if only the first one is free.",
       find: "  if obstacle then return obstacle end\n",
@@ -169,7 +169,7 @@ export const SCRIPTS: Mistakes = {
       primitive: "many",
     },
   },
-  "commands/scripts/extend.lua": {
+  "core/lua/extend.lua": {
     "extend-of-any-holder": {
       what: "An extension takes over a mutex that another client holds by now.",
       find: "Holders.find_own(lock, lease.attempt, lease.owner)",
@@ -177,7 +177,7 @@ export const SCRIPTS: Mistakes = {
       seed: 8,
     },
   },
-  "commands/scripts/convert.lua": {
+  "core/lua/convert.lua": {
     "upgrade-beside-readers": {
       what: "A reader becomes the writer although there are other readers.",
       find: "Holders.used_weight(record) - holder.weight + weight <= record.capacity",

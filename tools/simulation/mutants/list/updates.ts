@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in work that travels with a grant or a release, and in releases that nobody waits for. */
 export const UPDATES: Mistakes = {
-  "commands/scripts/lib/write-once.lua": {
+  "core/lua/lib/write-once.lua": {
     "update-written-again": {
       what: "A repeated request writes again, over the value of a later holder.",
       find: "  if not holder then return answer_ended(lock, lease) end\n",
@@ -25,7 +25,7 @@ export const UPDATES: Mistakes = {
       faults: ["delay"],
     },
   },
-  "commands/scripts/commit-transaction.lua": {
+  "core/lua/commit-transaction.lua": {
     "stopped-transaction-begun-again": {
       what: "The repetition of a stopped script applies the writes of a transaction a second time.",
       find: "  if was_stopped then return 'uncertain' end\n",
@@ -36,7 +36,7 @@ export const UPDATES: Mistakes = {
       seed: 3,
     },
   },
-  "commands/scripts/write-and-release.lua": {
+  "core/lua/write-and-release.lua": {
     "own-write-taken-for-a-conflict": {
       what: "The repetition of a stopped script reports the value that it wrote as that of another writer.",
       find: "    begin()\n",
@@ -46,7 +46,7 @@ export const UPDATES: Mistakes = {
       faults: ["stop-script"],
     },
   },
-  "client/write-once.ts": {
+  "core/calls/write-once.ts": {
     "unanswered-update-denied": {
       what: "A write without an answer is reported as one that has not happened.",
       find: "throw mayHaveRun ? unknownOutcome(error) : error;",
@@ -57,7 +57,7 @@ export const UPDATES: Mistakes = {
       seed: 2,
     },
   },
-  "client/background-releases.ts": {
+  "core/calls/background-releases.ts": {
     "own-release-in-the-way": {
       what: "A client's next call overtakes its own release in the background.",
       find: "return releases.length === 0 ? call()",

@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes in the scripts that hand a name on to the next waiter. */
 export const WAITING: Mistakes = {
-  "commands/scripts/lib/handover.lua": {
+  "core/lua/lib/handover.lua": {
     "fence-kept-on-hand-over": {
       what: "The next holder gets the previous fencing token.",
       find: "Holders.next_fence(lock.record)",
@@ -54,7 +54,7 @@ export const WAITING: Mistakes = {
       primitive: "mutex",
     },
   },
-  "commands/scripts/lib/queue.lua": {
+  "core/lua/lib/queue.lua": {
     "last-come-first-served": {
       what: "The latest waiter is granted first.",
       find: "'ZRANGEBYSCORE', key, from, '+inf',",
@@ -68,14 +68,14 @@ export const WAITING: Mistakes = {
       seed: 9,
     },
   },
-  "commands/scripts/lib/join.lua": {
+  "core/lua/lib/join.lua": {
     "looking-costs-the-place": {
       what: "A waiter that polls goes to the back of the queue.",
       find: "Queue.add(lock, 'NX', ",
       replace: "Queue.add(lock, ",
     },
   },
-  "commands/scripts/lib/commit.lua": {
+  "core/lua/lib/commit.lua": {
     "front-is-not-told": {
       what: "Nobody tells the first waiter when the lease in its way ends.",
       find: "  Watchers.notify(lock)\n",
@@ -86,7 +86,7 @@ export const WAITING: Mistakes = {
       seed: 330,
     },
   },
-  "commands/scripts/lib/release.lua": {
+  "core/lua/lib/release.lua": {
     "repeated-release-answers-lost": {
       what: "A repeated release is answered as lost, since the lease is gone.",
       find: "return is_held or is_repetition",
@@ -98,7 +98,7 @@ export const WAITING: Mistakes = {
       replace: "",
     },
   },
-  "commands/scripts/cancel.lua": {
+  "core/lua/cancel.lua": {
     "taken-back-attempts-forgotten": {
       what: "A cancellation does not block an acquire that is still on its way.",
       find: "  Attempts.cancel(lock, waiter.attempt)\n",

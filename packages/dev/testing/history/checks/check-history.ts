@@ -1,19 +1,19 @@
-import { type Check, type CheckOptions, DEFAULT_TOLERANCE_MS, reporter, type Violation } from "./check.ts";
-import { availability, outages } from "./checks/availability.ts";
-import { conversions } from "./checks/conversions.ts";
-import { exclusion, renewal } from "./checks/exclusion.ts";
-import { effects, fences } from "./checks/fences.ts";
-import { agreement, answers, capacity, lasting, loss } from "./checks/leases.ts";
-import { leaks, leftovers } from "./checks/leftovers.ts";
-import { liveness, stalls } from "./checks/liveness.ts";
-import { once, withdrawals } from "./checks/once.ts";
-import { lockDelay, views, wholeLease } from "./checks/promised.ts";
-import { overtaking, queue } from "./checks/queue.ts";
-import { refusals } from "./checks/refusals.ts";
-import { lastLook, successors } from "./checks/successors.ts";
-import { claims, handOn, places, wakeUps } from "./checks/waiting.ts";
-import type { HistoryEvent } from "./events.ts";
-import { readHistory } from "./history.ts";
+import { type Check, type CheckOptions, DEFAULT_TOLERANCE_MS, reporter, type Violation } from "../check.ts";
+import type { HistoryEvent } from "../events.ts";
+import { readHistory } from "../history.ts";
+import { availability, outages } from "./availability.ts";
+import { conversions } from "./conversions.ts";
+import { exclusion, renewal } from "./exclusion.ts";
+import { effects, fences } from "./fences.ts";
+import { agreement, answers, capacity, lasting, loss } from "./leases.ts";
+import { leaks, leftovers } from "./leftovers.ts";
+import { liveness, stalls } from "./liveness.ts";
+import { once, withdrawals } from "./once.ts";
+import { lockDelay, views, wholeLease } from "./promised.ts";
+import { overtaking, queue } from "./queue.ts";
+import { refusals } from "./refusals.ts";
+import { lastLook, successors } from "./successors.ts";
+import { claims, handOn, places, wakeUps } from "./waiting.ts";
 
 /** Time does not go back, and each event belongs to a call. Otherwise, other checks prove nothing. */
 const wellFormed: Check = ({ events, operations }, _, report) => {

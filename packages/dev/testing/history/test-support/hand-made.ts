@@ -1,5 +1,5 @@
 import type { CheckOptions } from "../check.ts";
-import { checkHistory } from "../check-history.ts";
+import { checkHistory } from "../checks/check-history.ts";
 import type {
   End,
   Fault,

@@ -2,7 +2,7 @@
 -- tries this first, since the general way costs several times the CPU. Where a function returns nil, it has
 -- written nothing, and the general way goes on with the record and the time that were read here.
 --
--- Both ways must send the same commands and give the same reply: test/memory/judge/both-ways.ts.
+-- Both ways must send the same commands and give the same reply: test/stores/memory/judge/both-ways.ts.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Holders = require('locks.holders')

@@ -1,7 +1,7 @@
 -- The record of a job: what its occurrences share. A key of `once` has no job. Its scripts pass nil, and the
 -- functions that record something for a job then do nothing.
-local Hash = require('jobs.hash')
-local Ttl = require('jobs.ttl')
+local Hash = require('runs.hash')
+local Ttl = require('runs.ttl')
 
 local Job = {}
 

@@ -4,7 +4,7 @@
 -- The state of a skipped delivery is "skipped:<reason>". `ended_at` is 0 while the run lasts, `scheduled_at`
 -- is "-" if the occurrence is not a time, and `details` is a JSON object that starts with the occurrence.
 local Form = require('locks.form')
-local Ttl = require('jobs.ttl')
+local Ttl = require('runs.ttl')
 
 local Runs = {}
 

@@ -3,8 +3,8 @@ local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
-local Task = require('jobs.task')
-local Ttl = require('jobs.ttl')
+local Task = require('runs.task')
+local Ttl = require('runs.ttl')
 
 local Start = {}
 

@@ -1,6 +1,6 @@
-import { invalid } from "../../core/errors.ts";
-import type { CloudflareTrigger } from "./cloudflare.ts";
-import type { ScheduledRun } from "./handler.ts";
+import { invalid } from "../../../core/errors.ts";
+import type { ScheduledRun } from "../handler.ts";
+import type { CloudflareTrigger } from "./occurrence.ts";
 
 /** What a Worker's `scheduled` gets as its first argument. */
 export interface Controller extends CloudflareTrigger {

@@ -1,11 +1,11 @@
-import { invalid } from "../../core/errors.ts";
-import { parseSchedule } from "../schedule/schedule.ts";
-import { requireDone } from "./answers.ts";
-import { type CloudflareTrigger, fromCloudflare } from "./cloudflare.ts";
-import { asController, type Controller, checkArguments } from "./cloudflare-controller.ts";
-import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./cloudflare-lease.ts";
-import { type CloudflareContext, finishAllWork } from "./cloudflare-work.ts";
-import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
+import { invalid } from "../../../core/errors.ts";
+import { parseSchedule } from "../../schedule/schedule.ts";
+import { requireDone } from "../answers.ts";
+import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
+import { asController, type Controller, checkArguments } from "./controller.ts";
+import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease.ts";
+import { type CloudflareTrigger, fromCloudflare } from "./occurrence.ts";
+import { type CloudflareContext, finishAllWork } from "./work.ts";
 
 const CLOUDFLARE = { maker: "cloudflareCron", limitMs: TRIGGER_LIMIT_MS };
 

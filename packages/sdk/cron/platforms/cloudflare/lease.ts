@@ -1,6 +1,6 @@
-import { MINUTE_MS } from "../check.ts";
-import { parseSchedule } from "../schedule/schedule.ts";
-import type { CloudflareTrigger } from "./cloudflare.ts";
+import { MINUTE_MS } from "../../../runs/check.ts";
+import { parseSchedule } from "../../schedule/schedule.ts";
+import type { CloudflareTrigger } from "./occurrence.ts";
 
 // A crashed run blocks its job until its lease ends, so the lease should be short. But each renewal is a subrequest,
 // of which the free plan allows 50, so it should be no shorter than the job's schedule needs.

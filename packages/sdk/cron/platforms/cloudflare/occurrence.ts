@@ -1,5 +1,5 @@
-import { MINUTE_MS } from "../check.ts";
-import type { CronRunOptions } from "../job/options.ts";
+import { MINUTE_MS } from "../../../runs/check.ts";
+import type { CronRunOptions } from "../../job/options.ts";
 
 /** The argument of `scheduled` for a Cron Trigger. */
 export interface CloudflareTrigger {

@@ -1,13 +1,13 @@
-import { createBackground } from "../../core/background.ts";
-import { HoldfastError } from "../../core/index.ts";
-import { processVariables, readVariable } from "../../core/platform.ts";
-import { MINUTE_MS } from "../check.ts";
-import { FailedResponse, isResponse } from "../run/failed-response.ts";
-import { answerJson, answerWithAdvice } from "./answers.ts";
+import { createBackground } from "../../../core/background.ts";
+import { HoldfastError } from "../../../core/index.ts";
+import { processVariables, readVariable } from "../../../core/platform.ts";
+import { MINUTE_MS } from "../../../runs/check.ts";
+import { FailedResponse, isResponse } from "../../../runs/results/failed-response.ts";
+import { answerJson, answerWithAdvice } from "../answers.ts";
+import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
+import { hasBearerToken } from "../secret.ts";
 import type { Exchange } from "./exchange.ts";
-import { type CronHandlerOptions, createHandler, type ScheduledRun } from "./handler.ts";
-import { hasBearerToken } from "./secret.ts";
-import { describeFiring } from "./vercel-firing.ts";
+import { describeFiring } from "./firing.ts";
 
 /** Vercel ends a function after five minutes, unless it sets `maxDuration`. */
 const USUAL_LIMIT_MS = 5 * MINUTE_MS;

@@ -1,9 +1,9 @@
-import type { CronRunOptions } from "../job/options.ts";
-import type { Origin } from "../job/origin.ts";
-import { occurrenceByHand } from "../schedule/occurrence.ts";
+import type { CronRunOptions } from "../../job/options.ts";
+import type { Origin } from "../../job/origin.ts";
+import { occurrenceByHand } from "../../schedule/occurrence.ts";
+import { digest } from "../secret.ts";
 import type { WebRequest } from "./exchange.ts";
-import { digest } from "./secret.ts";
-import { findLongestDelayMs, fromVercel, readScheduleName } from "./vercel.ts";
+import { findLongestDelayMs, fromVercel, readScheduleName } from "./occurrence.ts";
 
 // Which run of which job a request to a route stands for.
 

@@ -1,7 +1,7 @@
-import { invalid } from "../../core/errors.ts";
-import { HOUR_MS, MINUTE_MS } from "../check.ts";
-import type { CronRunOptions } from "../job/options.ts";
-import { parseStored, timesBetween } from "../schedule/schedule.ts";
+import { invalid } from "../../../core/errors.ts";
+import { HOUR_MS, MINUTE_MS } from "../../../runs/check.ts";
+import type { CronRunOptions } from "../../job/options.ts";
+import { parseStored, timesBetween } from "../../schedule/schedule.ts";
 
 /** The argument of `handleSchedule` in `@vercel/schedules`, and the content of a schedule's queue message. */
 export interface VercelRun {

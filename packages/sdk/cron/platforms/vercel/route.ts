@@ -1,6 +1,6 @@
+import type { CronHandlerOptions, ScheduledRun } from "../handler.ts";
+import { createDelivery } from "./delivery.ts";
 import { type RouteAnswer, type RouteInput, readExchange } from "./exchange.ts";
-import type { CronHandlerOptions, ScheduledRun } from "./handler.ts";
-import { createDelivery } from "./vercel-delivery.ts";
 
 /**
  * Creates the route of a Vercel schedule or cron job, which runs the function once for each time of each schedule that

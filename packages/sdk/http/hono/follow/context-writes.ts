@@ -1,5 +1,5 @@
 import type { Context } from "hono";
-import { isTaken } from "../body-end.ts";
+import { isTaken } from "./body-end.ts";
 
 /**
  * Called with a response before it becomes `c.res`, where Hono adds the headers of the former one. It may return

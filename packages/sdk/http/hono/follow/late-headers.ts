@@ -1,5 +1,5 @@
 import type { Context, Next } from "hono";
-import { isTaken } from "../body-end.ts";
+import { isTaken } from "./body-end.ts";
 import { onResponse, replaceMethod } from "./context-writes.ts";
 import { followStatusCalls, readOwnStatus, useUpStatus } from "./late-status.ts";
 

@@ -1,9 +1,9 @@
 import type { Context, Next } from "hono";
 import type { RouterRoute } from "hono/types";
-import { invalid } from "../../../../sdk/core/errors.ts";
-import { matchedEntries, type RouterEntry } from "../../context.ts";
+import { invalid } from "../../../core/errors.ts";
 import { runWithOwnHeaders, separateHeaders } from "./late-headers.ts";
 import { runMounted } from "./mounted.ts";
+import { matchedEntries, type RouterEntry } from "./router.ts";
 import { beginRun, noteEnd, noteError, type Step, type StepRun } from "./step-run.ts";
 
 // How the middleware follows a request through Hono. A step is a middleware or a handler that matches the request.

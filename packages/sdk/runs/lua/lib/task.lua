@@ -6,8 +6,8 @@
 -- one.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
-local Hash = require('jobs.hash')
-local Ttl = require('jobs.ttl')
+local Hash = require('runs.hash')
+local Ttl = require('runs.ttl')
 
 local Task = {}
 

@@ -1,4 +1,4 @@
-import type { Subscribe } from "../core/store/store.ts";
+import type { Subscribe } from "../../../core/store/store.ts";
 
 /** Publish and subscribe, as in Redis: a message reaches those who are subscribed at that moment, and nobody later. */
 export interface Channels {

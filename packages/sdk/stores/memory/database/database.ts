@@ -1,4 +1,4 @@
-import { storedChannel } from "../core/commands/channels.ts";
+import { storedChannel } from "../../../core/commands/channels.ts";
 import { type Channels, createChannels } from "./channels.ts";
 import { type Expiring, Table } from "./table.ts";
 

@@ -1,4 +1,4 @@
-import { HoldfastError } from "../core/errors.ts";
+import { HoldfastError } from "../../../core/errors.ts";
 import { openTable, type Step } from "./database.ts";
 import type { Expiring, Table } from "./table.ts";
 

@@ -1,5 +1,5 @@
-import { invalid } from "../core/errors.ts";
-import type { Reply, RunOptions, Script, Store } from "../core/store/store.ts";
+import { invalid } from "../../../core/errors.ts";
+import type { Reply, RunOptions, Script, Store } from "../../../core/store/store.ts";
 import type { Database, Step } from "./database.ts";
 
 // Every command passes through the store's `run`, as a function in place of Lua. So a wrapper (`{ ...store, run }`) can

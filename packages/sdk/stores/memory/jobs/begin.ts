@@ -1,6 +1,6 @@
-import type { BeginAsk, BeginReply } from "../../cron/commands.ts";
-import { listedForMs } from "../../cron/schedule/retention.ts";
-import type { Step } from "../database.ts";
+import { listedForMs } from "../../../cron/schedule/retention.ts";
+import type { BeginAsk, BeginReply } from "../../../runs/commands/task-commands.ts";
+import type { Step } from "../database/database.ts";
 import { addRun, endRun } from "./history.ts";
 import { credibleTime, findPreviousTime, jobs, keepJob, noteStart, type Reservation } from "./job.ts";
 import {

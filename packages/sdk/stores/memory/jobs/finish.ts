@@ -1,6 +1,6 @@
-import type { FinishAsk, FinishReply, Task } from "../../cron/commands.ts";
-import { onceChannel, taskLock } from "../../cron/store/keys.ts";
-import { publish, type Step } from "../database.ts";
+import { onceChannel, taskLock } from "../../../runs/commands/keys.ts";
+import type { FinishAsk, FinishReply, Task } from "../../../runs/commands/task-commands.ts";
+import { publish, type Step } from "../database/database.ts";
 import { dropRun, endRun } from "./history.ts";
 import { jobs, keepJob } from "./job.ts";
 import {

@@ -1,7 +1,7 @@
-import { TASK_LIMITS } from "../../cron/check.ts";
-import type { BeginAsk, RunRecord, Task } from "../../cron/commands.ts";
-import { openTable, type Step } from "../database.ts";
-import type { Table } from "../table.ts";
+import { TASK_LIMITS } from "../../../runs/check.ts";
+import type { BeginAsk, RunRecord, Task } from "../../../runs/commands/task-commands.ts";
+import { openTable, type Step } from "../database/database.ts";
+import type { Table } from "../database/table.ts";
 
 // The runs of a job, and its skipped deliveries. A key of `once` has no history, so these functions ignore it.
 

@@ -1,7 +1,7 @@
-import type { BeginAsk } from "../../cron/commands.ts";
-import { MAX_EARLY_MS } from "../../cron/status/due.ts";
-import { openTable, type Step } from "../database.ts";
-import type { Table } from "../table.ts";
+import { MAX_EARLY_MS } from "../../../cron/status/due.ts";
+import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
+import { openTable, type Step } from "../database/database.ts";
+import type { Table } from "../database/table.ts";
 
 /** What the occurrences of a job share. */
 export interface Job {

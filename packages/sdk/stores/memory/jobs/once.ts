@@ -1,15 +1,15 @@
-import type { AcquireMode } from "../../core/commands/lease-commands.ts";
-import type { Claim } from "../../core/commands/target.ts";
-import type { AcquiredWith, ReleasedWith } from "../../core/commands/work.ts";
-import { fingerprintsDiffer } from "../../cron/check.ts";
-import type { FinishReply } from "../../cron/commands.ts";
+import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
+import type { Claim } from "../../../core/commands/target.ts";
+import type { AcquiredWith, ReleasedWith } from "../../../core/commands/work.ts";
 import type {
   OnceBeginAsk,
   OnceBeginReply,
   OnceCallId,
   OnceFinishAsk,
-} from "../../cron/store/once-commands.ts";
-import type { Step } from "../database.ts";
+} from "../../../once/commands/once-commands.ts";
+import { fingerprintsDiffer } from "../../../runs/check.ts";
+import type { FinishReply } from "../../../runs/commands/task-commands.ts";
+import type { Step } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";
 import { findOwnLease } from "../lock/holders.ts";
 import { release } from "../lock/leases.ts";

@@ -1,5 +1,12 @@
-import type { JobHistory, JobPage, OnceDetails, RunRecord, Task, TaskRecord } from "../../cron/commands.ts";
-import type { Step } from "../database.ts";
+import type {
+  JobHistory,
+  JobPage,
+  OnceDetails,
+  RunRecord,
+  Task,
+  TaskRecord,
+} from "../../../runs/commands/task-commands.ts";
+import type { Step } from "../database/database.ts";
 import { copyJson, hasStarted, histories } from "./history.ts";
 import { jobs } from "./job.ts";
 import { findTask, hasSharedResult, runId, type TaskState } from "./task.ts";

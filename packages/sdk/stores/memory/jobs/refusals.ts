@@ -1,5 +1,5 @@
-import type { BeginAsk, BeginReply, SkipReason } from "../../cron/commands.ts";
-import type { Step } from "../database.ts";
+import type { BeginAsk, BeginReply, SkipReason } from "../../../runs/commands/task-commands.ts";
+import type { Step } from "../database/database.ts";
 import { addRun, countRefusedOccurrences } from "./history.ts";
 import type { Job, Reservation } from "./job.ts";
 import type { TaskState } from "./task.ts";

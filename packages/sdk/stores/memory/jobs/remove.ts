@@ -1,4 +1,4 @@
-import type { Step } from "../database.ts";
+import type { Step } from "../database/database.ts";
 import { histories } from "./history.ts";
 import { jobs } from "./job.ts";
 

@@ -1,5 +1,5 @@
-import type { ForgetAsk, Reopened, Task } from "../../cron/commands.ts";
-import type { Step } from "../database.ts";
+import type { ForgetAsk, Reopened, Task } from "../../../runs/commands/task-commands.ts";
+import type { Step } from "../database/database.ts";
 import { endRun } from "./history.ts";
 import type { HasEnded } from "./read.ts";
 import { findTask, runId } from "./task.ts";

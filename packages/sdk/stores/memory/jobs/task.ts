@@ -1,8 +1,8 @@
-import { fingerprintsDiffer } from "../../cron/check.ts";
-import type { BeginAsk, Task, TaskLock } from "../../cron/commands.ts";
-import { chooseLockName } from "../../cron/store/keys.ts";
-import { openTable, type Step } from "../database.ts";
-import type { Table } from "../table.ts";
+import { fingerprintsDiffer } from "../../../runs/check.ts";
+import { chooseLockName } from "../../../runs/commands/keys.ts";
+import type { BeginAsk, Task, TaskLock } from "../../../runs/commands/task-commands.ts";
+import { openTable, type Step } from "../database/database.ts";
+import type { Table } from "../database/table.ts";
 
 // A task is an occurrence of a job, or a key of `once`. Its attempts run one at a time under an ordinary lock, and its
 // state says whether another one is needed.

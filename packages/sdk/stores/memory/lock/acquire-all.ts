@@ -1,7 +1,7 @@
-import type { AcquireAllReply } from "../../core/commands/replies.ts";
-import { type AttemptTerms, type Claim, mutex } from "../../core/commands/target.ts";
-import type { Step } from "../database.ts";
-import { kindMismatch } from "../names.ts";
+import type { AcquireAllReply } from "../../../core/commands/replies.ts";
+import { type AttemptTerms, type Claim, mutex } from "../../../core/commands/target.ts";
+import type { Step } from "../database/database.ts";
+import { kindMismatch } from "../database/names.ts";
 import { describeBusy, findHolder, grant, hasRoom, nextFence, prolong, raiseFence } from "./holders.ts";
 import { hasEnded, openLock, readLock } from "./lock.ts";
 import { advance } from "./queue.ts";

@@ -1,7 +1,7 @@
-import type { AcquireMode } from "../../core/commands/lease-commands.ts";
-import type { AcquireReply } from "../../core/commands/replies.ts";
-import type { Step } from "../database.ts";
-import { kindMismatch } from "../names.ts";
+import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
+import type { AcquireReply } from "../../../core/commands/replies.ts";
+import type { Step } from "../database/database.ts";
+import { kindMismatch } from "../database/names.ts";
 import { describeBusy, endLease, expireLeases, findHolder, grant, hasRoom, prolong } from "./holders.ts";
 import { type Holder, hasEnded, type Lock, openLock, type Request } from "./lock.ts";
 import { advance, findWaiter, joinQueue, leaveQueue, listQueue } from "./queue.ts";

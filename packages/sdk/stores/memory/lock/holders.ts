@@ -1,5 +1,5 @@
-import type { Busy } from "../../core/commands/replies.ts";
-import type { Claim } from "../../core/commands/target.ts";
+import type { Busy } from "../../../core/commands/replies.ts";
+import type { Claim } from "../../../core/commands/target.ts";
 import { type Holder, type Lock, type Request, remember } from "./lock.ts";
 
 // How leases begin and end.

@@ -1,8 +1,8 @@
-import type { ConvertReply } from "../../core/commands/replies.ts";
-import type { Claim, Target } from "../../core/commands/target.ts";
-import type { LeaseMode } from "../../core/values.ts";
-import type { Step } from "../database.ts";
-import { kindMismatch, names } from "../names.ts";
+import type { ConvertReply } from "../../../core/commands/replies.ts";
+import type { Claim, Target } from "../../../core/commands/target.ts";
+import type { LeaseMode } from "../../../core/values.ts";
+import type { Step } from "../database/database.ts";
+import { kindMismatch, names } from "../database/names.ts";
 import { endLease, expireLeases, findOwnLease, hasRoom, nextFence, prolong, raiseFence } from "./holders.ts";
 import { findLock, type Holder, KEEP_MS, type Lock, openLock, readLock } from "./lock.ts";
 import { advance, leaveQueue } from "./queue.ts";

@@ -1,8 +1,8 @@
-import type { AttemptTerms, Claim, LockKind, Target } from "../../core/commands/target.ts";
-import type { LeaseMode } from "../../core/values.ts";
-import { openTable, type Step } from "../database.ts";
-import { kindMismatch, names } from "../names.ts";
-import type { Table } from "../table.ts";
+import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/target.ts";
+import type { LeaseMode } from "../../../core/values.ts";
+import { openTable, type Step } from "../database/database.ts";
+import { kindMismatch, names } from "../database/names.ts";
+import type { Table } from "../database/table.ts";
 
 // The state of a lock. All kinds are one state machine: a name has a capacity, each holder takes its weight of it, and
 // the others wait in a queue. A mutex has a capacity of 1, a semaphore its permits, and a writer weighs as much as all

@@ -1,6 +1,6 @@
-import type { Target } from "../../core/commands/target.ts";
-import type { Step } from "../database.ts";
-import { names } from "../names.ts";
+import type { Target } from "../../../core/commands/target.ts";
+import type { Step } from "../database/database.ts";
+import { names } from "../database/names.ts";
 import { endLease, expireLeases } from "./holders.ts";
 import { hashAttempt } from "./inspect.ts";
 import { type Holder, openLock, readLock, remember } from "./lock.ts";

@@ -1,4 +1,4 @@
-import { hasSubscriber, publish, type Step } from "../database.ts";
+import { hasSubscriber, publish, type Step } from "../database/database.ts";
 import { expireLeases, freeAt, grant, hasRoom } from "./holders.ts";
 import type { Lock, Request, Waiter } from "./lock.ts";
 

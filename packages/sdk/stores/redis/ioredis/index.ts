@@ -1,4 +1,4 @@
-import { type Store, type StoreTiming, wrongClient } from "../../core/store/index.ts";
+import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
 import { type Connection, failFast, type Send } from "../store/connection.ts";
 import { ALREADY_SUBSCRIBED } from "../store/send.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";

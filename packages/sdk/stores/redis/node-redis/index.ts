@@ -1,4 +1,4 @@
-import { type Store, type StoreTiming, wrongClient } from "../../core/store/index.ts";
+import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
 import { type Connection, failFast, type Send, type SendTogether } from "../store/connection.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";

@@ -1,5 +1,5 @@
 import calculateSlot from "cluster-key-slot";
-import { HoldfastError } from "../../core/index.ts";
+import { HoldfastError } from "../../../core/index.ts";
 import type { OpenSubscriber } from "./subscriber.ts";
 
 /** Sends one command and returns its reply, both unchanged. `signal` creates the signal that ends the wait for it. */

@@ -1,4 +1,4 @@
-import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../../core/store/index.ts";
+import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../../../core/store/index.ts";
 import type { Connection, Send } from "./connection.ts";
 
 /**

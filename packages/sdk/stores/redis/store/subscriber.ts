@@ -1,4 +1,4 @@
-import type { Listen } from "../../core/store/index.ts";
+import type { Listen } from "../../../core/store/index.ts";
 
 /** A connection for subscriptions. It does not reconnect; the next subscription opens a new one. */
 export interface Subscriber {

@@ -4,7 +4,7 @@ import {
   type Store,
   type StoreTiming,
   serverError,
-} from "../../core/store/index.ts";
+} from "../../../core/store/index.ts";
 import { type Connection, checkPrefix, checkTogether, type Send, slotOf } from "./connection.ts";
 import { sendOver, unusable } from "./send.ts";
 import { shareSubscriber } from "./subscriber.ts";

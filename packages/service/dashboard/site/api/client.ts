@@ -1,5 +1,5 @@
 import type { ProblemBody } from "../../../protocol/index.ts";
-import { setClock } from "../state/clock.ts";
+import { setClock } from "./clock.ts";
 
 const TIMEOUT_MS = 15_000;
 

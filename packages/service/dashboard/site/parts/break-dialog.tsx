@@ -1,7 +1,7 @@
 import { useRef } from "preact/hooks";
 import type { BreakAnswer, InspectionBody } from "../../../protocol/index.ts";
 import { buildPath } from "../api/client.ts";
-import { now } from "../state/clock.ts";
+import { now } from "../api/clock.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
 import { age, plural } from "./format.ts";

@@ -1,5 +1,5 @@
 import type { HistoryBody } from "../../../protocol/index.ts";
-import { now } from "../state/clock.ts";
+import { now } from "../api/clock.ts";
 import { useAnswer } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
 import type { Session } from "../state/session.ts";

@@ -1,5 +1,5 @@
 import type { LockRow } from "../../../protocol/index.ts";
-import { now } from "../state/clock.ts";
+import { now } from "../api/clock.ts";
 import { choose, linkTo } from "../state/route.ts";
 import { age, count } from "./format.ts";
 import { Text, Who } from "./text.tsx";

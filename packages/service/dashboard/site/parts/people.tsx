@@ -2,7 +2,7 @@ import type { RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { InspectionBody } from "../../../protocol/index.ts";
 import { nameInMetadata } from "../../../protocol/plain.ts";
-import { now } from "../state/clock.ts";
+import { now } from "../api/clock.ts";
 import { age, count } from "./format.ts";
 import { MetadataLine, Who } from "./text.tsx";
 import { Fence, TimeLeft } from "./values.tsx";

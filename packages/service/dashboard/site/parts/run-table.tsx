@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { now } from "../state/clock.ts";
+import { now } from "../api/clock.ts";
 import { isLatestRun, listFailures, type Run, tookMs } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { age, count, duration } from "./format.ts";

@@ -1,6 +1,6 @@
 import type { LockEventBody, LockRow, StuckBody } from "../../../protocol/index.ts";
 import { nameInMetadata } from "../../../protocol/plain.ts";
-import { now } from "../state/clock.ts";
+import { now } from "../api/clock.ts";
 import { useAnswer } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
 import { describeProblem, stateOfJob } from "../state/runs.ts";

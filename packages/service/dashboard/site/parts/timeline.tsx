@@ -1,5 +1,5 @@
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
-import { now } from "../state/clock.ts";
+import { now } from "../api/clock.ts";
 import { choices, choose } from "../state/route.ts";
 import { buildLanes, buildSpans, findStart, type Span } from "../state/spans.ts";
 import { Chart } from "./chart.tsx";

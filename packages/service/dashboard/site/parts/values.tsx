@@ -1,4 +1,4 @@
-import { now } from "../state/clock.ts";
+import { now } from "../api/clock.ts";
 import { age, left, time, ZONE } from "./format.ts";
 
 interface TimeLeftProps {

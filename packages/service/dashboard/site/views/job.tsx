@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { now } from "../api/clock.ts";
 import { Chart } from "../parts/chart.tsx";
 import { Choice } from "../parts/fields.tsx";
 import { daysAndTimes, duration, plural } from "../parts/format.ts";
@@ -10,7 +11,6 @@ import { Text } from "../parts/text.tsx";
 import { FromNow } from "../parts/values.tsx";
 import { Empty, Fact, Loaded, Title } from "../parts/view.tsx";
 import { buildCalendar, fittingUnit, slotName, type Unit } from "../state/calendar.ts";
-import { now } from "../state/clock.ts";
 import { type JobDetails, loadJob } from "../state/jobs.ts";
 import { useRefresher } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";

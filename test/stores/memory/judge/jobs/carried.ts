@@ -1,5 +1,5 @@
-import { mutex, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
-import { taskLock } from "../../../../packages/sdk/cron/store/keys.ts";
+import { mutex, UNQUEUED } from "../../../../../packages/sdk/core/commands/target.ts";
+import { taskLock } from "../../../../../packages/sdk/runs/commands/keys.ts";
 import { claimOf, type Delivery, describe, type Ending, type JobMove, withLease } from "./moves.ts";
 
 // The requests of `once` that travel with the grant and the release of its lock.

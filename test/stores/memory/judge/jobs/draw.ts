@@ -1,6 +1,6 @@
-import type { Random } from "../../../../packages/dev/testing/random.ts";
-import { DAY_MS } from "../../../../packages/sdk/core/limits.ts";
-import type { Task } from "../../../../packages/sdk/cron/commands.ts";
+import type { Random } from "../../../../../packages/dev/testing/random.ts";
+import { DAY_MS } from "../../../../../packages/sdk/core/limits.ts";
+import type { Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import { drawJump, drawWeighted, type Subject } from "../judge.ts";
 import * as carried from "./carried.ts";
 import type { Delivery, Ending, JobMove } from "./moves.ts";

@@ -1,6 +1,6 @@
-import { mutex, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
-import type { BeginAsk, FinishAsk, Task } from "../../../../packages/sdk/cron/commands.ts";
-import { chooseLockName } from "../../../../packages/sdk/cron/store/keys.ts";
+import { mutex, UNQUEUED } from "../../../../../packages/sdk/core/commands/target.ts";
+import { chooseLockName } from "../../../../../packages/sdk/runs/commands/keys.ts";
+import type { BeginAsk, FinishAsk, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import type { Move } from "../judge.ts";
 import { JOB, type JobTrial } from "./trial.ts";
 

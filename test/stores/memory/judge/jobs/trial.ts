@@ -1,6 +1,7 @@
-import type { LockCommands } from "../../../../packages/sdk/core/commands/lock-commands.ts";
-import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
-import type { CronCommands, Task } from "../../../../packages/sdk/cron/commands.ts";
+import type { LockCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
+import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
+import { storeCommands } from "../../../../../packages/sdk/cron/commands/store-commands.ts";
+import { type OnceCommands, onceCommands } from "../../../../../packages/sdk/once/commands/once-commands.ts";
 import {
   jobKeys,
   jobLock,
@@ -8,15 +9,14 @@ import {
   onceChannel,
   taskKeys,
   taskLock,
-} from "../../../../packages/sdk/cron/store/keys.ts";
-import { type OnceCommands, onceCommands } from "../../../../packages/sdk/cron/store/once-commands.ts";
-import { storeCommands } from "../../../../packages/sdk/cron/store/store-commands.ts";
-import { histories } from "../../../../packages/sdk/memory/jobs/history.ts";
-import { jobs } from "../../../../packages/sdk/memory/jobs/job.ts";
-import { findTask } from "../../../../packages/sdk/memory/jobs/task.ts";
-import { findHolder } from "../../../../packages/sdk/memory/lock/holders.ts";
-import { findLock } from "../../../../packages/sdk/memory/lock/lock.ts";
-import { names } from "../../../../packages/sdk/memory/names.ts";
+} from "../../../../../packages/sdk/runs/commands/keys.ts";
+import type { CronCommands, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
+import { names } from "../../../../../packages/sdk/stores/memory/database/names.ts";
+import { histories } from "../../../../../packages/sdk/stores/memory/jobs/history.ts";
+import { jobs } from "../../../../../packages/sdk/stores/memory/jobs/job.ts";
+import { findTask } from "../../../../../packages/sdk/stores/memory/jobs/task.ts";
+import { findHolder } from "../../../../../packages/sdk/stores/memory/lock/holders.ts";
+import { findLock } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
 import { comparableJobReply, forgetOnServer, JOB_PAUSE_MS, SCHEDULE_SPARE_MS } from "../differences.ts";
 import { agree, askBoth } from "../judge.ts";
 import { NAMESPACE, type Sides } from "../sides.ts";

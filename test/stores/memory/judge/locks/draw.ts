@@ -1,6 +1,6 @@
-import type { Random } from "../../../../packages/dev/testing/random.ts";
-import { latchChannel } from "../../../../packages/sdk/core/commands/channels.ts";
-import type { LockKind } from "../../../../packages/sdk/core/commands/target.ts";
+import type { Random } from "../../../../../packages/dev/testing/random.ts";
+import { latchChannel } from "../../../../../packages/sdk/core/commands/channels.ts";
+import type { LockKind } from "../../../../../packages/sdk/core/commands/target.ts";
 import { drawJump, drawWeighted, type Subject } from "../judge.ts";
 import { Callers, CHANNELS } from "./callers.ts";
 import type { Attempt, LockMove } from "./moves.ts";

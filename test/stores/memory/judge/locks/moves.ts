@@ -1,10 +1,10 @@
-import type { AcquireMode } from "../../../../packages/sdk/core/commands/lease-commands.ts";
-import type { LatchAsk } from "../../../../packages/sdk/core/commands/lock-commands.ts";
-import type { Target } from "../../../../packages/sdk/core/commands/target.ts";
-import { READ_WRITE_CAPACITY } from "../../../../packages/sdk/core/limits.ts";
-import type { LeaseMode } from "../../../../packages/sdk/core/values.ts";
-import { hashAttempt } from "../../../../packages/sdk/memory/lock/inspect.ts";
-import type { Request } from "../../../../packages/sdk/memory/lock/lock.ts";
+import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
+import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
+import type { Target } from "../../../../../packages/sdk/core/commands/target.ts";
+import { READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/limits.ts";
+import type { LeaseMode } from "../../../../../packages/sdk/core/values.ts";
+import { hashAttempt } from "../../../../../packages/sdk/stores/memory/lock/inspect.ts";
+import type { Request } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
 import { isTooLate, returnsToEmptyQueue } from "../differences.ts";
 import type { Move } from "../judge.ts";
 import type { LockTrial } from "./trial.ts";

@@ -1,10 +1,10 @@
-import { listNamedLocks } from "../../../../packages/sdk/core/commands/list-locks.ts";
-import type { StoreCommands } from "../../../../packages/sdk/core/commands/lock-commands.ts";
-import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
-import { hasSubscriber } from "../../../../packages/sdk/memory/database.ts";
-import { findLock, type Lock, type Waiter } from "../../../../packages/sdk/memory/lock/lock.ts";
-import { listQueue } from "../../../../packages/sdk/memory/lock/queue.ts";
-import { names } from "../../../../packages/sdk/memory/names.ts";
+import { listNamedLocks } from "../../../../../packages/sdk/core/commands/list-locks.ts";
+import type { StoreCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
+import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
+import { hasSubscriber } from "../../../../../packages/sdk/stores/memory/database/database.ts";
+import { names } from "../../../../../packages/sdk/stores/memory/database/names.ts";
+import { findLock, type Lock, type Waiter } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
+import { listQueue } from "../../../../../packages/sdk/stores/memory/lock/queue.ts";
 import {
   BATCH,
   comparableReply,

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
-import type { AcquireMode } from "../../../../packages/sdk/core/commands/lease-commands.ts";
-import type { ValueFound } from "../../../../packages/sdk/core/commands/value-commands.ts";
-import { values } from "../../../../packages/sdk/memory/guard.ts";
+import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
+import type { ValueFound } from "../../../../../packages/sdk/core/commands/value-commands.ts";
+import { values } from "../../../../../packages/sdk/stores/memory/guard.ts";
 import { agree } from "../judge.ts";
 import { type Attempt, acquire, acquireRequest, type LockMove, request } from "./moves.ts";
 

@@ -1,0 +1,68 @@
+import type { RunOptions, Store } from "../../core/index.ts";
+import { jobKeys, jobLock } from "../../runs/commands/keys.ts";
+import { decodeHistories, type FoundJob, type FoundTask } from "../../runs/commands/replies.ts";
+import type { RunRecord } from "../../runs/commands/task-commands.ts";
+import {
+  createBatcher,
+  createTaskReader,
+  type InspectsLocks,
+  type ReadTasks,
+  type RunScript,
+} from "../../runs/commands/task-reader.ts";
+import { historyScript } from "./scripts.generated.ts";
+
+/** A long script is stopped, and each job costs three commands. */
+const JOBS_PER_SCRIPT = 15;
+
+/** Reads records in as many scripts as needed. */
+export interface Reader {
+  readonly tasks: ReadTasks;
+  jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
+}
+
+export function createReader(
+  store: Store,
+  namespace: string,
+  locks: InspectsLocks | undefined,
+  run: RunScript,
+): Reader {
+  const inScripts = createBatcher(store, namespace);
+  const readTasks = createTaskReader(store, namespace, locks, run);
+  return {
+    tasks: readTasks,
+    async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]> {
+      const found = await inScripts(jobs, JOBS_PER_SCRIPT, jobLock, async (part) => {
+        const keys = part.flatMap((job) => jobKeys(namespace, job));
+        return decodeHistories(await run(historyScript, keys, [limit], options), part);
+      });
+      // The history can be outdated: see `settled`.
+      const running = found.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));
+      if (running.length === 0) return found;
+      const { found: tasks } = await readTasks(running, false, options);
+      const known = new Map(running.map((run, i) => [run, tasks[i] ?? null]));
+      return found.map((job) => {
+        const runs = job.runs.flatMap((run) => settled(run, known.get(run)));
+        const successes = runs.flatMap((run) => (run.state === "succeeded" ? (run.endedAt ?? 0) : 0));
+        const lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, ...successes) || null;
+        return { ...job, runs, lastSucceededAt };
+      });
+    },
+  };
+}
+
+/**
+ * Returns the true state of a run that the history shows as running. The task's record is written first, so a stopped
+ * script or a crash can leave the history outdated.
+ *
+ * @param task `undefined`: the run has ended, and the history is right.
+ */
+function settled(run: RunRecord, task: FoundTask | null | undefined): RunRecord[] {
+  if (task === undefined || task?.record.state === "unknown") return [run];
+  // The record outlives every run of its task. If it belongs to a later run, this one has not succeeded.
+  if (task === null || task.runId !== run.id) return [{ ...run, state: "abandoned" }];
+  const { state, endedAt, error } = task.record;
+  if (state === "running") return [run];
+  // The attempt was withdrawn: it never ran.
+  if (state === "idle") return [];
+  return [{ ...run, state, endedAt, error }];
+}

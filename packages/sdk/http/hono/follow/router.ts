@@ -1,0 +1,16 @@
+import type { Context, Next } from "hono";
+import type { RouterRoute } from "hono/types";
+
+/** A middleware or a handler, and its route, as the router keeps them for all requests. */
+export type RouterEntry = [call: (c: Context, next: Next) => unknown, route: RouterRoute];
+
+/** `hono/route` cannot be used: it has only copies, and each copy of Hono has its own symbol for the match. */
+export function matchedEntries({ req }: Context): readonly RouterEntry[] {
+  const request = req as unknown as Record<symbol, unknown>;
+  for (const key of Object.getOwnPropertySymbols(Object.getPrototypeOf(req))) {
+    const match = request[key];
+    if (Array.isArray(match) && Array.isArray(match[0]))
+      return match[0].map(([entry]: [RouterEntry]) => entry);
+  }
+  return [];
+}
