@@ -21,7 +21,7 @@ describe("scripts", () => {
     const lines = generated.acquireScript.source.split("\n");
     const line = lines.findIndex((text) => text.includes("redis.call('TIME')")) + 1;
     expect(locate("acquire", line)).toMatch(/lib\/clock\.lua:\d+: local time = redis\.call\('TIME'\)$/);
-    expect(locate("acquire", lines.length - 1)).toMatch(/scripts\/acquire\.lua:\d+: return /);
+    expect(locate("acquire", lines.length - 1)).toMatch(/lua\/acquire\.lua:\d+: return /);
   });
 });
 

@@ -72,7 +72,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
 
   /** Another process with a gateway. */
   const startParent = async (env: Record<string, string>) => {
-    const parent: ChildProcess = fork(fileURLToPath(new URL("./orphan-parent.ts", import.meta.url)), {
+    const parent: ChildProcess = fork(fileURLToPath(new URL("./test-orphan-parent.ts", import.meta.url)), {
       execArgv: ["--no-warnings"],
       env: { ...process.env, OWN_ENGINE: JSON.stringify(own), ...env },
       detached: true,

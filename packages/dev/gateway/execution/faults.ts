@@ -1,4 +1,5 @@
-import type { FindScriptFault, ScriptRun } from "../scripts/disturber.ts";
+import type { ScriptRun } from "../scripts/disturbed.ts";
+import type { FindScriptFault } from "../scripts/disturber.ts";
 
 const ACTIONS = [
   "drop-reply",

@@ -15,8 +15,8 @@ import {
   type Parts,
   preflight,
   READABLE,
-  RequestProblem,
 } from "./context.ts";
+import { RequestProblem } from "./request-problem.ts";
 import { serveStream, streamCommand } from "./streams.ts";
 
 const failure = (error: unknown): Answer => {

@@ -3,7 +3,7 @@ import { isLosslessNumber, parse } from "lossless-json";
 import { type Command, command } from "../engine/commands.ts";
 import type { Argument } from "../engine/connection.ts";
 import type { RequestKind } from "../reply.ts";
-import { RequestProblem } from "./context.ts";
+import { RequestProblem } from "./request-problem.ts";
 
 /** Returns an argument with the client's spelling. 12345678901234567890 and 1.10 would change as numbers. */
 const argument = (value: unknown): string => {

@@ -10,17 +10,7 @@ import type { Meter } from "../execution/meter.ts";
 import type { GatewayToken, TokenAccess } from "../options.ts";
 import { type Answer, errorBody, JSON_TYPE } from "../reply.ts";
 import type { Target } from "./body.ts";
-
-/** An error before a command runs. The text is the `error` of the JSON response. */
-export class RequestProblem extends Error {
-  override readonly name = "RequestProblem";
-  readonly status: number;
-
-  constructor(message: string, status = 400) {
-    super(message);
-    this.status = status;
-  }
-}
+import { RequestProblem } from "./request-problem.ts";
 
 export interface Parts {
   engine: Engine;

@@ -5,7 +5,8 @@ import { disturb } from "../execution/disturb.ts";
 import type { FaultRequest } from "../execution/faults.ts";
 import type { Answer, Reply } from "../reply.ts";
 import { decodeSegment } from "./body.ts";
-import { type AdmittedCall, httpWire, type Parts, READABLE, RequestProblem } from "./context.ts";
+import { type AdmittedCall, httpWire, type Parts, READABLE } from "./context.ts";
+import { RequestProblem } from "./request-problem.ts";
 
 const EVENT_STREAM = {
   ...READABLE,

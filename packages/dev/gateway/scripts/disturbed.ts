@@ -1,6 +1,13 @@
 import type { Argument } from "../engine/connection.ts";
-import type { ScriptRun } from "./disturber.ts";
 import { oneLine, rewritten, SEALED } from "./prologue.ts";
+
+/** How far a script ran. */
+export interface ScriptRun {
+  /** The number of calls of `redis.call` and `redis.pcall`. */
+  calls: number;
+  /** Whether it was stopped before its end. */
+  stopped: boolean;
+}
 
 export interface Disturbance {
   /** The script ends after this many calls; `Infinity` for never. */

@@ -4,14 +4,6 @@ import type { CommandEngine } from "../engine/engine.ts";
 import { type Disturbance, disturbed, readOutcome, type ScriptOutcome } from "./disturbed.ts";
 import { type Prepared, remember, sha1 } from "./key-locking.ts";
 
-/** How far a script ran. */
-export interface ScriptRun {
-  /** The number of calls of `redis.call` and `redis.pcall`. */
-  calls: number;
-  /** Whether it was stopped before its end. */
-  stopped: boolean;
-}
-
 /** The faults for one script. */
 interface ScriptFault extends Disturbance {
   /** Called with the outcome; without one if the engine did not run the script, as for an unknown digest. */

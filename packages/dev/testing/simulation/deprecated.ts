@@ -1,7 +1,7 @@
 import type { CommandTable } from "../../gateway/engine/commands.ts";
 import type { Argument } from "../../gateway/engine/connection.ts";
 import { readCommands, readTarget } from "../../gateway/http/body.ts";
-import { RequestProblem } from "../../gateway/http/context.ts";
+import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import { answerOf, errorBody, type Reply } from "../../gateway/reply.ts";
 import { disturbed, readOutcome } from "../../gateway/scripts/disturbed.ts";
 import type { FindScriptFault } from "../../gateway/scripts/disturber.ts";

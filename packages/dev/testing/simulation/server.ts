@@ -1,7 +1,7 @@
 import type { CommandEngine } from "../../gateway/engine/engine.ts";
 import { Executor, readServerFacts } from "../../gateway/execution/executor.ts";
 import { readCommands, readTarget } from "../../gateway/http/body.ts";
-import { RequestProblem } from "../../gateway/http/context.ts";
+import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import { answerOf, errorBody, plainValue, type Reply } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/disturber.ts";
 import type { ReadRequest } from "../fetch-request.ts";

@@ -2,7 +2,7 @@ import type { HistoryEvent } from "../events.ts";
 import { exemptFrom, type NameHistory } from "../history.ts";
 import { countWhile, Intervals } from "../intervals.ts";
 import { bounded, type OperationRecord } from "../operation-record.ts";
-import type { Budget } from "./linearizable.ts";
+import type { Budget } from "./budget.ts";
 
 /** A possible state at some moment: who holds the name, and what is undecided. Immutable. */
 export interface Configuration {

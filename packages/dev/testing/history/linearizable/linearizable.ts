@@ -1,6 +1,7 @@
 import { DEFAULT_TOLERANCE_MS, nameWords, opsWords, timeWords } from "../check.ts";
 import type { HistoryEvent, Operation } from "../events.ts";
 import { type History, readHistory } from "../history.ts";
+import { Budget } from "./budget.ts";
 import { findCapacity, type LockModel, listItems } from "./configuration.ts";
 import { type Stuck, search } from "./search.ts";
 
@@ -74,19 +75,4 @@ function witness(history: History, name: string, { item, inTheWay }: Stuck) {
       : `${who} cannot have been granted ${nameWords(name)} ${between}` +
         (others.length > 0 ? `: ${opsWords(history, others)} held it` : "");
   return { name, at, ops: [record.op, ...others], text };
-}
-
-/** Limits the steps of a search. */
-export class Budget {
-  spent = 0;
-  readonly #steps: number;
-
-  constructor(steps: number) {
-    this.#steps = steps;
-  }
-
-  /** Counts a step. False if there was none left; results are incomplete then. */
-  spend(): boolean {
-    return ++this.spent <= this.#steps;
-  }
 }

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OperationRecord } from "../operation-record.ts";
+import { Budget } from "./budget.ts";
 import type { Item } from "./configuration.ts";
-import { Budget } from "./linearizable.ts";
 import { search } from "./search.ts";
 
 const record = { op: "?" } as OperationRecord;

@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import { findWrongImports } from "../scripts/rooms/wrong-imports.ts";
+
+const ONCE = "sdk/once/call.ts";
+
+it.each([
+  ["its own folder", 'import { peek } from "./records.ts";'],
+  ["a lower floor", 'import { invalid } from "../core/errors.ts";'],
+  ["a library", 'import { Hono } from "hono";'],
+])("a file may import from %s", (_, code) => {
+  expect(findWrongImports(ONCE, code)).toEqual([]);
+});
+
+it.each([
+  'import { createCron } from "../cron/cron.ts";',
+  'import type { Cron } from "../cron/cron.ts";',
+  'import "../cron/cron.ts";',
+  'export * from "../cron/cron.ts";',
+  'export type { Cron } from "../cron/cron.ts";',
+  'await import("../cron/cron.ts");',
+])("a higher floor is refused: %s", (code) => {
+  expect(findWrongImports(ONCE, code)).toEqual([
+    "sdk/once/call.ts imports sdk/cron/cron.ts, which is not on a lower floor than sdk/once.",
+  ]);
+});
+
+it.each([
+  ["a place on the same floor", "sdk/core/quorum/vote.ts", "../lease/lease.ts"],
+  ["a file of its folder that stands higher", "sdk/core/errors.ts", "./create-locks.ts"],
+  ["a helper of tests", "sdk/core/errors.ts", "./test-clock.ts"],
+  ["a file outside of the packages", ONCE, "../../../test/support/fixture.ts"],
+])("a file may not import from %s", (_, file, source) => {
+  expect(findWrongImports(file, `import { one } from "${source}";`)).toHaveLength(1);
+});
+
+it("a new folder needs a floor", () => {
+  expect(findWrongImports("sdk/new/index.ts", "")).toEqual([
+    "sdk/new/index.ts: give the folder sdk/new a floor.",
+  ]);
+});
