@@ -1,3 +1,4 @@
+import { sha256 } from "../core/digest.ts";
 import type { Bytes } from "./bodies.ts";
 
 /** Returns the SHA-256 of the parts, in hex. The boundaries between parts matter. */
@@ -7,10 +8,4 @@ export async function digest(parts: readonly unknown[], bytes?: Bytes): Promise<
   all.set(head);
   if (bytes) all.set(bytes, head.length);
   return sha256(all);
-}
-
-/** In hex. */
-export async function sha256(bytes: Bytes): Promise<string> {
-  const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-  return Array.from(hash, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }

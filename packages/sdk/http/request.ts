@@ -1,5 +1,5 @@
+import { sha256 } from "../core/digest.ts";
 import type { Bytes } from "./bodies.ts";
-import { sha256 } from "./digest.ts";
 import { Problem } from "./problem.ts";
 
 /** What is needed of a request before its body is read. A `Request` has it. */

@@ -1,3 +1,4 @@
+import { toHex } from "../core/digest.ts";
 import type { AcquireOptions, Locks, TryAcquireOptions } from "../core/index.ts";
 
 /** The functions of {@link Locks} that a lock manager needs. */
@@ -88,6 +89,5 @@ function randomId(): string {
   const [version = 0, variant = 0] = [bytes[6], bytes[8]];
   bytes[6] = (version & 0x0f) | 0x40;
   bytes[8] = (variant & 0x3f) | 0x80;
-  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-  return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+  return toHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }

@@ -1,4 +1,5 @@
 import { afterAll, expect, it, vi } from "vitest";
+import { sha1 } from "../../../sdk/core/digest.ts";
 import { createLocks, type Locks, type LocksOptions, type Store } from "../../../sdk/core/index.ts";
 import { KEY_LOCKING, type Script } from "../../../sdk/core/store/index.ts";
 
@@ -169,9 +170,4 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
 export async function createScript(source: string): Promise<Script> {
   const [digest, keyLockingDigest] = await Promise.all([sha1(source), sha1(KEY_LOCKING + source)]);
   return { name: "contract", source, digest, keyLockingDigest };
-}
-
-async function sha1(text: string): Promise<string> {
-  const bytes = new Uint8Array(await crypto.subtle.digest("SHA-1", new TextEncoder().encode(text)));
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }

@@ -1,3 +1,5 @@
+import { sameDigest, sha256 } from "../../core/digest.ts";
+
 /**
  * Checks whether a request has `Authorization: Bearer` with this secret, as Vercel sends its `CRON_SECRET`. Compares in
  * constant time. Without a secret, every request is refused.
@@ -18,11 +20,6 @@ export async function hasBearerToken(headers: Headers, secret: string | undefine
   // If the variable is not set, refuse everybody instead of accepting an empty secret.
   if (!secret || received === undefined) return false;
   // Digests have equal length, and the position of a difference reveals nothing about the secret.
-  const [mine, theirs] = await Promise.all([digest(secret), digest(received)]);
-  return mine.reduce((different, byte, i) => different | (byte ^ (theirs[i] ?? 0)), 0) === 0;
-}
-
-/** Returns the SHA-256 of the text. */
-export async function digest(text: string): Promise<Uint8Array> {
-  return new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(text)));
+  const [mine, theirs] = await Promise.all([sha256(secret), sha256(received)]);
+  return sameDigest(mine, theirs);
 }

@@ -1,6 +1,6 @@
 import manifest from "../../../../package.json" with { type: "json" };
+import { sha256 } from "../../../sdk/core/digest.ts";
 import type { CreatedKey, KeyInfo, Me } from "../../protocol/index.ts";
-import { sha256 } from "../digest.ts";
 import { cached } from "../instance/cached.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";

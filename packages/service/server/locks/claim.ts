@@ -1,7 +1,8 @@
 import { base64url } from "jose";
 import type { Claim } from "../../../sdk/core/commands/target.ts";
+import { hash } from "../../../sdk/core/digest.ts";
 import { token } from "../../protocol/index.ts";
-import { digest, randomToken } from "../digest.ts";
+import { randomToken } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { clientOwner } from "../instance/nodes.ts";
 import { isElection } from "../inventory/seen-lock.ts";
@@ -96,5 +97,5 @@ async function startOfAttempts({ via, tenant, id }: Principal): Promise<string> 
 }
 
 async function short(text: string, length: number): Promise<string> {
-  return base64url.encode(await digest(text)).slice(0, length);
+  return base64url.encode(await hash("SHA-256", text)).slice(0, length);
 }

@@ -1,7 +1,7 @@
+import { sha256 } from "../../../core/digest.ts";
 import type { CronRunOptions } from "../../job/options.ts";
 import type { Origin } from "../../job/origin.ts";
 import { occurrenceByHand } from "../../schedule/occurrence.ts";
-import { digest } from "../secret.ts";
 import type { WebRequest } from "./exchange.ts";
 import { findLongestDelayMs, fromVercel, readScheduleName } from "./occurrence.ts";
 
@@ -44,8 +44,7 @@ async function nameTrigger({ url, headers }: WebRequest, secret: string): Promis
   const { pathname, search } = new URL(url);
   const name = readScheduleName(headers) ?? pathname + withoutSecret(search, secret);
   if (name.length <= MAX_TRIGGER_LENGTH) return name;
-  const hex = Array.from(await digest(name), (byte) => byte.toString(16).padStart(2, "0"));
-  return hex.join("").slice(0, MAX_TRIGGER_LENGTH);
+  return (await sha256(name)).slice(0, MAX_TRIGGER_LENGTH);
 }
 
 /** Many routes also take the secret in their query. It says who calls, not what has fired, and must not reach a log. */
