@@ -18,12 +18,19 @@ export interface TokenRights {
   readonly issuer?: string;
   readonly scope?: string;
   readonly prefixes?: readonly string[];
+  readonly names?: readonly string[];
   readonly seconds?: number;
 }
 
 export function signToken(user: string, rights: TokenRights = {}): Promise<string> {
-  const { issuer = ISSUER.issuer, scope = "locks:acquire locks:read", prefixes, seconds = 600 } = rights;
-  return new SignJWT({ scope, holdfast_prefixes: prefixes })
+  const {
+    issuer = ISSUER.issuer,
+    scope = "locks:acquire locks:read",
+    prefixes,
+    names,
+    seconds = 600,
+  } = rights;
+  return new SignJWT({ scope, holdfast_prefixes: prefixes, holdfast_names: names })
     .setProtectedHeader({ alg: "HS256" })
     .setIssuer(issuer)
     .setAudience("locks")

@@ -1,6 +1,6 @@
 import { z } from "@hono/zod-openapi";
 import { SCOPES } from "./plain.ts";
-import { duration, keyCursor, moment, prefix, since, ttlMs } from "./values.ts";
+import { duration, keyCursor, lockName, moment, prefix, since, ttlMs } from "./values.ts";
 
 /** The schema of a right that a key or a token can have. */
 export const scope = z.enum(SCOPES);
@@ -103,6 +103,13 @@ export const me = z
     label: z.string().optional().describe("The key's label, if the caller uses a key."),
     tenant: tenant.optional(),
     ...rights,
+    prefixes: z
+      .array(prefix)
+      .describe('The caller can use the names with one of these prefixes. [""] allows all names.'),
+    names: z
+      .array(lockName)
+      .optional()
+      .describe("The exact names that the caller can use besides those, if its JWT lists any."),
     version: z.string().optional().openapi({ description: "The version of this service.", example: "1.4.0" }),
   })
   .openapi("Me");

@@ -10,13 +10,13 @@ import {
   type JWTVerifyOptions,
   jwtVerify,
 } from "jose";
-import { prefix, type Scope } from "../../protocol/index.ts";
+import type { Scope } from "../../protocol/index.ts";
 import type { Service } from "../instance/service.ts";
 import { perService } from "../instance/service.ts";
 import type { CheckedIssuer } from "../options/jwt.ts";
 import type { Principal } from "../options/options.ts";
 import { invalidToken, Problem } from "../problem.ts";
-import { commonPrefix } from "./rights.ts";
+import { readAllowedNames } from "./jwt-names.ts";
 
 const getVerifiers = /* @__PURE__ */ perService(
   ({ options }) =>
@@ -150,7 +150,6 @@ function isAboutToken(error: unknown): boolean {
 }
 
 const MAX_SUBJECT = 255;
-const MAX_PREFIXES = 20;
 
 /** @throws Problem `forbidden` if the token is valid but gives no rights here. */
 function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
@@ -161,7 +160,7 @@ function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
     via: "jwt",
     tenant: readTenant(issuer, claims),
     scopes: readScopes(issuer, claims),
-    prefixes: readPrefixes(issuer, claims, subject),
+    ...readAllowedNames(issuer, claims, subject),
     maxTtlMs: issuer.maxTtlMs,
     rateLimit: issuer.rateLimit,
     user: subject,
@@ -190,26 +189,4 @@ function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): reado
   if (counting.length === 0)
     throw new Problem("forbidden", "The token has no scope of this service, such as locks:acquire.");
   return counting;
-}
-
-/** The prefixes in the token, limited to those of its issuer. Without the claim, the token has all of them. */
-function readPrefixes(issuer: CheckedIssuer, claims: JWTPayload, subject: string): readonly string[] {
-  const max = issuer.prefixes?.map((template) => filled(template, subject));
-  const { holdfast_prefixes: claimed = max } = claims;
-  const list = Array.isArray(claimed) ? claimed : [];
-  if (list.length === 0 || list.length > MAX_PREFIXES || !list.every((it) => prefix.safeParse(it).success))
-    throw new Problem("forbidden", "The token's claim holdfast_prefixes must be a list of 1 to 20 prefixes.");
-  if (max === undefined || claimed === max) return list;
-  const counting = new Set(list.flatMap((one) => max.flatMap((other) => commonPrefix(one, other))));
-  if (counting.size === 0)
-    throw new Problem(
-      "forbidden",
-      "The token's claim holdfast_prefixes has no prefix that its issuer may grant.",
-    );
-  return [...counting];
-}
-
-/** Percent-encoded, the subject lacks the character that follows it, so no user's prefix is a prefix of another's. */
-function filled(template: string, subject: string): string {
-  return template.replaceAll("{sub}", () => encodeURIComponent(subject));
 }

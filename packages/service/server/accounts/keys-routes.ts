@@ -26,9 +26,15 @@ const MAX_KEYS = 1000;
 const LISTED_MS = 30 * 86_400_000;
 
 export function me(c: ServiceContext): Response {
-  const { expiresAt: _, user: _user, scopes, prefixes, ...others } = c.get("principal");
+  const { expiresAt: _, user: _user, scopes, prefixes, names, ...others } = c.get("principal");
   const { version } = manifest;
-  return c.json<Me>({ ...others, scopes: [...scopes], prefixes: [...prefixes], version });
+  return c.json<Me>({
+    ...others,
+    scopes: [...scopes],
+    prefixes: [...prefixes],
+    names: names && [...names],
+    version,
+  });
 }
 
 export const createKey: Handler<"createKey"> = async (c, { body }) => {

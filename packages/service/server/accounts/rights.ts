@@ -26,8 +26,13 @@ export function msUntilExpiry({ expiresAt = Number.POSITIVE_INFINITY }: Principa
 }
 
 /** Names are compared by UTF-16 units, as in the store, without Unicode normalization. */
-export function mayName({ prefixes }: Principal, name: string): boolean {
-  return prefixes.some((prefix) => name.startsWith(prefix));
+export function mayName(principal: Principal, name: string): boolean {
+  return mayPrefix(principal, name) || principal.names?.includes(name) === true;
+}
+
+/** Whether the principal can use every name that begins with this text. */
+export function mayPrefix({ prefixes }: Pick<Principal, "prefixes">, text: string): boolean {
+  return prefixes.some((prefix) => text.startsWith(prefix));
 }
 
 /** Returns the longer prefix if it begins with the other one, otherwise nothing. */
@@ -40,7 +45,7 @@ export function checkName(c: ServiceContext, name: string): void {
   if (!mayName(c.get("principal"), name))
     throw new Problem(
       "forbidden",
-      "The key does not allow names with this prefix. GET /v1/me lists its prefixes.",
+      "The key does not allow names with this prefix. GET /v1/me lists the prefixes and names that it allows.",
     );
 }
 
@@ -69,7 +74,7 @@ type Rights = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" |
 export function findMissingRight(principal: Principal, rights: Rights): string | undefined {
   const scope = rights.scopes.find((wanted) => !hasScope(principal, wanted));
   if (scope !== undefined) return `the scope ${scope}`;
-  if (!rights.prefixes.every((prefix) => mayName(principal, prefix))) return "one of the prefixes";
+  if (!rights.prefixes.every((prefix) => mayPrefix(principal, prefix))) return "one of the prefixes";
   if (exceeds(rights.maxTtlMs, principal.maxTtlMs)) return `leases of more than ${principal.maxTtlMs} ms`;
   if (isFaster(rights.rateLimit, principal.rateLimit)) return "a higher rate";
   if (exceeds(rights.expiresAt, principal.expiresAt)) return "a later expiry";

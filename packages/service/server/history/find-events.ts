@@ -78,7 +78,9 @@ async function searchHistory(
     if (isIndexed || !db.hasRequests(1)) break;
   }
   const prefixes = principal.prefixes.flatMap((allowed) => commonPrefix(allowed, prefix));
-  const ids = await indexedIds(context, { name, prefixes }, end, { read, events }, limit - found.length);
+  const names = (principal.names ?? []).filter((allowed) => allowed.startsWith(prefix));
+  const query = name === undefined ? { names, prefixes } : { names: [name], prefixes: [] };
+  const ids = await indexedIds(context, query, end, { read, events }, limit - found.length);
   const recent = ids.filter((id) => Number.parseInt(id, 10) >= since);
   if (recent.length === 0) return found;
   const pipeline = db.redis.pipeline();

@@ -36,33 +36,29 @@ function toSetNumber(read: number, max: number): number {
 }
 
 export interface IndexQuery {
-  readonly name?: string | undefined;
+  readonly names: readonly string[];
   readonly prefixes: readonly string[];
 }
 
 /** Latest first. */
 export async function indexedIds(
   { db: { redis }, keys }: TenantContext,
-  { name, prefixes }: IndexQuery,
+  { names, prefixes }: IndexQuery,
   end: string,
   { read, events: max }: { readonly read: number; readonly events: number },
   limit: number,
 ): Promise<string[]> {
-  const ranges =
-    name === undefined
-      ? prefixes.map((prefix) => [`[${encodeName(prefix)}`, `(${encodeName(prefix)}${LAST}`] as const)
-      : [[`[${encodeName(name)} `, `(${encodeName(name)} ${sortable(end)}`] as const];
+  // Entries of one name are sorted by id. Those of several are sorted by name first.
+  const ranges = [
+    ...names.map(encodeName).map((name) => [`[${name} `, `(${name} ${sortable(end)}`, limit] as const),
+    ...prefixes.map(encodeName).map((prefix) => [`[${prefix}`, `(${prefix}${LAST}`, MAX_OF_PREFIX] as const),
+  ];
+  if (ranges.length === 0) return [];
   const last = toSetNumber(read, max);
   const pipeline = redis.pipeline();
   for (let set = last; set > last - SETS && set >= 0; set--)
-    for (const [from, to] of ranges)
-      pipeline.zrange(`${keys.index}:${set}`, to, from, {
-        byLex: true,
-        rev: true,
-        offset: 0,
-        // Entries of one name are sorted by id. Those of several are sorted by name first.
-        count: name === undefined ? MAX_OF_PREFIX : limit,
-      });
+    for (const [from, to, count] of ranges)
+      pipeline.zrange(`${keys.index}:${set}`, to, from, { byLex: true, rev: true, offset: 0, count });
   const found = (await awaitReply(pipeline.exec<string[][]>())).flat();
   // Ranges overlap if one prefix begins with another.
   const ids = new Set(found.map((member) => member.slice(member.lastIndexOf(" ") + 1)));

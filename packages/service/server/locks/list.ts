@@ -25,7 +25,7 @@ const MAX_GROWTH = 8;
 const NAMES_PER_SCRIPT = 20;
 
 /**
- * `GET /v1/locks`. Names without one of the principal's prefixes are omitted. Without an order it is `list()` of the
+ * `GET /v1/locks`. Names that the principal may not use are omitted. Without an order it is `list()` of the
  * client, whose callers cannot be told that a lock may be missing, so it scans for itself.
  */
 export const list: Handler<"list"> = async (c, { query }) => {
@@ -41,7 +41,7 @@ export const list: Handler<"list"> = async (c, { query }) => {
     return c.json({ ...page, inspections, asOf: Date.now() } satisfies LockPageBody, 200);
   }
   const { service, principal } = c.var;
-  const allowed = narrowest(principal.prefixes, prefix);
+  const allowed = narrowest([...principal.prefixes, ...(principal.names ?? [])], prefix);
   if (allowed === undefined) return c.json({ locks: [], asOf: Date.now() } satisfies LockPageBody, 200);
   // Only cursors for several nodes have a dot. A single database must not receive them.
   if (isAfterName(cursor) || (cursor.includes(".") && !service.nodes)) throw wrongCursor();

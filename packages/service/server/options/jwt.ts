@@ -116,10 +116,10 @@ export interface JwtIssuer {
   /** The scopes that its tokens can have; others are ignored. Default: `locks:acquire` and `locks:read`. */
   readonly scopes?: readonly Scope[];
   /**
-   * The prefixes of the names that its users can use. The claim `holdfast_prefixes` can restrict them further. `{sub}`
-   * stands for the claim `sub`, percent-encoded, and must be followed by a character such as `:`, so that no user's
-   * prefix is a prefix of another's. `[""]` allows all names. Default: only the claim counts, and tokens without it are
-   * refused.
+   * The prefixes of the names that its users can use. The claims `holdfast_names` and `holdfast_prefixes` can restrict
+   * them further. `{sub}` stands for the claim `sub`, percent-encoded, and must be followed by a character such as `:`,
+   * so that no user's prefix is a prefix of another's. `[""]` allows all names. Default: only the claims count, and a
+   * token with neither is refused.
    */
   readonly prefixes?: readonly string[];
   /** The tenant of its tokens. Default: none. */

@@ -168,6 +168,8 @@ export interface Principal {
   readonly scopes: readonly Scope[];
   /** The prefixes of the names that it can use. `[""]` allows all names. */
   readonly prefixes: readonly string[];
+  /** The exact names that it can use besides those, from the claim `holdfast_names` of the JWT. */
+  readonly names?: readonly string[] | undefined;
   readonly maxTtlMs?: number | undefined;
   readonly rateLimit?: { readonly requests: number; readonly windowMs: number } | undefined;
   /** The claim `sub` of the JWT. */

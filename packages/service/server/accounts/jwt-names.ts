@@ -1,0 +1,56 @@
+import type { JWTPayload } from "jose";
+import { lockName, prefix } from "../../protocol/index.ts";
+import type { CheckedIssuer } from "../options/jwt.ts";
+import type { Principal } from "../options/options.ts";
+import { Problem } from "../problem.ts";
+import { commonPrefix, mayPrefix } from "./rights.ts";
+
+const MAX_PREFIXES = 20;
+const MAX_NAMES = 100;
+
+/**
+ * The prefixes and exact names in a token, limited to the prefixes of its issuer. A token with neither claim has all
+ * prefixes of its issuer.
+ *
+ * @throws Problem `forbidden` if a claim is malformed.
+ */
+export function readAllowedNames(
+  issuer: CheckedIssuer,
+  { holdfast_prefixes: prefixes, holdfast_names: names }: JWTPayload,
+  subject: string,
+): Pick<Principal, "prefixes" | "names"> {
+  const max = issuer.prefixes?.map((template) => filled(template, subject));
+  if (names === undefined) return { prefixes: readPrefixes(prefixes === undefined ? max : prefixes, max) };
+  const hasNoPrefixes = prefixes === undefined || (Array.isArray(prefixes) && prefixes.length === 0);
+  return { prefixes: hasNoPrefixes ? [] : readPrefixes(prefixes, max), names: readNames(names, max) };
+}
+
+function readPrefixes(claimed: unknown, max: readonly string[] | undefined): readonly string[] {
+  const list = Array.isArray(claimed) ? claimed : [];
+  if (list.length === 0 || list.length > MAX_PREFIXES || !list.every((it) => prefix.safeParse(it).success))
+    throw new Problem("forbidden", "The token's claim holdfast_prefixes must be a list of 1 to 20 prefixes.");
+  if (max === undefined || claimed === max) return list;
+  const counting = new Set(list.flatMap((one) => max.flatMap((other) => commonPrefix(one, other))));
+  if (counting.size === 0)
+    throw new Problem(
+      "forbidden",
+      "The token's claim holdfast_prefixes has no prefix that its issuer may grant.",
+    );
+  return [...counting];
+}
+
+/** The list may be empty, as for a user who has no documents yet. */
+function readNames(claimed: unknown, max: readonly string[] = [""]): readonly string[] {
+  const isName = (it: unknown) => lockName.safeParse(it).success;
+  if (!Array.isArray(claimed) || claimed.length > MAX_NAMES || !claimed.every(isName))
+    throw new Problem(
+      "forbidden",
+      `The token's claim holdfast_names must be a list of at most ${MAX_NAMES} names of locks.`,
+    );
+  return claimed.filter((name) => mayPrefix({ prefixes: max }, name));
+}
+
+/** Percent-encoded, the subject lacks the character that follows it, so no user's prefix is a prefix of another's. */
+function filled(template: string, subject: string): string {
+  return template.replaceAll("{sub}", () => encodeURIComponent(subject));
+}
