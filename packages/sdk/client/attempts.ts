@@ -23,9 +23,11 @@ export interface Place {
 
 /** Follows the requests of one attempt. */
 export interface AttemptListener {
-  onPlace(place: Place): void;
+  onPlace?(place: Place): void;
   /** A request has failed more than once, and is repeated. */
-  onUnanswered(): void;
+  onUnanswered?(): void;
+  /** A request to extend its lease is sent. `extended` rejects if the request fails. */
+  onExtending?(extended: Promise<unknown>): void;
 }
 
 interface Entry extends Open {
@@ -107,8 +109,10 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       entry.isHandedOver = true;
       notify(key, entry);
     },
-    queued: ({ attempt }: Claim, place: Place): void => watchers.get(attempt)?.onPlace(place),
-    unanswered: ({ attempt }: Claim): void => watchers.get(attempt)?.onUnanswered(),
+    queued: ({ attempt }: Claim, place: Place): void => watchers.get(attempt)?.onPlace?.(place),
+    unanswered: ({ attempt }: Claim): void => watchers.get(attempt)?.onUnanswered?.(),
+    extending: ({ attempt }: Claim, extended: Promise<unknown>): void =>
+      watchers.get(attempt)?.onExtending?.(extended),
     watchAttempt(attempt: string, listener: AttemptListener): () => void {
       watchers.set(attempt, listener);
       return () => watchers.delete(attempt);

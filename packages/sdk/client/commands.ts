@@ -187,11 +187,13 @@ export function httpCommands(
           // After a dialog, an answer from before it would make the lease seem expired.
           return (await Promise.all(answers).finally(standIn?.caughtUp)).flat();
         };
-        const remaining = await extend(extensions(rows)).catch((error) => {
+        const extended = extend(extensions(rows)).catch((error) => {
           // An older service refuses `minFence`.
           if (!hasCode(error, "invalid-argument") || !rows.some((row) => row.minFence)) throw error;
           return extend(extensions(rows.map(({ minFence: _, ...row }) => row)));
         });
+        for (const lease of leases) attempts.extending(lease, extended);
+        const remaining = await extended;
         for (const [i, { name, attempt, owner }] of leases.entries())
           attempts.extended(name, { attempt, owner }, remaining[i] ?? 0);
         return remaining;

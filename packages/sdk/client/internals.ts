@@ -11,6 +11,8 @@ export interface ClientInternals {
   readonly stream: SharedStream;
   readonly clock: Clock;
   isClosed(): boolean;
+  /** Calls `listener` when the client is closed, after its leases were marked as lost. */
+  onClose(listener: () => void): void;
   /** Each returns what a worker has, when the page ends. `persisted`: the page may come back. */
   readonly workers: Set<(persisted: boolean) => readonly Open[]>;
   send(open: readonly Open[]): Promise<void>;

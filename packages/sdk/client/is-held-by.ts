@@ -37,6 +37,7 @@ export interface ExpectedHolder {
 export async function isHeldBy(client: Client, name: string, expected: ExpectedHolder): Promise<boolean> {
   const internals = clientInternals.get(client);
   if (!internals) throw invalid("isHeldBy needs a client created by createClient.");
+  if (internals.isClosed()) throw invalid("this client is closed.");
   checkName(name);
   const { user, fence, issuer } = checkKnown(expected, ["user", "fence", "issuer"], "isHeldBy option");
   if (typeof user !== "string" || user === "")

@@ -16,6 +16,7 @@ import { asError } from "../transport/problems.ts";
 import type { WatchedLock } from "../watch/watched-lock.ts";
 import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 import { waitForLock } from "./wait-for-lock.ts";
+import { watchRenewals } from "./watch-renewals.ts";
 
 /** What a component asks for. */
 export interface LockRequest {
@@ -143,6 +144,11 @@ export class LockRun {
     void release(before);
     if (this.#state.status === "lost" || this.#state.status === "failed") this.#letGoWhenIdle();
     this.#show({ status: "held", lease });
+    watchRenewals(this.#request.locks, lease, (error) => {
+      const state = this.#state;
+      if (state.status === "held" && state.lease === lease && state.error?.code !== error?.code)
+        this.#show({ status: "held", lease, ...(error && { error }) });
+    });
     onEnd(lease, () => {
       if (this.#lease !== lease) return;
       const { reason } = lease.signal;

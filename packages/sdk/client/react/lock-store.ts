@@ -6,7 +6,10 @@ import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 
 /** The other tabs and users at a lock. They are known only if the token has the scope `locks:read`. */
 export interface LockOthers {
-  /** Who holds the lock, unless that is this component. With `isYou`, it is another tab of the same user. */
+  /**
+   * Who holds the lock, unless that is this component. With `isYou`, it is another tab of the same user. It is also
+   * missing while the holder is unknown, so its absence does not mean that the lock is free.
+   */
   readonly holder: WatchedHolder | undefined;
   /** The first 20 who wait for the lock, in their order, without this component. */
   readonly waiters: readonly WatchedWaiter[];

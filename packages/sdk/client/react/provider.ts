@@ -14,7 +14,10 @@ const LocksContext: Context<Locks | undefined> = /* @__PURE__ */ createContext<L
 
 /** The properties of `LocksProvider`. */
 export interface LocksProviderProps {
-  /** Created once with `createClient`, outside of components. The provider does not close it. */
+  /**
+   * The client of the user who is signed in. Create it outside of rendering, and close it when that user signs out; the
+   * provider does not. With another client, all hooks start afresh.
+   */
   readonly client: Locks;
   /** The components that may use the hooks. */
   readonly children?: ReactNode;

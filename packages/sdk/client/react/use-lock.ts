@@ -49,7 +49,8 @@ export type UseLock = LockState &
  * ```tsx
  * const lock = useLock(`document:${id}`);
  * if (lock.status === "held") return <Editor fence={lock.lease.fence} />;
- * return <p>{lock.status === "waiting" ? `${lock.holder?.user ?? "Somebody"} is editing` : lock.status}</p>;
+ * if (lock.status !== "waiting") return <p>{lock.status}</p>;
+ * return <p>{lock.position ? `${lock.holder?.user ?? "Somebody"} is editing` : "Connecting…"}</p>;
  * ```
  */
 export function useLock(

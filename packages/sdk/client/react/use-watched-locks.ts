@@ -15,7 +15,8 @@ import { useProvidedLocks } from "./provider.ts";
  * @example
  * ```tsx
  * const [lock] = useWatchedLocks([`document:${id}`]);
- * return lock?.holder ? <span>{lock.holder.user} is editing</span> : null;
+ * if (lock?.status === "held") return <span>{lock.holder?.user} is editing</span>;
+ * return <span>{lock?.status === "free" ? "Free" : "Unknown"}</span>;
  * ```
  */
 export function useWatchedLocks(names: readonly string[]): readonly WatchedLock[] {

@@ -26,6 +26,14 @@ export function isTemporary(status: number, { code }: Problem): boolean {
   return status === 429 || (status >= 500 && !FINAL.includes(code));
 }
 
+/** Statuses with which a server in front of the service judges the caller or the request. A retry would get the same. */
+const VERDICTS = [401, 403, 413];
+
+/** Whether another server has answered in place of the service, such as a proxy with a 404 during a deployment. */
+export function isFromProxy(status: number, problem: Problem): boolean {
+  return ownTitle(problem) === "" && !VERDICTS.includes(status);
+}
+
 /** Creates the error for a response that a retry cannot change. `name` is the lock's name, if the request had one. */
 export function problemError(status: number, problem: Problem, name: string | undefined): HoldfastError {
   const about = name === undefined ? "" : ` for ${JSON.stringify(name)}`;

@@ -13,6 +13,8 @@ export interface Tokens {
   get(): Promise<string>;
   /** Call this after the service has refused a token. Returns whether another one can be fetched. */
   refuse(token: string): boolean;
+  /** Fetches no further token, since the provider may serve another user by now. */
+  stop(): void;
 }
 
 /** Accepts the characters of bearer tokens (RFC 6750 §2.1), and further ones that some services use. */
@@ -21,7 +23,7 @@ export function isToken(value: unknown): value is string {
 }
 
 export function fixedToken(token: string): Tokens {
-  return { current: token, get: async () => token, refuse: () => false };
+  return { current: token, get: async () => token, refuse: () => false, stop() {} };
 }
 
 /**
@@ -38,8 +40,10 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
   let endsAt = Number.POSITIVE_INFINITY;
   let pending: Promise<string> | undefined;
   let pendingSince = 0;
+  let isStopped = false;
 
   async function fetchToken(refresh: boolean): Promise<string> {
+    if (isStopped) throw new TypeError("no further token");
     const newToken = await getToken({ refresh });
     if (!isToken(newToken)) throw new TypeError("no token");
     const now = clock.wall();
@@ -77,6 +81,9 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
         endsAt = 0;
       }
       return true;
+    },
+    stop() {
+      isStopped = true;
     },
   };
 }

@@ -12,7 +12,7 @@ import {
   withRetries,
 } from "../../core/store/index.ts";
 import type { RunOptions } from "../../core/store/store.ts";
-import { isTemporary, ownTitle, type Problem, problemError } from "./problems.ts";
+import { isFromProxy, isTemporary, ownTitle, type Problem, problemError } from "./problems.ts";
 import type { Tokens } from "./tokens.ts";
 
 export interface Call {
@@ -56,6 +56,8 @@ export function createTransport({
 }: TransportOptions) {
   /** True once a response could be read, so the page's origin is allowed. */
   let originAllowed = false;
+  /** True once the service itself has answered. The URL is right then, and an answer of a proxy means an outage. */
+  let hasAnswered = false;
   /** After a call without a response, calls that do not wait are sent only once, to spare a service that recovers. */
   let unreachable = false;
 
@@ -116,8 +118,11 @@ export function createTransport({
       };
     const isSuccess = status >= 200 && status < 300;
     const result = isSuccess || status === 409 ? read({ status, body }) : undefined;
+    hasAnswered ||= result !== undefined || ownTitle(body) !== "";
     if (result !== undefined) return { answer: result };
     if (isSuccess) return { retry: "network", text: "the response is not one of a lock service" };
+    if (hasAnswered && isFromProxy(status, body))
+      return { retry: "status", text: `another server answered in its place (HTTP ${status})` };
     throw problemError(status, body, call.name);
   }
 
@@ -156,6 +161,7 @@ export function createTransport({
         if (typeof token !== "string") throw new Error(token.text);
         const headers = { ...buildHeaders(token, call), accept: "text/event-stream" };
         const response = await post(call, { headers, signal });
+        hasAnswered ||= response.headers.get("content-type")?.startsWith("text/event-stream") === true;
         if (response.status !== 401 || !tokens.refuse(token) || tries > 1) return response;
         await response.body?.cancel();
       }

@@ -10,6 +10,7 @@ export interface Source {
   readonly clock: Clock;
   /** Whether no more states will come, since the client is closed. */
   isClosed(): boolean;
+  onClose(listener: () => void): void;
   read(names: readonly string[], signal: AbortSignal): Promise<People[]>;
   /** Reports each state and then each change, and calls `onOpen` in between. Resolves when the stream has ended. */
   follow?(
@@ -22,10 +23,11 @@ export interface Source {
 export function sourceOf(locks: Locks): Source {
   const internals = clientInternals.get(locks);
   if (!internals) return inspections(locks);
-  const { transport, stream, clock, isClosed } = internals;
+  const { transport, stream, clock, isClosed, onClose } = internals;
   return {
     clock,
     isClosed,
+    onClose,
     async read(names, signal) {
       const readPortion = (names: readonly string[]) =>
         transport.call({ path: "v1/watch/once", body: { names } }, { signal }, readStates);
@@ -63,5 +65,10 @@ function inspections(locks: Locks): Source {
       waiting,
     };
   }
-  return { clock: systemClock, isClosed: () => false, read: (names) => Promise.all(names.map(inspect)) };
+  return {
+    clock: systemClock,
+    isClosed: () => false,
+    onClose() {},
+    read: (names) => Promise.all(names.map(inspect)),
+  };
 }

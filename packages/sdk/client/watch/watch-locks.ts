@@ -18,7 +18,7 @@ import { watcherOf } from "./watcher.ts";
  * @example
  * ```ts
  * const stop = watchLocks(client, ["document:1", "document:2"], (locks) => {
- *   for (const { name, holder } of locks) showBadge(name, holder?.user);
+ *   for (const { name, status, holder } of locks) showBadge(name, holder?.user ?? status);
  * });
  * ```
  */

@@ -2,6 +2,7 @@ import { completeSignal } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
+import { mayBeTemporary } from "../../core/store/retry.ts";
 import { asError } from "../transport/problems.ts";
 import { type Source, sourceOf } from "./source.ts";
 import { type People, unknownLock, type WatchedLock, watchedLock } from "./watched-lock.ts";
@@ -32,6 +33,7 @@ export class Watcher {
 
   constructor(source: Source) {
     this.#source = source;
+    source.onClose(() => this.#restart());
   }
 
   /** The same object for as long as nothing changes. `undefined` until the first answer. */
@@ -72,24 +74,29 @@ export class Watcher {
     this.#isStreaming = false;
     this.#pauseMs = MIN_PAUSE_MS;
     if (this.#names.length === 0) this.#states.clear();
+    else if (this.#source.isClosed()) this.#forget();
     // It rejects only with the abort.
     else this.#run(this.#names, this.#running.signal).catch(() => {});
   }
 
+  /** The next user of the page must not see what the token of a closed client was allowed to read. */
+  #forget(): void {
+    for (const name of [...this.#states.keys(), ...this.#names]) this.#set(unknownLock(name));
+  }
+
   async #run(names: readonly string[], signal: AbortSignal): Promise<void> {
-    const { clock, isClosed } = this.#source;
+    const { clock } = this.#source;
     await sleep(clock, GATHER_MS, signal);
     // Nothing keeps the others up to date any more.
     for (const name of this.#states.keys()) if (!names.includes(name)) this.#states.delete(name);
-    while (!isClosed()) {
+    for (;;) {
       const hadStream = await this.#follow(names, signal);
       const error = hadStream ? undefined : await this.#read(names, signal);
-      // The token lacks the scope, or the service is too old. Asking again would not change that.
-      if (error && error.code !== "unavailable") return;
+      // Asking again would not give the token a scope that it lacks.
+      if (error && !mayBeTemporary(error)) return;
       this.#pauseMs = Math.min(this.#pauseMs * 2, MAX_PAUSE_MS);
       await sleep(clock, hadStream ? MIN_PAUSE_MS : this.#pauseMs, signal);
     }
-    for (const name of names) this.#set(unknownLock(name));
   }
 
   /** Returns whether there was a stream. */
@@ -128,7 +135,7 @@ export class Watcher {
 
   #refuseOthers(names: readonly string[], answered: ReadonlySet<string>): void {
     for (const name of names.filter((name) => !answered.has(name))) {
-      const text = `the token does not allow the name ${JSON.stringify(name)}: check its prefixes.`;
+      const text = `the token does not allow the name ${JSON.stringify(name)}: check its prefixes and names.`;
       this.#set(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
   }

@@ -1,0 +1,24 @@
+import type { HoldfastError, Lease, Locks } from "../../core/index.ts";
+import { isHeldLease } from "../../core/lease/held-lease.ts";
+import { clientInternals } from "../internals.ts";
+import { asError } from "../transport/problems.ts";
+
+/** Reports each renewal of a lease until the lease ends: with an error if the renewal has failed. */
+export function watchRenewals(locks: Locks, lease: Lease, onOutcome: (error?: HoldfastError) => void): void {
+  const internals = clientInternals.get(locks);
+  if (!internals || !isHeldLease(lease)) return;
+  const { leaseState } = lease;
+  let successes = 0;
+  async function onExtending(extended: Promise<unknown>): Promise<void> {
+    const successesBefore = successes;
+    try {
+      await extended;
+      successes++;
+      onOutcome();
+    } catch (error) {
+      // A request that hangs can fail after a later one has renewed the lease.
+      if (successes === successesBefore) onOutcome(asError(error));
+    }
+  }
+  leaseState.onEnd(internals.watchAttempt(leaseState.terms.claim.attempt, { onExtending }));
+}

@@ -1,0 +1,66 @@
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { isHeldBy, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
+import { LockStore } from "../../packages/sdk/client/react/lock-store.ts";
+import { type RunningService, startService } from "./service.ts";
+import { ISSUER, signToken } from "./users.ts";
+
+const AT_ONCE = { timeout: 10_000, interval: 20 };
+
+let service: RunningService;
+beforeAll(async () => {
+  service = await startService({ jwt: [ISSUER], history: {} });
+});
+afterAll(() => service[Symbol.asyncDispose]());
+
+const clientOf = (user: string, fetch: typeof globalThis.fetch = globalThis.fetch) =>
+  service.client({ getToken: () => signToken(user), fetch }).client;
+
+const withoutStreams: typeof fetch = (url, init) =>
+  String(url).endsWith("/watch") ? Promise.reject(new TypeError("failed")) : fetch(url, init);
+
+it.each([
+  ["a stream", globalThis.fetch],
+  ["polling", withoutStreams],
+])("close() ends the user's leases, waits and watches at once, with %s", async (_, fetch) => {
+  const [own, awaited] = [service.name(), service.name()];
+  await clientOf("bob").acquire(awaited);
+  const ann = clientOf("ann", fetch);
+  const lease = await ann.acquire(own);
+  const hook = new LockStore({ locks: ann, name: awaited, options: {}, idleMs: undefined, onIdle() {} });
+  onTestFinished(hook.subscribe(() => {}));
+  let watched: readonly WatchedLock[] = [];
+  onTestFinished(watchLocks(ann, [awaited], (locks) => (watched = locks)));
+  await vi.waitFor(() => {
+    expect(hook.getSnapshot()).toMatchObject({ position: 1, holder: { user: "bob" } });
+    expect(watched).toMatchObject([{ holder: { user: "bob" } }]);
+  }, AT_ONCE);
+
+  const closed = ann.close();
+  await null;
+  expect(lease.signal.aborted).toBe(true);
+  expect(hook.getSnapshot().holder).toBeUndefined();
+  expect(watched).toMatchObject([{ status: "unknown", holders: [], waiters: [] }]);
+  await closed;
+  expect((await service.beside.inspect(own)).holders).toEqual([]);
+  expect((await service.beside.inspect(awaited)).waiting).toBe(0);
+});
+
+it("a closed client neither acts nor reads with its token", async () => {
+  const name = service.name();
+  const network = vi.fn(fetch);
+  const ann = clientOf("ann", network);
+  await ann.inspect(name);
+  await ann.close();
+  network.mockClear();
+  const calls = [
+    () => ann.acquire(name),
+    () => ann.inspect(name),
+    () => ann.forceRelease(name),
+    () => ann.list(),
+    () => isHeldBy(ann, name, { user: "ann", fence: 1 }),
+  ];
+  for (const call of calls) await expect(call()).rejects.toThrow("closed");
+  const watched = await new Promise((onChange) => onTestFinished(watchLocks(ann, [name], onChange)));
+  expect(watched).toMatchObject([{ status: "unknown" }]);
+  expect(network).not.toHaveBeenCalled();
+});
