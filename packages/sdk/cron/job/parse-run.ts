@@ -4,7 +4,7 @@ import { COMMON, parsePlan } from "../../runs/attempt/options.ts";
 import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
 import { checkFunction, checkJob, checkOneOf, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../../runs/check.ts";
 import { jobLock, taskLock } from "../../runs/commands/keys.ts";
-import { formerName, type JobTask } from "../schedule/former-name.ts";
+import { formerName, type JobTask } from "../schedule/legacy.ts";
 import { defaultKeepMs } from "../schedule/retention.ts";
 import { type Delivery, identify } from "./identify.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";

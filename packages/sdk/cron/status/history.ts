@@ -4,7 +4,7 @@ import { checkJob, TASK_LIMITS } from "../../runs/check.ts";
 import { newerFormat } from "../../runs/commands/replies.ts";
 import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
-import { formerName, type JobTask } from "../schedule/former-name.ts";
+import { formerName, type JobTask } from "../schedule/legacy.ts";
 import { namedOccurrence } from "../schedule/occurrence.ts";
 
 export async function readHistory(
