@@ -48,7 +48,7 @@ export async function watchLocks(locks: Locks, prefix: string): Promise<LockList
       cursor = page.cursor;
     } while (cursor !== "0");
   } catch (error) {
-    // An older service refuses this query.
+    // A legacy service refuses this query.
     if (hasCode(error, "invalid-argument")) return scanLocks(locks, prefix);
     throw error;
   }

@@ -23,4 +23,20 @@ onEveryEngine("the wrapper replays what a released middleware has stored", (f) =
     expect([again.status, await again.json()]).toEqual([201, { id: "ch_1" }]);
     expect(pay).toHaveBeenCalledOnce();
   });
+
+  it.each(releases.filter(({ name }) => name.includes("9f9c896")))(
+    "$name, but not to a refused request whose key another request has used since",
+    async (release) => {
+      const headers = { authorization: "Bearer ann", "idempotency-key": f.name() };
+      const request = (body: string) => new Request("http://app/payments", { method: "POST", headers, body });
+      const pay = vi.fn(() => new Response("paid", { status: 201 }));
+      pay.mockReturnValueOnce(new Response("not your card", { status: 403 }));
+      const app = new Hono().post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay);
+      expect((await app.request(request("wrong card"))).status).toBe(403);
+      expect((await app.request(request("right card"))).status).toBe(201);
+      const handle = idempotent((_: Request) => pay(), { store: storeOf(current, f) });
+      expect((await handle(request("wrong card"))).status).toBe(422);
+      expect(pay).toHaveBeenCalledTimes(2);
+    },
+  );
 });

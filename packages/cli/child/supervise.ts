@@ -43,7 +43,7 @@ export async function supervise(
   signals: Signals,
   lost: string,
 ): Promise<Ended> {
-  // An earlier lock service grants a waiter a short lease, until its first renewal.
+  // A legacy lock service grants a waiter a short lease, until its first renewal.
   if (held.lease.remainingMs() <= 2 * graceMs) await held.lease.extend();
   signals.waiting.throwIfAborted();
   const guard = startGuard(graceMs, command.env);

@@ -37,7 +37,7 @@ export interface GatewayOptions {
   strictKeyLocking?: boolean;
   /**
    * Whether a script under key locking may use only the keys in its KEYS, as on Upstash. Pass `false` to also allow keys
-   * that share the hash tag of one in KEYS, which the first releases of Holdfast need. Default true.
+   * that share the hash tag of one in KEYS. Default true.
    */
   declaredKeysOnly?: boolean;
   /** Largest request body in bytes. Default 10,485,760, as on Upstash's smaller plans. */

@@ -18,6 +18,6 @@ export async function fingerprintsOf(
   // Each attempt to send a form has another boundary, in the body and in the content type.
   const withoutBoundary = values.map((value) => value?.replace(/; *boundary=("[^"]*"|[^;]*)/i, "") ?? null);
   const byFields = await digest([...target, ...withoutBoundary, fields]);
-  // The first release compared forms by their bytes, and may have stored the response.
+  // Legacy: b1fa972 compared forms by their bytes, and may have stored the response.
   return bytes.length > 0 ? [byFields, byBytes] : [byFields];
 }

@@ -4,6 +4,7 @@ import { hasCode } from "../core/errors.ts";
 import type { OnceCall, OnceOptions } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome.ts";
 import type { Fingerprints } from "./fingerprint.ts";
+import { isLegacyMismatch } from "./legacy.ts";
 import type { CheckedOptions } from "./options.ts";
 import { Problem, problemFor, responseToDisconnected } from "./problem.ts";
 import { repeatsAfterCutOff, type StoreRules, type Verdict } from "./remember.ts";
@@ -125,7 +126,7 @@ async function callOnce(
   for (const fingerprint of fingerprints) {
     try {
       const outcome = await once(name, runHandler, { ...options, fingerprint });
-      if (fingerprints.includes(outcome.result?.request ?? fingerprint)) return outcome;
+      if (!isLegacyMismatch(outcome.result, fingerprints)) return outcome;
     } catch (error) {
       if (!hasCode(error, "kind-mismatch")) throw error;
     }

@@ -3,13 +3,9 @@ import { Problem } from "./problem.ts";
 
 /**
  * A stored response, or the reason why it was not stored. A format that earlier versions must not replay has a
- * `version` greater than 1, and `notKept` for the first release, which does not check the version.
+ * `version` greater than 1, and `notKept` for b1fa972, which does not check the version.
  */
-export type StoredResponse = {
-  readonly status: number;
-  /** Written by earlier versions, after a refused request with the same key: the fingerprint of this one. */
-  readonly request?: string;
-} & (
+export type StoredResponse = { readonly status: number } & (
   | {
       readonly headers: readonly (readonly [string, string])[];
       readonly text?: string;
@@ -71,7 +67,7 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
   return { base64: btoa(binary) };
 }
 
-/** Stored if the handler has begun, but its response is not known. Earlier versions return this status. */
+/** Stored if the handler has begun, but its response is not known. Only legacy builds return the status. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
 /** @throws Problem 409 if the response was not stored. */

@@ -37,7 +37,7 @@ export interface Once extends OnceCall {
    * Returns what is known of a key, without running or waiting. One request, and up to two more while a call runs. The
    * answer may be outdated when it arrives, so only `once` itself decides whether work is done.
    *
-   * @throws HoldfastError `unavailable` if the store does not answer; `refused` if the lock service is too old for it.
+   * @throws HoldfastError `unavailable` if the store does not answer; `refused` if the lock service does not support it.
    */
   peek<T = unknown>(key: string): Promise<OnceState<T>>;
   /**

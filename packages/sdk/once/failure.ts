@@ -2,7 +2,7 @@ import { decodeResult, type StoredResult } from "../runs/results/result.ts";
 import type { Failed } from "./commands/once-commands.ts";
 
 // A failed attempt leaves its error as a text, which every version reads. Its details are in the place of a result,
-// where earlier versions do not look. Other fields of an error are not stored: they often contain the request, with its
+// where legacy builds do not look. Other fields of an error are not stored: they often contain the request, with its
 // secrets.
 
 const FIELDS = ["name", "message", "code", "status", "statusCode"];

@@ -12,7 +12,7 @@ export interface OnceOptions<T = unknown> extends CommonOptions {
   /**
    * How long to remember the result. A later call runs again. 1,000 to 31,622,400,000 ms (366 days); default
    * 86,400,000 (24 h). With 0, only the calls that have waited for this one get its result, and the next call runs
-   * again. The database holds the result for a minute for them. A lock service of an earlier version keeps it for a second.
+   * again. The database holds the result for a minute for them.
    *
    * A function gets the result. An answer of 0 or less means 0, and any other is limited to that range. If it throws, or
    * returns `NaN` or no number, the call rejects with `invalid-argument`. The result is then kept for the default time,

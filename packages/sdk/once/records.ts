@@ -84,7 +84,7 @@ export function asSucceeded({ result, remembered }: TaskRecord, { resultTypes }:
   return { state: "succeeded", result, remembered, ...(resultTypes !== undefined && { resultTypes }) };
 }
 
-/** Without them, a `Date` would be returned as text. */
+/** A legacy service omits them. Without them, a `Date` would be returned as text. */
 function detailsOf({ once }: TaskRecord): OnceDetails {
   if (once) return once;
   throw new HoldfastError("refused", "the lock service is too old for once.peek and onlyIf: upgrade it.");

@@ -5,7 +5,7 @@ import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.
 import type { Succeeded } from "./commands/once-commands.ts";
 import { readResponse } from "./response.ts";
 
-// Earlier versions may run beside this one, and would return a value of a type that they do not know as plain JSON. So
+// Legacy builds may run beside this one, and would return a value of a type that they do not know as plain JSON. So
 // a result is written in their notation if it fits. Otherwise its record says `remembered: false`, from which they
 // conclude that it was dropped, while this version finds the result and its types.
 

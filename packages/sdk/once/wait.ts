@@ -27,7 +27,7 @@ export interface Wait {
 const STREAM_GRACE_MS = 500;
 /** The longest pause stays below the shortest time for which a result is kept. */
 const POLLING = { firstMs: 50, factor: 1.5, maxMs: 800 };
-/** In case a notification is lost, or the attempt belongs to an earlier version, which sends none. */
+/** In case a notification is lost, or the attempt belongs to a legacy build, which sends none. */
 const LISTENING = { firstMs: 1000, factor: 2, maxMs: 5000 };
 
 /** Returns a function that creates the wait of a call. `requestsPerTry`: what one try takes of `maxRequests`. */

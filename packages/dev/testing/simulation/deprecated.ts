@@ -13,7 +13,8 @@ interface Answer {
   readonly body: string;
 }
 
-/** Earlier releases returned the answer, and one returned a promise of it. Programs for either compile with this. */
+// Earlier builds returned the answer, and one returned a promise of it. Programs for either compile with this type.
+/** The answer, which also works as a promise of itself. */
 export type CarriedOut = Answer & Promise<Answer | undefined>;
 
 /** What `carryOut` needs of its server. */

@@ -118,7 +118,7 @@ function sharedHolders(used: number, closed: number, text: string) {
   const [version, storedClosed, , , added] = header.split(",");
   if (version !== "2") return undefined;
   const hashed = Math.max(used - Number(added), 0);
-  // The first version has stolen the lock.
+  // Legacy: a client of b1fa972 has stolen the lock (legacy.lua).
   if (closed < Number(storedClosed)) return { hashed, holders: [] };
   const holders = rows.map((row) => {
     const [attempt = "-", expiry, fence, , weight = "1", mode = "shared", , ...metadata] = row.split(",");

@@ -82,7 +82,7 @@ export class LeaseState {
     return this.#isConfirmed;
   }
 
-  /** The JSON of the first versions has no kind, and is adopted as a mutex. */
+  /** Legacy builds wrote no kind into the JSON of a lease, so it is adopted as a mutex. */
   get mayBeReadWrite(): boolean {
     const { kind } = this.#terms;
     return kind === "readwrite" || (kind === "mutex" && this.#origin === "adopted");

@@ -23,7 +23,7 @@ interface GrantReply {
 
 /**
  * Returns the deadline of a lease that the store has granted. If much of the TTL is missing, the lease is extended
- * first: an older lock service answers with the rest of a reservation, a reply can be held up, and the clock of a Worker
+ * first: a legacy lock service answers with the rest of a reservation, a reply can be held up, and the clock of a Worker
  * may have stood still before the request.
  *
  * @throws MissedLeaseError if the lease has ended meanwhile; HoldfastError `unavailable` if it is shorter than a round

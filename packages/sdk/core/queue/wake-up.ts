@@ -26,7 +26,7 @@ export function decodeWakeUp(message: string): {
   readonly wakeUp: WakeUp | undefined;
 } {
   const [type, nonceField = "", ...fields] = message.split(" ");
-  // The first version appends "~" and more of the queue entry to the nonce.
+  // Legacy: b1fa972 appends "~" and more of the queue entry to the nonce.
   const [nonce = ""] = nonceField.split("~");
   if (type === "granted") return { nonce, wakeUp: decodeReservation(fields) };
   if (type === "first") {

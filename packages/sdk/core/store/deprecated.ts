@@ -41,8 +41,8 @@ export {
 
 /** @deprecated Import it from `holdfast/store`. */
 export interface TryFailure<T = never> extends Failure<T> {
-  /** A string. The first release required it and later ones did not: only this type lets programs of both compile. */
-  // biome-ignore lint/suspicious/noExplicitAny: see above.
+  /** A string that explains the failure in the error message. */
+  // biome-ignore lint/suspicious/noExplicitAny: b1fa972 required the field and later builds did not, and programs of both must compile.
   readonly text?: any;
 }
 

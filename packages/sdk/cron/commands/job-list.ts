@@ -1,24 +1,18 @@
-import { scanKeys } from "../../core/commands/list-keys.ts";
 import { decodeTexts } from "../../core/commands/replies.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import { decodeName, encodeName } from "../../core/names.ts";
-import { TASK_LIMITS } from "../../runs/check.ts";
-import { failuresKey, jobPattern, listKeys, parseJobKey } from "../../runs/commands/keys.ts";
+import { failuresKey, listKeys } from "../../runs/commands/keys.ts";
 import type { FoundJob } from "../../runs/commands/replies.ts";
 import type { RunScript } from "../../runs/commands/task-reader.ts";
 import { createReader } from "./job-reader.ts";
+import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
-/** A page scans at most 10,000 keys, which limits its cost. */
-const SCANS_PER_PAGE = 10;
-const KEYS_PER_SCAN = 1000;
 /** A job is added again by its first run after this time: see begin.lua. */
 const LISTED_FOR_MS = 1_800_000;
 /** The longest time that a run waits for its job to be added. */
 const ADD_MS = 2000;
-/** How long the progress or completion of a scan is remembered. Only the first release leaves jobs unlisted. */
-const SCANNED_MS = 30 * 86_400_000;
 const FAILURES_KEPT_MS = 86_400_000;
 /** Enough for about 200 failures. After more, the lock service reads all jobs. */
 const MAX_FAILURES_BYTES = 8000;
@@ -43,7 +37,7 @@ export function isThere(job: FoundJob): boolean {
   return job.unknown || job.schedule !== null || job.runs.length > 0;
 }
 
-/** The names of all jobs. The first release keeps no list, so reading it also scans the keys for unlisted jobs. */
+/** The names of all jobs. */
 export function createJobList(store: Store, namespace: string, run: RunScript) {
   const keys = listKeys(namespace);
   /**
@@ -69,24 +63,6 @@ export function createJobList(store: Store, namespace: string, run: RunScript) {
     );
     return { scanned, names };
   };
-  async function unlisted(from: string, options: RunOptions) {
-    const found = new Set<string>();
-    const pattern = jobPattern(namespace);
-    let cursor = from;
-    for (let scans = 0; scans < SCANS_PER_PAGE; scans++) {
-      const [next = "0", ...jobs] = await scanKeys(store, cursor, pattern, KEYS_PER_SCAN, options);
-      for (const key of jobs) found.add(parseJobKey(namespace, key));
-      cursor = next;
-      if (cursor === "0") break;
-    }
-    if (found.size > 0) for (const name of (await listed("", 0, -1, options)).names) found.delete(name);
-    const names = [...found];
-    for (let i = 0; i < names.length; i += NAMES_PER_PAGE)
-      await write("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_PAGE), options);
-    // If one page covers the whole database, it is scanned every time, so that the list is exact.
-    if (from !== "0" || cursor !== "0") await write("scanned", SCANNED_MS, [cursor], options);
-    return { names, cursor };
-  }
 
   return {
     /** @param ms How long to remember the jobs. */
@@ -124,7 +100,7 @@ export function createJobList(store: Store, namespace: string, run: RunScript) {
         names.push(...page.names);
         from = page.scanned || "0";
       }
-      const more = await unlisted(from, options);
+      const more = await scanLegacyJobs(store, namespace, listed, write, from, options);
       return {
         names: [...names, ...more.names.filter((name) => name.startsWith(prefix))],
         cursor: more.cursor,

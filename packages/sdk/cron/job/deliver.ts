@@ -6,8 +6,8 @@ import type { Attempt, Ending, Plan } from "../../runs/attempt/plan.ts";
 import { createStartRequests, mismatchError } from "../../runs/attempt/start.ts";
 import type { Context } from "../../runs/context.ts";
 import { FailedResponse, isFailedResponse } from "../../runs/results/failed-response.ts";
-import { lookUp } from "../status/history.ts";
 import { type Missed, missedBeforeId, missedBetween } from "../status/missed.ts";
+import { findLegacyEnding } from "./legacy.ts";
 import type { CronRunOptions } from "./options.ts";
 import type { Origin } from "./origin.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
@@ -58,8 +58,8 @@ export async function deliver<T>(
 
 async function runOccurrence<T>(context: Context, run: ParsedRun, fn: Work<T>): Promise<Ending<T>> {
   if (run.force) await reopen(context, run);
-  const known = await knownFromFormerName(context, run);
-  if (known && !(run.force && known.state === "succeeded")) return known;
+  const ending = await findLegacyEnding(context, run, startOptions(context, run.plan));
+  if (ending) return ending;
   const at = run.occurrence.scheduledAt;
   const scheduledAt = at === undefined ? undefined : new Date(at);
   const onBegan = (attempt: number, previousAt: number | null) =>
@@ -88,20 +88,6 @@ async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun):
   const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).askOnArrival();
   if (known?.state === "mismatch") throw mismatchError(plan);
   await commands.reopen({ ...task, force: true }, startOptions(context, plan));
-}
-
-/**
- * Returns the outcome if this occurrence has succeeded, or is running, under the name that the first release gave it.
- */
-async function knownFromFormerName(
-  context: Context,
-  { former, plan }: ParsedRun,
-): Promise<Ending<never> | undefined> {
-  const record = await lookUp(context, former, startOptions(context, plan));
-  if (record?.state === "running") return { state: "running" };
-  if (record?.state !== "succeeded") return undefined;
-  const { attempt, endedAt, result, remembered } = record;
-  return { state: "succeeded", now: 0, attempt, endedAt: endedAt ?? 0, result, remembered, waited: false };
 }
 
 /** The options of a request that comes before the start of a run. */

@@ -4,7 +4,8 @@ import { COMMON, parsePlan } from "../../runs/attempt/options.ts";
 import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
 import { checkFunction, checkJob, checkOneOf, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../../runs/check.ts";
 import { jobLock, taskLock } from "../../runs/commands/keys.ts";
-import { formerName, type JobTask } from "../schedule/legacy.ts";
+import { legacyTask } from "../schedule/legacy.ts";
+import type { JobTask } from "../schedule/occurrence.ts";
 import { defaultKeepMs } from "../schedule/retention.ts";
 import { type Delivery, identify } from "./identify.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
@@ -23,7 +24,7 @@ interface Firing extends Delivery {
 export interface ParsedRun extends Firing {
   readonly plan: Plan;
   readonly task: JobTask;
-  readonly former: JobTask | undefined;
+  readonly legacy: JobTask | undefined;
   readonly force: boolean;
   readonly throwOnFailure: boolean;
   readonly onMissed: CronRunOptions["onMissed"];
@@ -47,7 +48,7 @@ export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin
     ...firing,
     plan: createPlan(given, task, firing, wallMs),
     task,
-    former: formerName(given.job, given.occurrence, task),
+    legacy: legacyTask(task, given.job, given.occurrence),
     force: checkFlag("force", given.force ?? false),
     throwOnFailure: checkFlag("throwOnFailure", given.throwOnFailure ?? true),
     onMissed,
@@ -61,7 +62,7 @@ export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin
 export function parseRunBeside(options: CronRunOptions, first: ParsedRun, wallMs: number): ParsedRun {
   const id = `${first.task.occurrence} (${first.fingerprint})`.slice(0, TASK_LIMITS.occurrenceLength);
   const task = { ...first.task, occurrence: id };
-  return { ...first, task, former: undefined, plan: createPlan(options, task, first, wallMs) };
+  return { ...first, task, legacy: undefined, plan: createPlan(options, task, first, wallMs) };
 }
 
 function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs: number): Plan {
@@ -82,7 +83,7 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
       scheduledAt: occurrence.scheduledAt ?? null,
       schedule: schedule?.text ?? null,
       timeZone: schedule?.timeZone ?? null,
-      // Earlier services refuse fields that they do not know.
+      // Legacy: services up to 9f9c896a refuse fields that they do not know.
       ...(missedAfterMs !== undefined && { missedAfterMs }),
       metadata: given.metadata ?? null,
       fingerprint,

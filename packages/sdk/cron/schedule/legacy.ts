@@ -1,26 +1,25 @@
-/** An occurrence of a job, with the names used in the database. */
-export interface JobTask {
-  readonly job: string;
-  readonly occurrence: string;
-}
+import type { JobTask } from "./occurrence.ts";
 
-/** The only notation that the first release recognized as a time. It treated all others as ids. */
-const FORMER_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
+// Only for the names under which earlier builds stored a run. A success under such a name still counts.
+//
+// - For b1fa972, `nightly ` and `nightly` were two jobs, and `+0100` and `+01:00` were two occurrences.
+// - Builds up to 9f9c896a kept the seconds that a scheduler had added to a time.
+
+/** The only notation that b1fa972 recognized as a time. It treated all others as ids. */
+const LEGACY_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
 
 /**
- * Returns the name under which the first release stored this occurrence, if it differs. For that release, `nightly `
- * and `nightly` were two jobs, and `+0100` and `+01:00` two occurrences. Earlier releases also kept the seconds that a
- * scheduler had added to a time. A success under the former name still counts.
+ * Returns the names that those builds gave to `task`, if they differ.
+ *
+ * @param job - The job as the caller passed it.
+ * @param given - The occurrence as the caller passed it. One that was derived from a schedule has not changed.
  */
-export function formerName(
-  job: string,
-  given: Date | string | undefined,
+export function legacyTask(
   task: JobTask,
+  job: string,
+  given: Date | string = task.occurrence,
 ): JobTask | undefined {
-  const occurrence = given === undefined ? task.occurrence : formerOccurrence(given);
+  const occurrence =
+    typeof given === "string" && !LEGACY_TIME.test(given) ? given : new Date(given).toISOString();
   return job === task.job && occurrence === task.occurrence ? undefined : { job, occurrence };
-}
-
-function formerOccurrence(given: Date | string): string {
-  return typeof given === "string" && !FORMER_TIME.test(given) ? given : new Date(given).toISOString();
 }

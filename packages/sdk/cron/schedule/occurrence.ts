@@ -8,6 +8,12 @@ export interface Occurrence {
   readonly scheduledAt: number | undefined;
 }
 
+/** An occurrence of a job, with the names used in the database. */
+export interface JobTask {
+  readonly job: string;
+  readonly occurrence: string;
+}
+
 /**
  * Reads the occurrence that the caller passes. All notations of a time are the same occurrence.
  *

@@ -4,8 +4,8 @@ import { checkJob, TASK_LIMITS } from "../../runs/check.ts";
 import { newerFormat } from "../../runs/commands/replies.ts";
 import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
-import { formerName, type JobTask } from "../schedule/legacy.ts";
-import { namedOccurrence } from "../schedule/occurrence.ts";
+import { legacyTask } from "../schedule/legacy.ts";
+import { type JobTask, namedOccurrence } from "../schedule/occurrence.ts";
 
 export async function readHistory(
   { commands }: Context,
@@ -16,7 +16,7 @@ export async function readHistory(
   const { limit = 50 } = checkKnown(options, ["limit"], "history option");
   checkWhole("limit", limit, 1, TASK_LIMITS.runs.max);
   const { runs } = await commands.history({ job, limit }, {});
-  // The first release may have stored the job under the name as given.
+  // Legacy: b1fa972 may have stored the job under the name as given.
   const found =
     runs.length > 0 || job === given ? runs : (await commands.history({ job: given, limit }, {})).runs;
   return found.slice(0, limit);
@@ -29,7 +29,7 @@ export async function readOccurrence(
 ): Promise<TaskRecord | null> {
   const { id } = namedOccurrence(occurrence, Number.POSITIVE_INFINITY);
   const task = { job: checkJob(job), occurrence: id };
-  const record = (await lookUp(context, task)) ?? (await lookUp(context, formerName(job, occurrence, task)));
+  const record = (await lookUp(context, task)) ?? (await lookUp(context, legacyTask(task, job, occurrence)));
   if (record?.state === "unknown") throw newerFormat();
   return record;
 }

@@ -5,7 +5,7 @@ import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task
 import { inParts } from "../../runs/commands/task-reader.ts";
 import type { Context } from "../../runs/context.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
-import type { JobTask } from "../schedule/legacy.ts";
+import type { JobTask } from "../schedule/occurrence.ts";
 import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
 import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
 

@@ -67,7 +67,7 @@ function readState({ state, startedAt }: RunRecord, now: number): JobStatus["sta
   return state === "running" && now - startedAt >= DAY_MS ? "abandoned" : state;
 }
 
-/** Earlier versions let skipped deliveries push the latest run out of the history. */
+/** The runs may have expired. Legacy builds also let skipped deliveries push the latest run out of the history. */
 function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: JobHistory): JobStatus["state"] {
   // The job stopped so long ago that it is no longer listed.
   if (runs.length === 0 && schedule === null) return null;
@@ -88,7 +88,7 @@ function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | und
 /** Returns the moment up to which successes have met the schedule, if there was one. */
 function findMetUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
-  // Earlier versions record only when a run succeeded, not for which time. Their listed runs know both.
+  // Legacy: builds up to 9f9c896a record only when a run succeeded, not for which time. Their listed runs know both.
   const recorded = succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
   const listed = runs.filter((run) => showsSuccess(run) && isCredible(run, now));
   return Math.max(recorded, ...listed.map(runTime));
@@ -99,7 +99,7 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
   const succeededAt = lastSucceededAt ?? 0;
   const isRecorded = (lastFailedAt ?? 0) > succeededAt;
   if (isRecorded && lastError) return lastError;
-  // The record lacks a crash until the next run under the job's lock begins, and all failures of the first release.
+  // The record lacks a crash until the next run under the job's lock begins, and all failures of the legacy b1fa972.
   const ended = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
   const failures = ended.filter((run, i) => {
     // When a run crashed is not known, so only the success of a run that began later is sure to come after that.

@@ -74,7 +74,8 @@ export type BeginReply = { readonly now: number } & (
   /** Another occurrence holds the lock. */
   | {
       readonly state: "busy";
-      /** When this call's turn comes, if the call ends here. Earlier services omit it. */
+      // A legacy service omits this field.
+      /** When this call's turn comes, if the call ends here. */
       readonly retryAfterMs?: number;
     }
   /** `stale`: a later lease has started the task. `mismatch`: the fingerprint differs. */
@@ -91,7 +92,7 @@ export interface FinishAsk {
   readonly result: string | null;
   /** JSON that says which values of the result are not what JSON makes of them. Stored and returned as it is. */
   readonly resultTypes?: string;
-  /** False: the result could not be stored, or is in a notation that earlier versions cannot read. */
+  /** False: the result could not be stored, or only a reader that knows all of its `resultTypes` may return it. */
   readonly remembered: boolean;
   readonly error: string | null;
   readonly lockAtMostForMs: number;
@@ -119,7 +120,8 @@ export interface TaskRecord {
   readonly result: string | null;
   readonly remembered: boolean;
   readonly error: string | null;
-  /** Set for a key of `once`, if results were requested. Earlier services omit it. */
+  // A legacy service omits this field.
+  /** Set for a key of `once`, if results were requested. */
   readonly once?: OnceDetails;
 }
 

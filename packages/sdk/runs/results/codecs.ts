@@ -16,7 +16,7 @@ export type Notation = Readonly<Record<string, Codec>>;
 const size = (collection: { size: number }) => collection.size;
 const byteLength = (bytes: Bytes) => bytes.byteLength;
 
-/** The notation that earlier versions read, too. Its bytes are lists of numbers, at up to four characters each. */
+/** The notation that legacy builds read, too. Its bytes are lists of numbers, at up to four characters each. */
 export const FIRST_NOTATION: Notation = {
   undefined: { matches: (value) => value === undefined, encode: () => undefined, decode: () => undefined },
   number: {

@@ -2,7 +2,7 @@ import { HoldfastError } from "../../core/index.ts";
 import { FIRST_NOTATION, type Notation, WHOLE_NOTATION } from "./codecs.ts";
 
 // A result is stored as JSON. Values that JSON would change, such as a Date or a BigInt, are listed beside it with
-// their paths and types. So earlier versions, which do not know the list, still read plain JSON.
+// their paths and types. So legacy builds, which do not know the list, still read plain JSON.
 
 /** A result as the store keeps it. */
 export interface StoredResult {

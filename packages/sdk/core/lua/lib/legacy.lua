@@ -1,4 +1,4 @@
--- Everything that exists only for legacy clients, which run the first version of Holdfast. Their data must
+-- Everything that exists only for legacy clients, which run the build b1fa972. Their data must
 -- be read whole, and there must never be two holders while they run beside this version.
 --
 -- record.lua calls the functions that encode and decode, with

@@ -7,7 +7,7 @@
 --
 -- So the queue advances with the SET of the record alone, and leftovers are deleted afterwards.
 --
--- Earlier versions wrote tickets with a fraction. Where a whole number is needed, it is cut off.
+-- Legacy builds wrote tickets with a fraction. Where a whole number is needed, it is cut off.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Lifetimes = require('locks.lifetimes')

@@ -18,7 +18,7 @@ local HEADER = {
     { 'resized_at', tonumber },
     -- See legacy.lua.
     { 'padding', tonumber },
-    -- 1 or 0. Only earlier versions read it.
+    -- 1 or 0. Only legacy builds read it.
     { 'has_overflow', tonumber },
     -- Attempts with commas between them, or "-".
     { 'hidden_list', tostring },

@@ -33,7 +33,7 @@ local TASK_FIELDS = {
   Hash.text('forgotten_by', 'forgotten'),
   -- For `once`: the latest attempt whose result is not kept, and only goes to the calls that waited for it.
   Hash.number('shared_attempt', 'shared', 0),
-  -- The types of that result. Earlier versions would leave them in `result_types`, beside a later result.
+  -- The types of that result. Legacy builds would leave them in `result_types`, beside a later result.
   Hash.text('shared_types', 'sharedtypes'),
   Hash.number('started_at', 'started'),
   Hash.number('ended_at', 'ended'),

@@ -1,0 +1,59 @@
+import { scanKeys } from "../../core/commands/list-keys.ts";
+import type { RunOptions, Store } from "../../core/index.ts";
+import { TASK_LIMITS } from "../../runs/check.ts";
+import { jobPattern, parseJobKey } from "../../runs/commands/keys.ts";
+
+// Only for the jobs of b1fa972, which keeps no list of jobs. A scan of the keys finds them, and adds them to the list.
+
+/** A page scans at most 10,000 keys, which limits its cost. */
+const SCANS_PER_PAGE = 10;
+const KEYS_PER_SCAN = 1000;
+const NAMES_PER_WRITE = 100;
+/** How long the progress or completion of a scan is remembered. */
+const SCANNED_MS = 30 * 86_400_000;
+
+type ReadList = (
+  prefix: string,
+  offset: number,
+  count: number,
+  options: RunOptions,
+) => Promise<{ readonly names: readonly string[] }>;
+
+type WriteList = (
+  what: string,
+  ms: number,
+  words: readonly string[],
+  options: RunOptions,
+) => Promise<unknown>;
+
+/** Scans one page of keys from the cursor `from`. Returns the jobs that the list lacked, and the next cursor. */
+export async function scanLegacyJobs(
+  store: Store,
+  namespace: string,
+  listed: ReadList,
+  write: WriteList,
+  from: string,
+  options: RunOptions,
+): Promise<{ readonly names: readonly string[]; readonly cursor: string }> {
+  const found = new Set<string>();
+  let cursor = from;
+  for (let scans = 0; scans < SCANS_PER_PAGE; scans++) {
+    const [next = "0", ...jobs] = await scanKeys(
+      store,
+      cursor,
+      jobPattern(namespace),
+      KEYS_PER_SCAN,
+      options,
+    );
+    for (const key of jobs) found.add(parseJobKey(namespace, key));
+    cursor = next;
+    if (cursor === "0") break;
+  }
+  if (found.size > 0) for (const name of (await listed("", 0, -1, options)).names) found.delete(name);
+  const names = [...found];
+  for (let i = 0; i < names.length; i += NAMES_PER_WRITE)
+    await write("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_WRITE), options);
+  // If one page covers the whole database, it is scanned every time, so that the list is exact.
+  if (from !== "0" || cursor !== "0") await write("scanned", SCANNED_MS, [cursor], options);
+  return { names, cursor };
+}
