@@ -106,8 +106,11 @@ const shared = {
   testTimeout: 60_000,
 };
 
-/** The machines of CI are shared, so a test in real time may be stalled. `.ci/run` names what took a second try. */
-const SECOND_TRIES_IN_REAL_TIME = process.env.CI ? 1 : 0;
+/**
+ * The machines of CI are shared, so a test in real time may be stalled. `.ci/run` names what took a second try, and the
+ * workflow `nightly` allows none.
+ */
+const SECOND_TRIES_IN_REAL_TIME = process.env.CI && !process.env.HOLDFAST_NO_SECOND_TRY ? 1 : 0;
 
 const quick: TestProjectInlineConfiguration = {
   resolve: { alias },

@@ -84,7 +84,7 @@ const TOOLS = {
 };
 
 const [kind = "", ...given] = argv.slice(2);
-// `.ci/run` sets it after its first task.
+// `.ci/run` sets it once it has installed.
 if (!env.HOLDFAST_INSTALLED) install();
 if (kind === "test") {
   const [first = ""] = given;

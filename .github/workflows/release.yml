@@ -7,9 +7,14 @@ on:
     tags: ["v*"]
 permissions:
   contents: read
-  id-token: write # signs the provenance: which commit and workflow built the package
 jobs:
+  groups:
+    uses: ./.github/workflows/groups.yml
   publish:
+    needs: groups
+    permissions:
+      contents: read
+      id-token: write # signs the provenance: which commit and workflow built the package
     runs-on: ubuntu-latest
     environment: npm
     steps:
@@ -18,7 +23,7 @@ jobs:
         with:
           node-version: 24
           registry-url: https://registry.npmjs.org
-      - run: npm test
+      - run: npm run setup
       # The first version is published by hand, and its tag starts this workflow too.
       - name: Publish, unless npm has this version
         run: |

@@ -37,6 +37,9 @@ export interface Mutant extends Mistake {
   readonly file: string;
 }
 
+/** What the simulation calls. */
+export const ENTRIES: readonly string[] = ["core/index.ts", "cron/index.ts"];
+
 /**
  * Loads the mutant with everything that depends on it, as a separate module.
  *
@@ -45,7 +48,7 @@ export interface Mutant extends Mistake {
  */
 export async function loadMutant<Exports = Code>(
   mutant: Mutant,
-  entries: readonly string[] = ["core/index.ts", "cron/index.ts"],
+  entries: readonly string[] = ENTRIES,
 ): Promise<Exports> {
   const sources = changedSources(mutant);
   const program = entries.map((entry) => `export * from ${JSON.stringify(path(entry))};`).join("");

@@ -1,12 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Script } from "../../../packages/sdk/core/index.ts";
-import { FOLDERS } from "../../../scripts/lua/sources.ts";
+import { FOLDERS, listScripts } from "../../../scripts/lua/sources.ts";
 import { runKind } from "../run-kind.ts";
 import { MUTANTS } from "./list/index.ts";
-import { loadMutant, type Mutant } from "./mutant.ts";
+import { ENTRIES, loadMutant, type Mutant } from "./mutant.ts";
 
 const MAX_TRIES = 50;
+const GENERATED = Object.values(FOLDERS).map((folder) => `${folder}commands/scripts.generated.ts`);
+const SCRIPT_COUNT = Object.values(FOLDERS).flatMap(listScripts).length;
+
+const isScript = (value: unknown): value is Script => "digest" in Object(value);
 
 const { server } = await startSimulation({ seed: 1, faultsMs: 0 });
 
@@ -20,13 +24,12 @@ describe(`the list of ${MUTANTS.length} mutants`, () => {
   it.each(MUTANTS.map((mutant) => [mutant.name, mutant] as const))(
     "%s can be applied to the current code and loaded",
     async (_, mutant) => {
-      const code = await loadMutant(mutant);
+      const code = await loadMutant<Record<string, unknown>>(mutant, [...ENTRIES, ...GENERATED]);
       expect(code.createLocks).toBeTypeOf("function");
       if (!mutant.file.endsWith(".lua")) return;
-      const generated = Object.values(FOLDERS).map((folder) => `${folder}commands/scripts.generated.ts`);
-      const scripts = await loadMutant<Record<string, Script>>(mutant, generated);
-      for (const { source, digest } of Object.values(scripts))
-        expect(server.command("SCRIPT", "LOAD", source)).toBe(digest);
+      const scripts = Object.values(code).filter(isScript);
+      expect(scripts).toHaveLength(SCRIPT_COUNT);
+      for (const { source, digest } of scripts) expect(server.command("SCRIPT", "LOAD", source)).toBe(digest);
     },
   );
 

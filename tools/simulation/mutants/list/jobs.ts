@@ -97,7 +97,7 @@ export const JOBS: Mistakes = {
       seed: 12,
     },
   },
-  "runs/commands/task-reader.ts": {
+  "cron/commands/job-reader.ts": {
     "history-believed": {
       what: "Runs that the history shows as running are never updated.",
       find: "if (running.length === 0) return found;",
