@@ -27,7 +27,8 @@ export type {
   CronEventListener,
   RunEvent,
 } from "../runs/context.ts";
-export { reopenTask, storeCommands } from "./commands/store-commands.ts";
+export { reopenTask } from "./commands/job-commands.ts";
+export { storeCommands } from "./commands/store-commands.ts";
 export { type Cron, createCron, createCronOver } from "./cron.ts";
 export type { CronOptions } from "./job/context.ts";
 export type { Run } from "./job/deliver.ts";

@@ -1,34 +1,10 @@
-import type { RunOptions, Store } from "../../core/index.ts";
-import { checkNamespace } from "../../core/names.ts";
+import type { Store } from "../../core/index.ts";
 import { checkKeepsValues } from "../../core/store/adapters.ts";
 import { chooseNamespace } from "../../core/store/namespace.ts";
 import { keyCommands } from "../../once/commands/key-commands.ts";
-import { isCronStore } from "../../runs/commands/cron-store.ts";
-import { jobKeys, taskKeys } from "../../runs/commands/keys.ts";
-import {
-  decodeBegin,
-  decodeFinish,
-  decodeRemoveJob,
-  decodeReopen,
-  type FoundJob,
-  isUnlisted,
-  newerFormat,
-  type RunDetails,
-} from "../../runs/commands/replies.ts";
-import type {
-  BeginAsk,
-  CronCommands,
-  FinishAsk,
-  JobHistory,
-  Reopened,
-  Task,
-} from "../../runs/commands/task-commands.ts";
-import { type InspectsLocks, type RunScript, scriptRunner } from "../../runs/commands/task-reader.ts";
-import { listedForMs } from "../schedule/retention.ts";
-import { createJobList, isThere } from "./job-list.ts";
-import { readJobs } from "./job-overview.ts";
-import { createReader, type Reader } from "./job-reader.ts";
-import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
+import type { CronCommands, Task } from "../../runs/commands/task-commands.ts";
+import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
+import { jobCommands } from "./job-commands.ts";
 
 /**
  * Creates the commands for a store. A service can offer them to clients that must not access the store. Does no I/O.
@@ -45,152 +21,14 @@ export function storeCommands(store: Store, namespace?: string, locks?: Inspects
 }
 
 function commandsIn(store: Store, namespace: string, locks: InspectsLocks | undefined): CronCommands {
-  if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
-
-  const run = scriptRunner(store);
-  const reader = createReader(store, namespace, locks, run);
-  const list = createJobList(store, namespace, run);
   const ofKeys = keyCommands(store, namespace, locks);
-
+  const ofJobs = jobCommands(store, namespace, locks);
+  const commandsFor = (tasks: readonly Task[]) => (tasks.some((task) => "once" in task) ? ofKeys : ofJobs);
   return {
     ...ofKeys,
-    async begin(ask, options) {
-      const { task, keepForMs, lockAtMostForMs } = ask;
-      if ("once" in task) return ofKeys.begin(ask, options);
-      const listedMs = listedForMs(ask);
-      const reply = await run(
-        beginScript,
-        taskKeys(namespace, task),
-        beginArguments(task, ask, listedMs),
-        options,
-      );
-      const begun = decodeBegin(reply);
-      if (isUnlisted(reply))
-        await list.add([task.job], Math.max(keepForMs, lockAtMostForMs, listedMs), options);
-      return begun;
-    },
-    async finish(ask, options) {
-      const { task, state, fence, round } = ask;
-      if ("once" in task) return ofKeys.finish(ask, options);
-      const reply = decodeFinish(
-        await run(finishScript, taskKeys(namespace, task), finishArguments(task, ask), options),
-      );
-      if (state === "failed") await list.noteFailure(task.job, `${fence}.${round}`, options);
-      return reply;
-    },
-    async look(ask, options) {
-      if (ask.tasks.some((task) => "once" in task)) return ofKeys.look(ask, options);
-      const { now, found } = await reader.tasks(ask.tasks, ask.results, options);
-      return { now, records: found.map((task) => task?.record ?? null) };
-    },
-    async history({ job, limit }, options) {
-      const [found] = await readJobs(reader, [job], limit, options);
-      if (!found || found.unknown) throw newerFormat();
-      return toHistory(found);
-    },
-    async jobs({ prefix, cursor, limit }, options) {
-      const { names, cursor: next } = await list.page(prefix, cursor, options);
-      const jobs = await readJobs(reader, names, limit, options);
-      const removedJobs = jobs.filter((job) => !isThere(job)).map(({ job }) => job);
-      const shown = jobs.filter(isThere);
-      return {
-        jobs: shown.map((found) => ({ job: found.job, ...toHistory(found) })),
-        cursor: await list.remove(removedJobs, next, options),
-      };
-    },
-    reopen: async ({ force, ...task }, options) => reopen(reader, run, namespace, { task, force }, options),
-    removeJob: async ({ job }, options) =>
-      decodeRemoveJob(await run(removeJobScript, jobKeys(namespace, job), [], options)),
+    ...ofJobs,
+    begin: async (ask, options) => commandsFor([ask.task]).begin(ask, options),
+    finish: async (ask, options) => commandsFor([ask.task]).finish(ask, options),
+    look: async (ask, options) => commandsFor(ask.tasks).look(ask, options),
   };
-}
-
-function toHistory({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
-  return history;
-}
-
-type Occurrence = Extract<Task, { job: string }>;
-
-function beginArguments(task: Occurrence, ask: BeginAsk, listedMs: number): unknown[] {
-  return [
-    ask.fence,
-    ask.round,
-    ask.lock,
-    ask.attempts,
-    ask.lockAtMostForMs,
-    ask.lockAtLeastForMs,
-    ask.keepForMs,
-    ask.scheduledAt ?? "-",
-    ask.schedule ?? "",
-    ask.timeZone ?? "",
-    encodeDetails(task, ask.host, ask.metadata, null),
-    ask.fingerprint,
-    ask.id,
-    ...[ask.held, ask.ends.running, ask.ends.busy].map(Number),
-    task.occurrence,
-    listedMs,
-    ask.missedAfterMs ?? 0,
-  ];
-}
-
-function finishArguments(task: Occurrence, ask: FinishAsk): unknown[] {
-  return [
-    ask.fence,
-    ask.round,
-    ask.state,
-    ask.result ?? "",
-    Number(ask.remembered),
-    ask.error ?? "",
-    ask.keepForMs,
-    encodeDetails(task, ask.host, ask.metadata, ask.error),
-    ask.lockAtMostForMs,
-    ask.resultTypes ?? "",
-  ];
-}
-
-function encodeDetails(
-  task: Occurrence,
-  host: string | null,
-  metadata: RunDetails["metadata"],
-  error: string | null,
-): string {
-  return JSON.stringify({
-    occurrence: task.occurrence,
-    ...(host !== null && { host }),
-    ...(metadata !== null && { metadata }),
-    ...(error !== null && { error }),
-  });
-}
-
-/**
- * Allows an occurrence that failed or was abandoned to run again, with all of its attempts. It starts with the next
- * delivery. With `force`, so does one that succeeded.
- *
- * @throws HoldfastError `refused` for a record of a later version, and the errors of the store's `run`.
- */
-export async function reopenTask(
-  store: Store,
-  namespace: string,
-  task: Task,
-  { force = false, ...options }: RunOptions & { readonly force?: boolean } = {},
-): Promise<Reopened> {
-  checkNamespace(namespace);
-  if (isCronStore(store))
-    return store.cronCommands(store, namespace, undefined).reopen({ ...task, force }, options);
-  const run = scriptRunner(store);
-  return reopen(createReader(store, namespace, undefined, run), run, namespace, { task, force }, options);
-}
-
-async function reopen(
-  reader: Reader,
-  run: RunScript,
-  namespace: string,
-  { task, force }: { readonly task: Task; readonly force: boolean },
-  options: RunOptions,
-): Promise<Reopened> {
-  // A killed run is recorded as running until its deadline. Only its lock shows that it has ended.
-  const [found] = (await reader.tasks([task], false, options)).found;
-  const abandonedId = found?.record.state === "abandoned" ? found.runId : "";
-  return decodeReopen(
-    await run(reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
-  );
 }

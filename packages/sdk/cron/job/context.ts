@@ -1,10 +1,10 @@
 import { type Context, contextWith, type StoreContextOptions } from "../../runs/context.ts";
-import { storeCommands } from "../commands/store-commands.ts";
+import { jobCommands } from "../commands/job-commands.ts";
 
 /** The options of `createCron`. */
 export interface CronOptions extends StoreContextOptions {}
 
 /** The context of jobs over a store. `maker` is the public function that was called. */
 export function storeContext(maker: string, options: CronOptions): Context {
-  return contextWith(maker, options, storeCommands);
+  return contextWith(maker, options, jobCommands);
 }
