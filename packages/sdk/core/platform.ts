@@ -18,14 +18,15 @@ export function processVariables(): object {
 /**
  * Returns the value of a variable as its author meant it, or "" if it is not set. That is without the blanks, quotes and
  * invisible characters that editors, shells, `docker --env-file` and copying leave around it.
+ *
+ * @param acceptsNumber - Whether a number counts as its digits. Otherwise only a text counts as set.
  */
-export function readVariable(variables: object, name: string): string {
+export function readVariable(variables: object, name: string, acceptsNumber = false): string {
   try {
     const all = variables as Record<string, unknown>;
     // What has read a file may have kept its byte-order mark before the first name.
     const value = all[name] || all[`\uFEFF${name}`];
-    // A Worker's `vars` are JSON, so a namespace such as 2027 may arrive as a number. A number is no secret.
-    if (typeof value === "number" && name === "HOLDFAST_NAMESPACE") return String(value);
+    if (typeof value === "number" && acceptsNumber) return String(value);
     return typeof value === "string" ? unquote(bare(value)) : "";
   } catch {
     // Deno throws without `--allow-env`. The advice for a missing variable names that flag.

@@ -1,9 +1,9 @@
 import { checkNamespace } from "../names.ts";
-import { processVariables, readVariable } from "../platform.ts";
+import { processVariables } from "../platform.ts";
 import { isWorkerd } from "../request-scope.ts";
 import { warnOnce } from "../warn.ts";
 import type { Store } from "./store.ts";
-import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE } from "./variables.ts";
+import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE, readNamespaceVariable } from "./variables.ts";
 
 /**
  * The namespace of a client. One that comes from a variable is final only when the store has found its database: a
@@ -57,7 +57,7 @@ function following(current: () => string): Namespace {
 function warnOfUnusedVariable(maker: string): void {
   // workerd loads `process` at its first use, which takes most of the CPU that the free plan allows a request.
   if (isWorkerd()) return;
-  const variable = readVariable(processVariables(), NAMESPACE_VARIABLE);
+  const variable = readNamespaceVariable(processVariables());
   if (variable === "" || variable === DEFAULT_NAMESPACE) return;
   const isClass = /^[A-Z]/.test(maker);
   const where = isClass ? `give ${maker} createLocks({ store, namespace })` : "pass the option namespace";

@@ -81,9 +81,15 @@ export function readPair(variables: object, names: Credentials): FoundCredential
 export const NAMESPACE_VARIABLE = "HOLDFAST_NAMESPACE";
 export const DEFAULT_NAMESPACE = "holdfast";
 
+/** Returns the namespace variable unchecked, or "" if it is not set. */
+export function readNamespaceVariable(variables: object): string {
+  // A Worker's `vars` are JSON, so a namespace such as 2027 may arrive as a number.
+  return readVariable(variables, NAMESPACE_VARIABLE, true);
+}
+
 /** @throws HoldfastError `invalid-argument` if the variable is set to something that cannot be a namespace. */
 export function readNamespace(variables: object): string {
-  const namespace = readVariable(variables, NAMESPACE_VARIABLE) || DEFAULT_NAMESPACE;
+  const namespace = readNamespaceVariable(variables) || DEFAULT_NAMESPACE;
   if (!isNamespace(namespace)) throw invalid(`${NAMESPACE_VARIABLE} must be ${NAMESPACE_RULE}`);
   return namespace;
 }

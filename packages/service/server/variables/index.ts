@@ -1,6 +1,6 @@
 import { HoldfastError } from "../../../sdk/core/errors.ts";
 import { readVariable } from "../../../sdk/core/platform.ts";
-import { type Credentials, findDatabase } from "../../../sdk/core/store/variables.ts";
+import { type Credentials, findDatabase, readNamespaceVariable } from "../../../sdk/core/store/variables.ts";
 import { jsonLogs } from "../options/events.ts";
 import type { JwtIssuer } from "../options/jwt.ts";
 import type { LockServiceOptions } from "../options/options.ts";
@@ -58,7 +58,7 @@ function readAll(env: ServiceVariables): LockServiceOptions {
     nodes: json(env, "HOLDFAST_NODES"),
     quorum: json(env, "HOLDFAST_QUORUM"),
     acks: json(env, "HOLDFAST_ACKS"),
-    namespace: readVariable(env, "HOLDFAST_NAMESPACE") || undefined,
+    namespace: readNamespaceVariable(env) || undefined,
     allowedOrigins: readVariable(env, "HOLDFAST_ALLOWED_ORIGINS")
       .split(/[\s,]+/)
       .filter((origin) => origin !== ""),
