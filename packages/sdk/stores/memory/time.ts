@@ -15,31 +15,45 @@ const ROUNDING_MS = 1;
 const platformSetTimeout = setTimeout;
 const PlatformDate = Date;
 
+function hasFakeTimers(): boolean {
+  return setTimeout !== platformSetTimeout;
+}
+
+/** One moment on the test clock and by the date, with the `setTimeout` that was in use. */
+interface Reading {
+  readonly setTimeout: unknown;
+  readonly at: number;
+  readonly date: number;
+}
+
 /** The platform's clock, whose `now()` also advances with fake timers, and with the date while those are in use. */
 export function testClock(): Clock {
   let latest = 0;
   let aheadMs = 0;
-  /** A `setTimeout` that is known to be fake, and one moment of its use on this clock and by the date. */
-  let fake: { setTimeout: unknown; at: number; date: number } | undefined;
+  /** The moment from which the date counts. Each set of fake timers begins with a date of its own. */
+  let origin: Reading | undefined;
   const now = () => {
-    const byDate = fake?.setTimeout === setTimeout ? fake.at + Date.now() - fake.date : 0;
+    const byDate =
+      hasFakeTimers() && origin?.setTimeout === setTimeout ? origin.at + Date.now() - origin.date : 0;
     const byPlatform = systemClock.now();
     latest = Math.max(latest, byPlatform + aheadMs, byDate);
     // Also keeps the clock from going back when a fake `performance` begins at 0.
     aheadMs = latest - byPlatform;
-    if (setTimeout !== platformSetTimeout && setTimeout !== fake?.setTimeout)
-      fake = { setTimeout, at: latest, date: Date.now() };
+    if (hasFakeTimers() && origin?.setTimeout !== setTimeout)
+      origin = { setTimeout, at: latest, date: Date.now() };
     return latest;
   };
   return {
     ...systemClock,
     now,
     setTimeout(fn, ms) {
-      const timer = { setTimeout, at: now(), date: Date.now() };
+      const start = { setTimeout, at: now(), date: Date.now() };
       return systemClock.setTimeout(() => {
-        if (timer.at + ms - now() >= EARLY_MS) {
-          fake = timer;
-          latest = timer.at + ms;
+        // When a timer fires, its delay has passed, even if no clock shows that.
+        if (start.at + ms - now() >= EARLY_MS) {
+          latest = start.at + ms;
+          // The test may have set the date back since the previous origin.
+          origin = start;
         }
         fn();
       }, ms);
@@ -75,7 +89,7 @@ const WATCH_MS = 1000;
 export function watchLeaseEnds(clock: Clock, database: Database, now: () => number): () => void {
   let latest: unknown;
   return function watch() {
-    if (setTimeout === platformSetTimeout || Date !== PlatformDate) return;
+    if (!hasFakeTimers() || Date !== PlatformDate) return;
     const time = now();
     if (!listLeaseEnds(database, time).some((end) => end > time)) return;
     // Earlier timers are not cleared: given one from before its reset, `node:test` removes another.
