@@ -2,10 +2,15 @@ import { completeSignal } from "./abort.ts";
 import { invalid } from "./errors.ts";
 import { MAX_METADATA_LENGTH } from "./limits.ts";
 
-/** @throws HoldfastError `invalid-argument` unless `value` is an object with known keys only. */
-export function checkKnown<T extends object>(value: T, known: readonly string[], what: string): T {
+/** @throws HoldfastError `invalid-argument` unless `value` is an object, and not an array. */
+export function checkObject(value: unknown, what: string): void {
   if (typeof value !== "object" || value === null || Array.isArray(value))
     throw invalid(`${what}s must be given as an object.`);
+}
+
+/** @throws HoldfastError `invalid-argument` unless `value` is an object with known keys only. */
+export function checkKnown<T extends object>(value: T, known: readonly string[], what: string): T {
+  checkObject(value, what);
   for (const key of Object.keys(value))
     if (!known.includes(key))
       throw invalid(`unknown ${what} ${JSON.stringify(key)}; known are ${known.join(", ")}.`);

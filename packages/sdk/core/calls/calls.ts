@@ -1,3 +1,4 @@
+import { checkObject } from "../check.ts";
 import type { Target } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
@@ -102,8 +103,7 @@ function parseCall(
   given: (AcquireOptions & { readonly weight?: number }) | undefined,
   { isRequest }: { readonly isRequest: boolean },
 ): ParsedCall {
-  if (given !== undefined && (typeof given !== "object" || given === null || Array.isArray(given)))
-    throw invalid("options must be given as an object.");
+  if (given !== undefined) checkObject(given, "option");
   const { weight, ...rest } = given ?? {};
   const target = createTarget(weight);
   return { target, options: parseOptions(given && rest, defaults, isRequest, isRequest ? ["release"] : []) };

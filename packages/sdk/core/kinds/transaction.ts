@@ -2,6 +2,7 @@ import type { LocksContext } from "../calls/context.ts";
 import { parseRelease, runToEnd, runUnder } from "../calls/run-under.ts";
 import { takeWith } from "../calls/work.ts";
 import { type Doubts, writeOnce } from "../calls/write-once.ts";
+import { checkObject } from "../check.ts";
 import type { Batch, BatchKind } from "../commands/batch.ts";
 import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
 import { MAX_CHANGED_NAMES } from "../commands/slots.ts";
@@ -120,8 +121,7 @@ function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, gi
     throw invalid(
       "transaction needs a function as its third argument: transaction(locks, reads, fn, options).",
     );
-  if (typeof given !== "object" || given === null || Array.isArray(given))
-    throw invalid("options must be given as an object.");
+  checkObject(given, "option");
   const { release, ...rest } = given;
   const options = parseOptions(rest, context.defaults, true, ["release"]);
   if (options.attemptId !== undefined || options.within !== undefined)

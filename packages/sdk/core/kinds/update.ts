@@ -2,7 +2,7 @@ import type { ClientContext } from "../calls/context.ts";
 import { parseRelease, runToEnd, runUnder } from "../calls/run-under.ts";
 import { takeWith } from "../calls/work.ts";
 import { writeOnce } from "../calls/write-once.ts";
-import { checkMs } from "../check.ts";
+import { checkMs, checkObject } from "../check.ts";
 import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
 import type { ValueCommands, ValueFound, ValueWrite } from "../commands/value-commands.ts";
 import { HoldfastError, invalid, withLock } from "../errors.ts";
@@ -101,8 +101,7 @@ function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, gi
     throw invalid(`update needs a key: 1 to ${MAX_NAME_LENGTH} UTF-16 units, without lone surrogates.`);
   if (typeof fn !== "function")
     throw invalid("update needs a function as its second argument: update(key, fn, options).");
-  if (typeof given !== "object" || given === null || Array.isArray(given))
-    throw invalid("options must be given as an object.");
+  checkObject(given, "option");
   const { lock: name = key, valueTtlMs, initialValueTtlMs, release, ...rest } = given;
   checkName(name);
   if (valueTtlMs !== undefined) checkMs("valueTtlMs", valueTtlMs, 1, 365 * DAY_MS);
