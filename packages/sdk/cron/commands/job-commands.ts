@@ -12,6 +12,7 @@ import {
   newerFormat,
   type RunDetails,
 } from "../../runs/commands/replies.ts";
+import { runScript } from "../../runs/commands/run-script.ts";
 import type {
   BeginAsk,
   CronCommands,
@@ -20,7 +21,7 @@ import type {
   Reopened,
   Task,
 } from "../../runs/commands/task-commands.ts";
-import { type InspectsLocks, type RunScript, scriptRunner } from "../../runs/commands/task-reader.ts";
+import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { listedForMs } from "../schedule/retention.ts";
 import { createJobList, isThere } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
@@ -31,16 +32,16 @@ import { beginScript, finishScript, removeJobScript, reopenScript } from "./scri
 export function jobCommands(store: Store, namespace: string, locks?: InspectsLocks): CronCommands {
   if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
 
-  const run = scriptRunner(store);
-  const reader = createReader(store, namespace, locks, run);
-  const list = createJobList(store, namespace, run);
+  const reader = createReader(store, namespace, locks);
+  const list = createJobList(store, namespace);
 
   return {
     async begin(ask, options) {
       const { keepForMs, lockAtMostForMs } = ask;
       const task = ask.task as Occurrence;
       const listedMs = listedForMs(ask);
-      const reply = await run(
+      const reply = await runScript(
+        store,
         beginScript,
         taskKeys(namespace, task),
         beginArguments(task, ask, listedMs),
@@ -55,7 +56,7 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
       const { state, fence, round } = ask;
       const task = ask.task as Occurrence;
       const reply = decodeFinish(
-        await run(finishScript, taskKeys(namespace, task), finishArguments(task, ask), options),
+        await runScript(store, finishScript, taskKeys(namespace, task), finishArguments(task, ask), options),
       );
       if (state === "failed") await list.noteFailure(task.job, `${fence}.${round}`, options);
       return reply;
@@ -79,9 +80,9 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
         cursor: await list.remove(removedJobs, next, options),
       };
     },
-    reopen: async ({ force, ...task }, options) => reopen(reader, run, namespace, { task, force }, options),
+    reopen: async ({ force, ...task }, options) => reopen(reader, store, namespace, { task, force }, options),
     removeJob: async ({ job }, options) =>
-      decodeRemoveJob(await run(removeJobScript, jobKeys(namespace, job), [], options)),
+      decodeRemoveJob(await runScript(store, removeJobScript, jobKeys(namespace, job), [], options)),
   };
 }
 
@@ -157,13 +158,12 @@ export async function reopenTask(
   checkNamespace(namespace);
   if (isCronStore(store))
     return store.cronCommands(store, namespace, undefined).reopen({ ...task, force }, options);
-  const run = scriptRunner(store);
-  return reopen(createReader(store, namespace, undefined, run), run, namespace, { task, force }, options);
+  return reopen(createReader(store, namespace, undefined), store, namespace, { task, force }, options);
 }
 
 async function reopen(
   reader: Reader,
-  run: RunScript,
+  store: Store,
   namespace: string,
   { task, force }: { readonly task: Task; readonly force: boolean },
   options: RunOptions,
@@ -172,6 +172,6 @@ async function reopen(
   const [found] = (await reader.tasks([task], false, options)).found;
   const abandonedId = found?.record.state === "abandoned" ? found.runId : "";
   return decodeReopen(
-    await run(reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
+    await runScript(store, reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
   );
 }

@@ -3,7 +3,7 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import { decodeName, encodeName } from "../../core/names.ts";
 import { failuresKey, listKeys } from "../../runs/commands/keys.ts";
 import type { FoundJob } from "../../runs/commands/replies.ts";
-import type { RunScript } from "../../runs/commands/task-reader.ts";
+import { runScript } from "../../runs/commands/run-script.ts";
 import { createReader } from "./job-reader.ts";
 import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
@@ -38,7 +38,7 @@ export function isThere(job: FoundJob): boolean {
 }
 
 /** The names of all jobs. */
-export function createJobList(store: Store, namespace: string, run: RunScript) {
+export function createJobList(store: Store, namespace: string) {
   const keys = listKeys(namespace);
   /**
    * Returns the script's reply, or `undefined` after a failure: runs do not depend on the list, a read-only token cannot
@@ -46,10 +46,13 @@ export function createJobList(store: Store, namespace: string, run: RunScript) {
    */
   async function write(what: string, ms: number, words: readonly string[], options: RunOptions) {
     if (words.length === 0) return [];
-    return run(updateListScript, keys, [what, ms, ...words], options).then(decodeTexts, () => undefined);
+    return runScript(store, updateListScript, keys, [what, ms, ...words], options).then(
+      decodeTexts,
+      () => undefined,
+    );
   }
   async function dropExpired(names: readonly string[], options: RunOptions): Promise<void> {
-    const found = await createReader(store, namespace, undefined, run).jobs(names, 1, options);
+    const found = await createReader(store, namespace, undefined).jobs(names, 1, options);
     await write(
       "drop",
       0,
@@ -59,7 +62,7 @@ export function createJobList(store: Store, namespace: string, run: RunScript) {
   }
   const listed = async (prefix: string, offset: number, count: number, options: RunOptions) => {
     const [scanned = "", ...names] = decodeTexts(
-      await run(readListScript, keys, [prefix, offset, count], options),
+      await runScript(store, readListScript, keys, [prefix, offset, count], options),
     );
     return { scanned, names };
   };
@@ -74,9 +77,10 @@ export function createJobList(store: Store, namespace: string, run: RunScript) {
     /** Ignores errors: the run's failure is already stored, and is found later without the note. */
     async noteFailure(job: string, runId: string, options: RunOptions): Promise<void> {
       const args = [`${runId} ${encodeName(job)}`, FAILURES_KEPT_MS, MAX_FAILURES_BYTES];
-      await run(noteFailureScript, [failuresKey(namespace)], args, { ...options, budgetMs: ADD_MS }).catch(
-        () => {},
-      );
+      await runScript(store, noteFailureScript, [failuresKey(namespace)], args, {
+        ...options,
+        budgetMs: ADD_MS,
+      }).catch(() => {});
     },
     /** Returns the first `count` listed names, without a scan. */
     async names(count: number, options: RunOptions): Promise<string[]> {

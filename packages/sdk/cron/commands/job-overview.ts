@@ -2,7 +2,7 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import { TASK_LIMITS } from "../../runs/check.ts";
 import type { FoundJob } from "../../runs/commands/replies.ts";
 import type { RunRecord } from "../../runs/commands/task-commands.ts";
-import { type InspectsLocks, scriptRunner } from "../../runs/commands/task-reader.ts";
+import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { createJobList } from "./job-list.ts";
 import { createReader } from "./job-reader.ts";
 
@@ -12,10 +12,9 @@ import { createReader } from "./job-reader.ts";
  * @param locks - The locks of the runs, if they are not in this store.
  */
 export function createJobOverview(store: Store, namespace: string, locks?: InspectsLocks) {
-  const run = scriptRunner(store);
-  const reader = createReader(store, namespace, locks, run);
+  const reader = createReader(store, namespace, locks);
   return {
-    list: createJobList(store, namespace, run),
+    list: createJobList(store, namespace),
     read: (names: readonly string[], limit: number, options: RunOptions) =>
       readJobs(reader, names, limit, options),
   };

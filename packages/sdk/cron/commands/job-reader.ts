@@ -1,13 +1,13 @@
 import type { RunOptions, Store } from "../../core/index.ts";
 import { jobKeys, jobLock } from "../../runs/commands/keys.ts";
 import { decodeHistories, type FoundJob, type FoundTask } from "../../runs/commands/replies.ts";
+import { runScript } from "../../runs/commands/run-script.ts";
 import type { RunRecord } from "../../runs/commands/task-commands.ts";
 import {
   createBatcher,
   createTaskReader,
   type InspectsLocks,
   type ReadTasks,
-  type RunScript,
 } from "../../runs/commands/task-reader.ts";
 import { historyScript } from "./scripts.generated.ts";
 
@@ -20,20 +20,15 @@ export interface Reader {
   jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
 }
 
-export function createReader(
-  store: Store,
-  namespace: string,
-  locks: InspectsLocks | undefined,
-  run: RunScript,
-): Reader {
+export function createReader(store: Store, namespace: string, locks: InspectsLocks | undefined): Reader {
   const inScripts = createBatcher(store, namespace);
-  const readTasks = createTaskReader(store, namespace, locks, run);
+  const readTasks = createTaskReader(store, namespace, locks);
   return {
     tasks: readTasks,
     async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]> {
       const found = await inScripts(jobs, JOBS_PER_SCRIPT, jobLock, async (part) => {
         const keys = part.flatMap((job) => jobKeys(namespace, job));
-        return decodeHistories(await run(historyScript, keys, [limit], options), part);
+        return decodeHistories(await runScript(store, historyScript, keys, [limit], options), part);
       });
       // The history can be outdated: see `settled`.
       const running = found.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));

@@ -4,21 +4,29 @@ import type { Store } from "../../core/index.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
 import { onceChannel, taskKeys, taskLock } from "../../runs/commands/keys.ts";
 import { decodeBegin, decodeFinish, decodeForget } from "../../runs/commands/replies.ts";
+import { runScript } from "../../runs/commands/run-script.ts";
 import type { BeginAsk, FinishAsk, TaskCommands } from "../../runs/commands/task-commands.ts";
-import { createTaskReader, type InspectsLocks, scriptRunner } from "../../runs/commands/task-reader.ts";
+import { createTaskReader, type InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { beginOnceScript, finishOnceScript, forgetScript } from "./scripts.generated.ts";
 
 /** Creates the commands for the keys of `once`. They bring no code of jobs into a bundle. Does no I/O. */
 export function keyCommands(store: Store, namespace: string, locks?: InspectsLocks): TaskCommands {
   if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
-  const run = scriptRunner(store);
-  const readTasks = createTaskReader(store, namespace, locks, run);
+  const readTasks = createTaskReader(store, namespace, locks);
   return {
     begin: async (ask, options) =>
-      decodeBegin(await run(beginOnceScript, taskKeys(namespace, ask.task), beginArguments(ask), options)),
+      decodeBegin(
+        await runScript(store, beginOnceScript, taskKeys(namespace, ask.task), beginArguments(ask), options),
+      ),
     finish: async (ask, options) =>
       decodeFinish(
-        await run(finishOnceScript, taskKeys(namespace, ask.task), finishArguments(namespace, ask), options),
+        await runScript(
+          store,
+          finishOnceScript,
+          taskKeys(namespace, ask.task),
+          finishArguments(namespace, ask),
+          options,
+        ),
       ),
     async look({ tasks, results }, options) {
       const { now, found } = await readTasks(tasks, results, options);
@@ -28,7 +36,7 @@ export function keyCommands(store: Store, namespace: string, locks?: InspectsLoc
       };
     },
     forget: async ({ once, id, fence = 0 }, options) =>
-      decodeForget(await run(forgetScript, taskKeys(namespace, { once }), [id, fence], options)),
+      decodeForget(await runScript(store, forgetScript, taskKeys(namespace, { once }), [id, fence], options)),
     subscribe: subscribeTo(store, namespace),
   };
 }

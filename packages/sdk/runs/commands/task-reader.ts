@@ -3,25 +3,15 @@ import { decodeInspect, list } from "../../core/commands/replies.ts";
 import { scriptCaller } from "../../core/commands/script-caller.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
 import { createSlotLookup, perSlot } from "../../core/commands/slots.ts";
-import type { Json, Reply, RunOptions, Script, Store } from "../../core/index.ts";
+import type { Json, RunOptions, Store } from "../../core/index.ts";
 import { chooseLockName, taskKeys } from "./keys.ts";
 import { decodeLook, type FoundTask } from "./replies.ts";
+import { runScript } from "./run-script.ts";
 import { lookScript } from "./scripts.generated.ts";
 import type { Task } from "./task-commands.ts";
 
 /** A long script is stopped, and each task costs one command. */
 const TASKS_PER_SCRIPT = 50;
-
-export type RunScript = (
-  script: Script,
-  keys: readonly string[],
-  args: readonly unknown[],
-  options: RunOptions,
-) => Promise<Reply>;
-
-export function scriptRunner(store: Store): RunScript {
-  return (script, keys, args, options) => store.run(script, keys, args.map(String), options);
-}
 
 /** What is known of a run's lock. `kind` is "unused" or missing if the database does not know the name. */
 export interface LockState {
@@ -61,7 +51,6 @@ export function createTaskReader(
   store: Store,
   namespace: string,
   locks: InspectsLocks | undefined,
-  run: RunScript,
 ): ReadTasks {
   const inScripts = createBatcher(store, namespace);
 
@@ -70,7 +59,10 @@ export function createTaskReader(
     const jobLockFor = (task: Task) => chooseLockName(task, "job");
     const found = await inScripts(tasks, TASKS_PER_SCRIPT, jobLockFor, async (part) => {
       const keys = part.map((task) => taskKeys(namespace, task)[0] ?? "");
-      const reply = decodeLook(await run(lookScript, keys, [Number(results)], options), part.length);
+      const reply = decodeLook(
+        await runScript(store, lookScript, keys, [Number(results)], options),
+        part.length,
+      );
       now = reply.now;
       return reply.found;
     });
