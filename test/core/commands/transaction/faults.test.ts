@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
-import type { RecordedRequest } from "../../../../packages/dev/testing/index.ts";
 import type { RedisCommand } from "../../../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../../../support/fixture.ts";
+import { atEveryPoint, outcomeOf } from "../stopped-writes.ts";
+
+// ../write-faults.test.ts has the promises that `update` and `transaction` share.
 
 const isCommit = (commands: readonly (readonly string[])[]) => commands.flat().includes("APPEND");
 
@@ -32,34 +34,10 @@ for (const lockCount of [1, 2])
       return warm;
     }
 
-    describe("a lease that is not held writes nothing", () => {
-      it.each([0, -1])("after a forced release of lock %i, and the others are released", async (at) => {
-        const { names, key } = scene();
-        const { locks, network } = await client();
-        network.fail({ action: "duplicate", when: isCommit });
-        const late = locks.transaction(names, [], async () => {
-          await fixture.client().locks.forceRelease(names.at(at) as string);
-          return append(key);
-        });
-        await expect(late).rejects.toMatchObject({ code: "lost", reason: "taken" });
-        expect(await read(key)).toBeNull();
-        await expectFree(names);
-      });
-
-      it("after it has expired while the writes were on their way", async () => {
-        const { names, key } = scene();
-        const { locks, network } = await client();
-        network.fail({ action: "delay-request", delayMs: 700, when: isCommit });
-        const late = locks.transaction(names, [], () => append(key), { ttlMs: 500, renew: false });
-        await expect(late).rejects.toMatchObject({ code: "lost", reason: "expired" });
-        expect(await read(key)).toBeNull();
-      });
-
-      it("but a function that outlasts the TTL is renewed", async () => {
-        const { names, key } = scene();
-        await (await client()).locks.transaction(names, [], () => sleep(1500, append(key)), { ttlMs: 1000 });
-        expect(await read(key)).toBe("abc");
-      });
+    it("a function that outlasts the TTL is renewed", async () => {
+      const { names, key } = scene();
+      await (await client()).locks.transaction(names, [], () => sleep(1500, append(key)), { ttlMs: 1000 });
+      expect(await read(key)).toBe("abc");
     });
 
     describe("P3 no write is applied twice", () => {
@@ -84,14 +62,6 @@ for (const lockCount of [1, 2])
         expect(await read(key)).toBe("ab");
       });
 
-      it("when the network delivers both requests again later", async () => {
-        const { names, key } = scene();
-        const { locks, network } = await client();
-        await locks.transaction(names, [], () => append(key));
-        for (const request of network.requests as RecordedRequest[]) await fixture.deliver(request);
-        expect([network.requests.length, await read(key)]).toEqual([2, "abc"]);
-      });
-
       it("when no answer ever arrives, and the outcome is reported as unknown", async () => {
         const { names, key } = scene();
         const { locks, network } = await client();
@@ -103,34 +73,12 @@ for (const lockCount of [1, 2])
     });
 
     describe("P13 stopped after each of its commands", () => {
-      /** Runs the scene with a script that is stopped after 0, 1, 2 … commands. Returns its different outcomes. */
-      async function atEveryPoint(run: (stop: (command: string) => void) => Promise<string>) {
-        const { faults } = fixture.gateway;
-        const outcomes = new Set<string>();
-        for (let afterCalls = 0; ; afterCalls++) {
-          const stop = (command: string) =>
-            faults.inject({
-              action: "stop-script",
-              afterCalls,
-              when: ({ commands }) => commands.flat().includes(command),
-            });
-          outcomes.add(await run(stop));
-          if (!faults.lastScript?.stopped) return [...outcomes];
-        }
-      }
-
-      const outcomeOf = (call: Promise<unknown>) =>
-        call.then(
-          () => "written",
-          (error) => error.code,
-        );
-
       it("the acquire still reads", async () => {
         const { locks } = await client();
-        const outcomes = await atEveryPoint(async (stop) => {
+        const { outcomes } = await atEveryPoint(fixture, async (stop) => {
           const { names, key } = scene();
           await fixture.gateway.command("SET", key, "abc");
-          stop("STRLEN");
+          stop((commands) => commands.flat().includes("STRLEN"));
           const { readReplies } = await locks.transaction(
             names,
             [
@@ -148,7 +96,7 @@ for (const lockCount of [1, 2])
         "a half-done write is reported, and the locks go to %s",
         async (next) => {
           const { locks } = await client();
-          const outcomes = await atEveryPoint(async (stop) => {
+          const { outcomes } = await atEveryPoint(fixture, async (stop) => {
             const { names, key, last } = scene();
             let waiter: Promise<unknown> | undefined;
             const call = locks.transaction(names, [], async () => {
@@ -156,7 +104,7 @@ for (const lockCount of [1, 2])
                 waiter = fixture.client().locks.request(last, () => {});
                 await vi.waitFor(async () => expect((await locks.inspect(last)).waiting).toBe(1));
               }
-              stop("APPEND");
+              stop(isCommit);
               return append(key);
             });
             const outcome = await outcomeOf(call);
@@ -176,9 +124,9 @@ for (const lockCount of [1, 2])
 
       it("a failed write is never reported as a success", async () => {
         const { locks } = await client();
-        const outcomes = await atEveryPoint(async (stop) => {
+        const { outcomes } = await atEveryPoint(fixture, async (stop) => {
           const { names, key } = scene();
-          stop("APPEND");
+          stop(isCommit);
           const call = locks.transaction(names, [], () => [
             ...append(key, "a"),
             ["INCR", key],
@@ -187,25 +135,6 @@ for (const lockCount of [1, 2])
           return `${await outcomeOf(call)}: ${await read(key)}`;
         });
         expect(outcomes).toEqual(["command-failed: a", "unknown-outcome: null", "unknown-outcome: a"]);
-      });
-
-      it("writes whose lease is broken before the retry are never reported as not written", async () => {
-        const outcomes = await atEveryPoint(async (stop) => {
-          const { names, key, last } = scene();
-          const { locks } = await client(async (url, init) => {
-            const response = await fetch(url, init);
-            if (response.status !== 200) await fixture.client().locks.forceRelease(last);
-            return response;
-          });
-          stop("APPEND");
-          return `${await outcomeOf(locks.transaction(names, [], () => append(key, "ab")))}: ${await read(key)}`;
-        });
-        expect(outcomes).toEqual([
-          "unknown-outcome: null",
-          "unknown-outcome: a",
-          "unknown-outcome: ab",
-          "written: ab",
-        ]);
       });
     });
   });

@@ -1,10 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "@upstash/redis";
 import { describe, expect, it, vi } from "vitest";
-import type { RecordedRequest } from "../../../../packages/dev/testing/index.ts";
 import { createLocks, type Lease } from "../../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../../packages/sdk/stores/upstash/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../../../support/fixture.ts";
+import { atEveryPoint } from "../stopped-writes.ts";
+
+// ../write-faults.test.ts has the promises that `update` and `transaction` share.
 
 const increment = (value: string | null) => String(Number(value) + 1);
 const isWrite = (commands: readonly (readonly string[])[]) => commands.flat().includes("mine");
@@ -64,16 +66,6 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBeNull();
     });
 
-    it("after it has expired while the write was on its way, however often that arrives", async () => {
-      const key = fixture.name();
-      const { locks, network } = await client();
-      network.fail({ action: "delay-request", delayMs: 700, when: isWrite });
-      network.fail({ action: "duplicate", when: isWrite });
-      const late = locks.update(key, () => "mine", { ttlMs: 500, renew: false });
-      await expect(late).rejects.toMatchObject({ code: "lost", reason: "expired" });
-      expect(await read(key)).toBeNull();
-    });
-
     it("after the function has released it", async () => {
       const key = fixture.name();
       const release = (_: unknown, lease: Lease) => lease.release().then(() => "mine");
@@ -98,16 +90,6 @@ onEveryEngine("update under faults", (fixture) => {
       const change = () => fixture.gateway.command("SET", key, "theirs").then(() => "mine");
       await expect(locks.update(key, change)).rejects.toMatchObject({ code: "conflict" });
       expect(await read(key)).toBeNull();
-    });
-
-    it("when the network delivers both requests again later", async () => {
-      const key = fixture.name();
-      const { locks, network } = await client();
-      await locks.update(key, () => "mine");
-      await successor(key);
-      expect(network.requests).toHaveLength(2);
-      for (const request of network.requests as RecordedRequest[]) await fixture.deliver(request);
-      expect(await read(key)).toBe("theirs");
     });
   });
 
@@ -183,26 +165,12 @@ onEveryEngine("update under faults", (fixture) => {
   });
 
   describe("P13 stopped after each of its commands", () => {
-    /** Runs the scene with a script that is stopped after 0, 1, 2 … commands. Returns the number of those points. */
-    async function atEveryPoint(scene: (key: string, stop: (mark: string) => void) => Promise<void>) {
-      const { faults } = fixture.gateway;
-      for (let afterCalls = 0; ; afterCalls++) {
-        await scene(fixture.name(), (mark) =>
-          faults.inject({
-            action: "stop-script",
-            afterCalls,
-            when: ({ commands }) => commands.flat().some((part) => part.includes(mark)),
-          }),
-        );
-        if (!faults.lastScript?.stopped) return afterCalls;
-      }
-    }
-
     it("the acquire still reads the value", async () => {
       const { locks } = await client();
-      const points = await atEveryPoint(async (key, stop) => {
+      const { points } = await atEveryPoint(fixture, async (stop) => {
+        const key = fixture.name();
         await fixture.gateway.command("SET", key, "1");
-        stop(key);
+        stop((commands) => commands.flat().includes(key));
         expect(await locks.update(key, increment)).toBe("2");
       });
       expect(points).toBeGreaterThanOrEqual(4);
@@ -210,12 +178,13 @@ onEveryEngine("update under faults", (fixture) => {
 
     it("the write happens once, and a waiter reads it", async () => {
       const { locks } = await client();
-      const points = await atEveryPoint(async (key, stop) => {
+      const { points } = await atEveryPoint(fixture, async (stop) => {
+        const key = fixture.name();
         let waiter: Promise<unknown> | undefined;
         await locks.update(key, async () => {
           waiter = fixture.client().locks.update(key, (value) => `${value}, then theirs`);
           await vi.waitFor(async () => expect((await locks.inspect(key)).waiting).toBe(1));
-          stop("mine");
+          stop(isWrite);
           return "mine";
         });
         await waiter;
@@ -226,10 +195,11 @@ onEveryEngine("update under faults", (fixture) => {
 
     it("a conflict is reported, even if the other writer has stored the same value", async () => {
       const { locks } = await client();
-      const points = await atEveryPoint(async (key, stop) => {
+      const { points } = await atEveryPoint(fixture, async (stop) => {
+        const key = fixture.name();
         const change = async () => {
           await fixture.gateway.command("SET", key, "mine");
-          stop("mine");
+          stop(isWrite);
           return "mine";
         };
         await expect(locks.update(key, change)).rejects.toMatchObject({ code: "conflict" });
@@ -238,8 +208,8 @@ onEveryEngine("update under faults", (fixture) => {
     });
 
     it("a key that changes before the retry is kept, and a write is never reported as a conflict", async () => {
-      const outcomes = new Set<unknown>();
-      await atEveryPoint(async (key, stop) => {
+      const { outcomes } = await atEveryPoint(fixture, async (stop) => {
+        const key = fixture.name();
         let replaced: unknown = "nothing";
         const { locks } = await client(async (url, init) => {
           const response = await fetch(url, init);
@@ -247,32 +217,17 @@ onEveryEngine("update under faults", (fixture) => {
             replaced = await fixture.gateway.command("SET", key, "theirs", "GET");
           return response;
         });
-        stop("mine");
+        stop(isWrite);
         const outcome = await locks.update(key, () => "mine").catch((error) => error.code);
-        outcomes.add(`${outcome}: ${await read(key)} replaced ${replaced}`);
+        return `${outcome}: ${await read(key)} replaced ${replaced}`;
       });
-      expect([...outcomes]).toEqual([
+      expect(outcomes).toEqual([
         "conflict: theirs replaced null",
         "unknown-outcome: theirs replaced null",
         "unknown-outcome: theirs replaced mine",
         "mine: theirs replaced mine",
         "mine: mine replaced nothing",
       ]);
-    });
-
-    it("a write whose lease is broken before the retry is never reported as not written", async () => {
-      const values = new Set<unknown>();
-      await atEveryPoint(async (key, stop) => {
-        const { locks } = await client(async (url, init) => {
-          const response = await fetch(url, init);
-          if (response.status !== 200) await fixture.client().locks.forceRelease(key);
-          return response;
-        });
-        stop("mine");
-        const outcome = await locks.update(key, () => "mine").catch((error) => error.code);
-        values.add(`${outcome}: ${await read(key)}`);
-      });
-      expect([...values]).toEqual(["unknown-outcome: null", "unknown-outcome: mine", "mine: mine"]);
     });
   });
 });
