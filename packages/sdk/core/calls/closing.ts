@@ -11,7 +11,7 @@ import { FINISHED_WAIT_MS } from "../store/retry.ts";
 const CLOSE_MS = 4000;
 const POLL_MS = 10;
 
-/** The end of a client. */
+/** Closes a client: ends its waiting calls, and releases its leases. */
 export class Closing {
   readonly #clock: Clock;
   readonly #keeper: () => LeaseKeeper;
@@ -33,7 +33,7 @@ export class Closing {
     if (this.#closed) throw closed();
   }
 
-  /** Runs a call that may wait, until it ends or the client is closed. */
+  /** Runs a call that may wait, until the call ends or the client is closed. */
   async run<T>(options: ParsedOptions, call: (options: ParsedOptions) => Promise<T>): Promise<T> {
     this.check();
     const { signal } = options;
@@ -63,18 +63,18 @@ export class Closing {
     if (keeper.openReleases > 0)
       throw new HoldfastError(
         "unavailable",
-        "the store did not answer, so what these locks still hold expires.",
+        "the store did not answer, so the leases that were not released will expire.",
       );
   }
 }
 
-/** What failed or cancelled calls may have left is no lease of the caller, so it gets less time and causes no error. */
+/** Cleanups after failed or cancelled calls get less time and cause no error, since the caller holds no lease from them. */
 function isWorthWaiting({ openReleases, cleanUp }: LeaseKeeper, waitedMs: number): boolean {
   return openReleases > 0 ? waitedMs < CLOSE_MS : cleanUp.size > 0 && waitedMs < FINISHED_WAIT_MS;
 }
 
 function endLeases(keeper: LeaseKeeper): void {
-  // The holders must not rely on their leases any more when these are released.
+  // The holders must not rely on their leases any more when the releases are sent.
   for (const lease of keeper.revokeLeases()) void releaseLater(keeper, lease);
   keeper.renewer.stopAll();
 }

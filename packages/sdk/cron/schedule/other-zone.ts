@@ -5,7 +5,7 @@ import { type Schedule, timesBetween } from "./schedule.ts";
 
 // Only for calls that name no time zone, which have relied on this since earlier releases. Their scheduler may fire in
 // another zone than the default one. With `0 9-17 * * *` fired an hour late, the deliveries of 17:00 and of 18:00 would
-// both count for 17:00, so the second is named after its own time. This is a guess: a duplicate at 18:00 runs too.
+// both count for 17:00, so the second delivery is named after its own time. This is a guess: a duplicate at 18:00 runs too.
 
 /** Time zones differ by multiples of this. */
 const ZONE_STEP_MS = 15 * MINUTE_MS;
@@ -14,7 +14,7 @@ const MAX_NEARBY_TIMES = 2 * 24 * 60;
 
 /**
  * Returns an occurrence for a delivery that would be lost if it counted for the scheduled time `latest`. That occurrence
- * has no scheduled time, since the schedule has none for it.
+ * has no scheduled time, since the schedule does not fire at that time.
  */
 export function occurrenceInOtherZone(
   schedule: Schedule,
@@ -27,7 +27,10 @@ export function occurrenceInOtherZone(
   return { id: new Date(firing).toISOString(), scheduledAt: undefined };
 }
 
-/** Whether in some zone the expression fires at `firing`, and its firing before that has counted for `latest`. */
+/**
+ * Whether a scheduler in some time zone would fire at `firing`, and its previous delivery would already have counted for
+ * the scheduled time `latest`.
+ */
 function mayFollowOtherFiring(schedule: Schedule, firing: number, latest: number): boolean {
   const nearby = timesBetween(schedule, firing - DAY_MS, firing + DAY_MS, MAX_NEARBY_TIMES);
   return nearby.some((time, i) => {

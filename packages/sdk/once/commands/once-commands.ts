@@ -19,7 +19,10 @@ export type OnceCallId = Pick<BeginAsk, "task" | "id">;
 
 export type OnceBeginAsk = OnceCallId &
   Pick<BeginAsk, "lockAtMostForMs" | "keepForMs" | "fingerprint"> & {
-    /** The attempt that the call has waited for, or 0 for none. The call gets a result of it that is not kept. */
+    /**
+     * The attempt that the call has waited for, or 0 for none. The call gets that attempt's result even if the result is
+     * not kept for later calls.
+     */
     readonly awaitedAttempt: number;
     /** Whether the failure of that attempt ends the call. */
     readonly shareFailure: boolean;
@@ -32,7 +35,7 @@ export interface Succeeded extends Pick<FinishAsk, "result" | "resultTypes" | "r
 export interface Failed {
   readonly state: "failed";
   readonly error: string;
-  /** What the attempt has stored in the place of a result: JSON that describes its failure. */
+  /** JSON that describes the failure. The attempt has stored it in the place of a result. */
   readonly details: string | null;
 }
 

@@ -1,5 +1,5 @@
-// `redirect()` and `notFound()` of web frameworks end a function by throwing. Its work is done, so it must not run
-// again. They are recognized by their shape, since no framework is imported here.
+// `redirect()` and `notFound()` of web frameworks end a function by throwing. The function's work is done, so it
+// must not run again. The thrown values are recognized by their shape, since no framework is imported here.
 
 /** A redirect or a 404 that a function has thrown. */
 export interface ThrownAnswer {
@@ -8,7 +8,7 @@ export interface ThrownAnswer {
   readonly location?: string;
 }
 
-/** What is stored of it: enough to throw its like. */
+/** The stored form of a thrown redirect or 404. It has all that a repeated call needs to throw an equal one. */
 export type StoredThrow = ThrownAnswer &
   (
     | { readonly form: "next"; readonly digest: string }
@@ -17,7 +17,7 @@ export type StoredThrow = ThrownAnswer &
     | { readonly form: "sveltekit" }
   );
 
-/** Stands for the result of a function that ended in this way. */
+/** Stands for the result of a function that has thrown a redirect or a 404. */
 export class ThrownSuccess {
   readonly thrown: unknown;
   readonly stored: StoredThrow;
@@ -65,7 +65,7 @@ function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }
   return status === NOT_FOUND ? { form: "response", status } : undefined;
 }
 
-/** Its classes are not errors, and have exactly these fields. Their names do not survive a minifier. */
+/** SvelteKit's classes are not errors, and have exactly these fields. Their names do not survive a minifier. */
 function describeSvelteKit(thrown: { status?: unknown; location?: unknown }): StoredThrow | undefined {
   if (thrown instanceof Error) return undefined;
   const { status, location } = thrown;
@@ -85,7 +85,7 @@ export function answerOf({ status, location }: StoredThrow): ThrownAnswer {
   return { status, ...(location !== undefined && { location }) };
 }
 
-/** Returns what a repetition throws, so that its caller goes where the first one went. */
+/** Returns the value that a repeated call throws, so that its caller gets the same redirect or 404 as the first caller. */
 export function recreateThrow(stored: StoredThrow): unknown {
   const { status, location } = stored;
   if (stored.form === "next") {

@@ -49,12 +49,15 @@ export function checkName(c: ServiceContext, name: string): void {
     );
 }
 
-/** How far a lease may reach past its token. A page thus renews to the last, also for the 150 s of earlier versions. */
+/**
+ * How long a lease may last after its token has expired. This lets a page renew its lease until the token expires, even with
+ * the leases of 150 s that earlier versions request.
+ */
 const MAX_MINUTES_PAST_EXPIRY = 5;
 
 /**
  * Without `maxTtlMs`, the token's expiry is the limit. That refusal is a 401, so that clients fetch a new token and go on.
- * A shorter lease in its place would end while its holder still relies on it.
+ * Granting a shorter lease instead would be unsafe: it would end while its holder still relies on it.
  */
 export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): void {
   const principal = c.get("principal");
@@ -115,7 +118,7 @@ export function grantable(
 
 export const TENANT_HEADER = "Holdfast-Tenant";
 
-/** Only the operator can choose a tenant. Others get the same answer whether it exists or not. */
+/** Only the operator can choose a tenant. Other callers get the same answer whether the tenant exists or not. */
 export function inTenant(service: Service, principal: Principal, named: string | undefined): Principal {
   if (named === undefined || named === principal.tenant) return principal;
   if (principal.via !== "operator") throw foreignTenant();

@@ -26,8 +26,8 @@ const AT_MOST_DAILY = /^(\d+) +\d+ /;
 
 /**
  * Identifies the run of a Vercel schedule by its name and scheduled time, which does not include the start delay. The
- * history shows the execution's id. Older cron jobs send only the expression that fired, so also pass `job`. A request
- * by hand sends nothing, so also pass `schedule` or `occurrence` for it. Schedules that fire together need separate
+ * history shows the execution's id. Older cron jobs send only the expression that fired, so also pass `job`. A manual
+ * request sends neither, so for such requests also pass `schedule` or `occurrence`. Schedules that fire together need separate
  * jobs, or `vercelCron`.
  *
  * @param run - The request, or the argument of `handleSchedule`.
@@ -80,14 +80,14 @@ function fromSchedule({ name, namespace, executionId, scheduledAt }: VercelRun):
 }
 
 function fromCronJob(firedBy: string): Known {
-  // The older cron jobs know no other zone.
+  // The older cron jobs always run in UTC.
   const known = { schedule: firedBy, firedBy, timeZone: "UTC" };
   const [, minute] = AT_MOST_DAILY.exec(firedBy) ?? [];
   // A start within the hour may come before the scheduled minute.
   if (minute !== undefined)
     return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
-  // The others start at any second of their minute. If the next minute may be due too, the last seconds must not
-  // count for it: such starts are common, and clocks that are behind are not.
+  // Jobs that run more often start at any second of their minute. If the next minute may be due too, allow no clock skew: a start in
+  // the last seconds of a minute is more likely a late start than a punctual one on a clock that is behind.
   return { ...known, missedAfterMs: 2 * MINUTE_MS, ...(hasAdjacentMinutes(firedBy) && { skewMs: 0 }) };
 }
 

@@ -37,9 +37,12 @@ export interface HandlingEnd {
   readonly isOvertaken: boolean;
   /** Whether `next()` has rejected, so that `c.res` is not the response yet. */
   readonly hasRejected: boolean;
-  /** Whether the handler may still be running: a step that may contain both it and a timeout has thrown. */
+  /**
+   * Whether the handler may still be running. A combined step may contain both a timeout and the handler, so if that step
+   * throws an `HTTPException`, the timeout may have thrown it.
+   */
   readonly mayStillRun: boolean;
-  /** Whether the handler has returned, and its response is not known. Unless that is sent, its body cannot be followed. */
+  /** Whether the handler has returned, and its response is not known. The body can be followed only if that response is sent. */
   readonly isResponseHidden: boolean;
 }
 

@@ -3,9 +3,9 @@ import { isTaken } from "./body-end.ts";
 import { onResponse, replaceMethod } from "./context-writes.ts";
 import { followStatusCalls, readOwnStatus, useUpStatus } from "./late-status.ts";
 
-// After a timeout, the handler shares its context with the response that the caller gets. `c.json()` and its like copy
-// the headers of that response, so the handler's would claim a type, an encoding or a Retry-After that it does not have.
-// While a step works behind such a response, they build on a context of their own.
+// After a timeout, the handler shares its context with the response that the caller gets. Builders such as `c.json()`
+// copy the headers of that response, so the handler's response would get the timeout's type, encoding or Retry-After.
+// While a step is still working after a timeout, the builders therefore use a separate context.
 
 const BUILDERS = ["newResponse", "body", "text", "json", "html"] as const;
 /** Headers that describe one response. Others, such as those of `cors()`, hold for any response to the request. */
