@@ -54,6 +54,14 @@ function reporting(options: RunOptions, emit: Emit, names: readonly string[], du
 
 const BY_NEWER_VERSION = "was last written by a newer version of Holdfast";
 
+/** The error for a record in a later format. `subject` begins its sentence. */
+export function writtenByNewerVersion(subject: string): HoldfastError {
+  return new HoldfastError(
+    "refused",
+    `${subject} ${BY_NEWER_VERSION}, whose records this one cannot read: upgrade this client.`,
+  );
+}
+
 /** Whether `checkReadable` has thrown this error. */
 export function isUnreadable(error: unknown): boolean {
   const { code, message = "" } = (error ?? {}) as Partial<HoldfastError>;
@@ -67,13 +75,7 @@ export function checkReadable(names: string | undefined | readonly string[], rep
   // Of several names, the script adds the number of the one that it means.
   const all = [names].flat();
   const name = all[Number(reply.at(-1)) - 1] ?? all[0];
-  const error =
-    status === "kind"
-      ? kindMismatch(name, reply)
-      : new HoldfastError(
-          "refused",
-          `${JSON.stringify(name)} ${BY_NEWER_VERSION}, whose records this one cannot read: upgrade this client.`,
-        );
+  const error = status === "kind" ? kindMismatch(name, reply) : writtenByNewerVersion(JSON.stringify(name));
   throw withCaller(withLock(error, name === undefined ? [] : [name]), {});
 }
 

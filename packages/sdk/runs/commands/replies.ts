@@ -1,5 +1,6 @@
 import { decodeWhole, garbage, list, text } from "../../core/commands/replies.ts";
-import { HoldfastError, type Json, type Reply } from "../../core/index.ts";
+import { writtenByNewerVersion } from "../../core/commands/script-caller.ts";
+import type { HoldfastError, Json, Reply } from "../../core/index.ts";
 import type {
   BeginReply,
   FinishReply,
@@ -231,8 +232,5 @@ function maybeWhole(value: Reply | undefined): number | null {
 
 /** The error for a record in a later format. Such a record is never changed. */
 export function newerFormat(): HoldfastError {
-  return new HoldfastError(
-    "refused",
-    "this was last written by a newer version of Holdfast, whose records this one cannot read: upgrade this client.",
-  );
+  return writtenByNewerVersion("this");
 }
