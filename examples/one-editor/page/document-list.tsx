@@ -1,12 +1,22 @@
 import { useWatchedLocks } from "holdfast/react";
-import type { DocumentInfo } from "./api.ts";
+import type { DocumentInfo } from "./session.ts";
+import type { Drafts } from "./use-drafts.ts";
 
-export function DocumentList({ documents, openId }: { documents: DocumentInfo[]; openId: string }) {
+interface DocumentListProps {
+  readonly documents: DocumentInfo[];
+  readonly drafts: Drafts;
+  readonly openId: string;
+}
+
+export function DocumentList({ documents, drafts, openId }: DocumentListProps) {
   return (
     <nav aria-label="Documents">
       {documents.map(({ id, title }) => (
         <a key={id} href={`#${id}`} aria-current={id === openId ? "page" : undefined}>
-          {title} <Badge id={id} />
+          <span>
+            {title} {drafts.get(id) && <small>Not saved</small>}
+          </span>
+          <Badge id={id} />
         </a>
       ))}
     </nav>
@@ -15,7 +25,8 @@ export function DocumentList({ documents, openId }: { documents: DocumentInfo[];
 
 function Badge({ id }: { id: string }) {
   const [lock] = useWatchedLocks([`document:${id}`]);
-  if (!lock?.holder) return null;
+  if (lock?.status === "free") return null;
+  if (!lock?.holder) return <span className="badge unknown">Unknown</span>;
   const { isYou, user = "Somebody" } = lock.holder;
   return (
     <span className={isYou ? "badge own" : "badge"}>

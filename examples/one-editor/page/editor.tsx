@@ -1,12 +1,13 @@
 import { useLock } from "holdfast/react";
 import { useState } from "react";
-import type { DocumentInfo } from "./api.ts";
 import { LockBanner } from "./lock-banner.tsx";
-import { useDraft } from "./use-draft.ts";
+import type { DocumentInfo, Session } from "./session.ts";
+import type { Drafts } from "./use-drafts.ts";
+import { useText } from "./use-text.ts";
 
-export function Editor({ id, title }: DocumentInfo) {
-  const lock = useLock(`document:${id}`, { idleMs: 5 * 60_000, onIdle: (): Promise<void> => draft.save() });
-  const draft = useDraft(id, lock.status === "held" ? lock.lease.fence : undefined);
+export function Editor({ id, title, session, drafts }: DocumentInfo & { session: Session; drafts: Drafts }) {
+  const lock = useLock(`document:${id}`, { idleMs: 5 * 60_000, onIdle: (): Promise<void> => text.save() });
+  const text = useText(session, drafts, id, lock.status === "held" ? lock.lease.fence : undefined);
 
   const [failure, setFailure] = useState("");
   const showingFailure = (action: () => Promise<void>) => () => {
@@ -14,29 +15,45 @@ export function Editor({ id, title }: DocumentInfo) {
     action().catch((error: Error) => setFailure(error.message));
   };
   const finish = async () => {
-    await draft.save();
+    await text.save();
     await lock.release();
+  };
+  const discard = () => {
+    if (confirm("Discard the text that is not saved?")) text.discard();
   };
 
   return (
     <article>
       <h2>{title}</h2>
-      <LockBanner lock={lock} onFinish={showingFailure(finish)} onTakeOver={showingFailure(lock.takeOver)} />
+      <LockBanner
+        lock={lock}
+        canFinish={!text.hasDraft || text.canSave}
+        onFinish={showingFailure(finish)}
+        onTakeOver={showingFailure(lock.takeOver)}
+      />
       <textarea
         aria-label="Text"
-        value={draft.text}
-        readOnly={!draft.isEditable}
-        onChange={(event) => draft.setText(event.target.value)}
+        value={text.value}
+        readOnly={!text.isEditable}
+        onChange={(event) => text.type(event.target.value)}
       />
+      {text.conflictingText !== undefined && (
+        <aside>
+          <p>The document has changed since you began. Saving your text would replace this:</p>
+          <blockquote>{text.conflictingText}</blockquote>
+          <button type="button" disabled={!text.isEditable} onClick={text.keepMine}>
+            Keep my text
+          </button>
+        </aside>
+      )}
       <footer>
-        <button
-          type="button"
-          disabled={!draft.isEditable || !draft.isChanged}
-          onClick={showingFailure(draft.save)}
-        >
+        <button type="button" disabled={!text.canSave} onClick={showingFailure(text.save)}>
           Save
         </button>
-        <span>{draft.isChanged ? "Not saved" : "Saved"}</span>
+        <button type="button" disabled={!text.hasDraft || text.isSaving} onClick={discard}>
+          Discard
+        </button>
+        <span>{text.label}</span>
         <span role="alert">{failure}</span>
       </footer>
     </article>

@@ -2,16 +2,18 @@ import type { UseLock } from "holdfast/react";
 
 interface LockBannerProps {
   readonly lock: UseLock;
+  readonly canFinish: boolean;
   readonly onFinish: () => void;
   readonly onTakeOver: () => void;
 }
 
-export function LockBanner({ lock, onFinish, onTakeOver }: LockBannerProps) {
+export function LockBanner({ lock, canFinish, onFinish, onTakeOver }: LockBannerProps) {
+  const isAtRisk = lock.status === "held" && lock.error;
   return (
-    <div className={`banner ${lock.status}`}>
+    <div className={`banner ${isAtRisk ? "at-risk" : lock.status}`}>
       <p role="status">{describe(lock)}</p>
       {lock.status === "held" && (
-        <button type="button" onClick={onFinish}>
+        <button type="button" disabled={!canFinish} onClick={onFinish}>
           {lock.waiters.length > 0 ? "Save and hand over" : "Done"}
         </button>
       )}
@@ -33,14 +35,15 @@ function describe(lock: UseLock): string {
   const { holder, waiters } = lock;
   switch (lock.status) {
     case "held":
+      if (lock.error) return "The connection is failing. You may soon lose your turn to edit.";
       return waiters[0] ? `You are editing. ${nameOf(waiters[0])} is waiting.` : "You are editing.";
     case "waiting":
-      if (!holder || !lock.position) return "Opening…";
+      if (!holder || !lock.position) return "Connecting…";
       return `${nameOf(holder)} is editing. You are number ${lock.position} in the queue.`;
     case "offline":
       return "You are offline. You can edit as soon as the connection is back.";
     case "lost":
-      return `${lock.takenBy ? `${nameOf(lock.takenBy)} took over.` : "You lost the lock."} Copy what is not saved.`;
+      return lock.takenBy ? `${nameOf(lock.takenBy)} took over.` : "You lost the lock.";
     case "idle":
       return lock.reason === "inactivity" ? "You were away, so others may edit now." : "You are reading.";
     case "failed":

@@ -1,36 +1,39 @@
 import { LocksProvider } from "holdfast/react";
-import { StrictMode, useEffect, useState, useSyncExternalStore } from "react";
+import { StrictMode, useState } from "react";
 import { createRoot } from "react-dom/client";
-import { client, type DocumentInfo, listDocuments, user } from "./api.ts";
-import { DocumentList } from "./document-list.tsx";
-import { Editor } from "./editor.tsx";
+import { signIn } from "./session.ts";
+import { Workspace } from "./workspace.tsx";
 
-function onHashChange(notify: () => void) {
-  addEventListener("hashchange", notify);
-  return () => removeEventListener("hashchange", notify);
-}
+const firstUser = new URLSearchParams(location.search).get("user");
+const firstSession = firstUser ? signIn(firstUser) : undefined;
 
 function App() {
-  const [documents, setDocuments] = useState<DocumentInfo[]>([]);
-  useEffect(() => void listDocuments().then(setDocuments), []);
-  const openId = useSyncExternalStore(onHashChange, () => location.hash.slice(1));
-  const open = documents.find(({ id }) => id === openId);
+  const [session, setSession] = useState(firstSession);
+  if (!session)
+    return (
+      <main className="sign-in">
+        {["Ann", "Bob"].map((user) => (
+          <button key={user} type="button" onClick={() => setSession(signIn(user))}>
+            Sign in as {user}
+          </button>
+        ))}
+      </main>
+    );
+
+  const signOut = () => {
+    // Without a network the leases cannot be released. They expire instead.
+    session.client.close().catch(() => {});
+    setSession(undefined);
+  };
   return (
-    <>
-      <header>
-        <h1>Documents</h1>
-        <p>Signed in as {user}</p>
-      </header>
-      <DocumentList documents={documents} openId={openId} />
-      <main>{open ? <Editor key={open.id} {...open} /> : <p className="hint">Choose a document.</p>}</main>
-    </>
+    <LocksProvider client={session.client}>
+      <Workspace session={session} onSignOut={signOut} />
+    </LocksProvider>
   );
 }
 
 createRoot(document.getElementById("root") as HTMLElement).render(
   <StrictMode>
-    <LocksProvider client={client}>
-      <App />
-    </LocksProvider>
+    <App />
   </StrictMode>,
 );

@@ -1,7 +1,7 @@
 import { isHeldBy } from "holdfast/client";
-import { Hono } from "hono";
+import { type Context, Hono } from "hono";
 import { z } from "zod";
-import { documents, openUnlessOutdated, saveUnlessOutdated } from "./documents.ts";
+import { documentsOf, openUnlessOutdated, type StoredDocument, saveUnlessOutdated } from "./documents.ts";
 import { locks, service, signLockToken } from "./locks.ts";
 
 export const app = new Hono<{ Variables: { user: string } }>();
@@ -16,39 +16,47 @@ app.use("/api/*", async (c, next) => {
   return next();
 });
 
-app.post("/api/lock-token", async (c) => c.text(await signLockToken(c.var.user)));
+app.post("/api/lock-token", async (c) => {
+  const ids = documentsOf(c.var.user).map(({ id }) => id);
+  return c.text(await signLockToken(c.var.user, ids));
+});
 
-app.get("/api/documents", (c) => c.json([...documents.values()].map(({ id, title }) => ({ id, title }))));
+app.get("/api/documents", (c) => c.json(documentsOf(c.var.user).map(({ id, title }) => ({ id, title }))));
 
 app.get("/api/documents/:id", (c) => {
-  const document = documents.get(c.req.param("id"));
-  return document ? c.text(document.text) : c.notFound();
+  const document = documentsOf(c.var.user).find(({ id }) => id === c.req.param("id"));
+  return document ? sendText(c, document) : c.notFound();
 });
 
 const NOT_HOLDER = "You no longer hold the lock of this document.";
 const openBody = z.object({ fence: z.int() });
-const saveBody = openBody.extend({ text: z.string().max(100_000) });
+const saveBody = openBody.extend({ text: z.string().max(100_000), version: z.int() });
 
 app.post("/api/documents/:id/open", async (c) => {
-  const document = documents.get(c.req.param("id"));
+  const document = documentsOf(c.var.user).find(({ id }) => id === c.req.param("id"));
   if (!document) return c.notFound();
   const { data } = openBody.safeParse(await c.req.json().catch(() => undefined));
   if (!data) return c.text("Send JSON with a fence.", 400);
 
   const { fence } = data;
   const isHolder = await isHeldBy(locks, `document:${document.id}`, { user: c.var.user, fence });
-  const text = isHolder ? openUnlessOutdated(document, fence) : undefined;
-  return text === undefined ? c.text(NOT_HOLDER, 409) : c.text(text);
+  const opened = isHolder ? openUnlessOutdated(document, fence) : undefined;
+  return opened ? sendText(c, opened) : c.text(NOT_HOLDER, 409);
 });
 
 app.put("/api/documents/:id", async (c) => {
-  const document = documents.get(c.req.param("id"));
+  const document = documentsOf(c.var.user).find(({ id }) => id === c.req.param("id"));
   if (!document) return c.notFound();
   const { data } = saveBody.safeParse(await c.req.json().catch(() => undefined));
-  if (!data) return c.text("Send JSON with a text and a fence.", 400);
+  if (!data) return c.text("Send JSON with a text, a version and a fence.", 400);
 
-  const { text, fence } = data;
+  const { fence } = data;
   const isHolder = await isHeldBy(locks, `document:${document.id}`, { user: c.var.user, fence });
-  const isSaved = isHolder && saveUnlessOutdated(document, text, fence);
-  return isSaved ? c.body(null, 204) : c.text(NOT_HOLDER, 409);
+  if (!isHolder) return c.text(NOT_HOLDER, 409);
+  const isSaved = saveUnlessOutdated(document, data);
+  return isSaved ? c.body(null, 204) : c.text("The document or its editor has changed.", 409);
 });
+
+function sendText(c: Context, { text, version }: StoredDocument) {
+  return c.text(text, 200, { "x-version": String(version) });
+}

@@ -1,41 +1,59 @@
 export interface StoredDocument {
   readonly id: string;
   readonly title: string;
+  /** The only user who may see it. Without one, everybody may. */
+  readonly owner?: string;
   text: string;
+  /** How often it has been saved. */
+  version: number;
   /** The fencing token of the latest editor. */
   fence: number;
 }
 
-const TEXTS = {
-  "Release notes": "This release makes the search faster, and adds a dark theme.",
-  Roadmap: "First quarter: comments.\nSecond quarter: offline reading.",
-  "Style guide": "Write short sentences. Say what happened, and what to do.",
-  "Terms of use": "These terms apply to everybody who uses the service.",
-  Onboarding: "On your first day, set up your laptop and meet your team.",
-  "Meeting notes": "We agreed to ship on Thursday.",
-  "Price list": "The first three projects are free.",
-  "Press kit": "Our logo comes in two colours.",
-};
-
-/** Stands in for your database. */
-export const documents = new Map<string, StoredDocument>(
-  Object.entries(TEXTS).map(([title, text]) => {
-    const id = title.toLowerCase().replaceAll(" ", "-");
-    return [id, { id, title, text, fence: 0 }];
-  }),
-);
-
-/** In SQL: `UPDATE documents SET fence = $fence WHERE id = $id AND fence <= $fence RETURNING text`. */
-export function openUnlessOutdated(document: StoredDocument, fence: number): string | undefined {
-  if (fence < document.fence) return undefined;
-  document.fence = fence;
-  return document.text;
+interface Save {
+  readonly text: string;
+  /** The version that it replaces. */
+  readonly version: number;
+  readonly fence: number;
 }
 
-/** In SQL: `UPDATE documents SET text = $text, fence = $fence WHERE id = $id AND fence <= $fence`. */
-export function saveUnlessOutdated(document: StoredDocument, text: string, fence: number): boolean {
-  if (fence < document.fence) return false;
+/** Stands in for your database. */
+const documents = [
+  sample("Release notes", "This release makes the search faster, and adds a dark theme."),
+  sample("Roadmap", "First quarter: comments.\nSecond quarter: offline reading."),
+  sample("Style guide", "Write short sentences. Say what happened, and what to do."),
+  sample("Terms of use", "These terms apply to everybody who uses the service."),
+  sample("Onboarding", "On your first day, set up your laptop and meet your team."),
+  sample("Meeting notes", "We agreed to ship on Thursday."),
+  sample("Price list", "The first three projects are free."),
+  sample("Press kit", "Our logo comes in two colours."),
+  { ...sample("Salaries", "Only Ann can see this document."), owner: "Ann" },
+];
+
+function sample(title: string, text: string): StoredDocument {
+  return { id: title.toLowerCase().replaceAll(" ", "-"), title, text, version: 0, fence: 0 };
+}
+
+/** The documents that this user may read and edit. */
+export function documentsOf(user: string): StoredDocument[] {
+  return documents.filter(({ owner }) => owner === undefined || owner === user);
+}
+
+/** In SQL: `UPDATE documents SET fence = $fence WHERE id = $id AND fence <= $fence RETURNING text, version`. */
+export function openUnlessOutdated(document: StoredDocument, fence: number): StoredDocument | undefined {
+  if (fence < document.fence) return undefined;
+  document.fence = fence;
+  return document;
+}
+
+/**
+ * In SQL: `UPDATE documents SET text = $text, version = version + 1, fence = $fence
+ * WHERE id = $id AND fence <= $fence AND version = $version`.
+ */
+export function saveUnlessOutdated(document: StoredDocument, { text, version, fence }: Save): boolean {
+  if (fence < document.fence || version !== document.version) return false;
   document.text = text;
+  document.version += 1;
   document.fence = fence;
   return true;
 }

@@ -27,8 +27,11 @@ export const service = lockService({
 });
 
 /** The token with which the pages of a user call the lock service. */
-export function signLockToken(user: string): Promise<string> {
-  return new SignJWT({ scope: "locks:acquire locks:read locks:take-over" })
+export function signLockToken(user: string, documentIds: string[]): Promise<string> {
+  return new SignJWT({
+    scope: "locks:acquire locks:read locks:take-over",
+    holdfast_names: documentIds.map((id) => `document:${id}`),
+  })
     .setProtectedHeader({ alg: "HS256" })
     .setIssuer("https://app.example")
     .setAudience("locks")

@@ -96,7 +96,7 @@ export async function walkMainPath(browser: Browser, app: AppProcess): Promise<v
   await anns.click("Edit again");
   await anns.click("Take over");
   await anns.showsText(" By Ann", "editable");
-  await bobs.says("Ann took over. Copy what is not saved.");
+  await bobs.says("Ann took over.");
   await bobs.showsText(" Not saved", "read-only");
 
   await anns.page.close({ runBeforeUnload: true });

@@ -4,6 +4,7 @@ import { chromiumPath } from "../../../scripts/system-packages.ts";
 import type { AppProcess } from "../../platforms/site.ts";
 import { freeze, startRealChromium, visibilityOf } from "../../support/real-browsers.ts";
 import { startOneEditor, type Tab, userOf, walkMainPath } from "./app.ts";
+import { startNetwork } from "./network.ts";
 
 describe.skipIf(chromiumPath() === null && !process.env.CI)(
   "the example editor in Chromium",
@@ -27,7 +28,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await second.says("Your other tab is editing. You are number 1 in the queue.");
       await second.click("Edit here");
       await second.says("You are editing.");
-      await first.says("Your other tab took over. Copy what is not saved.");
+      await first.says("Your other tab took over.");
     });
 
     it("the server saves only for the holder, with the holder's fencing token", async () => {
@@ -38,9 +39,9 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await tab.click("Save");
       const response = await saved;
       expect(response.status()).toBe(204);
-      const { fence } = JSON.parse((await response.request().fetchPostData()) ?? "") as { fence: number };
+      const { version, fence } = JSON.parse((await response.request().fetchPostData()) ?? "");
       const save = async (user: string, fence: number) => {
-        const body = JSON.stringify({ text: "overwritten", fence });
+        const body = JSON.stringify({ text: "overwritten", version: version + 1, fence });
         return (await fetch(response.url(), { method: "PUT", headers: { "x-demo-user": user }, body }))
           .status;
       };
@@ -49,6 +50,36 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await tab.says("You are reading.");
       await tab.showsBadge("price-list", null);
       expect(await save("Ann", fence)).toBe(409);
+    });
+
+    it("after a sign-out, the next user has nothing of the first", async () => {
+      await using ann = await userOf(browser, app, "Ann");
+      await using carol = await userOf(browser, app, "Carol");
+      const [tab, carols] = [await ann.open("meeting-notes"), await carol.open()];
+      await tab.append(" By Ann");
+      tab.page.once("dialog", (dialog) => dialog.dismiss());
+      await tab.click("Sign out");
+      await tab.showsText(" By Ann", "editable");
+      expect(await tab.page.$('a[href="#salaries"]')).not.toBeNull();
+
+      tab.page.once("dialog", (dialog) => dialog.accept());
+      await tab.click("Sign out");
+      await carols.showsBadge("meeting-notes", null);
+      await tab.click("Sign in as Bob");
+      await tab.showsText("Thursday.", "editable");
+      await carols.showsBadge("meeting-notes", "Bob");
+      expect(await tab.page.$('a[href="#salaries"]')).toBeNull();
+    });
+
+    it("a page without a network warns its editor, and draws no document as free", async () => {
+      await using network = await startNetwork(app.url, () => {});
+      await using ann = await userOf(browser, { ...app, url: network.url }, "Ann");
+      const tab = await ann.open("salaries");
+      await tab.showsText("", "editable");
+      await tab.showsBadge("press-kit", null);
+      network.setOnline(false);
+      await tab.says("The connection is failing. You may soon lose your turn to edit.");
+      await tab.showsBadge("press-kit", "Unknown");
     });
 
     it("ten tabs of two users: hidden ones keep their locks, and closed, frozen and offline ones pass them on", async () => {
@@ -73,6 +104,8 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
 
       type Pair = (typeof pairs)[number];
       const [hidden, closed, frozen, offline] = pairs as [Pair, Pair, Pair, Pair];
+      await offline.editor.append(" Typed before the outage");
+      await annsList.page.bringToFront();
       await closed.editor.page.close({ runBeforeUnload: true });
       const resume = await freeze(frozen.editor.page);
       await offline.editor.page.setOfflineMode(true);
@@ -83,15 +116,14 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await annsList.showsBadge("release-notes", "You · 1 waiting");
       await hidden.editor.showsText("", "editable");
       await resume();
-      for (const { editor } of [frozen, offline])
-        await editor.says("You lost the lock. Copy what is not saved.");
+      for (const { editor } of [frozen, offline]) await editor.says("You lost the lock.");
 
       await offline.editor.click("Edit again");
       await offline.editor.says("You are offline. You can edit as soon as the connection is back.");
       await offline.editor.page.setOfflineMode(false);
       await offline.editor.says("Bob is editing. You are number 1 in the queue.");
       await offline.waiter.click("Save and hand over");
-      await offline.editor.says("You are editing.");
+      await offline.editor.showsText(" Typed before the outage", "editable");
     });
   },
 );

@@ -41,7 +41,9 @@ function userOf(user: string) {
     fetch: async (url, init) => app.fetch(new Request(url, init)),
   });
   onTestFinished(() => locks.close());
-  return { locks, call };
+  const read = async (id: string) =>
+    (await app.request(`/api/documents/${id}`, { headers: { "x-demo-user": user } })).text();
+  return { locks, call, read };
 }
 
 it("refuses a save that passed the check, if the next editor has read the text meanwhile", async () => {
@@ -52,14 +54,33 @@ it("refuses a save that passed the check, if the next editor has read the text m
     const { fence } = await bob.locks.acquire("document:roadmap", { steal: true });
     bobsText = await (await bob.call("POST", "documents/roadmap/open", { fence })).text();
   };
-  const saved = await ann.call("PUT", "documents/roadmap", { text: "By Ann", fence: anns.fence });
+  const saved = await ann.call("PUT", "documents/roadmap", { text: "By Ann", version: 0, fence: anns.fence });
   expect(saved.status).toBe(409);
   expect(bobsText).toContain("First quarter");
+});
+
+it("refuses a slow save that a later one of the same lease has overtaken", async () => {
+  const ann = userOf("Ann");
+  const { fence } = await ann.locks.acquire("document:onboarding", { ttlMs: 60_000 });
+  const save = (text: string) => ann.call("PUT", "documents/onboarding", { text, version: 0, fence });
+  duringCheck = async () => void (await save("Later"));
+  expect((await save("Earlier")).status).toBe(409);
+  expect(await ann.read("onboarding")).toBe("Later");
 });
 
 it("opens a document only for its holder, so that nobody can raise its token", async () => {
   const [ann, bob] = [userOf("Ann"), userOf("Bob")];
   const { fence } = await ann.locks.acquire("document:press-kit", { ttlMs: 60_000 });
   expect((await bob.call("POST", "documents/press-kit/open", { fence: fence + 1 })).status).toBe(409);
-  expect((await ann.call("PUT", "documents/press-kit", { text: "By Ann", fence })).status).toBe(204);
+  expect((await ann.call("PUT", "documents/press-kit", { text: "By Ann", version: 0, fence })).status).toBe(
+    204,
+  );
+});
+
+it("gives a user the locks of their documents, and no others", async () => {
+  const [ann, bob] = [userOf("Ann"), userOf("Bob")];
+  await ann.locks.acquire("document:salaries");
+  for (const name of ["document:salaries", "document:roadmap-2"])
+    await expect(bob.locks.acquire(name, { steal: true })).rejects.toMatchObject({ code: "unauthorized" });
+  expect((await bob.call("POST", "documents/salaries/open", { fence: 1 })).status).toBe(404);
 });

@@ -1,0 +1,40 @@
+import { createClient } from "holdfast/client";
+
+export type Session = ReturnType<typeof signIn>;
+
+export interface DocumentInfo {
+  readonly id: string;
+  readonly title: string;
+}
+
+/** All that the page does in the name of one user. The header `x-demo-user` stands in for your session's cookie. */
+export function signIn(user: string) {
+  async function request(method: string, path: string, json?: object): Promise<Response> {
+    const headers = { "x-demo-user": user };
+    const body = json ? JSON.stringify(json) : null;
+    const response = await fetch(path, { method, headers, body, signal: AbortSignal.timeout(10_000) });
+    if (!response.ok) throw new Error(await response.text());
+    return response;
+  }
+
+  const client = createClient({
+    url: "/locks",
+    getToken: async () => (await request("POST", "/api/lock-token")).text(),
+  });
+
+  return {
+    user,
+    client,
+    listDocuments: async (): Promise<DocumentInfo[]> => (await request("GET", "/api/documents")).json(),
+    readText: async (id: string) => contentOf(await request("GET", `/api/documents/${id}`)),
+    /** Reads the text for editing. From then on the server refuses the saves of earlier editors. */
+    openText: async (id: string, fence: number) =>
+      contentOf(await request("POST", `/api/documents/${id}/open`, { fence })),
+    saveText: (id: string, save: { text: string; version: number; fence: number }) =>
+      request("PUT", `/api/documents/${id}`, save),
+  };
+}
+
+async function contentOf(response: Response) {
+  return { text: await response.text(), version: Number(response.headers.get("x-version")) };
+}

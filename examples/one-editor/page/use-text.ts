@@ -1,0 +1,32 @@
+import type { Session } from "./session.ts";
+import type { Drafts } from "./use-drafts.ts";
+import { useSavedText } from "./use-saved-text.ts";
+
+/** The text of an editor: the user's draft, or else the saved text. Only a save or the user ends a draft. */
+export function useText(session: Session, drafts: Drafts, id: string, fence: number | undefined) {
+  const { saved, isOpen, isSaving, write } = useSavedText(session, id, fence);
+  const draft = drafts.get(id);
+  const hasConflict = draft && saved && saved.text !== draft.base && saved.text !== draft.text;
+  const canSave = draft !== undefined && isOpen && !isSaving && !hasConflict;
+
+  return {
+    value: draft?.text ?? saved?.text ?? "",
+    label: draft ? "Not saved" : saved?.isCurrent ? "Saved" : "Checking for changes…",
+    /** The saved text, if it has changed since the draft began. */
+    conflictingText: hasConflict ? saved.text : undefined,
+    hasDraft: draft !== undefined,
+    isEditable: isOpen,
+    isSaving,
+    canSave,
+    type: (text: string) => drafts.update(id, (draft) => ({ text, base: draft?.base ?? saved?.text ?? "" })),
+    keepMine: () => drafts.update(id, (draft) => draft && { ...draft, base: saved?.text ?? "" }),
+    discard: () => drafts.update(id, () => undefined),
+    async save(): Promise<void> {
+      if (!canSave) return;
+      const sent = draft.text;
+      await write(sent);
+      // The user may have typed more while the request was on its way.
+      drafts.update(id, (latest) => (latest && latest.text !== sent ? { ...latest, base: sent } : undefined));
+    },
+  };
+}

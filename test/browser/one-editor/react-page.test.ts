@@ -1,0 +1,18 @@
+import { readFileSync } from "node:fs";
+import { createElement } from "react";
+import { renderToString } from "react-dom/server";
+import { expect, it, vi } from "vitest";
+import { modulesOf } from "../../docs/page-modules.ts";
+
+const PAGE = new URL("../../../docs/start/platforms/react.md", import.meta.url);
+const { write } = modulesOf([]);
+
+it("on a server, the snippet of the React page asks nobody and claims nothing about the lock", async () => {
+  const [, code = ""] = /^```tsx\n(.*?)^```$/ms.exec(readFileSync(PAGE, "utf8")) ?? [];
+  const { SignedIn } = await import(write("signed-in.tsx", code));
+  using fetch = vi.spyOn(globalThis, "fetch");
+  const html = renderToString(createElement(SignedIn));
+  expect(html).toContain("Connecting…");
+  expect(html).not.toContain("is editing");
+  expect(fetch).not.toHaveBeenCalled();
+});

@@ -1,0 +1,146 @@
+import { expect, it, vi } from "vitest";
+import { createRandom } from "../../../packages/dev/testing/random.ts";
+import { chromiumPath } from "../../../scripts/system-packages.ts";
+import { startRealChromium } from "../../support/real-browsers.ts";
+import { startOneEditor } from "./app.ts";
+import { startNetwork } from "./network.ts";
+import { Typist } from "./typist.ts";
+
+// Two users act at random in examples/one-editor. The judge is the words that they have typed. The seed fixes the
+// choices but not the timing, so a failure also prints the steps. HOLDFAST_PROPERTY_SEED=7 draws other ones.
+
+const SEED = Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
+const STEPS = 120;
+const DOCUMENTS = ["roadmap", "press-kit"];
+/** Users give text up rarely, so that drafts live long enough to be lost. Other buttons weigh 6. */
+const WEIGHTS: Record<string, number> = { Discard: 1, Done: 2, Save: 4, "Save and hand over": 2 };
+const PATIENCE = { timeout: 20_000, interval: 25 };
+
+interface Word {
+  readonly word: string;
+  readonly author: Typist;
+  readonly id: string;
+  isStored: boolean;
+}
+
+it.skipIf(chromiumPath() === null && !process.env.CI)(
+  `a typed word is saved, stays on the screen or is given up, and "Saved" means saved (seed ${SEED})`,
+  { timeout: 240_000 },
+  async ({ onTestFailed }) => {
+    await using stack = new AsyncDisposableStack();
+    const app = stack.adopt(await startOneEditor(), (app) => app.stop());
+    const browser = stack.adopt(await startRealChromium(), (browser) => browser.close());
+    const steps: string[] = [];
+    onTestFailed(() => console.error(steps.join("\n")));
+
+    /** All that was typed, except what a user has given up. */
+    let words: Word[] = [];
+    const giveUp = (isMeant: (word: Word) => boolean) => {
+      words = words.filter((word) => !isMeant(word));
+    };
+    const onStored = (text: string) => {
+      for (const word of words) word.isStored ||= text.includes(word.word);
+    };
+    const storedText = async (id: string) =>
+      (await fetch(`${app.url}/api/documents/${id}`, { headers: { "x-demo-user": "Judge" } })).text();
+
+    const users: Typist[] = [];
+    for (const name of ["Ann", "Bob"]) {
+      const network = stack.use(await startNetwork(app.url, onStored));
+      const page = await (await browser.createBrowserContext()).newPage();
+      page.on("dialog", (dialog) => dialog.accept());
+      await page.goto(`${network.url}/?user=${name}#roadmap`);
+      await page.waitForSelector("textarea");
+      users.push(new Typist(name, page, network));
+    }
+
+    async function type(user: Typist, id: string) {
+      const word = await user.type();
+      if (word) words.push({ word, author: user, id, isStored: false });
+    }
+
+    async function click(user: Typist, button: string) {
+      const seen = await user.click(button);
+      if (!seen) return;
+      if (button === "Discard") giveUp(({ word, isStored }) => !isStored && seen.own.includes(word));
+      if (button === "Keep my text")
+        giveUp(({ word }) => seen.conflicting.includes(word) && !seen.own.includes(word));
+    }
+
+    /** A page may need a moment to learn of a change. A lost word never comes back. */
+    const judge = (user: Typist) =>
+      vi.waitFor(async () => {
+        expect(users.some(({ network }) => network.hasSaveAtServer())).toBe(false);
+        const screen = await user.look();
+        const stored = await storedText(screen.id);
+        const isKept = ({ word, author, id, isStored }: Word) => {
+          if (isStored) return id !== screen.id || stored.includes(word);
+          if (author !== user) return true;
+          return id === screen.id ? screen.text.includes(word) : screen.markedUnsaved.includes(id);
+        };
+        const lost = words.filter((word) => !isKept(word)).map(({ word }) => word);
+        expect(lost, `words that are lost, as ${user.name} sees it`).toEqual([]);
+        if (screen.label === "Saved") expect(screen.text, `what ${user.name} sees as saved`).toBe(stored);
+      }, PATIENCE);
+
+    /** Otherwise most steps would meet a page that is still loading. */
+    const settle = (user: Typist) =>
+      vi.waitFor(async () => {
+        const { banner, isEditable } = await user.look();
+        if (!user.network.isOnline()) return;
+        expect(banner).not.toMatch(/^(Connecting|You are offline)/);
+        if (banner.startsWith("You are editing")) expect(isEditable).toBe(true);
+      }, PATIENCE);
+
+    async function actsOf(user: Typist): Promise<[name: string, weight: number, act: () => unknown][]> {
+      const { id, isEditable, buttons } = await user.look();
+      const { network } = user;
+      const duringSave = (button: string, meanwhile: () => unknown) => async () => {
+        const answer = network.holdAnswers();
+        await click(user, button);
+        await meanwhile();
+        answer();
+      };
+      const loseAnswer = async () => {
+        await judge(user);
+        network.setOnline(false);
+      };
+      const saving = buttons.includes("Save") ? buttons.filter((one) => /^(Save|Done)/.test(one)) : [];
+      const other = DOCUMENTS.find((one) => one !== id) ?? id;
+      type Act = [string, number, () => unknown];
+      return [
+        ["types", isEditable ? 10 : 0, () => type(user, id)],
+        [`opens ${other}`, id === DOCUMENTS[0] ? 2 : 8, () => user.open(other)],
+        network.isOnline()
+          ? ["goes offline", 1, () => network.setOnline(false)]
+          : ["goes online", 20, () => network.setOnline(true)],
+        ...buttons.map((one): Act => [`clicks ${one}`, WEIGHTS[one] ?? 6, () => click(user, one)]),
+        ...saving.flatMap((one): Act[] => [
+          [`clicks ${one} and types on`, 4, duringSave(one, () => type(user, id))],
+          [`clicks ${one} and loses the answer`, 1, duringSave(one, loseAnswer)],
+        ]),
+      ];
+    }
+
+    for (let step = 1; step <= STEPS; step++) {
+      // Each step has its own source, so that a difference in timing does not shift all later choices.
+      const random = createRandom(SEED, `step ${step}`);
+      const user = random.pick(users);
+      await settle(user);
+      const acts = await actsOf(user);
+      const [name, , act] = random.pick(acts.flatMap((one) => Array.from({ length: one[1] }, () => one)));
+      steps.push(`${step}. ${user.name} ${name}`);
+      await act();
+      for (const one of users) await judge(one);
+    }
+
+    for (const user of users) {
+      user.network.setOnline(true);
+      for (const id of DOCUMENTS) {
+        await user.open(id);
+        await judge(user);
+      }
+    }
+    expect(words.filter(({ isStored }) => isStored)).not.toEqual([]);
+  },
+);
