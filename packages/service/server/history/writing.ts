@@ -5,22 +5,13 @@ import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { noteUsage } from "../inventory/lock-index.ts";
 import { inParts } from "../lists.ts";
-import { announcement } from "./announcements.ts";
-import { increments } from "./counters.ts";
-import { EVENT_FIELD } from "./entries.ts";
+import { appendEvents } from "./append.ts";
 
 /** An event before it is written. The database assigns its id. */
 export type NewEvent = Omit<LockEventBody, "id">;
 
-/** How often the TTL of a history is renewed, unless it is shorter. */
-const RENEWED_MS = 3_600_000;
 /** How long repeated reports of the same loss are ignored. */
 const LOSS_KNOWN_MS = 86_400_000;
-
-const LOSSES: ReadonlySet<NewEvent["type"]> = new Set(["expired", "lost", "broken"]);
-const MAX_LOSSES = 200;
-
-const renewals = /* @__PURE__ */ mapPerService<number>(1000);
 
 /** @param together - Whether they can be combined with events of other requests, and be written after this resolves. */
 export async function writeEvents(
@@ -39,9 +30,11 @@ async function write(context: TenantContext, events: readonly NewEvent[]): Promi
   const { tenant, onEvent } = context;
   const at = Date.now();
   try {
-    await send(context, events, at);
+    const inUse = events
+      .filter(({ type }) => type === "acquired" || type === "queued")
+      .map(({ name }) => name);
+    await Promise.all([appendEvents(context, events), noteUsage(context, inUse)]);
   } catch (error) {
-    renewals(context.service).delete(context.keys.events);
     const reason = databaseProblem(error).message;
     notify(onEvent, { type: "trouble", at, during: "recording", reason, tenant });
   }
@@ -65,41 +58,6 @@ async function withoutKnownLosses(
   const answers = await pipeline.exec<(string | null)[]>().catch(() => losses.map(() => "OK"));
   const known = new Set(losses.filter((_, i) => answers[i] === null));
   return events.filter((event) => !known.has(event));
-}
-
-/** Uses a pipeline, which is billed one command less than a script. */
-async function send(context: TenantContext, events: readonly NewEvent[], now: number): Promise<void> {
-  const { service, keys } = context;
-  const history = service.options.history;
-  const pipeline = context.db.redis.pipeline();
-  const add = (key: string, event: NewEvent, threshold: number) =>
-    pipeline.xadd(
-      key,
-      "*",
-      { [EVENT_FIELD]: JSON.stringify(event) },
-      { trim: { type: "MAXLEN", comparison: "~", threshold } },
-    );
-  for (const event of events) add(keys.events, event, history.events);
-  const losses = events.filter(({ type }) => LOSSES.has(type));
-  for (const event of losses) add(keys.latestLosses, event, MAX_LOSSES);
-  if (losses.length > 0) pipeline.pexpire(keys.latestLosses, history.keepMs);
-  // Only a notification. Followers read the stream, so that no event is missed or repeated.
-  pipeline.publish(keys.events, announcement(events.map(({ name }) => name)));
-  for (const [field, by] of increments(events)) pipeline.hincrby(keys.counters, field, by);
-  if (renewalIsDue(context, keys.events, history.keepMs, now)) {
-    pipeline.xtrim(keys.events, { strategy: "MINID", exactness: "~", threshold: now - history.keepMs });
-    for (const key of [keys.events, keys.counters]) pipeline.pexpire(key, history.keepMs);
-  }
-  const inUse = events.filter(({ type }) => type === "acquired" || type === "queued").map(({ name }) => name);
-  await Promise.all([pipeline.exec(), noteUsage(context, inUse)]);
-}
-
-function renewalIsDue({ service }: TenantContext, key: string, keepMs: number, now: number) {
-  const known = renewals(service);
-  const last = known.get(key);
-  if (last !== undefined && now - last < Math.min(RENEWED_MS, keepMs / 10)) return false;
-  known.set(key, now);
-  return true;
 }
 
 interface Unwritten {

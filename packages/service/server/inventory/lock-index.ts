@@ -15,11 +15,14 @@ export const NOTE_EVERY_MS = 60_000;
 /** A name stays for this long after it was noted, since it may be acquired again without a new note. */
 const KEEP_NOTED_MS = 2 * NOTE_EVERY_MS;
 const TTL_MS = 31 * 86_400_000;
-const RENEW_TTL_MS = 3_600_000;
 const NAMES_PER_COMMAND = 5000;
 /** No lock has this name. It keeps the set from being emptied, which would remove its TTL. */
 const PLACEHOLDER = { member: "", score: Number.MAX_SAFE_INTEGER };
 
+/**
+ * Only limits how often the notes are written. If the database loses them, the scan still finds the locks and tenants, and
+ * does so at once in a database that has just been emptied.
+ */
 const notedAt = /* @__PURE__ */ mapPerService<number>(10_000);
 
 /** Notes that the tenant is active, and that these locks are in use. */
@@ -28,18 +31,17 @@ export async function noteUsage(context: TenantContext, names: readonly string[]
   const now = Date.now();
   const noted = notedAt(service);
   const taken: string[] = [];
-  const isDue = (what: string, everyMs: number) => {
+  const isDue = (what: string) => {
     const key = `${tenant ?? ""} ${what}`;
-    if (now - (noted.get(key) ?? 0) < everyMs) return false;
+    if (now - (noted.get(key) ?? 0) < NOTE_EVERY_MS) return false;
     noted.set(key, now);
     taken.push(key);
     return true;
   };
-  const newNames = names.filter((name) => isDue(`name ${name}`, NOTE_EVERY_MS));
-  const writes: Promise<unknown>[] = [];
-  if (newNames.length > 0 && isDue("ttl", RENEW_TTL_MS)) writes.push(createIndex(context));
-  writes.push(addNames(context, newNames));
-  if (isDue("activity", NOTE_EVERY_MS)) {
+  const newNames = names.filter((name) => isDue(`name ${name}`));
+  const isActivityDue = isDue("activity");
+  const writes: Promise<unknown>[] = [addNames(context, newNames, isActivityDue)];
+  if (isActivityDue) {
     writes.push(db.redis.set(sharedKeys(service).activity, now, { px: TTL_MS }));
     writes.push(dropOldest(context));
     if (tenant !== undefined) writes.push(addTenants(context, [tenant], now));
@@ -52,7 +54,7 @@ export async function noteUsage(context: TenantContext, names: readonly string[]
 
 /** Adds names that the scan has found. */
 export async function addFoundNames(context: TenantContext, names: readonly string[]): Promise<void> {
-  if (names.length > 0) await awaitReply(Promise.all([createIndex(context), addNames(context, names)]));
+  if (names.length > 0) await awaitReply(addNames(context, names, true));
 }
 
 /** @param at - The time of their activity, unless a later one is known. */
@@ -76,14 +78,20 @@ async function dropOldest({ db, keys }: TenantContext): Promise<void> {
   if (at !== undefined) await db.redis.zremrangebyscore(keys.locks, 0, Number(at));
 }
 
-function createIndex({ db, keys }: TenantContext): Promise<unknown> {
-  return db.redis.pipeline().zadd(keys.locks, PLACEHOLDER).pexpire(keys.locks, TTL_MS).exec();
-}
-
-function addNames({ db, keys }: TenantContext, names: readonly string[]): Promise<unknown> {
-  const members = names.map((name) => ({ score: Date.now(), member: encodeName(name) }));
-  const parts = inParts(members, NAMES_PER_COMMAND) as [Member][];
-  return Promise.all(parts.map((part) => db.redis.zadd(keys.locks, ...part)));
+/** @param renews - Whether to set the TTL of the index in any case. Otherwise it is set only for a new index. */
+async function addNames(
+  { db, keys }: TenantContext,
+  names: readonly string[],
+  renews: boolean,
+): Promise<void> {
+  const members = [...new Set(names)].map((name) => ({ score: Date.now(), member: encodeName(name) }));
+  const setTtl = () => db.redis.pexpire(keys.locks, TTL_MS);
+  const adding = inParts(members, NAMES_PER_COMMAND).map(async (part) => {
+    const added = await db.redis.zadd(keys.locks, PLACEHOLDER, ...part);
+    // The placeholder was new too, so this command has created the index.
+    if (!renews && Number(added) > part.length) await setTtl();
+  });
+  await Promise.all([...adding, renews && setTtl()]);
 }
 
 /** Returns the names, each with the time at which it was noted. */

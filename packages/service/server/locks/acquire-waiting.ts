@@ -16,12 +16,14 @@ import type { LockRequest } from "./lock-request.ts";
 /**
  * Waits for the locks while the client's request is open.
  *
+ * @param noted - Resolves when the caller has been noted, if that has begun.
  * @returns the grant, or an empty response if the client has disconnected.
  */
 export async function acquireWaiting(
   c: ServiceContext,
   request: LockRequest,
   { attempt, owner }: Claim,
+  noted: Promise<void> | undefined,
 ): Promise<Granted | Response> {
   const { body, targets } = request;
   const { ttlMs, waitMs, metadata, lockDelayMs, claimMs } = body;
@@ -33,7 +35,7 @@ export async function acquireWaiting(
   const { locks, storeTime } = createWaitingLocks(c, owner, ({ type }) => {
     if (type !== "contended") return;
     contended = true;
-    void noteCaller(c, attempt, request);
+    if (!noted) void noteCaller(c, attempt, request);
   });
   const workedMs = () => Math.floor(performance.now() - c.get("arrivedAt"));
   const contendedMs = () => (contended ? workedMs() : 0);

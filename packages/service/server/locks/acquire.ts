@@ -8,7 +8,7 @@ import { timeLimits } from "../instance/limits.ts";
 import { acquireAtOnce } from "./acquire-at-once.ts";
 import { acquireWaiting } from "./acquire-waiting.ts";
 import { ended, leaseBody } from "./answers.ts";
-import { noteCaller } from "./callers.ts";
+import { keepCaller, noteCaller } from "./callers.ts";
 import { completeClaim, isNamed, newClaim } from "./claim.ts";
 import { connect } from "./connection.ts";
 import { deliver } from "./delivery.ts";
@@ -50,7 +50,7 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
   const noted = isNoted ? noteCaller(c, claim.attempt, request) : undefined;
   // A single command cannot acquire names in different slots, so the SDK acquires them one after the other.
   const atOnce = waits ? undefined : await acquireAtOnce(c, request, claim, noted);
-  const granted = atOnce ?? (await acquireWaiting(c, request, claim));
+  const granted = atOnce ?? (await acquireWaiting(c, request, claim, noted));
   if (granted instanceof Response) return granted;
   // Watchers that learn of the grant, and a server that checks a save, must find its user.
   await noted;
@@ -58,6 +58,8 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
   const { ttlMs } = body;
   const { rows, claim: owned, remainingMs, contendedMs: waitedMs, before = [] } = granted;
   if (remainingMs <= 0) throw ended(name, named);
+  // The database may have lost the note during a wait, and a repeated request may return a lease that was extended.
+  if ((!atOnce && waitedMs > 0) || remainingMs > ttlMs) await keepCaller(c, claim.attempt, remainingMs);
   if (before.length > 0) audit(c, { action: "lock-stolen", target: name });
 
   const lease = leaseBody({ ...granted, mode, ttlMs, remainingMs });

@@ -4,14 +4,13 @@ import { attemptHash } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { ROUND_TRIP_MS } from "../instance/limits.ts";
-import { mapPerService } from "../instance/service.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { isOwnAttempt } from "./claim.ts";
 import type { LockRequest } from "./lock-request.ts";
 
 // Whose attempt a holder or waiter is. A lock knows only the attempt, and metadata is whatever its caller sends. So the
 // service notes the caller in a key of its own: for each attempt of a user, and for each attempt of an API key that
-// waits or steals.
+// waits or steals. Each request of the attempt writes or extends the note, since the database may have lost it.
 
 export interface Caller {
   /** The key's label, or `<issuer's name>|<sub>`. */
@@ -22,49 +21,35 @@ export interface Caller {
   readonly tookOver?: true | undefined;
 }
 
-/** A note outlasts its lease by this long, so that only one renewal in many has to extend it. */
+/** A note outlasts its lease by this long, which is more than the longest pause between two requests of a waiter. */
 const SPARE_MS = 600_000;
-/** Longer than the longest pause between two requests of a waiter. */
-const MIN_SPARE_MS = 180_000;
-
-/** When the notes that this instance has written expire, by key. */
-const expiries = /* @__PURE__ */ mapPerService<number>(10_000);
 
 /** Notes the caller of an attempt. A failure does not fail the request, and the attempt's next request tries again. */
-export async function noteCaller(
-  c: ServiceContext,
-  attempt: string,
-  { body, steals }: LockRequest,
-): Promise<void> {
-  if (c.var.principal.via === "operator") return;
-  const noting = unlessNoted(c, attempt, body.waitMs + body.ttlMs, (key, px) => write(c, key, px, steals));
-  inBackground(c)(noting);
-  await atMost(systemClock, ROUND_TRIP_MS, noting, undefined).catch(() => {});
+export function noteCaller(c: ServiceContext, attempt: string, { body, steals }: LockRequest): Promise<void> {
+  if (c.var.principal.via === "operator") return Promise.resolve();
+  return withNote(c, attempt, (key) => write(c, key, body.waitMs + body.ttlMs + SPARE_MS, steals));
 }
 
-/** Keeps the note of a user's lease that was extended. Another principal that has adopted it does not become its user. */
-export function keepCaller(c: ServiceContext, attempt: string, lastsMs: number): void {
+/** Keeps the note of a user's lease, or writes it again. Another principal that has adopted the lease does not become its user. */
+export function keepCaller(c: ServiceContext, attempt: string, remainingMs: number): Promise<void> {
   const { principal } = c.var;
-  if (principal.via !== "jwt") return;
-  const keep = async (key: string, px: number) => {
+  if (principal.via !== "jwt") return Promise.resolve();
+  const px = Math.ceil(remainingMs) + SPARE_MS;
+  return withNote(c, attempt, async (key) => {
     const exists = await awaitReply(tenantContext(c).db.redis.pexpire(key, px));
     if (!exists && (await isOwnAttempt(principal, attempt))) await write(c, key, px);
-  };
-  inBackground(c)(unlessNoted(c, attempt, lastsMs, keep));
+  });
 }
 
-async function unlessNoted(
+/** Waits one round trip for the change, which then goes on in the background. Never rejects. */
+async function withNote(
   c: ServiceContext,
   attempt: string,
-  lastsMs: number,
-  note: (key: string, px: number) => Promise<void>,
+  change: (key: string) => Promise<void>,
 ): Promise<void> {
-  const known = expiries(c.var.service);
-  const key = toKey(tenantContext(c), await attemptHash(attempt));
-  const neededUntil = Date.now() + lastsMs;
-  if ((known.get(key) ?? 0) > neededUntil + MIN_SPARE_MS) return;
-  await note(key, lastsMs + SPARE_MS);
-  known.set(key, neededUntil + SPARE_MS);
+  const changing = attemptHash(attempt).then((hash) => change(toKey(tenantContext(c), hash)));
+  inBackground(c)(changing);
+  await atMost(systemClock, ROUND_TRIP_MS, changing, undefined).catch(() => {});
 }
 
 async function write(c: ServiceContext, key: string, px: number, tookOver?: boolean): Promise<void> {

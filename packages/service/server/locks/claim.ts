@@ -87,6 +87,11 @@ async function boundAttempt(principal: Principal, attemptId: string): Promise<st
   throw unprocessable([{ field: "attemptId", detail: "names an attempt of another key." }]);
 }
 
+/** Whether a user or an API key made the attempt, as opposed to the operator or an SDK. */
+export function isBound(attempt: string): boolean {
+  return BOUND.test(attempt);
+}
+
 export async function isOwnAttempt(principal: Principal, attempt: string): Promise<boolean> {
   return attempt.startsWith(await startOfAttempts(principal));
 }

@@ -28,7 +28,7 @@ export const extend: Handler<"extend"> = async (c, { params: { name }, body }) =
     throw new LockLostError(name, body.fence ?? 0, "taken");
   }
   noteInUse(c, [name]);
-  keepCaller(c, claim.attempt, ttlMs);
+  void keepCaller(c, claim.attempt, remainingMs);
   const lease = leaseBody({
     rows: [{ name, fence: held.fence }],
     claim,
@@ -133,9 +133,10 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
     c,
     leases.filter((_, i) => remainingMs[i]).map(({ name }) => name),
   );
-  const extended = rows.filter((_, i) => remainingMs[i]);
-  for (const [attempt, ttlMs] of new Map(extended.map((row) => [row.attempt, row.ttlMs])))
-    keepCaller(c, attempt, ttlMs);
+  const longest = new Map<string, number>();
+  for (const [i, { attempt }] of rows.entries())
+    longest.set(attempt, Math.max(longest.get(attempt) ?? 0, remainingMs[i] ?? 0));
+  for (const [attempt, leftMs] of longest) if (leftMs > 0) void keepCaller(c, attempt, leftMs);
   const now = Date.now();
   record(
     c,

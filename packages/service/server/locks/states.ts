@@ -9,6 +9,7 @@ import { readNamedLocks } from "../inventory/locks.ts";
 import type { SeenLock } from "../inventory/seen-lock.ts";
 import type { Principal } from "../options/options.ts";
 import { type Caller, readCallers } from "./callers.ts";
+import { isBound } from "./claim.ts";
 
 // Who holds and who waits for many locks. One command reads the records of all of them. Queues and users cost more, so
 // they are read again only when the record of their lock has changed.
@@ -48,14 +49,18 @@ export async function readStates(
 async function findDetails(context: TenantContext, locks: readonly SeenLock[], changed: ReadonlySet<string>) {
   const known = knownDetails(context.service);
   const keyOf = (name: string) => `${context.tenant ?? ""} ${name}`;
+  const current = (lock: SeenLock) => {
+    const details = known.get(keyOf(lock.name));
+    return details?.version === versionOf(lock) && !changed.has(lock.name) ? details : undefined;
+  };
   const found = new Map<string, Details>();
   for (const lock of locks) {
-    const details = known.get(keyOf(lock.name));
-    if (details?.version === versionOf(lock) && !changed.has(lock.name)) found.set(lock.name, details);
+    const details = current(lock);
+    if (details && !mayGetUser(context, lock, details)) found.set(lock.name, details);
   }
-  const unknown = locks.filter(({ name }) => !found.has(name));
+  const incomplete = locks.filter(({ name }) => !found.has(name));
   const read = await Promise.all(
-    unknown.map(async (lock) => ({ lock, ...(await readPeople(context, lock)) })),
+    incomplete.map(async (lock) => ({ lock, ...(current(lock) ?? (await readPeople(context, lock))) })),
   );
   const all = await readCallers(context, read.flatMap(hashesOf));
   for (const { lock, ...people } of read) {
@@ -65,6 +70,16 @@ async function findDetails(context: TenantContext, locks: readonly SeenLock[], c
     found.set(lock.name, details);
   }
   return found;
+}
+
+/** If the note of a user's lease is missing, the next renewal writes it again. That leaves the version as it is. */
+function mayGetUser(
+  { service }: TenantContext,
+  { holder }: SeenLock,
+  { holders, callers }: Details,
+): boolean {
+  const mayBeUser = service.options.jwt.length > 0 && isBound(holder?.attempt ?? "");
+  return mayBeUser && holders.some(({ hash }) => !callers.has(hash));
 }
 
 const hashesOf = ({ holders, waiters }: People) => [...holders, ...waiters].map(({ hash }) => hash);
