@@ -2,12 +2,13 @@ import { abortedBy } from "../core/abort.ts";
 import type { LockCommands } from "../core/commands/lock-commands.ts";
 import { forSeveral } from "../core/commands/slots.ts";
 import type { Claim } from "../core/commands/target.ts";
-import { hasCode, withLock } from "../core/errors.ts";
+import { withLock } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
 import type { KeeperCommands } from "../core/lease/extend.ts";
 import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
 import type { Attempts } from "./attempts.ts";
+import { extendAtAnyService, listAtAnyService } from "./legacy.ts";
 import type { StandIn } from "./page/stand-in.ts";
 import {
   readAcquire,
@@ -187,11 +188,7 @@ export function httpCommands(
           // After a dialog, an answer from before it would make the lease seem expired.
           return (await Promise.all(answers).finally(standIn?.caughtUp)).flat();
         };
-        const extended = extend(extensions(rows)).catch((error) => {
-          // An older service refuses `minFence`.
-          if (!hasCode(error, "invalid-argument") || !rows.some((row) => row.minFence)) throw error;
-          return extend(extensions(rows.map(({ minFence: _, ...row }) => row)));
-        });
+        const extended = extendAtAnyService(rows, (sent) => extend(extensions(sent)));
         for (const lease of leases) attempts.extending(lease, extended);
         const remaining = await extended;
         for (const [i, { name, attempt, owner }] of leases.entries())
@@ -249,11 +246,7 @@ export function httpCommands(
       async list(query, options) {
         const path = pagePath("v1/locks", { ...query, limit: Math.min(query.limit, 100) });
         const get = (path: string) => send("inspect", [], options, { method: "GET", path }, readPage);
-        return get(`${path}&details=true`).catch((error) => {
-          // An older service refuses `details`. Its locks are then inspected one by one.
-          if (hasCode(error, "invalid-argument")) return get(path);
-          throw error;
-        });
+        return listAtAnyService(path, get);
       },
     };
   };

@@ -1,4 +1,4 @@
-import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
+import { HoldfastError, invalid } from "../../core/errors.ts";
 import type {
   BeginAsk,
   BeginReply,
@@ -7,11 +7,11 @@ import type {
   FinishReply,
   Reopened,
 } from "../../cron/index.ts";
-import { TASK_LIMITS } from "../../runs/check.ts";
 import type { Client } from "../client.ts";
 import { clientInternals } from "../internals.ts";
 import { fits, pagePath, segment } from "../transport/requests.ts";
 import type { Answer } from "../transport/transport.ts";
+import { beginAtAnyService, finishAtAnyService } from "./legacy.ts";
 
 /**
  * Returns the commands for the state of jobs over the lock service, for `createCronOver` and `createOnceOver`.
@@ -38,32 +38,17 @@ export function cronCommands(client: Client): CronCommands {
     begin(ask, options) {
       const send = (body: BeginAsk) =>
         transport.call({ path: "v1/tasks/begin", body }, options, readState<BeginReply>(BEGUN));
-      const { missedAfterMs, ...plain } = ask;
-      return send(ask).catch((error: unknown) => {
-        // An earlier service refuses `missedAfterMs`, which platforms set by default. Only the status depends on it.
-        if (missedAfterMs !== undefined && hasCode(error, "invalid-argument")) return send(plain);
-        throw error;
-      });
+      return beginAtAnyService(ask, send);
     },
     async finish(ask, options) {
       const send = (body: FinishAsk) =>
         transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISHED));
-      const { resultTypes, ...plain } = ask;
       // The caller then reports the success without its result.
       if (ask.result !== null && !fits(ask))
         throw new HoldfastError("refused", "the result is too large for a request to the lock service.", {
           reason: "too-large",
         });
-      // An earlier service refuses a `keepForMs` of 0, and the first ones `resultTypes` too. The success matters more:
-      // without it, the work is done again.
-      const keepForMs = Math.max(ask.keepForMs, TASK_LIMITS.keepForMs.min);
-      const sendInstead = (body: FinishAsk, differs: boolean) => (error: unknown) => {
-        if (differs && hasCode(error, "invalid-argument")) return send(body);
-        throw error;
-      };
-      return send(ask)
-        .catch(sendInstead({ ...ask, keepForMs }, keepForMs !== ask.keepForMs))
-        .catch(sendInstead({ ...plain, keepForMs }, resultTypes !== undefined));
+      return finishAtAnyService(ask, send);
     },
     look: (ask, options) =>
       transport.call({ path: "v1/tasks/look", body: ask }, options, (answer) => {

@@ -1,6 +1,7 @@
 import { isAfter } from "../history/entries.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import { type Alert, alertFor } from "./alert.ts";
+import { legacySince } from "./legacy.ts";
 import { type Finding, lossProblem, type Rule } from "./problems.ts";
 import { type Check, findProblems, findStates } from "./state.ts";
 
@@ -19,7 +20,7 @@ export interface Reported {
 interface OpenAlert {
   readonly alert: Alert;
   readonly keys: readonly string[];
-  /** When each problem began, by its key. Earlier versions stored only the alert's `since`. */
+  /** When each problem began, by its key. */
   readonly since?: Readonly<Record<string, number>>;
 }
 
@@ -67,7 +68,7 @@ export function findChanges(before: Reported, check: Check, options: AlertsOptio
 
 function endAlerts(open: readonly OpenAlert[], check: Check, options: AlertsOptions) {
   const problems = open.flatMap(({ alert, keys, since }) =>
-    keys.map((key) => ({ key, rule: alert.rule, since: since?.[key] ?? alert.since })),
+    keys.map((key) => ({ key, rule: alert.rule, since: since?.[key] ?? legacySince(alert) })),
   );
   const states = findStates(problems, check, options);
   const lasting: OpenAlert[] = [];

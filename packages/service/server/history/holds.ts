@@ -3,11 +3,12 @@ import { EVENT_TYPES } from "../../protocol/plain.ts";
 import type { Command } from "../instance/database.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
+import { legacyHoldFields } from "./legacy.ts";
 
 export interface Hold {
   /** When the lease ends unless it is extended, by the service's clock. */
   readonly expiresAt: number;
-  /** How long the lease was at first. Only earlier versions use it. */
+  /** See legacy.ts. */
   readonly ttlMs?: number;
   readonly actor: string;
   readonly actorLabel?: string | undefined;
@@ -57,8 +58,8 @@ export function heldAfter(
     else if (type === "acquired") {
       if (mode === "exclusive" && fence !== undefined) taken.push({ fence, at });
       if (expiresAt === undefined || hasEnded(event, ended.get(holder)) || held.size >= MAX_HOLDERS) continue;
-      const ttlMs = expiresAt - at;
-      held.set(holder, { expiresAt, ttlMs, fence, actor, actorLabel, holderName, kind, mode });
+      const legacy = legacyHoldFields(at, expiresAt);
+      held.set(holder, { expiresAt, ...legacy, fence, actor, actorLabel, holderName, kind, mode });
     }
   }
   for (const [holder, hold] of held) {
