@@ -63,7 +63,7 @@ export class Closing {
     if (keeper.openReleases > 0)
       throw new HoldfastError(
         "unavailable",
-        "the store did not answer, so the leases that were not released will expire.",
+        "the store did not answer, so the remaining leases will expire.",
       );
   }
 }
