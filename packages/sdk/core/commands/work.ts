@@ -55,7 +55,7 @@ export interface WorkScripts {
   release(work: Work, ...release: ReleaseArguments): Promise<ReleasedWith<Reply>>;
 }
 
-/** Runs scripts with work on the locks of a namespace. `client/work.ts` takes and releases leases with them. */
+/** Runs scripts with work on the locks of a namespace. `calls/work.ts` takes and releases leases with them. */
 export function workScripts(
   store: Store,
   namespace: string,
