@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { rolldown } from "rolldown";
 import { userEnvironment } from "../support/installed.ts";
-import { releaseSources } from "../support/released.ts";
-import { entriesOf } from "./release.ts";
+import { entriesOf, releaseSources } from "../support/released.ts";
 
 /** The programs, by their file in the package, with their source in the layouts of all releases. */
 export const PROGRAMS = {

@@ -2,9 +2,9 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript-api";
+import { entriesOf } from "../support/released.ts";
 import { TypeComparison } from "./compare-types.ts";
 import { EXCEPTIONS } from "./known-changes.ts";
-import { entriesOf } from "./release.ts";
 
 /** Programs write these types, and read all others. Each is also compared wherever a function takes or returns it. */
 const WRITTEN = /(Options|Config|Endpoint|Source)$/;

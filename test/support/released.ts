@@ -1,5 +1,16 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
@@ -12,21 +23,15 @@ const CACHE = join(ROOT, "packages/node_modules/.released");
 const SOURCES = join(ROOT, "node_modules/.released");
 
 /** The commits of all releases, the oldest first. Add each new one, and never remove one that people may still run. */
-const COMMITS = ["b1fa972", "7429ad0", "9f9c896a", "8a7264d5"];
+const COMMITS = ["b1fa972", "7429ad0", "9f9c896a", "8a7264d5", "a89e7559"];
 
-/** What a program imports from one release: a module for each part, with the folders of its entries. */
+/** What a program imports from one release: a module for each part, with its import paths then and now. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
-  core: ["sdk/core", "sdk/core/commands"],
-  cron: ["sdk/cron"],
-  client: ["sdk/client", "sdk/client/cron"],
-  hono: ["service/hono", "service/hono/middleware"],
+  core: ["@holdfast/core", "@holdfast/core/commands", "holdfast", "holdfast/commands"],
+  cron: ["@holdfast/cron", "holdfast/cron"],
+  client: ["@holdfast/client", "@holdfast/client/cron", "holdfast/client", "holdfast/client/cron"],
+  hono: ["@holdfast/hono", "@holdfast/hono/middleware", "holdfast/hono", "holdfast/hono/middleware"],
 };
-
-/** In the first releases, each part was a package: `sdk/core/commands` was `core/src/commands`. */
-function entryIn(packages: string, folder: string): string {
-  const isOnePackage = existsSync(join(packages, "sdk"));
-  return join(packages, isOnePackage ? folder : folder.replace(/^\w+\/(\w+)/, "$1/src"), "index.ts");
-}
 
 /** The releases that can be tested here: all, or none in a clone without history. */
 export const RELEASES: readonly string[] = COMMITS.filter(isKnown);
@@ -56,13 +61,39 @@ export function releaseSources(commit: string): string {
   return publish(unfinished, folder);
 }
 
+/** The import paths of a release, each with the file of its source. */
+export async function entriesOf(commit: string): Promise<Record<string, string>> {
+  const sources = releaseSources(commit);
+  // The first releases were several packages.
+  if (!existsSync(join(sources, "packages/core"))) {
+    // Node runs no TypeScript below `node_modules`.
+    const code = stripTypeScriptTypes(readFileSync(join(sources, "scripts/package/entries.ts"), "utf8"));
+    const url = `data:text/javascript,${encodeURIComponent(code)}`;
+    const { ENTRIES }: { ENTRIES: Record<string, string> } = await import(url);
+    return Object.fromEntries(
+      Object.entries(ENTRIES).map(([subpath, file]) => [
+        join("holdfast", subpath),
+        join(sources, "packages", file),
+      ]),
+    );
+  }
+  const entries = globSync(join(sources, "packages/*/")).flatMap((folder) => {
+    const { name, exports = {} } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+    return Object.keys(exports).map((subpath) => [
+      join(name, subpath),
+      join(folder, "src", subpath, "index.ts"),
+    ]);
+  });
+  return Object.fromEntries(entries.filter(([, file = ""]) => existsSync(file)));
+}
+
 /** The folder with a module for each part of a release. It is built once, in a few seconds. */
 export async function releaseFolder(commit: string): Promise<string> {
   const folder = join(CACHE, commit);
   if (existsSync(folder)) return folder;
   mkdirSync(CACHE, { recursive: true });
   const unfinished = mkdtempSync(join(CACHE, "."));
-  await build(join(releaseSources(commit), "packages"), unfinished);
+  await build(await entriesOf(commit), unfinished);
   return publish(unfinished, folder);
 }
 
@@ -77,7 +108,7 @@ function publish(unfinished: string, folder: string): string {
   return folder;
 }
 
-async function build(packages: string, folder: string): Promise<void> {
+async function build(entries: Readonly<Record<string, string>>, folder: string): Promise<void> {
   const bundle = await rolldown({
     input: Object.fromEntries(Object.keys(PARTS).map((part) => [part, `\0${part}`])),
     platform: "neutral",
@@ -89,13 +120,13 @@ async function build(packages: string, folder: string): Promise<void> {
         resolveId(id) {
           if (/^[./\0]/.test(id)) return id.startsWith("\0") ? id : null;
           // The first releases were several packages.
-          const [, name = "", entry = "."] = /^@holdfast\/([a-z-]+)(?:\/(.+))?$/.exec(id) ?? [];
-          return name ? join(packages, name, "src", entry, "index.ts") : { id, external: true };
+          return entries[id] ?? { id, external: true };
         },
         load: (id) =>
           id.startsWith("\0")
             ? PARTS[id.slice(1)]
-                ?.map((folder) => `export * from ${JSON.stringify(entryIn(packages, folder))};`)
+                ?.filter((path) => path in entries)
+                .map((path) => `export * from ${JSON.stringify(entries[path])};`)
                 .join("\n")
             : null,
       },
