@@ -4,6 +4,14 @@ import { slowly } from "../once/clients.ts";
 import { gate } from "../support/order.ts";
 import { storeOf, whereVersionsContend } from "../support/releases.ts";
 
+const WITHOUT_LONG_RESULTS = ["b1fa972", "7429ad0", "9f9c896a", "8a7264d5"];
+
+async function readable(answer: { readonly result?: unknown; readonly resultDropped?: unknown }) {
+  const { result } = answer;
+  if (result instanceof Response) return { ...answer, result: await result.text() };
+  return result instanceof Uint8Array ? { ...answer, result: Buffer.from(result).toString("hex") } : answer;
+}
+
 whereVersionsContend("a released version beside the current `once`", (f, versions) => {
   function connect() {
     const [release, current] = versions;
@@ -17,14 +25,16 @@ whereVersionsContend("a released version beside the current `once`", (f, version
     ["a Response", () => new Response("done")],
     ["an ArrayBuffer", () => ({ pdf: new ArrayBuffer(3) })],
     ["300 kB of bytes", () => randomBytes(300_000)],
-  ])("takes %s for a result that was dropped, and does not run again", async (_, create) => {
+  ])("reads %s, or takes it for a result that was dropped, and does not run again", async (_, create) => {
     const [{ released, current }, key, again] = [connect(), f.name(), vi.fn()];
     await current(key, create);
     // The first releases reject for such a result.
     const answer = await released(key, again).catch((error) => ({ resultDropped: error.message }));
-    expect(answer.resultDropped).toMatch(/too long/);
+    const own = await current(key, again);
+    expect(own.result).toBeDefined();
+    if (WITHOUT_LONG_RESULTS.includes(versions[0].name)) expect(answer.resultDropped).toMatch(/too long/);
+    else expect(await readable(answer)).toEqual(await readable(own));
     expect(again).not.toHaveBeenCalled();
-    expect((await current(key, again)).result).toBeDefined();
   });
 
   it("reads small bytes as it reads its own, and the current one reads those", async () => {
