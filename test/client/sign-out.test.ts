@@ -64,3 +64,17 @@ it("a closed client neither acts nor reads with its token", async () => {
   expect(watched).toMatchObject([{ status: "unknown" }]);
   expect(network).not.toHaveBeenCalled();
 });
+
+it("a closed client does not fetch the next user's token for a lease that it has handed over", async () => {
+  const getToken = vi.fn(() => signToken("ann"));
+  let isSignedOut = false;
+  const refusing: typeof fetch = async (url, init) =>
+    isSignedOut ? new Response(null, { status: 401 }) : fetch(url, init);
+  const { client } = service.client({ getToken, fetch: refusing, retry: { retries: 0 } });
+  const lease = await client.acquire(service.name());
+  lease.toJSON();
+  await client.close();
+  isSignedOut = true;
+  await expect(lease.extend()).rejects.toThrow();
+  expect(getToken).toHaveBeenCalledOnce();
+});
