@@ -8,18 +8,13 @@
 --
 -- One step, to save a round trip.
 --@acknowledged grantedWithWork
-local Acquire = require('locks.acquire')
-local FastPath = require('locks.fast-path')
-local Notifications = require('locks.notifications')
+local AcquireWith = require('locks.acquire-with')
 local Value = require('locks.value')
 
-local key = KEYS[6]
+local function read()
+  return Value.read(KEYS[6])
+end
 
-local granted = FastPath.acquire(unpack(ARGV))
-if granted then return { granted, Value.read(key) } end
-
-local reply, refusal = Acquire.run(unpack(ARGV))
-if refusal then return refusal end
-local found = {}
-if reply[1] == 'granted' then found = Value.read(key) end
-return Notifications.mark_if_muted({ reply, found })
+local reply = AcquireWith.fast(read)
+if reply then return reply end
+return AcquireWith.general(read)

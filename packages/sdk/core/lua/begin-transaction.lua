@@ -7,18 +7,15 @@
 --
 -- One step, to save a round trip.
 --@acknowledged grantedWithWork
-local Acquire = require('locks.acquire')
+local AcquireWith = require('locks.acquire-with')
 local Batch = require('locks.batch')
-local FastPath = require('locks.fast-path')
-local Notifications = require('locks.notifications')
 
 local reads = Batch.decode(6, 6)
 
-local granted = FastPath.acquire(unpack(ARGV, 1, 5))
-if granted then return { granted, Batch.run(reads) } end
+local function read()
+  return Batch.run(reads)
+end
 
-local reply, refusal = Acquire.run(unpack(ARGV, 1, 5))
-if refusal then return refusal end
-local result = {}
-if reply[1] == 'granted' then result = Batch.run(reads) end
-return Notifications.mark_if_muted({ reply, result })
+local reply = AcquireWith.fast(read)
+if reply then return reply end
+return AcquireWith.general(read)

@@ -15,10 +15,8 @@
 --
 -- One step, to save round trips. If it is stopped after the grant, its repetition gets the same lease.
 --@acknowledged beganWithLock
-local Acquire = require('locks.acquire')
+local AcquireWith = require('locks.acquire-with')
 local Clock = require('locks.clock')
-local FastPath = require('locks.fast-path')
-local Notifications = require('locks.notifications')
 local Once = require('once.once')
 local Task = require('runs.task')
 
@@ -102,11 +100,6 @@ end
 local answer = find_answer()
 if answer then return { { 'skipped' }, answer } end
 
-local granted = FastPath.acquire(unpack(ARGV, 1, 5))
-if granted then return { granted, begin(granted[2]) } end
-
-local lock_reply, refusal = Acquire.run(unpack(ARGV, 1, 5))
-if refusal then return refusal end
-local status, fence = lock_reply[1], lock_reply[2]
-if status ~= 'granted' then return Notifications.mark_if_muted({ lock_reply, describe_holder() }) end
-return Notifications.mark_if_muted({ lock_reply, begin(fence) })
+local reply = AcquireWith.fast(begin)
+if reply then return reply end
+return AcquireWith.general(begin, describe_holder)
