@@ -12,7 +12,17 @@ const execute = promisify(execFile);
 /** The libraries that the pages of the releases and the types of the package import. */
 const LIBRARIES = [
   ...["@types/node", "@types/react", "react", "vitest", "@opentelemetry/api"],
-  ...["@upstash/redis", "ioredis", "redis", "hono", "@hono/node-server", "@hono/zod-openapi", "zod", "jose"],
+  ...[
+    "@upstash/redis",
+    "@upstash/lock",
+    "ioredis",
+    "redis",
+    "hono",
+    "@hono/node-server",
+    "@hono/zod-openapi",
+    "zod",
+    "jose",
+  ],
 ];
 
 /** A user's project after the upgrade: the packed package, and the aliases under the names of the first releases. */

@@ -71,7 +71,10 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
   });
 
   it("every setting of the service and the command line is still read", () => {
-    const pages = readAll(["docs/service/*.md", "docs/cli.md"], releaseSources(commit));
+    const pages = readAll(
+      ["docs/service/*.md", "docs/cli.md", "docs/reference/{settings,cli}.md"],
+      releaseSources(commit),
+    );
     const code = readAll("*.js", installed(""));
     const settings = [...new Set(pages.match(/(?<=^\| `)HOLDFAST_[A-Z_]+/gm))];
     expect(settings).toContain("HOLDFAST_API_KEY");
@@ -79,7 +82,7 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
   });
 
   it("every npm script that its pages told operators to run is still there", () => {
-    const pages = readAll("docs/service/{README,deploy,operations}.md", releaseSources(commit));
+    const pages = readAll("docs/{,guides/}service/{README,deploy,operations}.md", releaseSources(commit));
     const scriptsIn = (file: string) => JSON.parse(readFileSync(installed(file), "utf8")).scripts;
     // Those of a clone, and of the project that `holdfast init` writes.
     const scripts = { ...scriptsIn("../package.json"), ...scriptsIn("template/package.json") };
