@@ -1,22 +1,29 @@
 import { globSync, readFileSync } from "node:fs";
-import { FLOORS } from "./rooms/floors.ts";
-import { FOR_TESTS, findWrongImports, placeOf } from "./rooms/wrong-imports.ts";
+import { HOUSE } from "./rooms/house.ts";
+import { FOR_TESTS, findWrongImports, PLACES, placeOf } from "./rooms/wrong-imports.ts";
 
-// Part of `npm run check -- lint`: imports go one way, as `rooms/floors.ts` says.
+// Part of `npm run check -- lint`: imports go one way, as `rooms/house.ts` says.
 
 const PACKAGES = new URL("../packages/", import.meta.url);
 
-const files = globSync("{sdk,service,cli,dev}/**/*.{ts,tsx}", { cwd: PACKAGES })
+const files = globSync("**/*.{ts,tsx}", { cwd: PACKAGES, exclude: ["**/node_modules"] })
   .map((file) => file.replaceAll("\\", "/"))
   .filter((file) => !FOR_TESTS.test(file));
 const inhabited = new Set(files.map(placeOf));
+const rooms = Object.keys(HOUSE);
+
 const problems = [
   ...files.flatMap((file) => findWrongImports(file, readFileSync(new URL(file, PACKAGES), "utf8"))),
-  ...FLOORS.flat()
-    .filter((place) => !inhabited.has(place))
-    .map((place) => `${place} has a floor, but no source file.`),
+  ...PLACES.filter((place) => !inhabited.has(place)).map(
+    ({ path }) => `${path} has a floor, but no source file.`,
+  ),
+  ...Object.entries(HOUSE).flatMap(([room, { uses, usesTypes = [] }], i) =>
+    [...uses, ...usesTypes]
+      .filter((used) => !rooms.slice(0, i).includes(used))
+      .map((used) => `${room} uses ${used}, which does not stand before it.`),
+  ),
 ];
 if (problems.length > 0) {
-  console.error(`${problems.join("\n")}\nThe floors are in scripts/rooms/floors.ts.`);
+  console.error(`${problems.join("\n")}\nThe rooms and their floors are in scripts/rooms/house.ts.`);
   process.exitCode = 1;
 }

@@ -5,7 +5,8 @@ const ONCE = "sdk/once/call.ts";
 
 it.each([
   ["its own folder", 'import { peek } from "./records.ts";'],
-  ["a lower floor", 'import { invalid } from "../core/errors.ts";'],
+  ["a lower floor", 'import { keyCommands } from "./commands/key-commands.ts";'],
+  ["a room that it uses", 'import { invalid } from "../core/errors.ts";'],
   ["a library", 'import { Hono } from "hono";'],
 ])("a file may import from %s", (_, code) => {
   expect(findWrongImports(ONCE, code)).toEqual([]);
@@ -18,15 +19,20 @@ it.each([
   'export * from "../cron/cron.ts";',
   'export type { Cron } from "../cron/cron.ts";',
   'await import("../cron/cron.ts");',
-])("a higher floor is refused: %s", (code) => {
+  'type Cron = import("../cron/cron.ts").Cron;',
+])("a room that it does not use is refused: %s", (code) => {
   expect(findWrongImports(ONCE, code)).toEqual([
-    "sdk/once/call.ts imports sdk/cron/cron.ts, which is not on a lower floor than sdk/once.",
+    'sdk/once/call.ts imports "../cron/cron.ts": sdk/once does not use sdk/cron.',
   ]);
 });
 
 it.each([
   ["a place on the same floor", "sdk/core/quorum/vote.ts", "../lease/lease.ts"],
   ["a file of its folder that stands higher", "sdk/core/errors.ts", "./create-locks.ts"],
+  ["an earlier room that it does not use", ONCE, "../compat/redlock/index.ts"],
+  ["a room whose types only it uses", "sdk/client/client.ts", "../../service/protocol/index.ts"],
+  ["the package by its name", ONCE, "holdfast/cron"],
+  ["a file by the name that a compiler would give it", ONCE, "../cron/index.js"],
   ["a helper of tests", "sdk/core/errors.ts", "./test-clock.ts"],
   ["a file outside of the packages", ONCE, "../../../test/support/fixture.ts"],
 ])("a file may not import from %s", (_, file, source) => {

@@ -1,38 +1,52 @@
 import { posix } from "node:path";
-import { parseSync } from "rolldown/utils";
-import { FLOORS } from "./floors.ts";
+import { HOUSE } from "./house.ts";
+import { findImports, type Import } from "./imports.ts";
 
 // All paths are relative to `packages/`.
 
-const FLOOR_OF = new Map(FLOORS.flatMap((places, floor) => places.map((place) => [place, floor] as const)));
+interface Place {
+  readonly path: string;
+  readonly room: string;
+  readonly floor: number;
+}
+
+export const PLACES: readonly Place[] = Object.entries(HOUSE).flatMap(([room, { floors }]) =>
+  floors.flatMap((places, floor) =>
+    places.split(" ").map((place) => ({ path: posix.join(room, place), room, floor })),
+  ),
+);
 
 /** Tests and their helpers may import anything, and only they may import each other. */
 export const FOR_TESTS = /\.test\.tsx?$|\/test-[^/]*\.ts$|\/(?:test-support|conformance)\//;
+/** Files that import no code. */
+const DATA = /\.(?:css|json|svg)$/;
 
-export function placeOf(file: string): string {
-  return FLOOR_OF.has(file) ? file : posix.dirname(file);
+export function placeOf(file: string): Place | undefined {
+  const find = (wanted: string) => PLACES.find(({ path }) => path === wanted);
+  return find(file) ?? find(posix.dirname(file));
 }
 
-/** Returns a message for each import of a source file that does not go down. */
+/** Returns a message for each import of a source file that the house does not allow. */
 export function findWrongImports(file: string, code: string): string[] {
   const place = placeOf(file);
-  const floor = FLOOR_OF.get(place);
-  if (floor === undefined) return [`${file}: give the folder ${place} a floor.`];
-  const isBelow = (other: string) => (FLOOR_OF.get(other) ?? Number.POSITIVE_INFINITY) < floor;
-  return importedSources(file, code)
-    .filter((source) => FOR_TESTS.test(source) || !(placeOf(source) === place || isBelow(placeOf(source))))
-    .map((source) => `${file} imports ${source}, which is not on a lower floor than ${place}.`);
+  if (!place) return [`${file}: give the folder ${posix.dirname(file)} a floor.`];
+  return findImports(file, code).flatMap((one) => {
+    const problem = findProblem(file, place, one);
+    return problem ? `${file} imports "${one.request}": ${problem}.` : [];
+  });
 }
 
-function importedSources(file: string, code: string): string[] {
-  const { staticImports, staticExports, dynamicImports } = parseSync(file, code).module;
-  const requests = [
-    ...staticImports.map(({ moduleRequest }) => moduleRequest.value),
-    ...staticExports.flatMap(({ entries }) =>
-      entries.flatMap(({ moduleRequest }) => moduleRequest?.value ?? []),
-    ),
-    ...dynamicImports.map(({ moduleRequest: { start, end } }) => code.slice(start + 1, end - 1)),
-  ];
-  const sources = requests.filter((request) => /^\..*\.tsx?$/.test(request));
-  return [...new Set(sources.map((request) => posix.join(posix.dirname(file), request)))];
+function findProblem(file: string, from: Place, { request, isOfTypes }: Import): string | undefined {
+  if (/^holdfast(?:\/|$)/.test(request)) return "write a relative path";
+  if (!request.startsWith(".") || DATA.test(request)) return undefined;
+  if (!/\.tsx?$/.test(request)) return "name the source file, with .ts or .tsx";
+  const source = posix.join(posix.dirname(file), request);
+  const to = placeOf(source);
+  if (!to || FOR_TESTS.test(source)) return "that is no source file of the house";
+  if (to.room === from.room)
+    return to === from || to.floor < from.floor ? undefined : `${to.path} is not below ${from.path}`;
+  const { uses = [], usesTypes = [] } = HOUSE[from.room] ?? {};
+  if (usesTypes.includes(to.room))
+    return isOfTypes ? undefined : `${from.room} uses only types of ${to.room}`;
+  return uses.includes(to.room) ? undefined : `${from.room} does not use ${to.room}`;
 }

@@ -72,7 +72,7 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
 
   it("every setting of the service and the command line is still read", () => {
     const pages = readAll(
-      ["docs/service/*.md", "docs/cli.md", "docs/reference/{settings,cli}.md"],
+      ["docs/service/*.md", "docs/cli.md", "docs/reference/{settings,service,cli}.md"],
       releaseSources(commit),
     );
     const code = readAll("*.js", installed(""));

@@ -39,7 +39,7 @@ function pickFields(error: unknown): Record<string, string | number> {
   return fields;
 }
 
-/** Returns the like of what the attempt threw, or the response with which it failed. */
+/** Returns a copy of the error that the attempt threw, or the response with which it failed. */
 export function recreateFailure({ error, details: json }: Failed): Error | Response {
   const details = (decodeResult(json) ?? {}) as Details;
   if (details.response) return decodeResult(details.response.json, details.response.types) as Response;

@@ -34,7 +34,7 @@ export interface OnceOptions<T = unknown> extends CommonOptions {
   readonly fingerprint?: string;
   /**
    * Throws the redirect or 404 with which an earlier call ended. Needed for SvelteKit, which accepts only its own
-   * objects. Default: throws the like of what Next.js or React Router threw.
+   * objects. Default: throws a copy of what Next.js or React Router threw.
    */
   readonly rethrow?: (answer: ThrownAnswer) => never;
 }

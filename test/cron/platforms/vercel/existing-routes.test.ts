@@ -7,7 +7,7 @@ import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient, fails } from "../../client.ts";
 import { goTo } from "../../schedule/time.ts";
 
-// The cron routes that apps have before they are wrapped. Those with `(req, res)` are in ../platforms/node-routes.test.ts.
+// The cron routes that apps have before they are wrapped. Those with `(req, res)` are in node-routes.test.ts.
 
 const CRON_SECRET = "0123456789abcdef";
 const NIGHTLY = "0 0 * * *";

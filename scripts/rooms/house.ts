@@ -1,0 +1,114 @@
+export interface Room {
+  /** The rooms that it may import from. They stand before it in the house, so imports between rooms go one way. */
+  readonly uses: readonly string[];
+  /** The rooms from which it may import types only, so that their libraries stay out of its bundle. */
+  readonly usesTypes?: readonly string[];
+  /**
+   * Its floors, from the ground up. Each names its places, with spaces between them: folders without their subfolders
+   * (`.` is the room's own), and single files that stand apart from their folder. A file may import from its own place
+   * and from lower floors.
+   */
+  readonly floors: readonly string[];
+}
+
+/** Every folder below `packages/`, and what it may import. `npm run check -- lint` enforces it. */
+export const HOUSE: Readonly<Record<string, Room>> = {
+  "sdk/core": {
+    uses: [],
+    floors: [
+      ".",
+      "store",
+      "commands",
+      "lease quorum",
+      "queue",
+      "calls",
+      "kinds",
+      "create-locks.ts commands/deprecated.ts",
+      "index.ts mutex commands/index.ts",
+    ],
+  },
+  "sdk/compat": { uses: ["sdk/core"], floors: [".", "redlock upstash-lock", "redlock-4"] },
+  "sdk/web-locks": { uses: ["sdk/core"], floors: ["."] },
+  "sdk/runs": { uses: ["sdk/core"], floors: [".", "commands results", "context.ts", "attempt"] },
+  "sdk/once": { uses: ["sdk/core", "sdk/runs"], floors: ["commands", "."] },
+  "sdk/http": {
+    uses: ["sdk/core", "sdk/runs", "sdk/once"],
+    floors: [".", "fetch node hono/follow", "index.ts express fastify hono"],
+  },
+  "sdk/cron": {
+    uses: ["sdk/core", "sdk/runs", "sdk/once"],
+    floors: [
+      "schedule",
+      "commands",
+      "status",
+      "job",
+      ". platforms",
+      "platforms/cloudflare platforms/vercel",
+      "platforms/index.ts",
+    ],
+  },
+  "sdk/stores/memory": {
+    uses: ["sdk/core", "sdk/runs", "sdk/once", "sdk/cron"],
+    floors: ["database", "lock", "jobs", "."],
+  },
+  "sdk/stores/upstash": { uses: ["sdk/core"], floors: ["."] },
+  "sdk/stores/redis": { uses: ["sdk/core"], floors: ["store", "ioredis node-redis", "."] },
+  "service/protocol": { uses: ["sdk/core", "sdk/cron"], floors: [".", "routes", "index.ts"] },
+  "sdk/client": {
+    uses: ["sdk/core", "sdk/runs", "sdk/cron"],
+    usesTypes: ["service/protocol"],
+    floors: ["transport", "page", ".", "watch cron", "index.ts react"],
+  },
+  "service/dashboard": {
+    uses: ["sdk/core", "service/protocol"],
+    floors: ["site/api", "site/state", "site/parts", "site/views site/docs", ". site"],
+  },
+  "service/server": {
+    uses: ["sdk/core", "sdk/runs", "sdk/http", "sdk/cron", "service/protocol"],
+    floors: [
+      ".",
+      "options",
+      "instance",
+      "accounts",
+      "inventory",
+      "history",
+      "locks",
+      "jobs",
+      "overview",
+      "alerts",
+      "app variables opentelemetry",
+      "index.ts",
+    ],
+  },
+  "dev/testing/node": { uses: [], floors: ["."] },
+  "dev/gateway": {
+    uses: ["sdk/core", "dev/testing/node"],
+    floors: [".", "engine", "scripts", "execution", "http", "gateway.ts", "index.ts cli.ts"],
+  },
+  "dev/testing": {
+    uses: ["sdk/core", "dev/testing/node", "dev/gateway"],
+    floors: [". history", "contract simulation history/checks history/linearizable", "history/index.ts"],
+  },
+  cli: {
+    uses: [
+      "sdk/core",
+      "sdk/runs",
+      "sdk/cron",
+      "sdk/stores/redis",
+      "service/protocol",
+      "sdk/client",
+      "service/dashboard",
+      "service/server",
+      "dev/gateway",
+    ],
+    floors: [
+      "output",
+      ".",
+      "child doctor serve",
+      "doctor/checks connect.ts",
+      "commands",
+      "program.ts",
+      "cli.ts",
+    ],
+  },
+};
