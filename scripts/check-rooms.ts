@@ -19,7 +19,7 @@ const problems = [
   ),
   ...Object.entries(HOUSE).flatMap(([room, { uses, usesTypes = [] }], i) =>
     [...uses, ...usesTypes]
-      .filter((used) => !rooms.slice(0, i).includes(used))
+      .filter((used) => !rooms.slice(0, i).includes(used in HOUSE ? used : (placeOf(used)?.room ?? "")))
       .map((used) => `${room} uses ${used}, which does not stand before it.`),
   ),
 ];

@@ -1,5 +1,8 @@
 export interface Room {
-  /** The rooms that it may import from. They stand before it in the house, so imports between rooms go one way. */
+  /**
+   * The rooms that it may import from, or single files of them. They stand before it in the house, so imports between
+   * rooms go one way.
+   */
   readonly uses: readonly string[];
   /** The rooms from which it may import types only, so that their libraries stay out of its bundle. */
   readonly usesTypes?: readonly string[];
@@ -36,7 +39,7 @@ export const HOUSE: Readonly<Record<string, Room>> = {
     floors: [".", "fetch node hono/follow", "index.ts express fastify hono"],
   },
   "sdk/cron": {
-    uses: ["sdk/core", "sdk/runs", "sdk/once"],
+    uses: ["sdk/core", "sdk/runs", "sdk/once/index.ts", "sdk/once/commands/key-commands.ts"],
     floors: [
       "schedule",
       "commands",
@@ -64,7 +67,14 @@ export const HOUSE: Readonly<Record<string, Room>> = {
     floors: ["site/api", "site/state", "site/parts", "site/views site/docs", ". site"],
   },
   "service/server": {
-    uses: ["sdk/core", "sdk/runs", "sdk/http", "sdk/cron", "service/protocol"],
+    uses: [
+      "sdk/core",
+      "sdk/runs",
+      "sdk/http/hono/take-body.ts",
+      "sdk/http/hono/follow/router.ts",
+      "sdk/cron",
+      "service/protocol",
+    ],
     floors: [
       ".",
       "options",

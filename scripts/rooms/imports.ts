@@ -7,7 +7,7 @@ export interface Import {
   readonly isOfTypes: boolean;
 }
 
-/** Finds a file's imports in every form that TypeScript has for them. */
+/** Finds a file's imports and re-exports, also the dynamic ones and those inside a type. */
 export function findImports(file: string, code: string): Import[] {
   const found: Import[] = [];
   const add = (source: { readonly type: string; readonly value?: unknown } | null, isOfTypes: boolean) => {

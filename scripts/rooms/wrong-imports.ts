@@ -48,5 +48,5 @@ function findProblem(file: string, from: Place, { request, isOfTypes }: Import):
   const { uses = [], usesTypes = [] } = HOUSE[from.room] ?? {};
   if (usesTypes.includes(to.room))
     return isOfTypes ? undefined : `${from.room} uses only types of ${to.room}`;
-  return uses.includes(to.room) ? undefined : `${from.room} does not use ${to.room}`;
+  return uses.includes(to.room) || uses.includes(source) ? undefined : `${from.room} does not use ${to.room}`;
 }

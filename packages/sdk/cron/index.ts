@@ -1,6 +1,11 @@
-export { createOnce, createOnceOver, type Once } from "../once/create-once.ts";
-export type { OnceOptions } from "../once/options.ts";
-export type { OnceOutcome, OnceRun } from "../once/outcome.ts";
+export {
+  createOnce,
+  createOnceOver,
+  type Once,
+  type OnceOptions,
+  type OnceOutcome,
+  type OnceRun,
+} from "../once/index.ts";
 export type { Attempt, Backoff } from "../runs/attempt/plan.ts";
 export { TASK_LIMITS } from "../runs/check.ts";
 export { taskLock } from "../runs/commands/keys.ts";
