@@ -74,8 +74,33 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a browser tab", { t
     expect(await second.isDisabled("#text")).toBe(true);
     await first.click("#done");
     await shows(second, "yours");
-    await shows(first, "free");
+    await shows(first, "reading");
     expect(await second.isEnabled("#text")).toBe(true);
+  });
+
+  it("never calls a lock free that somebody else holds, and says why it could not ask", async () => {
+    await using _other = await locks.acquire(name);
+    const page = await tab();
+    await shows(page, "reading");
+    await edit(page);
+    await untilWaiting(1);
+    await page.click("#done");
+    await shows(page, "reading");
+    await page.route("**/acquire", (route) =>
+      route.fulfill({ status: 401, headers: { "access-control-allow-origin": site.url } }),
+    );
+    await edit(page);
+    await page.waitForSelector('#state:text-matches("^failed: .*401")');
+    expect(await page.isEnabled("#edit")).toBe(true);
+  });
+
+  it("is read-only as soon as its user is done, even if the release gets no answer", async () => {
+    const page = await tab();
+    await edit(page);
+    await shows(page, "yours");
+    await page.route("**/release", () => {});
+    await page.click("#done");
+    expect(await page.isDisabled("#text")).toBe(true);
   });
 
   it("keeps its lock for longer than one TTL", async () => {

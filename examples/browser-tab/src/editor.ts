@@ -23,10 +23,11 @@ const done = find<HTMLButtonElement>("done");
 const text = find<HTMLTextAreaElement>("text");
 const name = `document:${new URLSearchParams(location.search).get("document") ?? "terms"}`;
 
-function show(what: "free" | "waiting" | "yours" | "lost"): void {
-  state.textContent = what;
+/** Shows the state of this tab. While it is "reading", somebody else may hold the lock. */
+function show(what: "reading" | "waiting" | "yours" | "lost" | "failed", reason?: string): void {
+  state.textContent = reason ? `${what}: ${reason}` : what;
   edit.disabled = what === "waiting" || what === "yours";
-  done.disabled = what === "free" || what === "lost";
+  done.disabled = !edit.disabled;
   text.disabled = what !== "yours";
 }
 
@@ -45,8 +46,13 @@ edit.addEventListener("click", async () => {
     const { signal } = lease;
     // Lost: further edits would overwrite somebody else's text.
     signal.addEventListener("abort", () => show("lost"));
-    done.addEventListener("click", () => lease.release().finally(() => show("free")), { once: true, signal });
-  } catch {
-    show("free");
+    const finish = () => {
+      show("reading");
+      lease.release().catch(() => {}); // Without a network, the lease expires instead.
+    };
+    done.addEventListener("click", finish, { once: true, signal });
+  } catch (error) {
+    if (enough.signal.aborted) show("reading");
+    else show("failed", (error as Error).message);
   }
 });
