@@ -108,8 +108,11 @@ export function createTransport({
     originAllowed = true;
     const { status, headers, text } = sent;
     const body = parseJson(text) ?? {};
-    if (status === 401 && tokens.refuse(token) && mayRefresh)
-      return tryOnce(call, options, read, limitMs - (clock.now() - startedAt), false);
+    // The next token may allow a name that this one does not, such as that of a new document.
+    const needsToken = status === 401 || (status === 403 && call.name !== undefined && mayRefresh);
+    if (needsToken && tokens.refuse(token) && mayRefresh)
+      // The refused request had no effect, so both count as one and leave nothing more to withdraw.
+      return tryOnce(call, { ...options, onSend() {} }, read, limitMs - (clock.now() - startedAt), false);
     if (isTemporary(status, body))
       return {
         retry: "status",

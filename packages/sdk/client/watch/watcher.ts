@@ -134,10 +134,14 @@ export class Watcher {
   }
 
   #refuseOthers(names: readonly string[], answered: ReadonlySet<string>): void {
-    for (const name of names.filter((name) => !answered.has(name))) {
+    const refused = names.filter((name) => !answered.has(name));
+    const hasNewRefusal = refused.some((name) => this.#states.get(name)?.error?.code !== "unauthorized");
+    for (const name of refused) {
       const text = `the token does not allow the name ${JSON.stringify(name)}: check its prefixes and names.`;
       this.#set(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
+    // The next token may allow the name, as for a document that the user has just created.
+    if (hasNewRefusal && this.#source.dropToken()) this.#restart();
   }
 
   #set(state: WatchedLock): void {
