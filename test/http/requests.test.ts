@@ -8,7 +8,7 @@ import { gate } from "../support/order.ts";
 import { type AppOptions, appOver, busyApp, type Sent, told } from "./app.ts";
 
 onEveryEngine("a request with an Idempotency-Key", (fixture) => {
-  it("runs once; repetitions get its status, body and selected headers, but no cookie", async () => {
+  it("runs once; repetitions get its status, body and headers, but no cookie", async () => {
     const app = appOver(fixture);
     const first = await app.send();
     expect(first.headers.get("set-cookie")).toBe("session=secret");
@@ -24,6 +24,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
       expect(Object.fromEntries(answer.headers)).toEqual({
         "content-type": "application/json",
         location: "/payments/1",
+        "x-run": "1",
         "idempotent-replayed": "true",
       });
       expect(await answer.json()).toEqual({ paid: true });

@@ -1,41 +1,8 @@
 import { sleep, systemClock } from "../core/clock.ts";
 
+export { readUpTo } from "../runs/results/read-response.ts";
+
 export type Bytes = Uint8Array<ArrayBuffer>;
-type Stream = ReadableStream<Bytes>;
-
-/** A complete body, or if it was too long, a stream of all of it. */
-type Taken = { readonly whole: Bytes } | { readonly longer: Stream };
-
-export async function readUpTo(body: Stream | null, maxBytes: number): Promise<Taken> {
-  const chunks: Bytes[] = [];
-  let length = 0;
-  if (body) {
-    const reader = body.getReader();
-    for (let read = await reader.read(); !read.done; read = await reader.read()) {
-      chunks.push(read.value);
-      length += read.value.length;
-      if (length <= maxBytes) continue;
-      reader.releaseLock();
-      return { longer: resumed(chunks, body) };
-    }
-  }
-  return { whole: new Uint8Array(await new Blob(chunks).arrayBuffer()) };
-}
-
-function resumed(chunks: readonly Bytes[], body: Stream): Stream {
-  const read = chunks.values();
-  let rest: ReadableStreamDefaultReader<Bytes> | undefined;
-  return new ReadableStream({
-    async pull(controller) {
-      const next = read.next();
-      if (next.done) rest ??= body.getReader();
-      const { done, value } = (await rest?.read()) ?? next;
-      if (done || value === undefined) controller.close();
-      else controller.enqueue(value);
-    },
-    cancel: (reason) => (rest ?? body).cancel(reason),
-  });
-}
 
 const STREAMED = /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
 

@@ -39,7 +39,7 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
   readonly compareBody?: boolean;
   /** Request headers that distinguish requests, besides method, path, query and body. Default `content-type`. */
   readonly fingerprintHeaders?: readonly string[];
-  /** Response headers to store, besides those that describe the body. Default `location`. Never `set-cookie`. */
+  /** @deprecated Not needed: a replay has all headers of the handler, except cookies and those of one transfer. */
   readonly keepHeaders?: readonly string[];
   /**
    * Whether to store the handler's response. Otherwise the key is free and the next try runs the handler again, so
@@ -117,7 +117,7 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
   const { required = true, remember = isFinal, documentation } = options;
   const { key, scope, compareBody = true } = options;
   for (const [name, value] of Object.entries({ key, scope, remember })) checkFunction(name, value);
-  const { fingerprintHeaders = ["content-type"], keepHeaders = ["location"] } = options;
+  const { fingerprintHeaders = ["content-type"], keepHeaders = [] } = options;
   const { maxRequestBytes = 1_048_576, maxAnswerBytes = 65_536 } = options;
   const { waitMs = 0, keepForMs = 86_400_000, ttlMs = 30_000, lockAtMostForMs = 300_000 } = options;
   checkWhole("maxRequestBytes", maxRequestBytes, 0, MAX_REQUEST_BYTES);
@@ -135,7 +135,6 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
     maxAnswerBytes,
     timeoutMs: checkTimeout(options.timeoutMs),
     fingerprintHeaders: fingerprintHeaders.map((name) => name.toLowerCase()).sort(),
-    keepHeaders: keepHeaders.map((name) => name.toLowerCase()),
     times: { waitMs, keepForMs, ttlMs: Math.min(ttlMs, lockAtMostForMs), lockAtMostForMs, graceMs: GRACE_MS },
   };
 }

@@ -1,3 +1,4 @@
+import { endingOf } from "../runs/results/response-rule.ts";
 import { INTERRUPTED, type StoredParts, type StoredResponse } from "./stored-response.ts";
 
 // Decides what a key remembers of a request. Once the handler has begun, only the handler's own response frees the key,
@@ -10,16 +11,13 @@ export interface StoreRules extends StoredParts {
 /** What a key remembers. `undefined`: nothing, so the key is free. */
 export type Verdict = StoredResponse | undefined;
 
-/** Errors that are returned before anything was done. A retry can succeed, for example later or with other rights. */
-const NOTHING_DONE = [401, 403, 408, 409, 421, 423, 425, 429];
-
 /**
- * The default of `remember`: stores all responses except 401, 403, 408, 409, 421, 423, 425, 429 and errors with
- * Retry-After. A 500 is stored too, as Stripe does, since nobody knows what the handler did before it failed.
+ * The default of `remember`: stores all responses except refusals, which are 401, 403, 408, 409, 421, 423, 425, 429,
+ * 503 and errors with Retry-After. A 500 is stored too, as Stripe does, since nobody knows what the handler did before
+ * it failed.
  */
-export function isFinal({ status, headers }: Response): boolean {
-  if (status < 400) return true;
-  return !NOTHING_DONE.includes(status) && !headers.has("retry-after");
+export function isFinal(response: Response): boolean {
+  return endingOf(response) !== "refused";
 }
 
 /** Whether this response of the handler lets the next request with its key run. */

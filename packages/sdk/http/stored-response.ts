@@ -1,11 +1,17 @@
-import { type Bytes, isStream, readUpTo } from "./bodies.ts";
+import { fromBase64, toBase64 } from "../runs/results/bytes.ts";
+import { headersToStore, readUpTo } from "../runs/results/read-response.ts";
+import { type Bytes, isStream } from "./bodies.ts";
 import { Problem } from "./problem.ts";
 
 /**
  * A stored response, or the reason why it was not stored. A format that earlier versions must not replay has a
  * `version` greater than 1, and `notKept` for b1fa972, which does not check the version.
  */
-export type StoredResponse = { readonly status: number } & (
+export type StoredResponse = {
+  readonly status: number;
+  /** Set if the handler has thrown it. Frameworks end finished work by throwing a redirect, also a 307. */
+  readonly thrown?: true;
+} & (
   | {
       readonly headers: readonly (readonly [string, string])[];
       readonly text?: string;
@@ -14,18 +20,19 @@ export type StoredResponse = { readonly status: number } & (
   | { readonly notKept: "too-large" | "streamed" | "interrupted" }
 );
 
-const DESCRIBING = ["content-type", "content-encoding", "content-language"];
-/** Base64 needs four characters for three bytes. The rest is for headers. */
-const MAX_HEADERS_LENGTH = 16_384;
+const MAX_HEADERS_LENGTH = 32_768;
+const MAX_FIELDS_LENGTH = 1024;
 
+/** Base64 needs four characters for three bytes. */
 export function maxStoredLength(maxAnswerBytes: number): number {
-  return Math.ceil(maxAnswerBytes / 3) * 4 + MAX_HEADERS_LENGTH;
+  return Math.ceil(maxAnswerBytes / 3) * 4 + MAX_HEADERS_LENGTH + MAX_FIELDS_LENGTH;
 }
 
 /** What of a response is stored. */
 export interface StoredParts {
-  readonly keepHeaders: readonly string[];
   readonly maxAnswerBytes: number;
+  /** What middleware in front had set before the handler, such as a request id. It sets these anew for a replay. */
+  readonly inherited?: Pick<Headers, "get">;
 }
 
 /**
@@ -35,7 +42,7 @@ export interface StoredParts {
  */
 export async function readResponse(
   response: Response,
-  { keepHeaders, maxAnswerBytes }: StoredParts,
+  { maxAnswerBytes, inherited }: StoredParts,
   watch = (body: ReadableStream<Bytes>) => body,
 ): Promise<{ readonly stored: StoredResponse; readonly unread: Response }> {
   const { status } = response;
@@ -45,11 +52,8 @@ export async function readResponse(
   if ("longer" in body) return { stored: tooLarge, unread: new Response(body.longer, response) };
   // 204 and similar responses must have no body, not even an empty one.
   const unread = new Response(response.body === null ? null : body.whole, response);
-  const headers = [...DESCRIBING, ...keepHeaders].flatMap((name) => {
-    const value = response.headers.get(name);
-    return value === null ? [] : [[name, value] as const];
-  });
-  if (JSON.stringify(headers).length > MAX_HEADERS_LENGTH / 2) return { stored: tooLarge, unread };
+  const headers = headersToStore(response).filter(([name, value]) => inherited?.get(name) !== value);
+  if (JSON.stringify(headers).length > MAX_HEADERS_LENGTH) return { stored: tooLarge, unread };
   return { stored: { status, headers, ...encodeBody(body.whole) }, unread };
 }
 
@@ -62,9 +66,7 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
   } catch {
     // not UTF-8
   }
-  let binary = "";
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return { base64: btoa(binary) };
+  return { base64: toBase64(bytes) };
 }
 
 /** Stored if the handler has begun, but its response is not known. Only legacy builds return the status. */
@@ -102,8 +104,7 @@ export function replay(kept: StoredResponse): Response {
   const { status, text, base64 } = kept;
   const headers = new Headers(kept.headers.map(([name, value]) => [name, value]));
   headers.set("idempotent-replayed", "true");
-  const bytes =
-    base64 === undefined ? undefined : Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
+  const bytes = base64 === undefined ? undefined : fromBase64(base64);
   const empty = status === 204 || status === 205 || status === 304 ? null : "";
   return new Response(bytes ?? (text === undefined ? empty : new TextEncoder().encode(text)), {
     status,

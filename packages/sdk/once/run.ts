@@ -2,7 +2,7 @@ import { hasCode } from "../core/errors.ts";
 import { runAttempt, type StartedAttempt } from "../runs/attempt/attempt.ts";
 import type { EndRecord, Finish } from "../runs/attempt/record.ts";
 import type { TaskContext } from "../runs/context.ts";
-import { FailedResponse, isFailedResponse, isResponse } from "../runs/results/failed-response.ts";
+import { FailedResponse, isResponse, isUndoneResponse } from "../runs/results/response-rule.ts";
 import { decodeResult } from "../runs/results/result.ts";
 import { ThrownSuccess } from "../runs/results/thrown-success.ts";
 import { describeError, describeResponse } from "./failure.ts";
@@ -38,7 +38,7 @@ export async function runOnce<T>(
       throw error;
     }
     const encoded = await encode(value, plan.maxResultLength, run.lease.signal);
-    if (isFailedResponse(value)) {
+    if (isUndoneResponse(value)) {
       failure = describeResponse(value, encoded);
       throw new FailedResponse(value);
     }

@@ -1,9 +1,9 @@
 import { WHOLE_NOTATION } from "../runs/results/codecs.ts";
-import { isResponse } from "../runs/results/failed-response.ts";
+import { isResponse } from "../runs/results/response-rule.ts";
 import { decodeResult, encodeResult, refusalFor, type StoredResult } from "../runs/results/result.ts";
 import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.ts";
 import type { Succeeded } from "./commands/once-commands.ts";
-import { readResponse } from "./response.ts";
+import { copyResponse } from "./response.ts";
 
 // Legacy builds may run beside this one, and would return a value of a type that they do not know as plain JSON. So
 // a result is written in their notation if it fits. Otherwise its record says `remembered: false`, from which they
@@ -24,7 +24,7 @@ export async function encode(
 ): Promise<EncodedResult> {
   if (isResponse(result)) {
     const encodeRead = (read: unknown) => encodeWhole(read, maxLength);
-    return readResponse(result, maxLength, signal).then(encodeRead, refusalFor);
+    return copyResponse(result, maxLength, signal).then(encodeRead, refusalFor);
   }
   const stored = encodeResult(result, maxLength);
   return stored.refusal === undefined ? stored : encodeWhole(result, maxLength);

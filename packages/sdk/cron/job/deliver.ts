@@ -5,7 +5,7 @@ import { beginWait } from "../../runs/attempt/patience.ts";
 import type { Attempt, Ending, Plan } from "../../runs/attempt/plan.ts";
 import { createStartRequests, mismatchError } from "../../runs/attempt/start.ts";
 import type { Context } from "../../runs/context.ts";
-import { FailedResponse, isFailedResponse } from "../../runs/results/failed-response.ts";
+import { FailedResponse, isUndoneResponse } from "../../runs/results/response-rule.ts";
 import { type Missed, missedBeforeId, missedBetween } from "../status/missed.ts";
 import { findLegacyEnding } from "./legacy.ts";
 import type { CronRunOptions } from "./options.ts";
@@ -66,7 +66,7 @@ async function runOccurrence<T>(context: Context, run: ParsedRun, fn: Work<T>): 
     reportMissed(context, run, attempt, previousAt);
   return perform(context, { ...run.plan, onBegan }, async (attempt) => {
     const result = await fn({ ...run.task, scheduledAt, ...attempt });
-    if (isFailedResponse(result)) throw new FailedResponse(result);
+    if (isUndoneResponse(result)) throw new FailedResponse(result);
     return result;
   });
 }

@@ -1,5 +1,5 @@
 import { HoldfastError } from "../../core/index.ts";
-import { FailedResponse, isResponse } from "../../runs/results/failed-response.ts";
+import { FailedResponse, isResponse } from "../../runs/results/response-rule.ts";
 import type { Outcome } from "../job/outcome.ts";
 
 const REASONS = {

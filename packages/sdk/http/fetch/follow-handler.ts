@@ -1,4 +1,4 @@
-import { isResponse } from "../../runs/results/failed-response.ts";
+import { isResponse } from "../../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../../runs/results/thrown-success.ts";
 import { discardRest, isStream } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
@@ -23,8 +23,17 @@ export function followHandler(result: Promise<Response>, rules: StoreRules, lost
     return verdictAfterCutOff(rules);
   }
 
+  const markIfThrown = (stored: Verdict) =>
+    result.then(
+      () => stored,
+      (): Verdict => stored && { ...stored, thrown: true },
+    );
+
   return {
-    verdict: ended.then(chooseWhatToStore).catch(() => verdictAfterCutOff(rules)),
+    verdict: ended
+      .then(chooseWhatToStore)
+      .then(markIfThrown)
+      .catch(() => verdictAfterCutOff(rules)),
     mustNotWait: afterCollecting(ended.catch(() => {})),
     abandon() {
       isAbandoned = true;

@@ -2,7 +2,7 @@ import { createBackground } from "../../../core/background.ts";
 import { HoldfastError } from "../../../core/index.ts";
 import { processVariables, readVariable } from "../../../core/platform.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
-import { FailedResponse, isResponse } from "../../../runs/results/failed-response.ts";
+import { endingOf, FailedResponse, isUndoneResponse } from "../../../runs/results/response-rule.ts";
 import { answerJson, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { hasBearerToken } from "../secret.ts";
@@ -13,9 +13,6 @@ import { describeFiring } from "./firing.ts";
 const USUAL_LIMIT_MS = 5 * MINUTE_MS;
 /** A route cannot read its `maxDuration`. Its lock must not end before the function does, whatever that is. */
 const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
-
-/** A handler's own check of its caller may refuse a backup trigger. It has done nothing then. */
-const REFUSALS = [401, 403];
 
 const ADVICE =
   "the latest time of this schedule has already succeeded, so nothing was run. To run the job again by hand, call " +
@@ -66,20 +63,17 @@ export function createDelivery(
   };
 }
 
-/** Throws for a refusal, and for a status of 500 or more on the framework's response. `cron.run` sees neither. */
+/** Throws if the work is not done. `cron.run` cannot see the framework's response, and would retry a 4xx. */
 async function attemptWork(
   exchange: Exchange,
   work: () => unknown,
   giveUp: AbortController,
 ): Promise<unknown> {
-  function hasFailed(): boolean {
-    const status = exchange.status() ?? 0;
-    return status >= 500 || REFUSALS.includes(status);
-  }
+  const hasFailed = () => endingOf({ status: exchange.status() ?? 200 }) !== "done";
   try {
     const result = await work();
     if (hasFailed()) throw new Error(`the handler answered with the status ${exchange.status()}.`);
-    if (isResponse(result) && REFUSALS.includes(result.status)) throw new FailedResponse(result);
+    if (isUndoneResponse(result) && result.status < 500) throw new FailedResponse(result);
     return result;
   } catch (error) {
     // Another attempt would be refused too, or find the response used.

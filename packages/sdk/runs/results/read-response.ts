@@ -1,0 +1,68 @@
+import { onAbort } from "../../core/abort.ts";
+
+// Reads a response in order to store it, for `idempotent` and for `once`.
+
+type Bytes = Uint8Array<ArrayBuffer>;
+type Stream = ReadableStream<Bytes>;
+
+/** A complete body, or if it was too long, a stream of all of it. */
+type Taken = { readonly whole: Bytes } | { readonly longer: Stream };
+
+/** @throws The reason of `signal`, which also cancels the body. */
+export async function readUpTo(body: Stream | null, maxBytes: number, signal?: AbortSignal): Promise<Taken> {
+  if (!body) return { whole: new Uint8Array() };
+  signal?.throwIfAborted();
+  const reader = body.getReader();
+  const stopListening = signal && onAbort(signal, () => void reader.cancel().catch(() => {}));
+  const chunks: Bytes[] = [];
+  let length = 0;
+  try {
+    for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      chunks.push(read.value);
+      length += read.value.length;
+      if (length <= maxBytes) continue;
+      reader.releaseLock();
+      return { longer: resumed(chunks, body) };
+    }
+  } finally {
+    stopListening?.();
+  }
+  signal?.throwIfAborted();
+  return { whole: new Uint8Array(await new Blob(chunks).arrayBuffer()) };
+}
+
+function resumed(chunks: readonly Bytes[], body: Stream): Stream {
+  const read = chunks.values();
+  let rest: ReadableStreamDefaultReader<Bytes> | undefined;
+  return new ReadableStream({
+    async pull(controller) {
+      const next = read.next();
+      if (next.done) rest ??= body.getReader();
+      const { done, value } = (await rest?.read()) ?? next;
+      if (done || value === undefined) controller.close();
+      else controller.enqueue(value);
+    },
+    cancel: (reason) => (rest ?? body).cancel(reason),
+  });
+}
+
+/** A cookie belongs to the first caller. The others describe one transfer, and the next one sets its own. */
+const NOT_STORED = [
+  ...["set-cookie", "set-cookie2"],
+  ...[
+    "connection",
+    "content-length",
+    "keep-alive",
+    "proxy-connection",
+    "trailer",
+    "transfer-encoding",
+    "upgrade",
+  ],
+];
+
+/** Returns the headers that a later caller gets too. */
+export function headersToStore({ headers, url }: Pick<Response, "headers" | "url">): [string, string][] {
+  // A response with a URL came from `fetch`, which has decompressed its body.
+  const notStored = url === "" ? NOT_STORED : [...NOT_STORED, "content-encoding"];
+  return [...headers].filter(([name]) => !notStored.includes(name));
+}

@@ -1,0 +1,40 @@
+// What a response says about the work behind it. `idempotent`, `once` and jobs all follow this rule, which
+// docs/guides/responses.md shows as a table.
+
+/** `refused`: nothing was done. `failed`: nobody knows how much was done. */
+export type Ending = "done" | "refused" | "failed";
+
+/** A retry can succeed, for example later or with other rights. */
+const REFUSALS = [401, 403, 408, 409, 421, 423, 425, 429, 503];
+
+export function endingOf({ status, headers }: { status: number; headers?: Pick<Headers, "has"> }): Ending {
+  if (status < 400) return "done";
+  if (REFUSALS.includes(status) || headers?.has("retry-after")) return "refused";
+  return status < 500 ? "done" : "failed";
+}
+
+/** Whether a status asks the client to send the request again, with another body or to another address. */
+export function asksForCorrection(status: number): boolean {
+  return [307, 308, 400, 422].includes(status);
+}
+
+/** Also recognizes the platform's responses where a server has replaced the global class by its own. */
+export function isResponse(value: unknown): value is Response {
+  return value instanceof Response || Object.prototype.toString.call(value) === "[object Response]";
+}
+
+/** Whether a function has returned a response that is a refusal or a failure. */
+export function isUndoneResponse(value: unknown): value is Response {
+  return isResponse(value) && endingOf(value) !== "done";
+}
+
+/** Thrown in the place of such a response, so that the attempt is recorded as failed. Its caller gets the response. */
+export class FailedResponse extends Error {
+  override readonly name = "FailedResponse";
+  readonly response: Response;
+
+  constructor(response: Response) {
+    super(`the function returned a response with the status ${response.status}.`);
+    this.response = response;
+  }
+}
