@@ -1,4 +1,3 @@
-import { createHmac } from "node:crypto";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -8,7 +7,6 @@ import { modulesOf } from "./page-modules.ts";
 
 const GUIDES = [
   "token-refresh",
-  "webhook",
   "queue-consumer",
   "without-the-lock",
   "leader",
@@ -67,45 +65,6 @@ onEveryEngine("recipes", (f) => {
     const calls = [0, 1, 0, 1, 0, 1].map((i) => processes[i].callApi("https://crm.test", refresh));
     expect((await Promise.all(calls)).map(({ status }) => status)).toEqual(Array(6).fill(200));
     expect({ refused, fetched }).toEqual({ refused: 6, fetched: 2 });
-  });
-
-  it("a webhook that is delivered while it runs gets a 409 at once, and later a 200", async () => {
-    const { handleEvent } = await load("webhook.ts");
-    const [event, fulfil] = [{ id: f.name() }, vi.fn(() => sleep(20_000))];
-    const first = handleEvent(event, fulfil);
-    await sleep(1000);
-    const duplicate = await Promise.race([handleEvent(event, fulfil), sleep(1000)]);
-    const answers = [duplicate, await first, await handleEvent(event, fulfil)];
-    expect(answers.map((answer) => answer?.status)).toEqual([409, 200, 200]);
-    expect(fulfil).toHaveBeenCalledOnce();
-  });
-
-  it("a webhook is fulfilled once over three days of deliveries, and again after a failure", async () => {
-    const { handleEvent } = await load("webhook.ts");
-    const fulfil = vi.fn(async () => {}).mockRejectedValueOnce(new Error("the shop is down"));
-    await expect(handleEvent({ id: "evt_1" }, fulfil)).rejects.toThrow("the shop is down");
-    for (let day = 0; day <= 3; day++) {
-      await handleEvent({ id: "evt_1" }, fulfil);
-      if (day < 3) await sleep(24 * HOUR_MS);
-    }
-    expect(fulfil).toHaveBeenCalledTimes(2);
-  });
-
-  it("a webhook's route fulfils a signed event once, and a forged one neither uses up nor reads its key", async () => {
-    vi.stubEnv("WEBHOOK_SECRET", "secret");
-    const { POST } = await load("webhook-route.ts");
-    const fulfilled = vi.spyOn(console, "log").mockImplementation(() => {});
-    onTestFinished(() => fulfilled.mockRestore());
-    const id = f.name();
-    async function deliver(delivery: number, secret: string): Promise<number> {
-      const body = JSON.stringify({ id, delivery });
-      const headers = { "x-signature": createHmac("sha256", secret).update(body).digest("hex") };
-      return (await POST(new Request("https://shop.test/webhook", { method: "POST", headers, body }))).status;
-    }
-    expect([await deliver(1, "guessed"), await deliver(1, "secret")]).toEqual([400, 200]);
-    await sleep(72 * HOUR_MS);
-    expect([await deliver(2, "secret"), await deliver(1, "guessed")]).toEqual([200, 400]);
-    expect(fulfilled).toHaveBeenCalledOnce();
   });
 
   it("a queue consumer logs why it puts a message back", async () => {

@@ -3,7 +3,7 @@ import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/inde
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { told } from "./app.ts";
 
-// With the options of the webhook guide, nothing but the key stands between a request and the work.
+// With the options that a webhook needs, nothing but the key stands between a request and the work.
 
 function webhook(key: IdempotentOptions<[Request]>["key"] & {}, result: unknown = new Response()) {
   const fulfil = vi.fn((_: Request) => result as Response);

@@ -1,0 +1,125 @@
+import { createHmac } from "node:crypto";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { modulesOf } from "./page-modules.ts";
+
+// The modules of the webhook guide, as printed, under virtual time.
+
+const { path } = modulesOf(["docs/guides/webhook.md"]);
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+const ACCOUNT = "https://accounts.test/ann";
+const DAY_MS = 86_400_000;
+
+type Route = (request: Request) => Promise<Response>;
+
+onEveryEngine("the webhook guide", (f) => {
+  let [loads, deliveries] = [0, 0];
+  let routes: Route[];
+  let account: { balance: number; failingWrites: number; delayMs: number };
+
+  beforeEach(async () => {
+    account = { balance: 0, failingWrites: 0, delayMs: 500 };
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("WEBHOOK_SECRET", "secret");
+    vi.stubEnv("ACCOUNTS_URL", "https://accounts.test");
+    vi.spyOn(console, "error").mockImplementation(() => {});
+    const toDatabase = fetch;
+    vi.stubGlobal("fetch", async (url: string, init?: RequestInit) => {
+      if (url !== ACCOUNT) return toDatabase(url, init);
+      await sleep(account.delayMs);
+      if (init?.method !== "PUT") return new Response(String(account.balance));
+      if (account.failingWrites-- > 0) return new Response(null, { status: 500 });
+      account.balance = Number(init.body);
+      return new Response();
+    });
+    const load = async () => (await import(`${path("webhook-route.ts")}?process=${++loads}`)).POST;
+    routes = [await load(), await load()];
+  });
+  afterEach(() => {
+    f.gateway.faults.clear();
+    vi.unstubAllEnvs();
+    vi.unstubAllGlobals();
+    vi.restoreAllMocks();
+  });
+
+  const purchase = (credits = 10) => ({ type: "purchase", id: f.name(), customer: "ann", credits });
+  const startOutage = () =>
+    f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+
+  /** Delivers an event to the route, in each of two processes in turn. */
+  async function deliver(event: object, secret = "secret"): Promise<Response> {
+    const POST = routes[deliveries++ % routes.length] as Route;
+    const body = JSON.stringify(event);
+    const headers = { "x-signature": createHmac("sha256", secret).update(body).digest("hex") };
+    return POST(new Request("https://shop.test/webhook", { method: "POST", headers, body }));
+  }
+  /** A framework answers an error with 500. */
+  const statusOf = (event: object, secret?: string) =>
+    deliver(event, secret).then(
+      ({ status }) => status,
+      () => 500,
+    );
+
+  it("handles an event once, for deliveries at once and over three days", async () => {
+    const event = purchase();
+    const statuses = await Promise.all([statusOf(event), statusOf(event), statusOf(event)]);
+    await sleep(3 * DAY_MS);
+    expect([...statuses, await statusOf(event), account.balance]).toEqual([200, 200, 200, 200, 10]);
+  });
+
+  it("adds up two different events of one customer", async () => {
+    const events = [purchase(10), purchase(5)];
+    await Promise.all([...events, ...events].map((event) => deliver(event)));
+    expect(account.balance).toBe(15);
+  });
+
+  it("answers a handshake, a forged event and an event of another type without the database", async () => {
+    startOutage();
+    expect(await (await deliver({ type: "handshake", challenge: "abc" })).text()).toBe("abc");
+    expect([await statusOf(purchase(), "guessed"), await statusOf({ type: "refund" })]).toEqual([401, 200]);
+  });
+
+  it("does not take events without an id for each other's duplicates", async () => {
+    expect([await statusOf({ ...purchase(), id: undefined }), account.balance]).toEqual([500, 0]);
+  });
+
+  it("does not answer 200 while the first delivery may still fail, and runs again after that failure", async () => {
+    Object.assign(account, { failingWrites: 1, delayMs: 10_000 });
+    const event = purchase();
+    expect(await Promise.all([statusOf(event), statusOf(event)])).toEqual([500, 500]);
+    expect([await statusOf(event), account.balance]).toEqual([200, 10]);
+  });
+
+  it("lets a handler hide its own failure, without remembering it or hiding an outage", async () => {
+    const { answerQuietly } = await import(path("webhook-quiet.ts"));
+    const event = purchase();
+    const answer = async () => [(await answerQuietly(() => deliver(event))).status, account.balance];
+    startOutage();
+    expect(await answer()).toEqual([503, 0]);
+    f.gateway.faults.clear();
+    account.failingWrites = 1;
+    expect(await answer()).toEqual([200, 0]);
+    expect(await answer()).toEqual([200, 10]);
+    expect(await answer()).toEqual([200, 10]);
+  });
+
+  it("loses no event of a sender that never repeats, through an outage and a failure", async () => {
+    const { createInbox } = await import(path("webhook-inbox.ts"));
+    const rows = new Map<string, object>();
+    const table = {
+      upsert: async (event: { id: string }) => void rows.set(event.id, event),
+      delete: async (id: string) => void rows.delete(id),
+      list: async () => [...rows.values()],
+    };
+    const inbox = createInbox(table, deliver);
+    startOutage();
+    await inbox.receive(purchase(10));
+    f.gateway.faults.clear();
+    account.failingWrites = 1;
+    await inbox.receive(purchase(5));
+    expect([account.balance, rows.size]).toEqual([0, 2]);
+    await Promise.all([inbox.receive(purchase(1)), inbox.retry(), inbox.retry()]);
+    expect([account.balance, rows.size]).toEqual([16, 0]);
+  });
+});
