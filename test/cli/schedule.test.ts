@@ -102,6 +102,21 @@ onRealEngine("a line of a crontab", (fixture) => {
     });
   }, 60_000);
 
+  it("on GitHub Actions may start over an hour late, and is then repeated without an error", async () => {
+    const job = fixture.name();
+    const fire = (time: string, event: string) =>
+      start(job, "0 */2 * * *", time, { TZ: "UTC", GITHUB_ACTIONS: "true", GITHUB_EVENT_NAME: event });
+    // In another zone, this would be a punctual start.
+    const first = await fire("2026-11-23T03:00:01Z", "schedule");
+    const duplicate = await fire("2026-11-23T03:40:00Z", "schedule");
+    expect([first, duplicate]).toMatchObject([
+      { code: 0, out: "ran\n" },
+      { code: 0, out: "", err: expect.stringContaining("skipped") },
+    ]);
+    expect(first.err + duplicate.err).not.toContain("fits no time");
+    expect(await fire("2026-11-23T03:40:00Z", "workflow_dispatch")).toMatchObject({ code: 65, out: "" });
+  }, 60_000);
+
   it("on GitHub Actions says why a step fails while another run is in its way", async () => {
     const job = fixture.name();
     const env = { TZ: "UTC", GITHUB_ACTIONS: "true" };

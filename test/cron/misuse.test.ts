@@ -28,6 +28,12 @@ describe("cron.run", () => {
     ["no job", { job: "" }, /^job must be a string of 1 to 256/],
     ["a long job", { job: "x".repeat(257) }, /^job must be/],
     ["no occurrence", { occurrence: undefined }, /needs an occurrence, or a schedule/],
+    ["an interval of 0", { occurrence: undefined, lockAtLeastForMs: 0 }, /plain interval, pass lockAtLeast/],
+    [
+      "an interval of two days",
+      { occurrence: undefined, lockAtLeastForMs: 172_800_000 },
+      /^lockAtLeastForMs/,
+    ],
     ["an empty occurrence", { occurrence: "" }, /^occurrence must be a Date, an ISO time, or an id/],
     ["an occurrence with a line break", { occurrence: "a\nb" }, /^occurrence must be/],
     ["a number as occurrence", { occurrence: 5 }, /^occurrence must be/],

@@ -1,19 +1,16 @@
 import { hostname } from "node:os";
 import { restStore } from "holdfast";
 import { createCron, type Run } from "holdfast/cron";
-import { requireDone } from "holdfast/cron/platforms";
 import { schedule } from "node-cron";
 
 const { UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token, REPORTS_URL = "" } = process.env;
 const cron = createCron({ store: restStore({ url, token }), host: hostname() });
 
 const everySecond = "* * * * * *";
-/** Runs follow one another. If the process that runs a job crashes, another one takes over. */
-const terms = { overlap: "queue", whenRunning: "wait" } as const;
 
 // `date` is the scheduled time.
 schedule(everySecond, async ({ date }) => {
-  requireDone(await cron.run({ job: "report", occurrence: date, schedule: everySecond, ...terms }, report));
+  await cron.run({ job: "report", occurrence: date, schedule: everySecond }, report);
 });
 
 /** The work. `signal` aborts if the lease is lost or the run takes too long, since another run may then begin. */

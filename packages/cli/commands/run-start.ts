@@ -37,7 +37,12 @@ export function describeStart(flags: Flags): Start {
     ...(timeZone !== undefined && { timeZone }),
     ...(expression !== undefined && { onMissed: reportMissed }),
   };
-  return { options, origin: { isZoneAssumed: flags.timeZone === undefined } };
+  return { options, origin: { isZoneAssumed: flags.timeZone === undefined, mayBeLate: isGitHubSchedule() } };
+}
+
+/** A start by hand or by a push is not late. If its work is skipped, the step has to fail. */
+function isGitHubSchedule(): boolean {
+  return isOnGitHub() && (process.env.GITHUB_EVENT_NAME || "schedule") === "schedule";
 }
 
 /** A dry run and the real one may be started within a minute. GitHub tells them apart by the id of the workflow's run. */

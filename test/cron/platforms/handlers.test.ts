@@ -109,21 +109,23 @@ onEveryEngine("one call", (f) => {
     });
 
     it.each([
-      [58_000, 14 * MINUTE_MS - 10_000, FULL],
-      [7 * MINUTE_MS, 7 * MINUTE_MS, FULL],
-      [58_000, 14 * MINUTE_MS - 10_000, "* * * * *"],
-      [7 * MINUTE_MS, 7 * MINUTE_MS, "* * * * *"],
+      [58_000, 14 * MINUTE_MS - 10_000, FULL, {}, 30],
+      [7 * MINUTE_MS, 7 * MINUTE_MS, FULL, {}, 30],
+      // A wait of at most a minute has time for all of its polls.
+      [58_000, 14 * MINUTE_MS - 10_000, "* * * * *", {}, 43],
+      [7 * MINUTE_MS, 7 * MINUTE_MS, "* * * * *", { waitMs: 7.5 * MINUTE_MS }, 42],
     ])(
       "stays within the 50 subrequests of the free plan if it waits for %i ms and runs for %i with %s",
-      async (waitMs, runMs, cron) => {
+      async (waitMs, runMs, cron, wait, most) => {
+        await goTo(tomorrowAtSix());
         const job = f.name();
         const { network } = cronClient(f);
         const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch });
         const other = cronClient(f).cron.run({ job, occurrence: "other" }, () => work(waitMs));
         await work(100);
-        await cloudflareCron(job, () => work(runMs), { store })(trigger(cron), {}, ctx);
+        await cloudflareCron(job, () => work(runMs), { store, ...wait })(trigger(cron), {}, ctx);
         await other;
-        expect(network.requests.length).toBeLessThanOrEqual(cron === FULL ? 30 : 42);
+        expect(network.requests.length).toBeLessThanOrEqual(most);
       },
     );
 

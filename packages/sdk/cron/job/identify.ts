@@ -2,7 +2,7 @@ import { checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { DAY_MS } from "../../runs/check.ts";
 import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_USUAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
-import { namedOccurrence, type Occurrence, occurrenceAt } from "../schedule/occurrence.ts";
+import { namedOccurrence, type Occurrence, occurrenceAt, occurrenceOfTick } from "../schedule/occurrence.ts";
 import { occurrenceInOtherZone } from "../schedule/other-zone.ts";
 import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
 import type { CronRunOptions } from "./options.ts";
@@ -18,12 +18,14 @@ export interface Delivery {
   readonly lateMs?: number;
   /** Set if the call names no zone, and was taken for a firing of its schedule in another one. */
   readonly isGuessed?: boolean;
+  /** Set for a job on a plain interval, which has neither an occurrence nor a schedule. */
+  readonly isTick?: boolean;
 }
 
 /**
- * Finds the occurrence of a call: the one that it names, or else a time of its schedule.
+ * Finds the occurrence of a call: the one that it names, or else a time of its schedule, or else a tick of its interval.
  *
- * @throws HoldfastError `invalid-argument` if it has neither, or one is invalid.
+ * @throws HoldfastError `invalid-argument` if it has none of them, or one is invalid.
  */
 export function identify(options: CronRunOptions, wallMs: number, origin: Origin = {}): Delivery {
   const { skewMs, missedAfterMs = 0 } = options;
@@ -36,16 +38,25 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
 
   const { declared, fired } = parseSchedules(options, undefined);
   const schedule = fired ?? declared;
-  if (!schedule) throw invalid("cron.run needs an occurrence, or a schedule to derive it from.");
+  if (!schedule) return identifyTick(options, wallMs);
   const time = deriveTime(schedule, wallMs, skewMs);
-  // A forced start is made by hand, and is not expected to fit.
-  if (options.force) return { occurrence: occurrenceAt(time), schedule, fired };
+  // A forced start is made by hand, and a late scheduler's delay says nothing about its zone. Neither is expected to fit.
+  if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
   const namesZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
   const guessed = namesZone ? undefined : occurrenceInOtherZone(schedule, wallMs, time, skewMs);
   if (guessed) return { occurrence: guessed, schedule, fired, lateMs, isGuessed: true };
   const fitsNone = lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
   return { occurrence: occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
+}
+
+function identifyTick({ lockAtLeastForMs }: CronRunOptions, wallMs: number): Delivery {
+  if (!lockAtLeastForMs)
+    throw invalid(
+      "cron.run needs an occurrence, or a schedule to derive it from. For a job on a plain interval, pass " +
+        "lockAtLeastForMs, a little shorter than the interval.",
+    );
+  return { occurrence: occurrenceOfTick(wallMs), schedule: undefined, fired: undefined, isTick: true };
 }
 
 function identifyNamed(options: CronRunOptions, named: Occurrence): Delivery {

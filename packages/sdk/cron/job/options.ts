@@ -10,7 +10,8 @@ export interface CronRunOptions extends CommonOptions {
   readonly job: string;
   /**
    * Identifies the run: its scheduled time (as a Date or an ISO time, which are equivalent), or the platform's id of
-   * the execution (1 to 128 UTF-16 units without control characters). Default: derived from `schedule`.
+   * the execution (1 to 128 UTF-16 units without control characters). Default: derived from `schedule`. A job on a
+   * plain interval has neither, and passes `lockAtLeastForMs`.
    */
   readonly occurrence?: Date | string;
   /** A cron expression in the `dialect`. It determines the default `occurrence`, and the status shows it. */
@@ -52,6 +53,9 @@ export interface CronRunOptions extends CommonOptions {
    * The minimum time between the starts of two occurrences of the job, by the server's clock. It keeps a fast job from
    * running twice on machines with different clocks. With `overlap: "queue"`, an occurrence that arrives within this
    * time of another is skipped. 0 to `lockAtMostForMs`; default 0.
+   *
+   * A job on a plain interval needs only this option: set it a little shorter than the interval, to at most 24 hours.
+   * Each call is then an occurrence of its own, and the default `lockAtMostForMs` is at least this time.
    */
   readonly lockAtLeastForMs?: number;
   /** While another occurrence of the job runs: skip this one, queue it, or allow both. Default `skip`. */

@@ -4,6 +4,10 @@ export interface Origin {
   readonly trigger?: string;
   /** Set if `timeZone` is the machine's zone, and not one that the user has named. */
   readonly isZoneAssumed?: boolean;
+  /** Set if the scheduler is known to have started this delivery, and may be late by any time. */
+  readonly mayBeLate?: boolean;
+  /** Set if a wait ends at the next time of the schedule, in case that comes before the end of `waitMs`. */
+  readonly waitsUntilNextTime?: boolean;
   /** The most requests for waiting, on a platform that limits requests. The option `maxRequests` replaces it. */
   readonly maxWaitRequests?: number;
 }

@@ -2,7 +2,15 @@ import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../..
 import { invalid } from "../../core/errors.ts";
 import { COMMON, parsePlan } from "../../runs/attempt/options.ts";
 import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
-import { checkFunction, checkJob, checkOneOf, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../../runs/check.ts";
+import {
+  checkFunction,
+  checkJob,
+  checkOneOf,
+  DAY_MS,
+  HOUR_MS,
+  MINUTE_MS,
+  TASK_LIMITS,
+} from "../../runs/check.ts";
 import { jobLock, taskLock } from "../../runs/commands/keys.ts";
 import { legacyTask } from "../schedule/legacy.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
@@ -72,7 +80,7 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
   checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
   checkMetadata(given.metadata);
   const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = given;
-  const plan = parsePlan(task, { ...given, keepForMs }, MIN_KEEP_MS);
+  const plan = parsePlan(task, { ...given, ...fitInterval(given, firing), keepForMs }, MIN_KEEP_MS);
   const maxWaitRequests = given.maxRequests === undefined ? origin.maxWaitRequests : undefined;
   return {
     ...plan,
@@ -90,10 +98,26 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
     },
     lockName: lock === "job" ? jobLock(task.job) : taskLock(task),
     budget: { ...plan.budget, waiting: maxWaitRequests ?? plan.budget.waiting },
+    waitMs: Math.min(plan.waitMs, longestWaitMs(firing, wallMs)),
     waits: { running: whenRunning === "wait", busy: overlap === "queue" },
     rounds: attempts ?? DEFAULT_ROUNDS,
     backoff: checkBackoff(given.backoff),
   };
+}
+
+/** `lockAtLeastForMs` may not exceed `lockAtMostForMs`, whose default is too short for an interval of several hours. */
+function fitInterval({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions, { isTick }: Firing) {
+  if (!isTick || lockAtMostForMs !== undefined) return {};
+  checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, DAY_MS);
+  return { lockAtMostForMs: Math.max(lockAtLeastForMs, HOUR_MS) };
+}
+
+/** At the next time, another delivery takes this one's place. If both waited, a slow job would build a backlog. */
+function longestWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Firing, wallMs: number): number {
+  if (!origin.waitsUntilNextTime || scheduledAt === undefined) return Number.POSITIVE_INFINITY;
+  // A delivery may come before its own time, or after later ones have passed.
+  const nextAt = schedule?.after(Math.max(scheduledAt, wallMs)) ?? Number.POSITIVE_INFINITY;
+  return Math.ceil(nextAt - wallMs);
 }
 
 function checkBackoff(given: Backoff | undefined): Required<Backoff> | undefined {

@@ -19,8 +19,9 @@ const NOT_OFFERED = ["job", "occurrence", "firedBy", "dialect", "force", "throwO
 
 /**
  * The options of `createCron` and of `cron.run` that a handler takes. Three have other defaults: a delivery waits for
- * another run of its job (`overlap: "queue"`, `whenRunning: "wait"`), for at most half of the platform's time limit
- * (`waitMs`). If you set `lockAtMostForMs`, it waits for a minute; if you set either, keep their sum below that limit.
+ * another run of its job (`overlap: "queue"`, `whenRunning: "wait"`) until the next time of its schedule (`waitMs`).
+ * That wait lasts at most half of the platform's time limit, or a minute if you set `lockAtMostForMs`. If you set either
+ * option, keep their sum below that limit.
  *
  * The function is tried once for each delivery. With `attempts` or `backoff`, a delivery tries again after a failure,
  * by default after a second.
@@ -90,7 +91,10 @@ export function createHandler(
     const { firedBy } = run;
     try {
       const checked = (call.schedule ?? firedBy) ? call : unscheduled;
-      const outcome = await deliver(context, checked, (attempt) => work({ ...attempt, firedBy }), origin);
+      const outcome = await deliver(context, checked, (attempt) => work({ ...attempt, firedBy }), {
+        ...origin,
+        waitsUntilNextTime: given.waitMs === undefined,
+      });
       logDuplicate(outcome);
       return outcome;
     } finally {

@@ -58,6 +58,11 @@ export function occurrenceAt(scheduledAt: number): Occurrence {
   return { id: new Date(scheduledAt).toISOString(), scheduledAt };
 }
 
+/** The occurrence of a plain timer's tick. Each process ticks at its own time, so only `lockAtLeastForMs` finds duplicates. */
+export function occurrenceOfTick(wallMs: number): Occurrence {
+  return { id: `tick ${new Date(wallMs).toISOString()}`, scheduledAt: undefined };
+}
+
 /** The occurrence of a start by hand. It is named after its minute, so that a repeated request does not run twice. */
 export function occurrenceByHand(wallMs: number): string {
   return `by hand ${new Date(wallMs).toISOString().slice(0, "2026-11-21T02:00".length)}Z`;

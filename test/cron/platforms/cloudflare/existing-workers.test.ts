@@ -146,9 +146,14 @@ onEveryEngine("an existing Worker", (f) => {
     expect(await stateOf(job)).toBe("failed");
   });
 
-  it.each([1000, 35_000, 4 * MINUTE_MS - 1000])(
-    "that crashes after %i ms loses no later run of a job for every minute, and logs why it waits",
-    async (crashMs) => {
+  it.each([
+    [1000, 0],
+    [35_000, 0],
+    // This lease outlasts a whole minute, whose delivery gives way to the next one.
+    [4 * MINUTE_MS - 1000, 1],
+  ])(
+    "that crashes after %i ms loses %i later runs of a job for every minute, and logs why it waits",
+    async (crashMs, lost) => {
       const job = f.name();
       let hasCrashed = false;
       const dying = restStore({
@@ -169,9 +174,12 @@ onEveryEngine("an existing Worker", (f) => {
         ({ scheduledTime }) => void delaysMs.push(Date.now() - scheduledTime),
       );
       const minutes = [0, 1, 2, 3].map((i) => start + (Math.ceil(crashMs / MINUTE_MS) + i) * MINUTE_MS);
-      await Promise.all(minutes.map((minute) => goTo(minute).then(() => fire(scheduled))));
-      expect(delaysMs).toHaveLength(4);
-      expect(Math.max(...delaysMs)).toBeLessThan(100_000);
+      const ends = await Promise.allSettled(
+        minutes.map((minute) => goTo(minute).then(() => fire(scheduled))),
+      );
+      expect(ends.filter(({ status }) => status === "rejected")).toHaveLength(lost);
+      expect(delaysMs).toHaveLength(4 - lost);
+      expect(Math.max(...delaysMs)).toBeLessThan(MINUTE_MS);
       expect(delaysMs.filter((ms) => ms > 1000).length).toBeLessThanOrEqual(2);
       expect(console.info).toHaveBeenCalledWith(
         expect.stringMatching(/If that run has crashed, .* in \d+ s/),

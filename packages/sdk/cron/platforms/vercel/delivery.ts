@@ -5,7 +5,7 @@ import { MINUTE_MS } from "../../../runs/check.ts";
 import { endingOf, FailedResponse, isUndoneResponse } from "../../../runs/results/response-rule.ts";
 import { answerJson, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
-import { hasBearerToken } from "../secret.ts";
+import { hasSecret, readSecrets, refuseCaller } from "./caller.ts";
 import type { Exchange } from "./exchange.ts";
 import { describeFiring } from "./firing.ts";
 
@@ -38,9 +38,10 @@ export function createDelivery(
     readVariable(options.env ?? {}, name) || readVariable(processVariables(), name);
 
   const deliver: Deliver = async (exchange, work) => {
-    const secret = read("CRON_SECRET");
-    if (!(await hasBearerToken(exchange.request.headers, secret))) return refuse(maker, secret);
-    const { run, origin } = await describeFiring(exchange.request, job, options.schedule, read);
+    const { headers } = exchange.request;
+    const secrets = readSecrets([options.env ?? {}, processVariables()]);
+    if (!(await hasSecret(headers, secrets))) return refuseCaller(maker, headers, secrets);
+    const { run, origin } = await describeFiring(exchange.request, job, options.schedule, read, secrets);
     const giveUp = new AbortController();
     const firing = {
       client: { host: "vercel" },
@@ -88,14 +89,4 @@ function answerOwnError(job: string, error: unknown): Response {
   console.error(`holdfast: ${job} failed:`, error);
   const { code, message } = error;
   return answerJson(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
-}
-
-function refuse(maker: string, secret: string): Response {
-  if (!secret)
-    console.error(
-      `holdfast: ${maker} refuses every request, since CRON_SECRET is not set. Set it in the project's environment ` +
-        "variables to 16 or more random characters; Vercel then sends it with each run. If your framework keeps .env " +
-        "out of process.env, as SvelteKit and Astro do in development, pass its variables as the option env.",
-    );
-  return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
 }

@@ -19,11 +19,12 @@ export async function describeFiring(
   job: string,
   schedule: string | undefined,
   read: ReadVariable,
+  secrets: readonly string[],
 ): Promise<{ readonly run: Partial<CronRunOptions>; readonly origin: Origin }> {
   const expression = request.headers.get("x-vercel-schedule-expression");
   const fired = { ...(expression && { firedBy: expression }), ...fromVercel(request) };
   const run = { ...withoutTime(fired, schedule), ...fired, job: nameJob(job, read) };
-  return { run, origin: { trigger: await nameTrigger(request, read("CRON_SECRET")) } };
+  return { run, origin: { trigger: await nameTrigger(request, secrets) } };
 }
 
 /** What a request needs besides if it does not say its scheduled time. */
@@ -40,19 +41,28 @@ function withoutTime(
 }
 
 /** Schedules with the same expression differ in their name; the older cron jobs, in their path and query. */
-async function nameTrigger({ url, headers }: WebRequest, secret: string): Promise<string> {
+async function nameTrigger({ url, headers }: WebRequest, secrets: readonly string[]): Promise<string> {
   const { pathname, search } = new URL(url);
-  const name = readScheduleName(headers) ?? pathname + withoutSecret(search, secret);
+  const name = readScheduleName(headers) ?? pathname + withoutSecret(search, secrets);
   if (name.length <= MAX_TRIGGER_LENGTH) return name;
   return (await sha256(name)).slice(0, MAX_TRIGGER_LENGTH);
 }
 
 /** Many routes also take the secret in their query. It says who calls, not what has fired, and must not reach a log. */
-function withoutSecret(search: string, secret: string): string {
-  const endings = [`=${secret}`, `=${encodeURIComponent(secret)}`];
+function withoutSecret(search: string, secrets: readonly string[]): string {
+  const endings = secrets
+    .flatMap((secret) => [secret, encodeURIComponent(secret)])
+    .map((written) => asInQuery(`=${written}`));
   const parameters = search.slice(1).split("&");
   const query = parameters.filter((one) => !endings.some((ending) => one.endsWith(ending))).join("&");
   return query && `?${query}`;
+}
+
+/** A URL escapes some characters of its query by itself, quotes among them. */
+function asInQuery(text: string): string {
+  const url = new URL("https://app.example");
+  url.search = text;
+  return url.search.slice(1);
 }
 
 /** Previews run schedules too. With production's database and the same name, they would take its runs. */

@@ -1,0 +1,29 @@
+import { expect, it, vi } from "vitest";
+import { HOUR_MS } from "../../packages/sdk/runs/check.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { cronClient } from "./client.ts";
+
+onEveryEngine("a job on a plain interval", (f) => {
+  it.each([45_000, 5 * HOUR_MS])(
+    "runs in one of two processes with only lockAtLeastForMs: %i",
+    async (ms) => {
+      const [options, work] = [{ job: f.name(), lockAtLeastForMs: ms }, vi.fn()];
+      const processes = [cronClient(f).cron, cronClient(f).cron];
+      const tick = () => Promise.all(processes.map((cron) => cron.run(options, work)));
+      const outcomes = [...(await tick()), ...(await tick())].map(({ outcome }) => outcome);
+      expect(outcomes.sort()).toEqual(["ran", "skipped", "skipped", "skipped"]);
+      expect(work).toHaveBeenCalledOnce();
+    },
+  );
+
+  it("runs again when that time is over, and has a history", async () => {
+    const [options, { cron }] = [{ job: f.name(), lockAtLeastForMs: 300 }, cronClient(f)];
+    const first = await cron.run(options, () => {});
+    await new Promise((resolve) => setTimeout(resolve, options.lockAtLeastForMs + 10));
+    const second = await cron.run(options, () => {});
+    expect(await cron.history(options.job)).toMatchObject([
+      { occurrence: second.occurrence, state: "succeeded" },
+      { occurrence: first.occurrence, state: "succeeded" },
+    ]);
+  });
+});

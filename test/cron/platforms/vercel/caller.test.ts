@@ -1,0 +1,63 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
+import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
+
+const SECRET = "k3+Zq/0123456789ab==";
+const SCHEDULE = {
+  "x-vercel-schedule-name": "cleanup",
+  "x-vercel-schedule-scheduled-at": "2026-11-21T02:00:00Z",
+};
+
+const logged: string[] = [];
+beforeEach(() => {
+  logged.length = 0;
+  for (const level of ["info", "warn", "error"] as const)
+    vi.spyOn(console, level).mockImplementation((line) => void logged.push(line));
+});
+afterEach(() => void vi.restoreAllMocks());
+
+function route(CRON_SECRET: string) {
+  const handler = vi.fn(() => new Response("ran"));
+  const wrapped = withVercelCron("job", handler, { store: memoryStore(), env: { CRON_SECRET } });
+  const call = async (headers: Record<string, string>, query = "") =>
+    (await wrapped(new Request(`https://app.example/cron${query}`, { headers }))).status;
+  return { handler, call };
+}
+
+describe.each([`"${SECRET}"`, `'${SECRET}'`, ` "${SECRET}"\n`])("CRON_SECRET stored as %j", (stored) => {
+  it("is accepted as it was stored and as it was meant, and in no other form", async () => {
+    const { call } = route(stored);
+    const send = (token: string) => call({ authorization: `Bearer ${token}` });
+    expect([await send(stored), await send(SECRET), await send(`\`${SECRET}\``)]).toEqual([200, 200, 401]);
+  });
+
+  it("does not become part of an occurrence if the query repeats it", async () => {
+    const { call, handler } = route(stored);
+    const headers = { authorization: `Bearer ${stored}`, "x-vercel-cron-schedule": "0 0 1 1 *" };
+    for (const written of [stored.trim(), encodeURIComponent(stored.trim()), SECRET])
+      await call(headers, `?secret=${written}`);
+    expect(handler).toHaveBeenCalledOnce();
+  });
+});
+
+it("a CRON_SECRET of nothing but quotes is not set", async () => {
+  expect(await route('""').call({ authorization: 'Bearer ""' })).toBe(401);
+  expect(logged).toEqual([expect.stringContaining("CRON_SECRET is not set")]);
+});
+
+it.each([SECRET, ""])(
+  "a schedule that sends no secret is refused, and the log says what to do (CRON_SECRET %j)",
+  async (stored) => {
+    const { call, handler } = route(stored);
+    expect(await call({ ...SCHEDULE, "user-agent": "vercel-cron/1.0" })).toBe(401);
+    expect(handler).not.toHaveBeenCalled();
+    expect(logged).toEqual([expect.stringMatching(/target "function" never sends.*"path".*handleSchedule/)]);
+  },
+);
+
+it("another secret is refused, and neither secret is logged", async () => {
+  expect(await route(SECRET).call({ ...SCHEDULE, authorization: "Bearer the-former-secret" })).toBe(401);
+  expect(logged).toEqual([
+    "holdfast: withVercelCron refused a request whose bearer token is not CRON_SECRET.",
+  ]);
+});
