@@ -226,7 +226,8 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
   });
 
   it.each([
-    [400, 422],
+    [400, 201],
+    [404, 422],
     [401, 201],
     [429, 201],
   ] as const)(

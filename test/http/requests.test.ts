@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import type { Context } from "hono";
 import { streamSSE } from "hono/streaming";
 import { expect, it } from "vitest";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
@@ -65,42 +66,64 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect(await (await app.send({ user: "ann" })).text()).toBe("Bearer ann");
     expect(app.runs.count).toBe(2);
 
-    const errors: unknown[] = [];
-    app.hono.onError((error, c) => {
-      errors.push(error);
-      return c.text("", 500);
-    });
     const anonymous = await app.hono.request("http://app/payments", {
       method: "POST",
       headers: { "idempotency-key": app.key },
     });
-    expect([anonymous.status, errors]).toEqual([
-      500,
-      [expect.objectContaining({ code: "invalid-argument" })],
-    ]);
+    expect([await told(anonymous), app.runs.count]).toEqual(["401 caller-unknown", 2]);
 
     const anyone = appOver(fixture, { options: { scope: () => "anyone" } });
     await anyone.send({ user: "ann" });
     expect((await anyone.send({ user: "bob" })).headers.get("idempotent-replayed")).toBe("true");
   });
 
-  it.each([undefined, null])("lets no callers share their keys because scope returns %s", async (user) => {
-    const app = appOver(fixture, { options: { scope: () => user as never } });
-    app.hono.onError((error, c) => c.text(error.message, 500));
-    expect(await (await app.send({ user: "ann" })).text()).toMatch(/scope returned .* authenticat/);
+  it.each([undefined, null, "user:undefined", "null/7", "[object Object]"])(
+    "lets no callers share their keys because scope returns %s",
+    async (user) => {
+      const app = appOver(fixture, { options: { scope: () => user } });
+      expect([await told(await app.send()), app.runs.count]).toEqual(["401 caller-unknown", 0]);
+    },
+  );
+
+  it("has a scopedKey that is the same for each try, and differs between callers and keys", async () => {
+    const app = appOver(fixture, { work: (c, run) => c.text(run?.scopedKey ?? "", 503) });
+    const scopedKey = async (sent: Sent) => (await app.send(sent)).text();
+    const first = await scopedKey({});
+    expect(first).toMatch(/^[0-9a-f]{32}$/);
+    expect([await scopedKey({}), app.runs.count]).toEqual([first, 2]);
+    expect(
+      new Set([first, await scopedKey({ user: "bob" }), await scopedKey({ key: fixture.name() })]).size,
+    ).toBe(3);
+  });
+
+  it("gets refusals that do not name the header if the route has a key of its own", async () => {
+    const key = (c: Context) => c.req.query("id");
+    const path = `/?id=${crypto.randomUUID()}`;
+    const app = await busyApp(fixture, { options: { key, maxRequestBytes: 9 } }, { path });
+    const statuses: number[] = [];
+    for (const sent of [{}, { path }, { path, body: "[]" }, { path, body: "0123456789" }]) {
+      const answer = await app.send(sent);
+      statuses.push(answer.status);
+      expect(`${await answer.text()} ${answer.headers.get("link")}`).not.toMatch(/idempotency-key/i);
+    }
+    expect(statuses).toEqual([400, 409, 422, 413]);
+    app.open();
+    await app.first;
   });
 
   it("needs a valid key, unless the key is optional", async () => {
     const app = appOver(fixture);
     expect(await told(await app.send({ key: null }))).toBe("400 key-missing");
     expect(await told(await app.send({ key: null, method: "PATCH" }))).toBe("400 key-missing");
-    const malformed = ['""', "", '"', '"a', '"a", "b"', "a, b", '"a"b', '"\\a"', '"\t"', "käse", '"käse"'];
+    const malformed = ['""', "", '"', '"a', '"a", "b"', "a, b", '"a"b', '"\\a"'];
     for (const bad of [...malformed, `"${"k".repeat(256)}"`])
       expect(await told(await app.send({ key: bad })), bad).toBe("400 key-malformed");
     expect(app.runs.count).toBe(0);
 
     for (const good of [`"${"k".repeat(255)}"`, '"a \\"quoted\\\\ one"', ' "spaced" ', '"with";parameters=1'])
       expect((await app.send({ key: good, user: crypto.randomUUID() })).status, good).toBe(201);
+    for (const bare of ["order #7", "ann@example.com|1", "{8E03978E-40D5}", "käse", "1,2"])
+      expect((await app.send({ key: bare, user: crypto.randomUUID() })).status, bare).toBe(201);
     for (const method of ["PUT", "DELETE"]) expect((await app.send({ key: null, method })).status).toBe(201);
     const optional = appOver(fixture, { options: { required: false } });
     expect((await optional.send({ key: null })).headers.get("x-run")).toBe("1");
@@ -113,19 +136,28 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect([app.runs.count, app.network.requests.length]).toEqual([3, 0]);
   });
 
-  it("frees its key after a response that says that nothing was done: 401, 403, 429, Retry-After", async () => {
+  it("frees its key after a response that says that nothing was done: 401, 403, 429, 503, Retry-After", async () => {
     const answers = [
       new Response("who are you?", { status: 401 }),
       new Response("ask for the right first", { status: 403 }),
       new Response("slow down", { status: 429 }),
-      new Response("not yet", { status: 503, headers: { "retry-after": "1" } }),
+      new Response("down", { status: 503 }),
+      new Response("not yet", { status: 500, headers: { "retry-after": "1" } }),
       new Response("done", { status: 200 }),
       new Response("never", { status: 200 }),
     ];
     const app = appOver(fixture, { work: () => answers.shift() as Response });
     const got: string[] = [];
-    for (let i = 0; i < 6; i++) got.push(await (await app.send()).text());
-    expect(got).toEqual(["who are you?", "ask for the right first", "slow down", "not yet", "done", "done"]);
+    for (let i = 0; i < 7; i++) got.push(await (await app.send()).text());
+    expect(got).toEqual([
+      "who are you?",
+      "ask for the right first",
+      "slow down",
+      "down",
+      "not yet",
+      "done",
+      "done",
+    ]);
   });
 
   it.each([

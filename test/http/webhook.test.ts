@@ -23,7 +23,7 @@ it.each(["stripe:undefined", "order_null", "null", "event:[object Object]"])(
   "refuses the key %s, which all events without that field would share",
   async (key) => {
     const { fulfil, deliver } = webhook(() => key);
-    await expect(deliver()).rejects.toThrow(/made from a missing/);
+    expect(await told(await deliver())).toBe("400 key-missing");
     expect(fulfil).not.toHaveBeenCalled();
   },
 );

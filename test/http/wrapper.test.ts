@@ -208,12 +208,12 @@ onEveryEngine("idempotent", (fixture) => {
     const read = requests()();
     await read.text();
     await expect(handle(read)).rejects.toThrow(/already read.*request\.clone\(\)/);
-    await expect(handle(requests({ headers: { "idempotency-key": "k" } })())).rejects.toThrow("option scope");
+    const signedOut = requests({ headers: { "idempotency-key": "k" } })();
+    expect(await told(await handle(signedOut))).toBe("401 caller-unknown");
     await expect(handle({ headers: {} } as never)).rejects.toThrow("holdfast/idempotency/express");
     expect(network.requests).toEqual([]);
-    await expect(
-      wrap(() => new Response(), { key: () => ({}) as never }).handle(requests()()),
-    ).rejects.toThrow("key must return");
+    const withObjectKey = wrap(() => new Response(), { key: () => ({}) as never });
+    expect(await told(await withObjectKey.handle(requests()()))).toBe("400 key-malformed");
     expect(() => idempotent({} as never)).toThrow("idempotent(handler, options)");
     expect(() => wrap(() => new Response(), { scope: "ann" as never })).toThrow("scope");
     expect(() => wrap(() => new Response(), { env: {} })).toThrow("store or env");

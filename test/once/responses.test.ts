@@ -75,12 +75,12 @@ inBothWays("a Response as the result of once", (connect, f) => {
     expect(first).toMatchObject({ recorded: true, resultDropped: expect.stringMatching(why) });
   });
 
-  it("from 500 on is returned, and the next call runs again", async () => {
+  it.each([401, 429, 500, 503])("with %i is returned, and the next call runs again", async (status) => {
     const key = f.name();
-    const failed = await connect()(key, () => new Response("try later", { status: 500 }));
+    const failed = await connect()(key, () => new Response("try later", { status }));
     expect([failed.outcome, failed.result.status, await failed.result.text()]).toEqual([
       "ran",
-      500,
+      status,
       "try later",
     ]);
     expect(await connect()(key, ({ attempt }) => attempt)).toMatchObject({ outcome: "ran", result: 2 });

@@ -40,3 +40,21 @@ onEveryEngine("the wrapper replays what a released middleware has stored", (f) =
     },
   );
 });
+
+onEveryEngine("a released middleware replays what the wrapper has stored", (f) => {
+  it.each(releases)("$name, before and after a correction", async (release) => {
+    const type = "application/json; charset=UTF-8";
+    const headers = { authorization: "Bearer ann", "content-type": type, "idempotency-key": f.name() };
+    const request = (body: string) => new Request("http://app/payments", { method: "POST", headers, body });
+    const pay = vi.fn(() => new Response("paid", { status: 201, headers: { etag: '"v1"' } }));
+    pay.mockReturnValueOnce(new Response("no such card", { status: 400 }));
+    const handle = idempotent((_: Request) => pay(), { store: storeOf(current, f) });
+    const app = new Hono().post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay);
+    await handle(request("wrong card"));
+    expect(await (await app.request(request("wrong card"))).text()).toBe("no such card");
+    await handle(request("right card"));
+    const again = await app.request(request("right card"));
+    expect([again.status, await again.text(), again.headers.get("etag")]).toEqual([201, "paid", '"v1"']);
+    expect(pay).toHaveBeenCalledTimes(2);
+  });
+});

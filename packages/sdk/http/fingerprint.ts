@@ -1,8 +1,13 @@
 import { digest } from "./digest.ts";
 import type { RequestBody, RequestHead } from "./request.ts";
 
-/** The hashes by which a repeated request is recognized. The first one is stored. */
-export type Fingerprints = readonly string[];
+/** The hashes by which a repeated request is recognized. */
+export interface Fingerprints {
+  /** Of the request as it was written, which is what all versions compare. The first one is stored with the key. */
+  readonly exact: readonly string[];
+  /** The same for every spelling of the content type. It is stored with the response. */
+  readonly canonical: string;
+}
 
 /** @param headers - The names of the headers that distinguish requests. */
 export async function fingerprintsOf(
@@ -13,11 +18,29 @@ export async function fingerprintsOf(
   const { pathname, search } = new URL(request.url);
   const target = [request.method, pathname + search];
   const values = headers.map((name) => request.headers.get(name));
-  const byBytes = await digest([...target, ...values], bytes);
-  if (!fields) return [byBytes];
+  const byBytes = (head: HeaderValues) => digest([...target, ...head], bytes);
   // Each attempt to send a form has another boundary, in the body and in the content type.
-  const withoutBoundary = values.map((value) => value?.replace(/; *boundary=("[^"]*"|[^;]*)/i, "") ?? null);
-  const byFields = await digest([...target, ...withoutBoundary, fields]);
+  const byFields = (head: HeaderValues) => digest([...target, ...head.map(withoutBoundary), fields]);
+  const hash = fields ? byFields : byBytes;
+
+  const exact = await hash(values);
+  const plain = values.map((value, i) => (value && headers[i] === "content-type" ? plainType(value) : value));
+  const canonical = plain.every((value, i) => value === values[i]) ? exact : await hash(plain);
   // Legacy: b1fa972 compared forms by their bytes, and may have stored the response.
-  return bytes.length > 0 ? [byFields, byBytes] : [byFields];
+  return { exact: fields && bytes.length > 0 ? [exact, await byBytes(values)] : [exact], canonical };
+}
+
+type HeaderValues = readonly (string | null)[];
+
+function withoutBoundary(value: string | null): string | null {
+  return value?.replace(/; *boundary=("[^"]*"|[^;]*)/i, "") ?? null;
+}
+
+/** `Application/JSON; charset="UTF-8"` means the same as `application/json`. */
+function plainType(type: string): string {
+  const parts = type.toLowerCase().split(";");
+  return parts
+    .map((part) => part.trim())
+    .filter((part) => !/^(charset="?utf-?8"?)?$/.test(part))
+    .join(";");
 }

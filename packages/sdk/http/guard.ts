@@ -66,13 +66,17 @@ export function createGuard<Args extends readonly unknown[]>(
     if (options.key) {
       const key = checkOwnKey(await options.key(...((await argsWithCopy?.(maxRequestBytes)) ?? args)));
       // With any method: the function may have refused a signature.
-      if (key === undefined && required) throw new Problem("key-missing", "This request has no valid key.");
+      if (key === undefined && required)
+        throw new Problem(
+          "key-missing",
+          "This request lacks its key, or is not signed as this route requires.",
+        );
       return key;
     }
     const header = request.headers.get("idempotency-key");
     if (header !== null) return parseIdempotencyKey(header);
     if (!required || !METHODS_NEEDING_KEY.includes(request.method)) return undefined;
-    const detail = "This operation needs an Idempotency-Key header, such as a new UUID in double quotes.";
+    const detail = "This operation needs an Idempotency-Key header, such as a new UUID.";
     throw new Problem("key-missing", detail);
   }
 
@@ -80,18 +84,22 @@ export function createGuard<Args extends readonly unknown[]>(
     const { request, args, platform } = exchange;
     const key = await findKey(exchange);
     if (key === undefined) return "unguarded";
-    const caller = options.scope ? await options.scope(...args) : callerByAuthorization(request.headers);
-    const name = `http:${await digest([checkCaller(caller), key])}`;
+    const caller = options.scope
+      ? checkCaller(await options.scope(...args))
+      : callerByAuthorization(request.headers);
+    const hash = await digest([caller, key]);
     const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
     const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);
     const once = onceFor(args, platform);
-    return handleOnce({ key, name, fingerprints }, exchange, { once, background, settings });
+    return handleOnce({ key, hash, fingerprints }, exchange, { once, background, settings });
   }
 
   return (exchange) =>
     guard(exchange).catch((error: unknown) => {
-      throw error instanceof Problem ? error.describedBy(settings.documentation) : error;
+      throw error instanceof Problem
+        ? error.describedBy(settings.documentation, { hasOwnKey: Boolean(options.key) })
+        : error;
     });
 }
 

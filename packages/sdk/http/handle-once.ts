@@ -1,9 +1,10 @@
 import { abortedBy } from "../core/abort.ts";
 import type { Background } from "../core/background.ts";
 import { hasCode } from "../core/errors.ts";
-import type { OnceCall, OnceOptions } from "../once/options.ts";
+import type { OnceCall } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome.ts";
 import type { Fingerprints } from "./fingerprint.ts";
+import { recallOrFree } from "./key-reuse.ts";
 import { isLegacyMismatch } from "./legacy.ts";
 import type { CheckedOptions } from "./options.ts";
 import { Problem, problemFor, responseToDisconnected } from "./problem.ts";
@@ -40,8 +41,8 @@ export type Handled = Response | "answered";
 
 interface Identity {
   readonly key: string;
-  /** The key of `once`: a hash of the caller and the request's key. */
-  readonly name: string;
+  /** Of the caller and the request's key. */
+  readonly hash: string;
   readonly fingerprints: Fingerprints;
 }
 
@@ -57,12 +58,16 @@ class NothingDone extends Error {}
 /** Stands for a response that the lock service could not take. Its status is not known. */
 const TOO_LARGE: StoredResponse = { status: 0, notKept: "too-large" };
 
+/** 128 bits. Some providers allow a key only 36 characters. */
+const SCOPED_KEY_LENGTH = 32;
+
 /** @throws Problem for the caller. */
 export async function handleOnce(
   identity: Identity,
   handler: Handler,
   { once, background, settings }: Means,
 ): Promise<Handled> {
+  const { key, hash, fingerprints } = identity;
   // A disconnect cancels a wait, but not a run that has started.
   const waiting = abortedBy(handler.request.signal);
   const started = withResolvers<Work>();
@@ -72,16 +77,14 @@ export async function handleOnce(
     if (run.interrupted && !repeatsAfterCutOff(settings)) return INTERRUPTED;
     // The caller will try again.
     if (handler.isAnswered?.()) throw new NothingDone();
-    const work = handler.start({ ...run, key: identity.key }, settings);
+    const work = handler.start({ ...run, key, scopedKey: hash.slice(0, SCOPED_KEY_LENGTH) }, settings);
     started.resolve(work);
     const stored = await work.verdict;
     if (stored === undefined) throw new NothingDone();
-    return stored;
+    return { ...stored, fingerprint: fingerprints.canonical };
   }
 
-  const maxResultLength = maxStoredLength(settings.maxAnswerBytes);
-  const options = { ...settings.times, maxResultLength, signal: waiting.signal };
-  const outcome = callOnce(once, identity, runHandler, options).finally(waiting.stop);
+  const outcome = callOnce(once, identity, runHandler, settings, waiting.signal).finally(waiting.stop);
   // The handler may outlast the response, and a retry needs what it stores.
   background(outcome, { endsWithCall: true });
 
@@ -94,7 +97,7 @@ export async function handleOnce(
     if (response) return response;
     throw problemFor(error, "in-progress");
   }
-  if (!("verdict" in first)) return replay(first.resultDropped ? TOO_LARGE : first.result);
+  if (!("verdict" in first)) return replay(first.resultDropped ? TOO_LARGE : first.result, handler.request);
   await awaitResponse(first, outcome, settings.timeoutMs);
   return "answered";
 }
@@ -119,20 +122,42 @@ async function awaitResponse(
 /** @throws Problem 422 if the key belongs to another request. */
 async function callOnce(
   once: OnceCall,
-  { name, fingerprints }: Identity,
+  { hash, fingerprints }: Identity,
   runHandler: (run: OnceRun) => Promise<StoredResponse>,
-  options: OnceOptions,
+  settings: CheckedOptions,
+  signal: AbortSignal,
 ): Promise<OnceOutcome<StoredResponse>> {
-  for (const fingerprint of fingerprints) {
-    try {
-      const outcome = await once(name, runHandler, { ...options, fingerprint });
-      if (!isLegacyMismatch(outcome.result, fingerprints)) return outcome;
-    } catch (error) {
-      if (!hasCode(error, "kind-mismatch")) throw error;
+  const name = `http:${hash}`;
+  const { times, maxAnswerBytes } = settings;
+  const storing = { keepForMs: times.keepForMs, maxResultLength: maxStoredLength(maxAnswerBytes), signal };
+
+  async function callUnlessReused(): Promise<OnceOutcome<StoredResponse> | undefined> {
+    for (const fingerprint of fingerprints.exact) {
+      try {
+        const outcome = await once(name, runHandler, { ...times, ...storing, fingerprint });
+        if (!isLegacyMismatch(outcome.result, fingerprints)) return outcome;
+      } catch (error) {
+        if (!hasCode(error, "kind-mismatch")) throw error;
+      }
     }
+    return undefined;
   }
-  throw new Problem(
+
+  const first = await callUnlessReused();
+  if (first) return first;
+  const recalled = await recallOrFree(once, name, fingerprints.canonical, storing);
+  if (recalled) return { outcome: "remembered", result: recalled };
+  // This request may have freed the key, or a duplicate of it.
+  const second = await callUnlessReused();
+  if (second) return second;
+  throw keyReused(settings);
+}
+
+function keyReused({ fingerprintHeaders, compareBody }: CheckedOptions): Problem {
+  const compared = ["method", "path", "query", ...fingerprintHeaders, ...(compareBody ? ["body"] : [])];
+  const differences = `${compared.slice(0, -1).join(", ")} or ${compared.at(-1)}`;
+  return new Problem(
     "key-reused",
-    "This key was used for a request with another method, path or body. Use a new key.",
+    `This key was used for a request with another ${differences}. Use a new key.`,
   );
 }

@@ -8,4 +8,4 @@ type LegacyResponse = StoredResponse & { readonly request?: string };
 
 /** Whether that build stored this response for a request that has none of these fingerprints. */
 export const isLegacyMismatch = (stored: LegacyResponse | undefined, fingerprints: Fingerprints): boolean =>
-  stored?.request !== undefined && !fingerprints.includes(stored.request);
+  stored?.request !== undefined && !fingerprints.exact.includes(stored.request);

@@ -7,6 +7,7 @@ import { isFinal, type StoreRules } from "./remember.ts";
 import { checkTimeout } from "./time-limit.ts";
 
 type OwnKey = string | number | null | undefined;
+type Caller = string | null | undefined;
 
 /**
  * How requests are identified, and what is stored for them. `Args` are the arguments of the handler, which the functions
@@ -17,7 +18,7 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    * Returns the key of a request, such as the id of a webhook's event or a hidden field of a form. It may read the body,
    * and the handler can read that again. It runs before the database is asked, so it is the place to check a signature:
    * a request for which it returns nothing gets a 400, and one for which it throws fails with that error. A key that
-   * was made from a missing value, such as `order:null` or `order:undefined`, is an error too. Default: the
+   * was made from a missing value, such as `order:null` or `order:undefined`, gets a 400 too. Default: the
    * `Idempotency-Key` header.
    */
   readonly key?: (...args: KeyArgs) => OwnKey | Promise<OwnKey>;
@@ -27,11 +28,11 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    */
   readonly required?: boolean;
   /**
-   * Identifies the caller, who sees only responses to their own keys. Default: the `Authorization` header, and an
-   * error without one. If that changes between two tries, use the user's id instead. Keys and callers are
-   * stored as SHA-256.
+   * Identifies the caller, who sees only responses to their own keys. Default: the `Authorization` header. If that
+   * changes between two tries, use the user's id instead. A request gets a 401 if it has no caller, or one that was made
+   * from a missing value, such as `user:undefined`. Keys and callers are stored as SHA-256.
    */
-  readonly scope?: (...args: Args) => string | Promise<string>;
+  readonly scope?: (...args: Args) => Caller | Promise<Caller>;
   /**
    * Whether a request that has the key of an earlier one, but another body, gets a 422. Set it to false for webhooks,
    * whose senders may change the body between two deliveries of one event. Default true.

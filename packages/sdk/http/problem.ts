@@ -3,6 +3,7 @@ import { HoldfastError, LockTimeoutError } from "../core/errors.ts";
 const PROBLEMS = {
   "key-missing": [400, "Idempotency-Key is missing"],
   "key-malformed": [400, "Idempotency-Key is malformed"],
+  "caller-unknown": [401, "The caller is not known"],
   "in-progress": [409, "A request is outstanding for this Idempotency-Key"],
   "answer-not-kept": [409, "The response for this Idempotency-Key was not stored"],
   "body-too-large": [413, "Content too large"],
@@ -16,6 +17,15 @@ const PROBLEMS = {
 /** Why a request was refused, or its response discarded. */
 export type RefusalCode = keyof typeof PROBLEMS;
 
+/** For a route that finds its key elsewhere, and never reads the header. */
+const TITLES_FOR_OWN_KEY: Partial<Record<RefusalCode, string>> = {
+  "key-missing": "The request has no valid key",
+  "key-malformed": "The key of the request is malformed",
+  "in-progress": "A request is outstanding for this key",
+  "answer-not-kept": "The response for this key was not stored",
+  "key-reused": "The key is already used",
+};
+
 const MIN_PAUSE_S = 1;
 /** Runs usually end long before their lease, which is renewed. */
 const MAX_PAUSE_S = 5;
@@ -28,6 +38,8 @@ export interface ProblemExtras {
   readonly cause?: unknown;
   readonly type?: string;
   readonly link?: string;
+  /** Whether the route has the option `key`. */
+  readonly hasOwnKey?: boolean;
 }
 
 /** Why a request does not get its handler's response. Each adapter sends it in the way of its framework. */
@@ -46,21 +58,22 @@ export class Problem extends Error {
   }
 
   /** Returns this problem with a link to the page that explains it. */
-  describedBy(documentation: string | undefined): Problem {
+  describedBy(documentation: string | undefined, { hasOwnKey = false } = this.extras): Problem {
     const links = documentation
       ? {
           link: documentation,
           type: documentation.includes("#") ? documentation : `${documentation}#${this.code}`,
         }
-      : { link: DRAFT };
-    return new Problem(this.code, this.message, { ...this.extras, ...links });
+      : !hasOwnKey && { link: DRAFT };
+    return new Problem(this.code, this.message, { ...this.extras, ...links, hasOwnKey });
   }
 
   /** Returns it as `application/problem+json` (RFC 9457). */
   toResponse(): Response {
     const { code, message: detail } = this;
-    const [status, title] = PROBLEMS[code];
-    const { retryAfterS, type, link } = this.extras;
+    const { retryAfterS, type, link, hasOwnKey } = this.extras;
+    const [status, usualTitle] = PROBLEMS[code];
+    const title = (hasOwnKey && TITLES_FOR_OWN_KEY[code]) || usualTitle;
     const body = { type: type ?? `urn:holdfast:problem:${code}`, title, status, code, detail };
     const headers = new Headers({
       "content-type": "application/problem+json",

@@ -2,14 +2,19 @@ import type { OnceRun } from "../once/outcome.ts";
 
 /** The run of a handler for a key. */
 export interface IdempotentRun extends OnceRun {
-  /** The key of the request. Pass it on to a provider that takes one. */
+  /** The key as the client has sent it. Another caller may send the same one. */
   readonly key: string;
+  /**
+   * A hash of the caller and the key, in 32 hexadecimal digits. It is the same for every try, and differs between
+   * callers. Pass it on to a provider that takes an idempotency key.
+   */
+  readonly scopedKey: string;
 }
 
 const runs = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
 
 /**
- * Returns the run that a request belongs to, since a wrapped handler gets no further argument. It has the `key`, a
+ * Returns the run that a request belongs to, since a wrapped handler gets no further argument. It has a `scopedKey`, a
  * `signal` that aborts if the lease is lost, and a `fence` for guarded writes.
  *
  * @param request - The request that the handler has got.

@@ -1,7 +1,9 @@
 import { fromBase64, toBase64 } from "../runs/results/bytes.ts";
 import { headersToStore, readUpTo } from "../runs/results/read-response.ts";
 import { type Bytes, isStream } from "./bodies.ts";
+import { accepts, decompress } from "./encoding.ts";
 import { Problem } from "./problem.ts";
+import type { RequestHead } from "./request.ts";
 
 /**
  * A stored response, or the reason why it was not stored. A format that earlier versions must not replay has a
@@ -11,6 +13,8 @@ export type StoredResponse = {
   readonly status: number;
   /** Set if the handler has thrown it. Frameworks end finished work by throwing a redirect, also a 307. */
   readonly thrown?: true;
+  /** The canonical fingerprint of its request. Legacy builds have stored none. */
+  readonly fingerprint?: string;
 } & (
   | {
       readonly headers: readonly (readonly [string, string])[];
@@ -73,7 +77,7 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
 /** @throws Problem 409 if the response was not stored. */
-export function replay(kept: StoredResponse): Response {
+export async function replay(kept: StoredResponse, request: RequestHead): Promise<Response> {
   const { version = 1 } = kept as { readonly version?: unknown };
   if (version !== 1)
     throw new Problem(
@@ -104,10 +108,13 @@ export function replay(kept: StoredResponse): Response {
   const { status, text, base64 } = kept;
   const headers = new Headers(kept.headers.map(([name, value]) => [name, value]));
   headers.set("idempotent-replayed", "true");
-  const bytes = base64 === undefined ? undefined : fromBase64(base64);
-  const empty = status === 204 || status === 205 || status === 304 ? null : "";
-  return new Response(bytes ?? (text === undefined ? empty : new TextEncoder().encode(text)), {
-    status,
-    headers,
-  });
+  if (status === 204 || status === 205 || status === 304) return new Response(null, { status, headers });
+  const bytes = base64 === undefined ? new TextEncoder().encode(text) : fromBase64(base64);
+  const encoding = headers.get("content-encoding")?.toLowerCase();
+  const isUnwanted = encoding !== undefined && !accepts(request.headers.get("accept-encoding"), encoding);
+  const plain = isUnwanted ? await decompress(bytes, encoding) : undefined;
+  if (plain) headers.delete("content-encoding");
+  if (status < 600) return new Response(plain ?? bytes, { status, headers });
+  // Node's server allows statuses up to 999, which the constructor refuses.
+  return Object.defineProperty(new Response(plain ?? bytes, { headers }), "status", { value: status });
 }

@@ -9,7 +9,7 @@ const FIELDS = ["name", "message", "code", "status", "statusCode"];
 const MAX_FIELD_LENGTH = 4096;
 
 interface Details {
-  /** Set if the function has returned a response from 500 on. */
+  /** Set if the function has returned a response that is a refusal or a failure. */
   readonly response?: StoredResult;
 }
 

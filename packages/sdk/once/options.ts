@@ -23,8 +23,8 @@ export interface OnceOptions<T = unknown> extends CommonOptions {
   readonly waitMs?: number;
   /**
    * If the run that this call waits for fails: reject with an `Error` that has the `name`, `message`, `code`,
-   * `status` and `statusCode` of its error, instead of running the function. If that run returned a `Response` from 500
-   * on, this call gets a copy as its result. The failure of a call that was cancelled is not shared. Default false.
+   * `status` and `statusCode` of its error, instead of running the function. If that run returned a refused or failed
+   * `Response`, this call gets a copy as its result. The failure of a call that was cancelled is not shared. Default false.
    */
   readonly shareFailure?: boolean;
   /**
@@ -50,8 +50,8 @@ export interface SkippingOnceOptions<T = unknown> extends OnceOptions<T> {
 
 /**
  * Runs the function for a key, unless a call has already succeeded, and returns the new or the stored result. Calls
- * that come while it runs wait, and get the result together. If a run throws, returns a `Response` with a status
- * of 500 or more, or crashes and its lease expires, the next call runs again.
+ * that come while it runs wait, and get the result together. If a run throws, returns a `Response` that is a refusal,
+ * such as a 429, or has a status of 500 or more, or crashes and its lease expires, the next call runs again.
  *
  * @throws The function's error. A framework's redirect or 404 counts as a success, and later calls throw it too.
  * @throws LockTimeoutError if another call still runs after `waitMs`.

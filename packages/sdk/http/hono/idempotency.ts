@@ -1,10 +1,12 @@
 import type { Context, Env, MiddlewareHandler, Next } from "hono";
+import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
 import { createGuard, type Guard } from "../guard.ts";
 import type { RequestRules } from "../options.ts";
-import type { IdempotentRun } from "../run.ts";
+import { type IdempotentRun, setRun } from "../run.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
 import { type Handling, startHandling } from "./follow/handling.ts";
+import { readHeaders } from "./follow/late-headers.ts";
 import { realContext } from "./follow/mounted.ts";
 import { asRefusal, dropAnswer, Refusal } from "./refusal.ts";
 import { chooseWhatToStore } from "./remember.ts";
@@ -30,11 +32,11 @@ export interface IdempotencyVariables {
 
 /**
  * Runs each request with an `Idempotency-Key` once (draft-ietf-httpapi-idempotency-key-header). Repeated requests get
- * the status, body and selected headers of the first response, with `Idempotent-Replayed: true`. Once the handler has
+ * the status, body and headers of the first response, with `Idempotent-Replayed: true`. Once the handler has
  * begun, only its own response can free the key. A request that was cut off, as by a crash, is not repeated.
  *
- * A 4xx of Hono's `validator()`, or of one that is built on it such as `zValidator`, leaves the key free for a corrected
- * request. The response of any other middleware behind this one is treated like the handler's.
+ * After a 400 or 422, such as that of a validator, a corrected request may use the key. The response of any middleware
+ * behind this one is treated like the handler's.
  *
  * Add it after the middleware that authenticates the caller. GET, HEAD and OPTIONS are passed on unchanged; for PUT and
  * DELETE the key is optional.
@@ -42,6 +44,7 @@ export interface IdempotencyVariables {
  * It throws a {@link Refusal}, which Hono returns as a problem (RFC 9457) unless `app.onError` changes that:
  *
  * - 400 without a valid key
+ * - 401 if the caller is not known
  * - 409 with Retry-After while the first request runs, and 409 if its response was not stored
  * - 413 if the request is too large
  * - 422 if the key was used for another request
@@ -88,17 +91,25 @@ async function handle<E extends Env>(
     isAnswered: () => c.finalized && !wasAnswered,
     start(run, rules) {
       (c as unknown as Context<{ Variables: IdempotencyVariables }>).set("idempotency", run);
+      setRun(c.req.raw, run);
+      const inherited = readHeaders(c);
       handling = startHandling(c, next);
       const verdict = handling.ended.then(async (end) => {
-        const chosen = await chooseWhatToStore(c, end, rules, run.signal);
+        const chosen = await chooseWhatToStore(c, end, { ...rules, inherited }, run.signal);
         choice = chosen;
         return chosen.stored;
       });
       return { verdict, mustNotWait: handling.answeredEarly, abandon: () => void dropAnswer(c) };
     },
   });
-  if (typeof outcome !== "string") return outcome;
+  if (typeof outcome !== "string") return c.finalized ? outcome : withEarlierHeaders(c, outcome);
   await (outcome === "unguarded" ? next() : handling?.returned);
   if ("bodyError" in choice) throw choice.bodyError;
   return undefined;
+}
+
+/** Adds the headers that middleware in front has set. As in the first response, those of the handler replace them. */
+function withEarlierHeaders(c: Context, response: Response): Response {
+  for (const [name, value] of response.headers) c.header(name, value);
+  return c.newResponse(response.body, response.status as StatusCode);
 }

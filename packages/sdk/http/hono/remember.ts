@@ -38,12 +38,8 @@ export async function chooseWhatToStore(
   }
 }
 
-function wasNothingDone(end: HandlingEnd, rules: StoreRules): boolean {
-  const { ownFailure, isValidator, mayStillRun } = end;
-  if (ownFailure === undefined || mayStillRun) return false;
-  // The caller may correct the request.
-  if (isValidator && ownFailure.status < 500) return true;
-  return freesKey(ownFailure, rules);
+function wasNothingDone({ ownFailure, mayStillRun }: HandlingEnd, rules: StoreRules): boolean {
+  return ownFailure !== undefined && !mayStillRun && freesKey(ownFailure, rules);
 }
 
 /** For a caller that got another response. A retry gets the handler's. */

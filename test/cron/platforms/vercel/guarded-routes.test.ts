@@ -32,7 +32,7 @@ describe("a handler that refuses the backup trigger", () => {
   const fromVercel = { "user-agent": "vercel-cron/1.0" };
   const isFromVercel = (request: Request) => request.headers.get("user-agent") === "vercel-cron/1.0";
 
-  it.each([401, 403])("with %i has not done its work, so Vercel's delivery runs", async (status) => {
+  it.each([401, 403, 429])("with %i has not done its work, so Vercel's delivery runs", async (status) => {
     const handler = vi.fn((request: Request) =>
       isFromVercel(request) ? new Response("sent") : new Response("who are you?", { status }),
     );

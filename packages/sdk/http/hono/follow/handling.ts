@@ -31,8 +31,6 @@ export interface HandlingEnd {
   readonly ownFailure: Head | undefined;
   /** What that step has thrown. */
   readonly error: unknown;
-  /** Whether that step is a validator, so that no handler has begun. */
-  readonly isValidator: boolean;
   /** Whether the caller got another response, such as that of a timeout. `c.res` must then be left alone. */
   readonly isOvertaken: boolean;
   /** Whether `next()` has rejected, so that `c.res` is not the response yet. */
@@ -83,12 +81,11 @@ export function startHandling(c: Context, next: Next): Handling {
   function closeCall(): void {
     openCalls--;
     if (openCalls > 0) return;
-    const { response, failure, isValidator, isLast, isLate, isCombined, thrown } = innermost;
+    const { response, failure, isLast, isLate, isCombined, thrown } = innermost;
     ended.resolve({
       ownResponse: response,
       ownFailure: failure,
       error: thrown?.error,
-      isValidator,
       isOvertaken: isAnsweredEarly || isLate || isReplaced(response),
       hasRejected,
       mayStillRun: isCombined && isHttpException(thrown?.error),

@@ -5,8 +5,6 @@ import { readHeaders } from "./late-headers.ts";
 import { isErrorUnanswered } from "./late-status.ts";
 
 export interface Step {
-  /** Any other step that responds may have done the work: Hono does not tell middleware from handlers. */
-  readonly isValidator: boolean;
   /** Whether it is the last step of its route. Routes that match other requests too, such as a 404 page, may follow. */
   readonly isLast: boolean;
 }
@@ -52,13 +50,10 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
 /** A mounted step answers its own errors, so this may be the response to one. */
 export function noteMountedResponse(c: Context, run: StepRun, response: Response): void {
   noteResponse(c, run, response, !run.thrown && isErrorUnanswered(c));
-  if (run.thrown && !run.isValidator) noteFailure(c, run, describeError(run.thrown.error));
+  if (run.thrown) noteFailure(c, run, describeError(run.thrown.error));
 }
 
-/**
- * `onError` answers all errors alike, and does not know what the handler has done. So its response counts only for a
- * validator, which may throw its library's errors.
- */
+/** `onError` answers all errors alike, and does not know what the handler has done. So its status frees no key. */
 export function noteError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
   run.isLate = c.finalized;
@@ -67,9 +62,7 @@ export function noteError(c: Context, run: StepRun, error: unknown): void {
     stop();
     // Hono 5 wraps what is not an Error.
     if (c.error !== error && c.error?.cause !== error) return;
-    const response = run.isLate ? copyErrorResponse(given) : given;
-    if (run.isValidator) noteResponse(c, run, response);
-    else run.response = response;
+    run.response = run.isLate ? copyErrorResponse(given) : given;
   });
 }
 

@@ -76,18 +76,7 @@ async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next)
 
 function describeStep(c: Context): Step {
   const [current, ...later] = matchedEntries(c).slice(c.req.routeIndex);
-  if (!current || !later.some(([, route]) => covers(current[1], route)))
-    return { isLast: true, isValidator: false };
-  return { isLast: false, isValidator: isValidator(current[1].handler) };
-}
-
-/**
- * Hono's `validator()`, on which those for zod and others are built, has no mark but the method that it calls. Minifiers
- * keep that name. If a wrapper hides it, a key stays used, which is the safe side.
- */
-function isValidator(step: RouterRoute["handler"]): boolean {
-  const { __COMPOSED_HANDLER: mounted } = step as { __COMPOSED_HANDLER?: typeof step };
-  return mounted ? isValidator(mounted) : String(step).includes(".addValidatedData(");
+  return { isLast: !current || !later.some(([, route]) => covers(current[1], route)) };
 }
 
 /** Whether a route matches every request that another one does. Both match the current request. */

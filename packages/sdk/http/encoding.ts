@@ -1,0 +1,34 @@
+import type { Bytes } from "./bodies.ts";
+
+// A response may have been compressed for the first request, in a way that its repetition does not accept.
+
+/** Whether an `Accept-Encoding` header allows an encoding. A client that sends none does not expect any. */
+export function accepts(header: string | null, encoding: string): boolean {
+  const entries = (header ?? "").toLowerCase().replaceAll(/\s/g, "").split(",");
+  const entryFor = (name: string) => entries.find((entry) => entry.split(";")[0] === name);
+  const entry = entryFor(encoding) ?? entryFor("*");
+  return entry !== undefined && !/;q=0(\.0*)?$/.test(entry);
+}
+
+type Zlib = Partial<Record<string, (bytes: Bytes) => Bytes>>;
+
+/** `DecompressionStream` lacks these in most runtimes. */
+const BY_ZLIB: Partial<Record<string, string>> = { br: "brotliDecompressSync", zstd: "zstdDecompressSync" };
+
+/** Returns `undefined` if it cannot. A Worker's body, for one, is plain: Cloudflare compresses it as the header says. */
+export async function decompress(bytes: Bytes, encoding: string): Promise<Bytes | undefined> {
+  try {
+    const method = BY_ZLIB[encoding];
+    if (method) return nodeZlib()?.[method]?.(bytes);
+    const plain = new Blob([bytes]).stream().pipeThrough(new DecompressionStream(encoding as "gzip"));
+    return new Uint8Array(await new Response(plain).arrayBuffer());
+  } catch {
+    return undefined;
+  }
+}
+
+/** Not an import, which would break bundles for other runtimes. */
+function nodeZlib(): Zlib | undefined {
+  const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } };
+  return process?.getBuiltinModule?.("node:zlib") as Zlib | undefined;
+}

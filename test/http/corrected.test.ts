@@ -1,0 +1,82 @@
+import { expect, it, vi } from "vitest";
+import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/index.ts";
+import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { current, storeOf } from "../support/releases.ts";
+import { byAnn, told } from "./app.ts";
+
+onEveryEngine("a key whose response has asked for a correction", (fixture) => {
+  const newOnce = () => createOnce({ store: storeOf(current, fixture) });
+
+  /** A route that confirms any code but "wrong". All of its requests have one key. */
+  function route(answerWrong: () => Response) {
+    const headers = byAnn();
+    const runs: string[] = [];
+    async function confirm(request: Request): Promise<Response> {
+      const code = await request.text();
+      runs.push(code);
+      return code.startsWith("wrong") ? answerWrong() : new Response(`confirmed ${code}`);
+    }
+    const send = (body: string, options: IdempotentOptions<[Request]> = { once: newOnce }) =>
+      idempotent(confirm, options)(new Request("http://app/confirm", { method: "POST", headers, body }));
+    return { send, runs };
+  }
+  const withStatus = (status: number) => () => new Response(null, { status, headers: { location: "/new" } });
+
+  it.each([400, 422, 307, 308])(
+    "replays a %i, before and after a corrected request has run",
+    async (status) => {
+      const { send, runs } = route(withStatus(status));
+      const statuses: number[] = [];
+      for (const code of ["wrong", "wrong", "wrong too", "right", "wrong", "wrong too", "right"])
+        statuses.push((await send(code)).status);
+      expect(statuses).toEqual([status, status, status, 200, status, status, 200]);
+      expect(await told(await send("another"))).toBe("422 key-reused");
+      expect(runs).toEqual(["wrong", "wrong too", "right"]);
+    },
+  );
+
+  it.each([200, 303, 402, 404, 500])("stays used after a %i", async (status) => {
+    const { send, runs } = route(withStatus(status));
+    await send("wrong");
+    expect([await told(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
+  });
+
+  it("stays used after a thrown 307, with which Next.js ends finished work", async () => {
+    const { send, runs } = route(() => {
+      throw Object.assign(new Error("NEXT_REDIRECT"), { digest: "NEXT_REDIRECT;replace;/thanks;307;" });
+    });
+    await expect(send("wrong")).rejects.toThrow("NEXT_REDIRECT");
+    expect([await told(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
+  });
+
+  it("runs one of many corrected requests that come at once", async () => {
+    const { send, runs } = route(withStatus(400));
+    await send("wrong");
+    const answers = await Promise.all(Array.from({ length: 6 }, () => send("right")));
+    expect(answers.filter(({ status }) => status !== 200 && status !== 409)).toEqual([]);
+    expect(runs).toEqual(["wrong", "right"]);
+  });
+
+  it.each([
+    ["right", 200],
+    ["another", 422],
+  ])("is not freed again by the request %j, which has seen the 400 too", async (code, status) => {
+    const { send, runs } = route(withStatus(400));
+    await send("wrong");
+    const [hasSeen, door] = [gate(), gate()];
+    const slow = newOnce();
+    const forget: Once["forget"] = slow.forget;
+    vi.spyOn(slow, "forget").mockImplementation(async (key, options) => {
+      hasSeen.open();
+      await door.opened;
+      return forget(key, options);
+    });
+    const late = send(code, { once: () => slow });
+    await hasSeen.opened;
+    await send("right");
+    door.open();
+    expect([(await late).status, runs]).toEqual([status, ["wrong", "right"]]);
+  });
+});
