@@ -87,3 +87,8 @@ it("replays Nest's 500 after an error, since the order may have been placed", as
   expect(await send()).toEqual({ ...first, isReplay: true });
   expect(place).toHaveBeenCalledOnce();
 });
+
+it("lets a corrected request use the key", async () => {
+  const { send } = newOrder();
+  expect([await send({ item: 7 }), await send()]).toMatchObject([{ status: 400 }, { status: 201 }]);
+});
