@@ -69,7 +69,7 @@ export function createGuard<Args extends readonly unknown[]>(
       if (key === undefined && required)
         throw new Problem(
           "key-missing",
-          "This request lacks its key, or is not signed as this route requires.",
+          "This route has found no key in the request, or has not accepted it.",
         );
       return key;
     }
