@@ -78,3 +78,29 @@ it("a closed client does not fetch the next user's token for a lease that it has
   await expect(lease.extend()).rejects.toThrow();
   expect(getToken).toHaveBeenCalledOnce();
 });
+
+it("a release that close() retries does not fetch the next user's token", async () => {
+  let user = "ann";
+  const tokensFor: string[] = [];
+  const getToken = () => {
+    tokensFor.push(user);
+    return signToken(user);
+  };
+  const refusing: typeof fetch = async (url, init) =>
+    user === "ann" ? fetch(url, init) : new Response(null, { status: 401 });
+  const { client } = service.client({ getToken, fetch: refusing, retry: { retries: 0 } });
+  await client.acquire(service.name());
+  const closed = client.close();
+  user = "bob";
+  await expect(closed).rejects.toThrow();
+  expect(tokensFor).toEqual(["ann"]);
+});
+
+it("close() releases a lease even if the client has no token yet", async () => {
+  const name = service.name();
+  const handedOver = (await clientOf("ann").acquire(name)).toJSON();
+  const ann = clientOf("ann");
+  ann.adopt(handedOver);
+  await ann.close();
+  expect((await service.beside.inspect(name)).holders).toEqual([]);
+});
