@@ -36,6 +36,14 @@ it("a name that the next token lacks too is refused, and leaves nothing to clean
   expect(getToken).toHaveBeenCalledTimes(2);
 });
 
+it("a refused name costs no lease while no new token can be had", async () => {
+  const { client, getToken, lease } = await openPage();
+  getToken.mockRejectedValue(new Error("the app is down"));
+  await expect(client.acquire(service.name())).rejects.toMatchObject({ code: "unauthorized" });
+  await lease.extend();
+  expect(await lease.release()).toBe("released");
+});
+
 const withoutStreams: typeof fetch = async (url, init) =>
   String(url).endsWith("/v1/watch") ? new Response(null, { status: 502 }) : fetch(url, init);
 

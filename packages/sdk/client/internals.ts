@@ -18,8 +18,8 @@ export interface ClientInternals {
   send(open: readonly Open[]): Promise<void>;
   /** Fetches the token now, since there is no time for that when the page ends. */
   prepare(): void;
-  /** Makes the next request fetch a new token. Returns false if the client has a fixed token. */
-  dropToken(): boolean;
+  /** Fetches a new token. Resolves to whether one came. */
+  replaceToken(): Promise<boolean>;
   /** Returns a function that stops it. */
   watchAttempt(attempt: string, listener: AttemptListener): () => void;
 }

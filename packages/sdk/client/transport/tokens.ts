@@ -13,6 +13,8 @@ export interface Tokens {
   get(): Promise<string>;
   /** Call this after the service has refused a token. Returns whether another one can be fetched. */
   refuse(token: string): boolean;
+  /** Fetches a new token, which may allow more. The present one stays in use until then. Resolves to whether one came. */
+  replace(): Promise<boolean>;
   /** Fetches no further token, since the provider may serve another user by now. */
   stop(): void;
 }
@@ -23,7 +25,13 @@ export function isToken(value: unknown): value is string {
 }
 
 export function fixedToken(token: string): Tokens {
-  return { current: token, get: async () => token, refuse: () => false, stop() {} };
+  return {
+    current: token,
+    get: async () => token,
+    refuse: () => false,
+    replace: async () => false,
+    stop() {},
+  };
 }
 
 /**
@@ -55,6 +63,18 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
     return newToken;
   }
 
+  function fetchShared(): Promise<string> {
+    // A provider that hangs must not block later requests.
+    if (pending === undefined || clock.now() - pendingSince > timeoutMs) {
+      pendingSince = clock.now();
+      const request = fetchToken(token !== undefined || endsAt === 0).finally(() => {
+        if (pending === request) pending = undefined;
+      });
+      pending = request;
+    }
+    return pending;
+  }
+
   return {
     get current() {
       return token;
@@ -62,17 +82,10 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
     async get() {
       const now = clock.wall();
       if (token !== undefined && now < refreshAt) return token;
-      // A provider that hangs must not block later requests.
-      if (pending === undefined || clock.now() - pendingSince > timeoutMs) {
-        pendingSince = clock.now();
-        const request = fetchToken(token !== undefined || endsAt === 0).finally(() => {
-          if (pending === request) pending = undefined;
-        });
-        pending = request;
-      }
-      if (token === undefined || now >= endsAt) return pending;
+      const next = fetchShared();
+      if (token === undefined || now >= endsAt) return next;
       // Use the old token while it is valid, since the provider may be slow, or fail.
-      pending.catch(() => {});
+      next.catch(() => {});
       return token;
     },
     refuse(refused) {
@@ -82,6 +95,11 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
       }
       return true;
     },
+    replace: () =>
+      fetchShared().then(
+        () => true,
+        () => false,
+      ),
     stop() {
       isStopped = true;
     },

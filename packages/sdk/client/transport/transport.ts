@@ -98,21 +98,24 @@ export function createTransport({
     const token = await getTokenWithin(limitMs, options);
     if (typeof token !== "string") return token;
     options.onSend?.();
-    const leftMs = limitMs - (clock.now() - startedAt);
+    const leftMs = () => limitMs - (clock.now() - startedAt);
     const asked = call.body && JSON.stringify(call.body);
     const method = call.method ?? "POST";
     const send: typeof fetch = (input, init) => fetch(input, { ...init, method, body: asked ?? null });
-    const sent = await exchange(clock, send, to, buildHeaders(token, call), asked ?? "", leftMs, options);
+    const sent = await exchange(clock, send, to, buildHeaders(token, call), asked ?? "", leftMs(), options);
     if ("retry" in sent) return sent;
 
     originAllowed = true;
     const { status, headers, text } = sent;
     const body = parseJson(text) ?? {};
     // The next token may allow a name that this one does not, such as that of a new document.
-    const needsToken = status === 401 || (status === 403 && call.name !== undefined && mayRefresh);
-    if (needsToken && tokens.refuse(token) && mayRefresh)
+    const lacksName = status === 403 && call.name !== undefined;
+    const hasNextToken = lacksName
+      ? mayRefresh && (await atMost(clock, leftMs(), tokens.replace(), options.signal))
+      : status === 401 && tokens.refuse(token);
+    if (hasNextToken && mayRefresh)
       // The refused request had no effect, so both count as one and leave nothing more to withdraw.
-      return tryOnce(call, { ...options, onSend() {} }, read, limitMs - (clock.now() - startedAt), false);
+      return tryOnce(call, { ...options, onSend() {} }, read, leftMs(), false);
     if (isTemporary(status, body))
       return {
         retry: "status",

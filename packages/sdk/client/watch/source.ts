@@ -11,8 +11,8 @@ export interface Source {
   /** Whether no more states will come, since the client is closed. */
   isClosed(): boolean;
   onClose(listener: () => void): void;
-  /** Returns whether the next request will have a new token. */
-  dropToken(): boolean;
+  /** Resolves to whether the next request will have a new token. */
+  replaceToken(): Promise<boolean>;
   read(names: readonly string[], signal: AbortSignal): Promise<People[]>;
   /** Reports each state and then each change, and calls `onOpen` in between. Resolves when the stream has ended. */
   follow?(
@@ -25,12 +25,12 @@ export interface Source {
 export function sourceOf(locks: Locks): Source {
   const internals = clientInternals.get(locks);
   if (!internals) return inspections(locks);
-  const { transport, stream, clock, isClosed, onClose, dropToken } = internals;
+  const { transport, stream, clock, isClosed, onClose, replaceToken } = internals;
   return {
     clock,
     isClosed,
     onClose,
-    dropToken,
+    replaceToken,
     async read(names, signal) {
       const readPortion = (names: readonly string[]) =>
         transport.call({ path: "v1/watch/once", body: { names } }, { signal }, readStates);
@@ -72,7 +72,7 @@ function inspections(locks: Locks): Source {
     clock: systemClock,
     isClosed: () => false,
     onClose() {},
-    dropToken: () => false,
+    replaceToken: async () => false,
     read: (names) => Promise.all(names.map(inspect)),
   };
 }

@@ -141,7 +141,7 @@ export class Watcher {
       this.#set(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
     // The next token may allow the name, as for a document that the user has just created.
-    if (hasNewRefusal && this.#source.dropToken()) this.#restart();
+    if (hasNewRefusal) void this.#source.replaceToken().then((isNew) => isNew && this.#restart());
   }
 
   #set(state: WatchedLock): void {
