@@ -88,15 +88,23 @@ it("withVercelCron waits for a handler that answers after it has returned, and t
   expect(await states()).toEqual(["failed", "succeeded", "skipped"]);
 });
 
-it("withVercelCron does not count a run as done if the caller leaves before the handler has answered", async () => {
-  const began = gate();
-  const { call, states } = await start(withVercelCron("job", () => began.open(), options));
+it.each([
+  ["succeeded", (res: ServerResponse) => res.end()],
+  ["failed", (res: ServerResponse) => res.destroy()],
+])("withVercelCron keeps the lock if the caller leaves, until the handler has %s", async (state, finish) => {
+  const closed = Promise.withResolvers<ServerResponse>();
   const leaving = new AbortController();
-  const left = call({ signal: leaving.signal }).catch(() => {});
-  await began.opened;
-  leaving.abort();
-  await left;
-  expect(await states()).toEqual(["failed"]);
+  const handler = vi.fn((_req: IncomingMessage, res: ServerResponse) => {
+    res.once("close", () => closed.resolve(res));
+    leaving.abort();
+  });
+  const { call, states } = await start(withVercelCron("job", handler, { ...options, waitMs: 0 }));
+  await call({ signal: leaving.signal }).catch(() => {});
+  const res = await closed.promise;
+  await call();
+  expect(handler).toHaveBeenCalledTimes(1);
+  finish(res);
+  expect(await states()).toContain(state);
 });
 
 it("Vercel is asked to keep the function alive until a run that has answered is recorded", async () => {

@@ -15,13 +15,18 @@ export async function finishAllWork<Context extends CloudflareContext>(
 ): Promise<unknown> {
   const pending: Promise<unknown>[] = [];
   const errors: unknown[] = [];
+  let hasEnded = false;
   const watch = (work: unknown) => Promise.resolve(work).catch((error) => void errors.push(error));
   const watched = replaceWaitUntil(ctx, (work) => {
-    pending.push(watch(work));
-    ctx.waitUntil(work);
+    if (hasEnded) return ctx.waitUntil(work);
+    // Cloudflare would report a rejection as a failed trigger, although another attempt may succeed.
+    const settled = watch(work);
+    pending.push(settled);
+    ctx.waitUntil(settled);
   });
   const result = await watch((async () => handler(watched))());
   while (pending.length > 0) await Promise.all(pending.splice(0));
+  hasEnded = true;
   if (errors.length > 0) throw errors[0];
   return result;
 }
@@ -31,9 +36,13 @@ function replaceWaitUntil<Context extends CloudflareContext>(
   ctx: Context,
   waitUntil: CloudflareContext["waitUntil"],
 ): Context {
+  // Instrumentation replaces `waitUntil` by a function that calls the former one. That must not reach the original.
+  const own = { waitUntil };
   return new Proxy(ctx, {
+    defineProperty: (target, key, descriptor) =>
+      Reflect.defineProperty(key === "waitUntil" ? own : target, key, descriptor),
     get(target, key) {
-      if (key === "waitUntil") return waitUntil;
+      if (key === "waitUntil") return own.waitUntil;
       const value: unknown = Reflect.get(target, key);
       return typeof value === "function" ? value.bind(target) : value;
     },

@@ -41,7 +41,7 @@ export interface Exchange {
   status(): number | undefined;
   /** Whether the handler has begun to send such a response. */
   hasAnswered(): boolean;
-  /** For `(req, res)`, where a handler may return before its work is done: resolves when it has ended the response. */
+  /** A `(req, res)` handler may return before its work is done. Called before it, this resolves when it has answered. */
   ended(): Promise<void>;
   /** Answers with this response. Returns what the route must return. */
   answer(response: Response): Promise<Response | undefined>;

@@ -16,7 +16,8 @@ export interface NodeResponse {
   readonly destroyed?: boolean;
   setHeader(name: string, value: string | string[]): unknown;
   end(body: Uint8Array): unknown;
-  once?(event: "close", listener: () => void): unknown;
+  destroy?(error?: Error): unknown;
+  once?(event: "close" | "pipe", listener: () => void): unknown;
 }
 
 export function toWebRequest({ url = "/", originalUrl = url, headers }: NodeRequest) {
@@ -27,12 +28,29 @@ export function toWebRequest({ url = "/", originalUrl = url, headers }: NodeRequ
   return { url: new URL(originalUrl, "http://localhost").href, headers: copy };
 }
 
-/** Resolves when the handler has ended the response. Rejects if the caller leaves first: the work may not be done. */
-export async function nodeEnded(res: NodeResponse): Promise<void> {
+/**
+ * Resolves when the handler has ended the response, and rejects if it has destroyed it. A caller that leaves changes
+ * nothing, since the work goes on. Must be called before the handler.
+ */
+export function nodeEnded(res: NodeResponse): Promise<void> {
+  const { end, destroy } = res;
   // The stand-ins of tests often lack these members. Their handler is done when it returns.
-  if (res.writableEnded !== false || !res.once) return;
-  if (!res.destroyed) await new Promise<void>((resolve) => res.once?.("close", resolve));
-  if (!res.writableEnded) throw new Error("the connection was closed before the handler had answered.");
+  if (res.writableEnded !== false || !res.once || !destroy) return Promise.resolve();
+  const event = (name: "close" | "pipe") => new Promise<void>((resolve) => res.once?.(name, resolve));
+  return new Promise((resolve, reject) => {
+    // No event reports these calls once the connection is closed.
+    res.end = (...args) => {
+      const result = end.apply(res, args);
+      resolve();
+      return result;
+    };
+    res.destroy = (error) => {
+      reject(error ?? new Error("the handler has destroyed its response."));
+      return destroy.call(res, error);
+    };
+    // A stream or a file that is piped into a closed connection never ends the response.
+    void Promise.all([event("pipe"), res.destroyed || event("close")]).then(() => resolve());
+  });
 }
 
 /** These describe a body as it was received, and `fetch` has decoded it since. */
