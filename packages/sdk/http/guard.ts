@@ -10,6 +10,7 @@ import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } 
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { declaresBody, type RequestBody } from "./request.ts";
+import { idempotentRun } from "./run.ts";
 
 // The protocol of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header), for all frameworks. This file
 // identifies a request, and handle-once.ts runs it. An adapter only describes its request and starts its handler.
@@ -19,6 +20,8 @@ export interface Exchange<Args> extends Handler {
   /** The arguments of the handler, for the functions among the options. */
   readonly args: Args;
   readonly platform: Platform;
+  /** The object by which the handler finds its run, if that is not `request`. */
+  readonly handlerRequest?: object;
   /**
    * Reads the body, so that the handler can still read it.
    *
@@ -30,7 +33,7 @@ export interface Exchange<Args> extends Handler {
 }
 
 /**
- * `unguarded`: the request needs no key, and the adapter calls its handler as usual.
+ * `unguarded`: the request needs no key or runs under it already, and the adapter calls its handler as usual.
  *
  * @throws Problem for the caller.
  */
@@ -51,6 +54,8 @@ export function createGuard<Args extends readonly unknown[]>(
   const settings = checkOptions(maker, options);
   const onceFor = onceClients(maker, options);
   const { required, maxRequestBytes } = settings;
+  /** A request object that is sent again still has its first run, which does not enclose the second. */
+  const seen = new WeakSet<object>();
 
   async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
     if (declaresBody(request)) return true;
@@ -81,13 +86,18 @@ export function createGuard<Args extends readonly unknown[]>(
   }
 
   async function guard(exchange: Exchange<Args>): Promise<Handled | "unguarded"> {
-    const { request, args, platform } = exchange;
+    const { request, args, platform, handlerRequest = request } = exchange;
+    // An app and its route may both be wrapped. The option `key` may check a signature, so it is never passed over.
+    const enclosing = seen.has(handlerRequest) ? undefined : idempotentRun(handlerRequest);
+    seen.add(handlerRequest);
+    if (enclosing && !options.key) return "unguarded";
     const key = await findKey(exchange);
     if (key === undefined) return "unguarded";
     const caller = options.scope
       ? checkCaller(await options.scope(...args))
       : callerByAuthorization(request.headers);
     const hash = await digest([caller, key]);
+    if (enclosing && hash.startsWith(enclosing.scopedKey)) return "unguarded";
     const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
     const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);

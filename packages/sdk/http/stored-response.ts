@@ -114,7 +114,9 @@ export async function replay(kept: StoredResponse, request: RequestHead): Promis
   const isUnwanted = encoding !== undefined && !accepts(request.headers.get("accept-encoding"), encoding);
   const plain = isUnwanted ? await decompress(bytes, encoding) : undefined;
   if (plain) headers.delete("content-encoding");
-  if (status < 600) return new Response(plain ?? bytes, { status, headers });
+  // Some servers add a content type to an empty body.
+  const body = bytes.length === 0 ? null : (plain ?? bytes);
+  if (status < 600) return new Response(body, { status, headers });
   // Node's server allows statuses up to 999, which the constructor refuses.
-  return Object.defineProperty(new Response(plain ?? bytes, { headers }), "status", { value: status });
+  return Object.defineProperty(new Response(body, { headers }), "status", { value: status });
 }

@@ -1,6 +1,9 @@
 import { once } from "node:events";
 import { request } from "node:http";
+import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { pipeline } from "node:stream/promises";
+import { ReadableStream } from "node:stream/web";
 import express, { type ErrorRequestHandler, type RequestHandler } from "express";
 import { fastify, type RouteHandlerMethod } from "fastify";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
@@ -15,7 +18,6 @@ import { byAnn } from "../app.ts";
 
 interface Options {
   readonly timeoutMs?: number;
-  readonly compareBody?: boolean;
   readonly key?: () => undefined;
 }
 
@@ -102,6 +104,52 @@ describe("in Express", () => {
     expect([await send(), pay.mock.calls.length]).toEqual(["409 answer-not-kept", 1]);
   });
 
+  it("the 503 of a timeout in front does not free the key of a handler that works in a callback", async () => {
+    const begun = gate();
+    const pay = vi.fn(begun.open);
+    const timeout: RequestHandler = (_request, response, next) => {
+      if (pay.mock.calls.length === 0) void begun.opened.then(() => response.sendStatus(503));
+      next();
+    };
+    const { send } = await start(pay, {}, timeout);
+    expect([await send(), await send()]).toEqual(["503 Service Unavailable", "409 answer-not-kept"]);
+    expect(pay).toHaveBeenCalledTimes(1);
+  });
+
+  it("a response that has ended cannot be changed while it is stored", async () => {
+    let refusal: unknown;
+    const { send } = await start((_request, response) => {
+      response.end("paid");
+      try {
+        response.status(429).send("no");
+      } catch (error) {
+        refusal = error;
+      }
+    });
+    expect([await send(), await send()]).toEqual(["200 paid", "200 paid replayed"]);
+    expect(refusal).toMatchObject({ code: "ERR_HTTP_HEADERS_SENT" });
+  });
+
+  it("a retry gets the stream that the handler pipes after timeoutMs", async () => {
+    const { opened, open } = gate();
+    const pay: RequestHandler = (_request, response) =>
+      opened.then(() => pipeline(Readable.from(["pa", "id"]), response));
+    const { send } = await start(pay, { timeoutMs: 50 });
+    expect(await send()).toBe("504 timeout");
+    open();
+    expect(await send()).toBe("200 paid replayed");
+  });
+
+  it("the handler of an event stream learns that its client has left", async () => {
+    const closed = gate();
+    const { url } = await start((_request, response) => {
+      response.once("close", closed.open).type("text/event-stream").write("data: one\n\n");
+    });
+    const { body } = await fetch(url, { method: "POST", headers: byAnn() });
+    await body?.cancel();
+    await expect(closed.opened).resolves.toBeUndefined();
+  });
+
   it("a retry gets the response that the handler gives after timeoutMs, and the log has the 504", async () => {
     const { opened, open } = gate();
     const { send, logged } = await start(
@@ -177,12 +225,31 @@ describe("in Express", () => {
     expect(await send()).toMatch(/^500 .*cannot be compared.*compareBody/);
   });
 
-  it("a body that no parser has read is refused, unless bodies are not compared", async () => {
-    const csv = { headers: { ...byAnn(), "content-type": "text/csv" }, body: "1,2" };
-    const echo: RequestHandler = (request, response) => void request.pipe(response);
-    expect(await (await start(echo)).send(csv)).toMatch(/^500 .*no parser has read the body.*compareBody/);
-    const { send } = await start(echo, { compareBody: false });
-    expect([await send(csv), await send(csv)]).toEqual(["200 1,2", "200 1,2 replayed"]);
+  it.each([3, 60_000])(
+    "a body of %i bytes that no parser has read is compared, and left to the handler",
+    async (length) => {
+      const [headers, body] = [{ ...byAnn(), "content-type": "text/csv" }, "1".repeat(length)];
+      const { send } = await start((request, response) => void request.pipe(response));
+      expect([
+        await send({ headers, body }),
+        await send({ headers, body }),
+        await send({ headers, body: `${body}2` }),
+      ]).toEqual([`200 ${body}`, `200 ${body} replayed`, "422 key-reused"]);
+    },
+  );
+
+  it("an unparsed body in chunks may be empty, and gets a 413 past the limit", async () => {
+    const { send } = await start(
+      (request, response) => void request.on("end", () => response.end("read")).resume(),
+    );
+    function upload(...chunks: Buffer[]): Promise<string> {
+      const headers = { ...byAnn(), "content-type": "text/csv" };
+      return send({ headers, body: ReadableStream.from(chunks), duplex: "half" } as RequestInit);
+    }
+    expect([await upload(), await upload(Buffer.alloc(1_048_577))]).toEqual([
+      "200 read",
+      "413 body-too-large",
+    ]);
   });
 });
 
@@ -237,6 +304,18 @@ describe("in Fastify", () => {
       '{"a":1}',
       "true",
     ]);
+  });
+
+  it("leaves a body to the handler if the route's own parser does, also with inject()", async () => {
+    const app = fastify();
+    app.addContentTypeParser("text/csv", (_request, payload, done) => done(null, payload));
+    app.post(
+      "/",
+      forFastify.idempotent((request) => buffer(request.body as Readable), optionsWith({})),
+    );
+    const headers = { ...byAnn(), "content-type": "text/csv" };
+    const inject = (payload: string) => app.inject({ method: "POST", url: "/", headers, payload });
+    expect([(await inject("1,2")).body, (await inject("1,3")).statusCode]).toEqual(["1,2", 422]);
   });
 
   it("a retry gets the value that the handler returns after timeoutMs", async () => {

@@ -2,9 +2,8 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { checkHandler, createGuard } from "../guard.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle.ts";
 import type { ParsedRequest } from "../node/request.ts";
-import { idempotentRun } from "../run.ts";
 
-export { idempotentRun };
+export { idempotentRun } from "../run.ts";
 
 type Request = IncomingMessage & ParsedRequest;
 
@@ -12,12 +11,15 @@ type Request = IncomingMessage & ParsedRequest;
  * Makes a handler or a router of Express 4 or 5 run once for each `Idempotency-Key`, with the rules and the options of
  * `idempotent` in `holdfast/idempotency`. The functions among the options get `request` and `response`.
  *
- * Put authentication and a body parser in front. Requests are compared by `request.body`. Uploads in `request.file`
- * and `request.files` are compared by name and size, and by content if they are in memory. If the handler fails, the
- * response of your error handler is stored. Only an error of the package http-errors can free the key with its status.
+ * Put authentication and a body parser in front. Requests are compared by `request.body`, or by their bytes if no
+ * parser has read them. Uploads in `request.file` and `request.files` are compared by name and size, and by content
+ * if they are in memory. If the handler fails, the response of your error handler is stored. Only an error of the package
+ * http-errors can free the key with its status.
  *
- * @throws HoldfastError `invalid-argument` for invalid options. It is passed to `next` if the caller cannot be identified,
- * or if no parser has read the body.
+ * The handler gets a proxy of the response, by which its own refusal is told from that of a timeout in front. If the
+ * client leaves, the response stays open to the handler until it has ended, so that a retry gets it.
+ *
+ * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
  * app.post("/orders", express.json(), idempotent(async (request, response) => {
@@ -33,15 +35,13 @@ export function idempotent<Handler extends NodeHandler>(
   const guard = createGuard<[Request, ServerResponse]>("idempotent", options);
 
   function wrapped(request: Request, response: ServerResponse, next: (error?: unknown) => void): void {
-    // A router and its route may both be wrapped. The option `key` may check a signature, so it is never passed over.
-    const isGuarded = idempotentRun(request) !== undefined && !options.key;
-    handleOnNode(isGuarded ? async () => "unguarded" : guard, {
+    handleOnNode(guard, {
       args: [request, response],
       request,
       response,
       headers: response.getHeaders(),
-      async callHandler(passOn) {
-        await handler(request, response, (error?: unknown) => passOn(error, () => next(error)));
+      async callHandler(given, passOn) {
+        await handler(request, given, (error?: unknown) => passOn(error, () => next(error)));
       },
     }).catch((error: unknown) => next(error || new Error("The handler has rejected without an error.")));
   }

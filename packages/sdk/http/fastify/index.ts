@@ -2,8 +2,9 @@ import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:
 import { checkHandler, createGuard } from "../guard.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle.ts";
 import type { ParsedRequest } from "../node/request.ts";
+import { idempotentRun } from "../run.ts";
 
-export { idempotentRun } from "../run.ts";
+export { idempotentRun };
 
 interface Request extends ParsedRequest {
   readonly raw: IncomingMessage;
@@ -11,6 +12,8 @@ interface Request extends ParsedRequest {
 
 interface Reply {
   readonly raw: ServerResponse;
+  readonly sent: boolean;
+  send(): unknown;
   getHeaders(): OutgoingHttpHeaders;
 }
 
@@ -22,8 +25,10 @@ interface Reply {
  * problems do not pass through those. If the handler fails, the response of your error handler is stored. Only an error
  * of the packages http-errors or `@fastify/error` can free the key with its status.
  *
- * @throws HoldfastError `invalid-argument` for invalid options. The wrapped handler rejects with it if the caller cannot
- * be identified, or if no parser has read the body.
+ * The handler gets a proxy of the reply, by which its own refusal is told from that of a timeout in front. If the client
+ * leaves, the reply stays open to the handler until it has been sent, so that a retry gets it.
+ *
+ * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
  * app.post("/orders", idempotent(async (request, reply) => reply.code(201).send(await createOrder(request.body))));
@@ -42,10 +47,15 @@ export function idempotent<Handler extends NodeHandler>(
       request: request.raw,
       response: reply.raw,
       headers: reply.getHeaders(),
-      callHandler: () => {
-        const result = handler.call(this, request, reply);
+      callHandler: async (given) => {
+        const result = handler.call(this, request, given);
         // A handler that is not async may send later. Awaiting the reply keeps Fastify from sending an empty one.
-        return result === undefined ? reply : result;
+        if (result === undefined) return reply;
+        const payload = await result;
+        // Fastify sends an empty response only to a client that is still there, but a retry needs it too.
+        const isLeftOut = !reply.sent && !reply.raw.headersSent && request.raw.socket?.destroyed;
+        if (payload === undefined && isLeftOut && idempotentRun(request)) reply.send();
+        return payload;
       },
     });
   }

@@ -5,12 +5,16 @@ import { bodyTooLarge } from "../request.ts";
 // The handler gets the very request that the framework has made, and the framework the handler's very response. So
 // only clones are read.
 
-/** Some versions of Node cancel the body of the original when its clone is garbage-collected. */
-const clones = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
+/**
+ * Some versions of Node cancel a body when the original or its clone is garbage-collected, even if a new response has
+ * taken that body. So the body keeps both alive.
+ */
+const owners = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
 
-export function cloneOf<T extends { clone(): T }>(original: T): T {
+export function cloneOf<T extends { clone(): T; readonly body: object | null }>(original: T): T {
   const clone = original.clone();
-  clones.set(original, [...(clones.get(original) ?? []), clone]);
+  const all = [...(owners.get(original) ?? []), original, clone];
+  owners.set(original, all).set(original.body ?? original, all);
   return clone;
 }
 

@@ -43,8 +43,8 @@ export function followHandler(result: Promise<Response>, rules: StoreRules, lost
 
 function copyUnlessStream(response: Response): Response {
   const headers = new Headers(response.headers);
-  // In a response from `fetch`, it describes the connection to the other server, which may send any body in chunks.
-  if (response.url !== "") headers.delete("transfer-encoding");
+  // In a response from `fetch`, these describe the transfer from the other server, which `fetch` has decoded.
+  if (response.url !== "") for (const name of ["transfer-encoding", "content-encoding"]) headers.delete(name);
   if (isStream({ headers })) return response;
   return new Response(cloneOf(response).body, { status: response.status, headers });
 }
@@ -70,7 +70,12 @@ function responseForThrown(thrown: unknown): Response | undefined {
   if (isResponse(thrown)) return thrown.url === "" ? thrown : undefined;
   const forData = responseForData(thrown);
   if (forData) return forData;
-  const { digest, status, body } = Object(thrown);
+  const { digest, status, body, getResponse, res } = Object(thrown);
+  // Hono's `HTTPException`. Its `getResponse` uses up the body of `res`, which Hono still needs.
+  if (thrown instanceof Error && typeof getResponse === "function")
+    return isResponse(res)
+      ? new Response(cloneOf(res).body, { status, headers: res.headers })
+      : getResponse.call(thrown);
   // SvelteKit's `error()`. Its class is not an error, and has exactly these fields.
   if (isOfOwnClass(thrown) && Object.keys(thrown).sort().join() === "body,status")
     return Response.json(body, { status });

@@ -11,7 +11,7 @@ import { followHandler } from "./follow-handler.ts";
  * Makes a fetch handler run once for each `Idempotency-Key`. The handler keeps its arguments, of which the first is a
  * `Request`, as in Workers, Next.js, Deno and Bun, or has one as `request`, as in SvelteKit and Remix.
  *
- * The first response is stored, and a repeated request gets its status, body and selected headers, with
+ * The first response is stored, and a repeated request gets its status, body and headers, with
  * `Idempotent-Replayed: true`. A response that says that nothing was done frees the key: see {@link isFinal}. A handler
  * that was cut off or has thrown an error does not run again, unless `remember` allows it. What it throws reaches the
  * framework unchanged. A redirect or an HTTP error that it throws in its framework's way counts as its response.
@@ -19,6 +19,7 @@ import { followHandler } from "./follow-handler.ts";
  * The caller may get a problem (RFC 9457) in place of the response, whose `code` is one of these:
  *
  * - 400 `key-missing`, or `key-malformed` unless the header has 1 to 255 characters, quoted or bare
+ * - 401 `caller-unknown` without an Authorization header, or if `scope` returns nothing
  * - 409 `in-progress`, with Retry-After, while the first request runs
  * - 409 `answer-not-kept` if the first request was cut off, or its response was too large or a stream. Streams are
  *   server-sent events, lines of JSON, and responses for which the handler sets `Transfer-Encoding`
@@ -27,8 +28,8 @@ import { followHandler } from "./follow-handler.ts";
  * - 503 `unavailable` or `lost`, with Retry-After, if the store does not answer or the lease was lost
  * - 504 `timeout` after `timeoutMs`
  *
- * @throws HoldfastError `invalid-argument` for invalid options. The wrapped handler rejects with it if the caller cannot
- * be identified, or if the body has been read before.
+ * @throws HoldfastError `invalid-argument` for invalid options. The wrapped handler rejects with it if the body has
+ * been read before.
  * @example
  * ```ts
  * export const POST = idempotent(async (request: Request) => Response.json(await createOrder(await request.json())));

@@ -1,5 +1,6 @@
-import { AsyncLocalStorage } from "node:async_hooks";
 import type { ServerResponse } from "node:http";
+import { isResponse } from "../../runs/results/response-rule.ts";
+import { readUpTo } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
 import {
   freesKey,
@@ -10,11 +11,22 @@ import {
 } from "../remember.ts";
 import { readResponse } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
-import { withResolvers } from "../with-resolvers.ts";
-import { type Output, record } from "./recording.ts";
+import { toHeaders } from "./head.ts";
+import { watchStatus } from "./own-status.ts";
+import { type Recorded, record } from "./recording.ts";
+import type { Output } from "./send.ts";
 
-/** Calls the handler. If that leaves the response to later code, as with `next(error)`, it does so through `passOn`. */
-export type CallHandler = (passOn: (error: unknown, next: () => void) => void) => unknown;
+// The work lasts until the response has ended, whether or not its caller is still there. The key remembers that
+// response, whoever has given it. Only a refusal needs an author: it frees the key if it is the handler's own.
+
+/** The handler of one request. */
+export interface NodeCall<Given> {
+  readonly response: ServerResponse;
+  /** The response as the framework passes it to a handler. */
+  readonly given: Given;
+  /** If the handler leaves the response to later code, as with `next(error)`, it does so through `passOn`. */
+  callHandler(given: Given, passOn: (error: unknown, next: () => void) => void): unknown;
+}
 
 export interface NodeWork extends Work {
   /** Settles like the handler. A value is a response that the framework is going to send. */
@@ -23,78 +35,74 @@ export interface NodeWork extends Work {
   release(): void;
 }
 
-/**
- * Who has written a response. `successor`: the code to which the handler has left it, such as an error handler.
- * `other`: code that runs beside the handler, such as a timeout.
- */
-type Author = "handler" | "successor" | "other";
-
-/** All code shares one response object. What the handler has started is known by its asynchronous context. */
-const handlerOf = /* @__PURE__ */ new AsyncLocalStorage<ServerResponse>();
-
 /** Calls the handler, and finds what the key remembers of it. */
-export function followHandler(
-  call: CallHandler,
-  target: ServerResponse,
+export function followHandler<Given extends object>(
+  { response: target, given, callHandler }: NodeCall<Given>,
   output: Output,
   rules: StoreRules,
+  lost: AbortSignal,
 ): NodeWork {
-  const begun = withResolvers<{ readonly response: Response; readonly author: Author }>();
+  const recording = record(target, output, rules.maxAnswerBytes);
+  const ownStatuses = new Set<number>();
   let passedOn: { readonly error: unknown } | undefined;
-  let hasReturnedResponse = false;
-  let isAbandoned = false;
-
-  function currentAuthor(): Author {
-    if (passedOn) return "successor";
-    return hasReturnedResponse || handlerOf.getStore() === target ? "handler" : "other";
-  }
-  const recording = record(target, output, (response) =>
-    begun.resolve({ response, author: currentAuthor() }),
-  );
+  const watched = watchStatus(given, target, (status) => ownStatuses.add(status));
+  lost.addEventListener("abort", recording.stop);
 
   function passOn(error: unknown, next: () => void): void {
-    passedOn ??= { error };
+    if (!target.headersSent) passedOn ??= { error };
+    if (error) recording.fail();
     // Express closes the connection for an error that comes after the response.
     recording.afterEnd(next);
   }
 
-  async function callHandler(): Promise<unknown> {
+  async function run(): Promise<unknown> {
     try {
-      const value = await handlerOf.run(target, call, passOn);
-      hasReturnedResponse = value !== undefined;
+      const value = await callHandler(watched, passOn);
+      if (value instanceof Error) passedOn ??= { error: value };
+      if (isResponse(value)) ownStatuses.add(value.status);
       return value;
     } catch (error) {
       await new Promise<void>((resolve) => passOn(error, resolve));
       throw error;
     }
   }
-  const result = callHandler();
+  const result = run();
   const ended = result.catch(() => {});
-  // A stream that is piped into a closed connection never ends the response.
-  target.once("close", () => ended.then(() => isAbandoned || recording.cutOff()));
 
-  async function chooseWhatToStore(): Promise<Verdict> {
-    const { response, author } = await begun.promise;
-    const { stored, unread } = await readResponse(response, rules);
-    unread.body?.cancel().catch(() => {});
-    if (author === "handler") return freesKey(response, rules) ? undefined : stored;
-    // Fastify gives an empty 200 for a handler that has ended without a response, or whose connection has.
-    if (response.status < 400 && !(isAbandoned && author === "other")) return stored;
-    if (author === "successor") return errorFreesKey(passedOn?.error, rules) ? undefined : stored;
-    // The key stays in progress as long as the handler is known to run.
-    await ended;
-    return verdictAfterCutOff(rules);
+  /** Rejects if it is not known what the handler has done. */
+  async function judge(recorded: Recorded | undefined): Promise<Verdict> {
+    if (!recorded) throw new Error("the response was cut off.");
+    const { status } = recorded;
+    const response = toResponse(recorded);
+    // A response without a body has not ended with its headers either.
+    if (!response.body) await readUpTo(recorded.body, rules.maxAnswerBytes);
+    const stored = { ...(await readResponse(response, rules)).stored, status };
+    if (status < 400) return stored;
+    if (passedOn) return errorFreesKey(passedOn.error, rules) ? undefined : stored;
+    if (!freesKey(response, rules)) return stored;
+    if (!ownStatuses.has(status)) throw new Error("the refusal is not the handler's.");
+    return undefined;
   }
 
   return {
     result,
     release: recording.release,
-    verdict: chooseWhatToStore().catch(() => verdictAfterCutOff(rules)),
-    mustNotWait: afterCollecting(begun.promise),
-    abandon() {
-      isAbandoned = true;
-    },
+    verdict: recording.begun
+      .then(judge)
+      .finally(recording.stop)
+      // The key stays in progress as long as the handler is known to run.
+      .catch(() => ended.then(() => verdictAfterCutOff(rules))),
+    mustNotWait: afterCollecting(recording.begun),
+    abandon() {},
   };
+}
+
+const WITHOUT_BODY = [204, 205, 304];
+
+/** Node allows statuses that `Response` refuses. They count as a 500. */
+function toResponse({ status, headers, body }: Recorded): Response {
+  const init = { status: status >= 200 && status <= 599 ? status : 500, headers: toHeaders(headers) };
+  return new Response(WITHOUT_BODY.includes(status) ? null : body, init);
 }
 
 /**

@@ -1,13 +1,13 @@
-import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
+import type { IncomingMessage, OutgoingHttpHeaders } from "node:http";
 import type { Guard } from "../guard.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
 import { setRun } from "../run.ts";
 import { withResolvers } from "../with-resolvers.ts";
-import { type CallHandler, followHandler, type NodeWork } from "./follow-handler.ts";
-import { outputOf } from "./recording.ts";
+import { followHandler, type NodeCall, type NodeWork } from "./follow-handler.ts";
+import { toHeaders } from "./head.ts";
 import { describeParsed, headOf, type ParsedRequest } from "./request.ts";
-import { readAnswer, send, sendInstead } from "./send.ts";
+import { outputOf, readAnswer, send, sendInstead } from "./send.ts";
 
 /** No framework is imported. The route that a handler is passed to gives it its types. */
 // biome-ignore lint/suspicious/noExplicitAny: any other type would have to agree with those of the framework
@@ -19,22 +19,21 @@ export type NodeOptions<Handler extends NodeHandler> = IdempotentOptions<
 >;
 
 /** One request of a framework that is built on Node's HTTP server. */
-export interface NodeExchange<Args> {
+export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
+  extends Omit<NodeCall<Args[1]>, "given"> {
   /** The framework's request and response. */
   readonly args: Args;
   readonly request: IncomingMessage;
-  readonly response: ServerResponse;
   /** The headers that have been set before the handler. */
   readonly headers: OutgoingHttpHeaders;
-  readonly callHandler: CallHandler;
 }
 
 /** Settles like the handler. If that does not run, it resolves to `undefined` when the caller has been answered. */
-export async function handleOnNode<Args extends readonly [ParsedRequest, unknown]>(
+export async function handleOnNode<Args extends readonly [ParsedRequest, object]>(
   guard: Guard<Args>,
   { args, request, response, headers, callHandler }: NodeExchange<Args>,
 ): Promise<unknown> {
-  const [parsed] = args;
+  const [parsed, given] = args;
   const head = headOf(request, parsed.originalUrl, response);
   const output = outputOf(response);
   const started = withResolvers<unknown>();
@@ -45,11 +44,13 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, unknown
       request: head,
       args,
       platform: {},
-      readBody: async (maxBytes) => describeParsed(request, head, parsed, maxBytes),
+      handlerRequest: parsed,
+      readBody: (maxBytes) => describeParsed(request, head, parsed, maxBytes),
       isAnswered: () => response.headersSent,
       start(run, rules) {
         setRun(parsed, run);
-        work = followHandler(callHandler, response, output, rules);
+        const inherited = toHeaders(Object.entries(headers));
+        work = followHandler({ response, given, callHandler }, output, { ...rules, inherited }, run.signal);
         // The framework has to see the handler's end before there can be a response to store.
         started.resolve(work.result);
         return work;
@@ -59,7 +60,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, unknown
       work?.release();
       throw error;
     });
-    if (outcome === "unguarded") return callHandler((_, next) => next());
+    if (outcome === "unguarded") return callHandler(given, (_, next) => next());
     if (outcome !== "answered") {
       const ours = await readAnswer(outcome, headers);
       if (!response.headersSent) (work ? sendInstead : send)(response, output, ours);

@@ -1,117 +1,133 @@
-import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
+import type { ServerResponse } from "node:http";
+import type { Readable } from "node:stream";
 import type { Bytes } from "../bodies.ts";
+import { withResolvers } from "../with-resolvers.ts";
+import { type Head, readHead } from "./head.ts";
+import { keepOpen } from "./keep-open.ts";
+import { overlay, showSpare, spareOf } from "./overlay.ts";
+import { callBack, type Output, withoutCallback } from "./send.ts";
 
-// Node's handlers write their response, where fetch handlers return one. A recording turns what is written into a
-// `Response`. Everything reaches the caller at once, except for the end, which waits until the response is stored.
+// Node's handlers write their response, where fetch handlers return one. Each call goes on as it was made, and a copy of
+// what Node has accepted is recorded. Only the call that ends the response waits, until the response is stored.
+
+export interface Recorded extends Head {
+  /** Fails if the response is cut off. */
+  readonly body: ReadableStream<Bytes>;
+}
 
 export interface Recording {
+  /** Resolves when the response begins, or to `undefined` if it is cut off before. */
+  readonly begun: Promise<Recorded | undefined>;
+  /** Says that the handler has failed. A response that has begun will not be completed then. */
+  fail(): void;
+  /** Ends the recording. */
+  stop(): void;
   /** Lets the response end. */
   release(): void;
   /** Calls the function at once, unless the end is held back: then after that. */
   afterEnd(call: () => void): void;
-  /** Says that no more will be written, if the body has begun and not ended. */
-  cutOff(): void;
 }
-
-/** The methods through which all of a response passes. Middleware replaces them on the object, too. */
-export type Output = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
-
-/** Returns the methods that a response has now. */
-export function outputOf(target: ServerResponse): Output {
-  const { writeHead, write, end } = target as unknown as Output;
-  return { writeHead: writeHead.bind(target), write: write.bind(target), end: end.bind(target) };
-}
-
-const WITHOUT_BODY = [204, 205, 304];
 
 /**
  * @param output - Where the calls go on to. Its methods may be exchanged later.
- * @param onBegin - Called when the response begins, within the call that begins it.
+ * @param maxBytes - The longest body that is of use.
  */
-export function record(
-  target: ServerResponse,
-  output: Output,
-  onBegin: (response: Response) => void,
-): Recording {
-  const methods = target as unknown as Output;
-  let body: ReadableStreamDefaultController<Bytes> | undefined;
+export function record(target: ServerResponse, output: Output, maxBytes: number): Recording {
+  const begun = withResolvers<Recorded | undefined>();
+  const callerGone = withResolvers<void>();
+  const connection = keepOpen(target, callerGone.resolve);
+  const destroy = target.destroy.bind(target);
+  let copy: ReadableStreamDefaultController<Bytes> | undefined;
+  const body = new ReadableStream<Bytes>({
+    start(controller) {
+      copy = controller;
+    },
+  });
+  let length = 0;
   let hasBegun = false;
   let isReleased = false;
   let heldCalls: (() => void)[] | undefined;
 
-  /** Middleware in front, such as compression, has not changed the headers yet, and will get the replay too. */
-  function begin(status = target.statusCode, given?: unknown): void {
-    if (hasBegun) return;
-    const stream = new ReadableStream<Bytes>({
-      start(controller) {
-        body = controller;
-      },
-      cancel() {
-        body = undefined;
-      },
-    });
+  /** @param head - Read before the call, since middleware in front changes it, and will do so for a replay too. */
+  function add(head: Head | undefined, [chunk, encoding]: readonly unknown[] = []): void {
+    if (head) begun.resolve({ ...head, body });
     hasBegun = true;
-    const headers = headersOf(target, given);
-    onBegin(new Response(WITHOUT_BODY.includes(status) ? null : stream, { status, headers }));
-  }
-
-  function add(chunk: unknown, encoding: unknown): void {
-    begin();
+    if (!copy || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
+    const charset = typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8";
     // Copies, since the handler may use its buffer again.
-    if (chunk instanceof Uint8Array) body?.enqueue(new Uint8Array(chunk));
-    if (typeof chunk !== "string") return;
-    const bytes = Buffer.from(chunk, typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8");
-    body?.enqueue(new Uint8Array(bytes));
+    const bytes = new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk);
+    length += bytes.length;
+    copy.enqueue(bytes);
+  }
+  const headIfFirst = (args?: unknown[]) => (hasBegun ? undefined : readHead(target, args));
+
+  /** Does nothing to a response that has ended. */
+  function cutOff(): void {
+    begun.resolve(undefined);
+    copy?.error(new Error("the response was cut off."));
+    copy = undefined;
   }
 
-  methods.writeHead = (...args) => {
-    const headers = args.find((argument) => typeof argument === "object");
-    begin(args[0] as number, headers);
-    return output.writeHead(...args);
-  };
-  methods.write = (...args) => {
-    if (heldCalls) return heldCalls.push(() => output.write(...args)) > 0;
-    add(args[0], args[1]);
-    return output.write(...args);
-  };
-  methods.end = (...args) => {
-    add(args[0], args[1]);
-    body?.close();
-    body = undefined;
-    if (isReleased) return output.end(...args);
-    // To the app the response has been sent, and it must not be changed any more.
-    if (!target.headersSent) target.writeHead(target.statusCode);
-    Object.defineProperty(target, "writableEnded", { value: true, configurable: true });
-    heldCalls = [...(heldCalls ?? []), () => output.end(...args)];
+  overlay(target, {
+    writeHead(...args: unknown[]) {
+      const head = headIfFirst(args);
+      const result = output.writeHead(...args);
+      add(head);
+      return result;
+    },
+    write(...args: unknown[]) {
+      if (heldCalls) return heldCalls.push(() => output.write(...args)) > 0;
+      const head = headIfFirst();
+      const isGone = connection.isCallerGone();
+      const hasRoom = output.write(...(isGone ? withoutCallback(args) : args));
+      add(head, args);
+      if (!isGone) return hasRoom;
+      // A closed connection neither calls back nor drains.
+      callBack(args);
+      return length <= maxBytes;
+    },
+    end(...args: unknown[]) {
+      if (heldCalls) return heldCalls.push(() => output.end(...args)) && target;
+      const head = headIfFirst();
+      const result = isReleased ? output.end(...args) : holdEnd(args);
+      add(head, args);
+      copy?.close();
+      copy = undefined;
+      return result;
+    },
+    destroy(error?: Error) {
+      cutOff();
+      return destroy(error);
+    },
+  });
+
+  /** To the app the response has ended. The spare throws what Node would, now and for later changes. */
+  function holdEnd(args: unknown[]): ServerResponse {
+    const spare = spareOf(target);
+    Reflect.apply(spare.end, spare, withoutCallback(args));
+    const uncover = [showSpare(target, spare), overlay(target, { writeHead: spare.writeHead.bind(spare) })];
+    heldCalls = [...uncover, () => output.end(...args)];
     return target;
-  };
+  }
+
+  // With no caller, no error handler will complete a response whose source has broken off.
+  target.on("pipe", (source: Readable) =>
+    source.once("close", () => source.readableEnded === false && callerGone.promise.then(cutOff)),
+  );
 
   return {
+    begun: begun.promise,
+    fail: () => void (hasBegun && cutOff()),
+    stop() {
+      cutOff();
+      connection.stop();
+    },
     release() {
       const calls = heldCalls ?? [];
-      if (heldCalls) Reflect.deleteProperty(target, "writableEnded");
       heldCalls = undefined;
       isReleased = true;
       for (const call of calls) call();
     },
     afterEnd: (call) => void (heldCalls ? heldCalls.push(call) : call()),
-    cutOff() {
-      body?.error(new Error("the connection was closed before the response had ended."));
-      body = undefined;
-    },
   };
-}
-
-/** @param given - The headers of `writeHead`: an object, a list of pairs, or names and values in turn. */
-function headersOf(target: ServerResponse, given: unknown): Headers {
-  const list = Array.isArray(given) && !Array.isArray(given[0]) ? inPairs(given) : given;
-  const added = Array.isArray(list) ? list : Object.entries((list ?? {}) as OutgoingHttpHeaders);
-  const headers = new Headers();
-  for (const [name, value] of [...Object.entries(target.getHeaders()), ...added])
-    if (value !== undefined) headers.set(name, [value].flat().join(", "));
-  return headers;
-}
-
-function inPairs(list: readonly unknown[]): unknown[][] {
-  return list.flatMap((name, i) => (i % 2 === 0 ? [[name, list[i + 1]]] : []));
 }

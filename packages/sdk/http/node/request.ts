@@ -1,7 +1,15 @@
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { invalid } from "../../core/errors.ts";
-import { bodyTooLarge, declaresBody, isMultipart, type RequestBody, type RequestHead } from "../request.ts";
+import {
+  bodyTooLarge,
+  declaresBody,
+  describeBody,
+  isMultipart,
+  type RequestBody,
+  type RequestHead,
+} from "../request.ts";
+import { peekBody } from "./peek-body.ts";
 
 /** What Express and Fastify have in their requests. */
 export interface ParsedRequest {
@@ -30,25 +38,23 @@ export function headOf(
 }
 
 /**
- * The framework's parser has read the bytes, so a body is compared as it was parsed.
+ * A body is compared as the framework has parsed it, or by its bytes if it is left to the handler.
  *
- * @throws Problem 413; HoldfastError `invalid-argument` if no parser has read the body, or it cannot be compared.
+ * @throws Problem 413; HoldfastError `invalid-argument` if the parsed body cannot be compared.
  */
-export function describeParsed(
+export async function describeParsed(
   request: IncomingMessage,
   head: RequestHead,
   { body: parsed, file, files }: ParsedRequest,
   maxBytes: number,
-): RequestBody {
+): Promise<RequestBody> {
   const length = Number(head.headers.get("content-length"));
   if (length > maxBytes) throw bodyTooLarge(maxBytes);
   const hasBody = declaresBody(head);
-  // Express 4 sets the body to `{}` if no parser takes it.
-  if (hasBody && !request.readableEnded && Object.keys(parsed ?? {}).length === 0)
-    throw invalid(
-      "idempotent: no parser has read the body of this request, so it cannot be compared with the first one. Put a " +
-        "parser for its content type in front, such as express.json(), or set the option compareBody to false.",
-    );
+  // Express 4 sets the body to `{}` if no parser takes it, and a parser in Fastify may pass on the stream.
+  const isParsed = parsed !== request && Object.keys(parsed ?? {}).length > 0;
+  if (hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead)
+    return describeBody(head, await peekBody(request, maxBytes, head.signal));
   const bytes =
     parsed instanceof Uint8Array ? new Uint8Array(parsed) : new TextEncoder().encode(asText(parsed));
   if (length === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLarge(maxBytes);

@@ -1,5 +1,14 @@
-import { type OutgoingHttpHeaders, ServerResponse } from "node:http";
-import type { Output } from "./recording.ts";
+import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
+import { overlay, showSpare, spareOf } from "./overlay.ts";
+
+/** The methods through which all of a response passes. Middleware replaces them on the object, too. */
+export type Output = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
+
+/** Returns the methods that a response has now. */
+export function outputOf(target: ServerResponse): Output {
+  const { writeHead, write, end } = target as unknown as Output;
+  return { writeHead: writeHead.bind(target), write: write.bind(target), end: end.bind(target) };
+}
 
 /** A response of ours, read to its end: a replay or a problem. */
 export interface Answer {
@@ -26,38 +35,31 @@ export function send(target: ServerResponse, output: Output, { status, headers, 
   output.end(body);
 }
 
-const HEADER_METHODS = [
-  ...["setHeader", "setHeaders", "appendHeader", "removeHeader"],
-  ...["getHeader", "getHeaders", "getHeaderNames", "hasHeader"],
-] as const;
-
 /**
  * Answers the caller while the handler goes on. To the handler nothing has been sent, so it gives its response as usual,
  * and a retry gets that. It goes nowhere but into the recording.
  */
 export function sendInstead(target: ServerResponse, output: Output, answer: Answer): void {
-  const spare = new ServerResponse(target.req);
-  spare.statusCode = target.statusCode;
-  for (const [name, value = ""] of Object.entries(target.getHeaders())) {
-    spare.setHeader(name, value);
-    target.removeHeader(name);
-  }
+  const spare = spareOf(target);
+  for (const name of target.getHeaderNames()) target.removeHeader(name);
   send(target, output, answer);
 
-  for (const name of HEADER_METHODS) Reflect.set(target, name, Reflect.get(spare, name).bind(spare));
-  for (const name of ["headersSent", "writableEnded"] as const)
-    Object.defineProperty(target, name, { get: () => spare[name], configurable: true });
-  // Loggers read the status when the answer has left, and must not see the handler's.
-  target.statusCode = spare.statusCode;
-  target.prependOnceListener("finish", () => {
-    spare.statusCode = target.statusCode;
-    target.statusCode = answer.status;
+  showSpare(target, spare);
+  const emit = target.emit.bind(target) as (...args: unknown[]) => boolean;
+  overlay(target, {
+    finished: false,
+    // Loggers read the status when the answer has left, and must not see the handler's.
+    emit(event: string, ...args: unknown[]) {
+      if (event !== "finish" && event !== "close") return emit(event, ...args);
+      const uncover = overlay(target, { statusCode: answer.status });
+      const hadListeners = emit(event, ...args);
+      uncover();
+      return hadListeners;
+    },
   });
-  target.once("finish", () => {
-    target.statusCode = spare.statusCode;
-  });
-  output.writeHead = () => (spare.headersSent ? target : spare.writeHead(spare.statusCode) && target);
+  output.writeHead = (...args) => Reflect.apply(spare.writeHead, spare, args) && target;
   output.write = (...args) => {
+    if (!spare.headersSent) spare.writeHead(spare.statusCode);
     callBack(args);
     return true;
   };
@@ -68,7 +70,11 @@ export function sendInstead(target: ServerResponse, output: Output, answer: Answ
   };
 }
 
-function callBack(args: readonly unknown[]): void {
-  const callback = args.at(-1);
-  if (typeof callback === "function") queueMicrotask(() => callback());
+export function callBack(args: readonly unknown[]): void {
+  const callback = args.find((argument) => typeof argument === "function");
+  if (callback) setImmediate(() => callback());
+}
+
+export function withoutCallback(args: readonly unknown[]): unknown[] {
+  return args.filter((argument) => typeof argument !== "function");
 }

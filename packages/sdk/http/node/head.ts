@@ -1,0 +1,28 @@
+import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
+import { headersOf } from "./overlay.ts";
+
+/** The status and the headers of a response, as the app has set them. Node may still refuse them. */
+export interface Head {
+  readonly status: number;
+  readonly headers: readonly (readonly unknown[])[];
+}
+
+/** @param writeHeadArgs - Their headers are an object, a list of pairs, or names and values in turn. */
+export function readHead(target: ServerResponse, writeHeadArgs: readonly unknown[] = []): Head {
+  const [status = target.statusCode] = writeHeadArgs;
+  const given = writeHeadArgs.find((argument) => typeof argument === "object");
+  const list = Array.isArray(given) && !Array.isArray(given[0]) ? inPairs(given) : given;
+  const added = Array.isArray(list) ? list : Object.entries((list ?? {}) as OutgoingHttpHeaders);
+  return { status: Number(status), headers: [...headersOf(target), ...added] };
+}
+
+export function toHeaders(pairs: Head["headers"]): Headers {
+  const headers = new Headers();
+  for (const [name, value] of pairs)
+    if (name && value !== undefined) headers.set(String(name), [value].flat().join(", "));
+  return headers;
+}
+
+function inPairs(list: readonly unknown[]): unknown[][] {
+  return list.flatMap((name, i) => (i % 2 === 0 ? [[name, list[i + 1]]] : []));
+}

@@ -1,0 +1,73 @@
+import type { ServerResponse } from "node:http";
+import { Socket } from "node:net";
+import { overlay } from "./overlay.ts";
+
+// Streams, files and compression stop without a sign when they see a closed response. Nobody could tell then whether the
+// handler's work has ended, and a retry would get nothing. So to the handler, its response stays open until it has been
+// recorded. Middleware in front learns of the close at once, and the request is left as it is.
+
+const END_EVENTS = ["finish", "close"];
+
+export interface KeptOpen {
+  /** Whether the connection has closed, and the handler does not know. */
+  isCallerGone(): boolean;
+  /** Lets the handler see what has happened to the response. */
+  stop(): void;
+}
+
+/** Must be called before the handler. */
+export function keepOpen(target: ServerResponse, onCallerGone: () => void): KeptOpen {
+  const inFront = new Set(END_EVENTS.flatMap((event) => target.rawListeners(event)));
+  const emit = target.emit.bind(target) as (event: string, ...args: unknown[]) => boolean;
+  const withheld = new Set<string>();
+  let showClosed: (() => void) | undefined;
+  let isStopped = false;
+
+  function notify(event: string, group: "in front" | "handler"): void {
+    for (const listener of target.rawListeners(event))
+      if (inFront.has(listener) === (group === "in front")) listener.call(target);
+  }
+
+  function hideClose(): void {
+    withheld.add("close");
+    showClosed ??= lookOpen(target);
+    // A stream may be waiting for the connection to take more.
+    emit("drain");
+    onCallerGone();
+  }
+
+  overlay(target, {
+    emit(event: string, ...args: unknown[]) {
+      if (isStopped || !END_EVENTS.includes(event)) return emit(event, ...args);
+      withheld.add(event);
+      notify(event, "in front");
+      if (event === "close" && !isStopped) hideClose();
+      return true;
+    },
+  });
+  if (target.closed) hideClose();
+
+  return {
+    isCallerGone: () => showClosed !== undefined,
+    stop() {
+      if (isStopped) return;
+      isStopped = true;
+      showClosed?.();
+      showClosed = undefined;
+      // Not within this call: what a listener throws is the app's own uncaught error.
+      for (const event of withheld) process.nextTick(notify, event, "handler");
+    },
+  };
+}
+
+/** Returns the function that ends this. */
+function lookOpen(target: ServerResponse): () => void {
+  // Express watches the socket while it sends a file.
+  const socket = new Socket();
+  const open = { socket, closed: false, destroyed: false, writableFinished: false };
+  const uncover = overlay(target, { ...open, writableNeedDrain: false });
+  return () => {
+    uncover();
+    socket.destroy();
+  };
+}

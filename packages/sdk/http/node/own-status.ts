@@ -1,0 +1,49 @@
+import type { ServerResponse } from "node:http";
+
+// Only the handler's own response can say that nothing was done. A timeout in front writes to the same object, and
+// neither the time nor the asynchronous context of a call tells the two apart. So the handler gets a proxy of that
+// object, and a status is its own if it was set through the proxy.
+
+/**
+ * Returns the proxy for the handler.
+ *
+ * @param given - The framework's response: `target`, or an object that has it as a member.
+ * @param onStatus - Called with each status that the handler sets.
+ */
+export function watchStatus<Given extends object>(
+  given: Given,
+  target: ServerResponse,
+  onStatus: (status: number) => void,
+): Given {
+  const proxies = new Map<unknown, object>([given, target].map((real) => [real, proxyOf(real)]));
+  const forHandler = (value: unknown) => proxies.get(value) ?? value;
+
+  function watched<T>(act: () => T): T {
+    const before = target.statusCode;
+    const result = act();
+    if (target.statusCode !== before) onStatus(target.statusCode);
+    return result;
+  }
+
+  function proxyOf(real: object): object {
+    return new Proxy(real, {
+      set: (_, key, value) => watched(() => Reflect.set(real, key, value)),
+      get(_, key) {
+        const value: unknown = Reflect.get(real, key);
+        if (!isMethod(key, value)) return forHandler(value);
+        // Node compares `this` with the response that a socket belongs to.
+        return function (this: unknown, ...args: unknown[]) {
+          const self = this === proxies.get(real) ? real : this;
+          return forHandler(watched(() => value.apply(self, args)));
+        };
+      },
+    });
+  }
+
+  return forHandler(given) as Given;
+}
+
+/** A function with members is used as an object, like `response.app` in Express. */
+function isMethod(key: PropertyKey, value: unknown): value is (...args: unknown[]) => unknown {
+  return typeof value === "function" && key !== "constructor" && Object.keys(value).length === 0;
+}

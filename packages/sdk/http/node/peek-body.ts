@@ -1,0 +1,42 @@
+import type { IncomingMessage } from "node:http";
+import type { Bytes } from "../bodies.ts";
+import { bodyTooLarge } from "../request.ts";
+
+/**
+ * Reads a body that no parser has read, and puts it back for the handler.
+ *
+ * @throws Problem 413 if it is longer; the signal's reason if the caller leaves first.
+ */
+export function peekBody(request: IncomingMessage, maxBytes: number, signal: AbortSignal): Promise<Bytes> {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  return new Promise((resolve, reject) => {
+    /** Returns whether it has finished. Nothing can be put back after the event `end`, so this is one step. */
+    function take(): boolean {
+      while (request.readableLength > 0) {
+        const chunk: Buffer = request.read();
+        chunks.push(chunk);
+        length += chunk.length;
+      }
+      if (length <= maxBytes && !hasAllArrived(request)) return false;
+      request.off("readable", take);
+      if (length > maxBytes) {
+        request.resume();
+        reject(bodyTooLarge(maxBytes));
+      } else {
+        const body = Buffer.concat(chunks);
+        request.unshift(body);
+        resolve(new Uint8Array(body));
+      }
+      return true;
+    }
+    signal.throwIfAborted();
+    signal.addEventListener("abort", () => reject(signal.reason));
+    if (!take()) request.on("readable", take);
+  });
+}
+
+/** `complete` says this only in HTTP/1, and not for the stand-ins of tests. */
+function hasAllArrived(request: IncomingMessage): boolean {
+  return Reflect.get(request, "_readableState").ended;
+}
