@@ -60,7 +60,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "test/cron/{over-service,platforms/platforms}.test.ts",
       "test/cron/platforms/vercel/{guarded-routes,next-throws,node-routes}.test.ts",
       "test/core/fenced-writes/durable-object.test.ts",
-      "test/http/{lock-route,workerd,forms/*}.test.ts",
+      "test/http/{lock-route,workerd,forms/*,unwrapped/*}.test.ts",
     ],
   },
   /** What developers use: the built packages, `npm start`, the code in the documents, and the programs that measure. */

@@ -1,0 +1,82 @@
+import { openAsBlob } from "node:fs";
+import type { RequestListener } from "node:http";
+import { ReadableStream } from "node:stream/web";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+import { getRequestListener } from "@hono/node-server";
+import { Hono, type MiddlewareHandler } from "hono";
+import { cors } from "hono/cors";
+import { HTTPException } from "hono/http-exception";
+import { errorStatusOf } from "./plan.ts";
+import { Scene } from "./scene.ts";
+
+export type Fetch = (request: Request) => Promise<Response>;
+
+setFlagsFromString("--expose-gc");
+const collectGarbage: () => void = runInNewContext("gc");
+
+const sceneOf = ({ headers }: Request) => Scene.of(headers.get("x-scene"));
+
+async function respond(scene: Scene): Promise<Response> {
+  const { reply, status, header } = scene.plan;
+  if (reply === "thrown") throw new Error("no");
+  if (reply === "HTTP error") {
+    const body = scene.plan.bytes === 2 ? { message: "no" } : { res: new Response(scene.text) };
+    throw new HTTPException(errorStatusOf(scene.plan) as 429, body);
+  }
+  const init = { status, headers: [[...header]] as [string, string][] };
+  if (reply === "value") return Response.json(scene.text, init);
+  if (reply === "bare") return new Response(scene.text, init);
+  if (reply === "empty") return new Response(null, init);
+  if (reply === "file") return new Response(await openAsBlob(scene.file), init);
+  return new Response(ReadableStream.from(scene.parts()) as BodyInit, init);
+}
+
+function handler(request: Request): Promise<Response> {
+  const scene = sceneOf(request);
+  return new Promise(
+    (resolve, reject) => void scene.work(() => respond(scene).then(resolve, reject), reject),
+  );
+}
+
+/** Copies the response, as middleware does to change its headers, and lets go of the original. */
+async function copying(inner: Fetch, request: Request): Promise<Response> {
+  const copy = await inner(request).then((response) => new Response(response.body, response));
+  // A collection is slow, so only some plans have one.
+  const { reply, leaves } = sceneOf(request).plan;
+  if (reply !== "value" || leaves === "before the handler") return copy;
+  await nextTurn();
+  collectGarbage();
+  await nextTurn();
+  await nextTurn();
+  return copy;
+}
+
+export interface Wrappers {
+  /** Around the handler, and for `another wrapper` also around the app. */
+  readonly wrap?: (handler: Fetch) => Fetch;
+  readonly middleware?: MiddlewareHandler;
+}
+
+export function fetchApp({
+  wrap = (same) => same,
+  middleware = (_, next) => next(),
+}: Wrappers): RequestListener {
+  const route = wrap(handler);
+  const app = new Hono()
+    .use(async (c, next) => {
+      await sceneOf(c.req.raw).reach("before the handler");
+      return sceneOf(c.req.raw).plan.around === "cors" ? cors()(c, next) : next();
+    })
+    .post("/", middleware, ({ req: { raw } }) =>
+      sceneOf(raw).plan.around === "rewriting" ? copying(route, raw) : route(raw),
+    );
+  const once: Fetch = async (request) => app.fetch(request);
+  const twice = wrap(once);
+  return getRequestListener(
+    (request) => (sceneOf(request).plan.around === "another wrapper" ? twice : once)(request),
+    // Its own class of responses would hide what Node's does.
+    { overrideGlobalObjects: false },
+  );
+}

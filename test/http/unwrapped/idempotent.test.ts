@@ -1,0 +1,82 @@
+import type { RequestListener } from "node:http";
+import fc from "fast-check";
+import { beforeAll, expect, it, vi } from "vitest";
+import * as forExpress from "../../../packages/sdk/http/express/index.ts";
+import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
+import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
+import { idempotent } from "../../../packages/sdk/http/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import {
+  BROKEN,
+  expectSame,
+  FRAMING,
+  PATIENCE,
+  type Seen,
+  send,
+  sendFirst,
+  serveScenes,
+  without,
+} from "./client.ts";
+import { expressApp } from "./express-app.ts";
+import { fastifyApp } from "./fastify-app.ts";
+import { type Fetch, fetchApp } from "./fetch-app.ts";
+import { type Plan, plans, REFUSALS, TOO_LONG } from "./plan.ts";
+import { Scene } from "./scene.ts";
+
+// A wrapper changes nothing else. The judge of each generated handler is the same handler without the wrapper.
+
+const options = { store: memoryStore() };
+const same = <T>(handler: T) => handler;
+const wrap = (handler: Fetch) => idempotent(handler, options);
+
+type App = RequestListener | Promise<RequestListener>;
+const FORMS: Record<string, () => readonly [plain: App, wrapped: App]> = {
+  Express: () => [expressApp(same), expressApp((handler) => forExpress.idempotent(handler, options))],
+  Fastify: () => [fastifyApp(same), fastifyApp((handler) => forFastify.idempotent(handler, options))],
+  "a fetch handler": () => [fetchApp({}), fetchApp({ wrap })],
+  "Hono's middleware": () => [fetchApp({}), fetchApp({ middleware: idempotency(options) })],
+};
+
+beforeAll(() => void vi.spyOn(console, "error").mockImplementation(() => {}));
+
+const asReplayed = (seen: Seen) => without([...FRAMING, "set-cookie", "idempotent-replayed"], seen);
+const problemOf = ({ status, body }: Seen) => (status === 409 ? JSON.parse(body).code : undefined);
+
+/** Whether the documents allow that a retry is told that the response was not kept. */
+function mayBeLost(form: string, { reply, bytes }: Plan, expected: Seen): boolean {
+  // A wrapper around a fetch handler cannot see the 500 that the framework makes of an error.
+  const isUnseen = form === "a fetch handler" && expected.body === "Internal Server Error";
+  return isUnseen || expected === BROKEN || reply === "broken off" || bytes === TOO_LONG;
+}
+
+it.each(Object.entries(FORMS))(
+  "%s answers as without the wrapper, and a retry gets the same",
+  async (form, create) => {
+    const apps = create();
+    await using plain = await serveScenes(await apps[0]);
+    await using wrapped = await serveScenes(await apps[1]);
+
+    const property = fc.asyncProperty(plans, async (plan) => {
+      const expected = await send(plain.url, new Scene({ ...plan, leaves: "never" }));
+      const scene = new Scene(plan);
+      const first = await sendFirst(wrapped.url, scene);
+      if (first) expectSame(plan, first, expected);
+
+      const again = await vi.waitFor(async () => {
+        const seen = await send(wrapped.url, scene);
+        expect(problemOf(seen)).not.toBe("in-progress");
+        return seen;
+      }, PATIENCE);
+      if (problemOf(again) === "answer-not-kept" && mayBeLost(form, plan, expected))
+        return void expect(scene.runs).toBe(1);
+      expectSame(plan, asReplayed(again), asReplayed(expected));
+      // A refusal may count as one although its body breaks off.
+      if (plan.reply === "broken off" && REFUSALS.includes(plan.status)) return;
+      // A request whose client has left before the handler may or may not have run.
+      const isRefusal = REFUSALS.includes(expected.status);
+      if (!isRefusal) expect(scene.runs).toBe(1);
+      else if (plan.leaves !== "before the handler") expect(scene.runs).toBe(2);
+    });
+    await fc.assert(property, { numRuns: 200, endOnFailure: true });
+  },
+);

@@ -1,0 +1,58 @@
+import fc from "fast-check";
+
+/** A handler, the middleware around it and its client. Each framework writes it in its own way. */
+export interface Plan {
+  /** `shared callback`: the answer comes from a connection that all requests use, as with a database driver. */
+  readonly style: "async" | "callback" | "shared callback";
+  readonly reply: (typeof REPLIES)[number];
+  readonly status: number;
+  readonly header: readonly [name: string, value: string];
+  readonly bytes: number;
+  /** `rewriting` is what the framework's usual middleware does to a response: it compresses, copies or stamps it. */
+  readonly around: "nothing" | "cors" | "rewriting" | "another wrapper";
+  readonly leaves: "never" | "before the handler" | "during the work" | "during the body";
+}
+
+const REPLIES = [
+  ...(["value", "bare", "empty", "written", "piped", "file"] as const),
+  ...(["thrown", "HTTP error", "broken off"] as const),
+];
+
+export const REFUSALS = [429, 503];
+/** Longer than the default of `maxAnswerBytes`. */
+export const TOO_LONG = 70_000;
+export const LENGTHS = [2, 3000, 40_000, TOO_LONG];
+
+const HEADERS = [
+  ["location", "/orders/1"],
+  ["content-disposition", 'attachment; filename="receipt.txt"'],
+  ["cache-control", "private, max-age=5"],
+  ["set-cookie", "session=1"],
+  ["x-empty", ""],
+] as const;
+
+const REFUSED_HEADER = ["location", "/thanks?name=Łódź"] as const;
+
+/** Every value is as likely as any other, unless it is listed twice. */
+const oneOf = <const T extends unknown[]>(...values: T) => fc.noBias(fc.constantFrom<T[number][]>(...values));
+
+export const plans: fc.Arbitrary<Plan> = fc
+  .record({
+    style: oneOf("async", "callback", "shared callback"),
+    reply: oneOf(...REPLIES),
+    status: oneOf(200, 201, 204, 303, 402, 500, 700, ...REFUSALS),
+    header: oneOf(...HEADERS, ...HEADERS, REFUSED_HEADER),
+    bytes: oneOf(2, 3000, ...LENGTHS),
+    around: oneOf("nothing", "cors", "rewriting", "another wrapper"),
+    leaves: oneOf("never", "never", "before the handler", "during the work", "during the body"),
+  })
+  .filter(hasSoundJudge);
+
+/** Node drops the body of an error that follows a 204. After a refused header Fastify drops all, which a replay does not. */
+function hasSoundJudge({ status, reply, header, around }: Plan): boolean {
+  if (header === REFUSED_HEADER) return status !== 204 && around !== "cors";
+  return status !== 204 || reply !== "broken off";
+}
+
+/** The status of the plan's `HTTP error`. */
+export const errorStatusOf = ({ status }: Plan) => (status >= 400 && status < 600 ? status : 429);

@@ -1,0 +1,62 @@
+import type { RequestHandler } from "express";
+import fc from "fast-check";
+import { beforeAll, expect, it, vi } from "vitest";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { distantHour } from "../../support/stalls.ts";
+import { BROKEN, expectSame, PATIENCE, SECRET, send, sendFirst, serveScenes } from "./client.ts";
+import { expressApp } from "./express-app.ts";
+import { type Fetch, fetchApp } from "./fetch-app.ts";
+import { plans, REFUSALS } from "./plan.ts";
+import { Scene } from "./scene.ts";
+
+// The handlers of idempotent.test.ts as cron routes. Each scene is a job of its own.
+
+const options = { store: memoryStore(), env: { CRON_SECRET: SECRET } };
+const SCHEDULE = { "x-vercel-cron-schedule": `0 ${distantHour()} * * *` };
+
+const aroundNode =
+  (handler: RequestHandler): RequestHandler =>
+  (request, ...rest) =>
+    withVercelCron(String(request.get("x-scene")), handler, options)(request, ...rest);
+const aroundFetch =
+  (handler: Fetch): Fetch =>
+  (request) =>
+    withVercelCron(String(request.headers.get("x-scene")), handler, options)(request);
+
+beforeAll(() => {
+  for (const level of ["info", "error"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+});
+
+it.each([
+  ["(req, res)", expressApp((handler) => handler), expressApp(aroundNode)],
+  ["a fetch handler", fetchApp({}), fetchApp({ wrap: aroundFetch })],
+])(
+  "%s answers as without withVercelCron, and finished work is not repeated",
+  async (_, plainApp, wrappedApp) => {
+    await using plain = await serveScenes(plainApp);
+    await using wrapped = await serveScenes(wrappedApp);
+    const cron = createCron({ store: options.store });
+
+    const jobs = plans.filter(({ around }) => around !== "another wrapper");
+    const property = fc.asyncProperty(jobs, async (plan) => {
+      const expected = await send(plain.url, new Scene({ ...plan, leaves: "never" }));
+      const scene = new Scene(plan);
+      const first = await sendFirst(wrapped.url, scene, SCHEDULE);
+      if (first) expectSame(plan, first, expected);
+
+      const ended = [{ state: expect.stringMatching(/succeeded|failed/) }];
+      await vi.waitFor(async () => expect(await cron.history(scene.id)).toMatchObject(ended), PATIENCE);
+      // A stream may break off after its run was recorded.
+      if (expected === BROKEN || plan.reply === "broken off") return;
+      // Without its caller, `pipeline` throws. The handler has failed then, as it does without the wrapper.
+      if (plan.reply === "piped" && !first) return;
+      await send(wrapped.url, scene, SCHEDULE);
+      const isThrown = plan.reply === "thrown" || plan.reply === "HTTP error";
+      const isDone = expected.status < 500 && !REFUSALS.includes(expected.status);
+      if (!(isThrown && isDone)) expect(scene.runs).toBe(isDone ? 1 : 2);
+    });
+    await fc.assert(property, { numRuns: 80, endOnFailure: true });
+  },
+);
