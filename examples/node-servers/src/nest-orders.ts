@@ -46,13 +46,8 @@ class OrdersController {
   }
 }
 
-const runOnce = idempotent<RequestHandler>((_request, response) => response.locals.runRoute());
-
 /** Makes the rest of the request the handler: its guards, pipes, interceptors, controller and exception filters. */
-const idempotency: RequestHandler = (request, response, next) => {
-  response.locals.runRoute = next;
-  runOnce(request, response, next);
-};
+const idempotency = idempotent<RequestHandler>((_request, _response, next) => next());
 
 @Module({ controllers: [OrdersController], providers: [Orders] })
 export class OrdersModule implements NestModule {

@@ -43,13 +43,24 @@ describe("in Express", () => {
   const onError: ErrorRequestHandler = (error, _request, response, next) =>
     response.headersSent ? next(error) : response.status(error.statusCode ?? 500).send(error.message);
 
+  const allowOrigin: RequestHandler = (_request, response, next) => {
+    response.set("access-control-allow-origin", "*");
+    next();
+  };
+
   async function start(handler: RequestHandler, options: Options = {}, ...inFront: RequestHandler[]) {
     const logged: number[] = [];
     const app = express().use((_request, response, next) => {
-      response.set("access-control-allow-origin", "*").once("finish", () => logged.push(response.statusCode));
+      response.once("finish", () => logged.push(response.statusCode));
       next();
     });
-    app.use(express.json(), ...inFront, forExpress.idempotent(handler, optionsWith(options)), onError);
+    app.use(
+      allowOrigin,
+      express.json(),
+      ...inFront,
+      forExpress.idempotent(handler, optionsWith(options)),
+      onError,
+    );
     const { url, stop } = await serve(app);
     onTestFinished(stop);
     return { send: callerOf(url), logged, url };
@@ -114,6 +125,19 @@ describe("in Express", () => {
     const { send } = await start(pay, {}, timeout);
     expect([await send(), await send()]).toEqual(["503 Service Unavailable", "409 answer-not-kept"]);
     expect(pay).toHaveBeenCalledTimes(1);
+  });
+
+  it.each([
+    [429, "429 no", 2],
+    [408, "409 answer-not-kept", 1],
+    [503, "409 answer-not-kept", 1],
+  ])("after next(), a %i frees the key only if no timeout would give it", async (status, again, runs) => {
+    const refuse = vi.fn<RequestHandler>((_request, response) => response.status(status).send("no"));
+    const passOn = forExpress.idempotent<RequestHandler>((_, __, next) => next(), optionsWith({}));
+    const app = express().use(allowOrigin, express.json(), passOn, refuse);
+    await using server = await serve(app);
+    const send = callerOf(server.url);
+    expect([await send(), await send(), refuse.mock.calls.length]).toEqual([`${status} no`, again, runs]);
   });
 
   it("a response that has ended cannot be changed while it is stored", async () => {

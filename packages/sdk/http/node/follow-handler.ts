@@ -49,7 +49,7 @@ export function followHandler<Given extends object>(
   lost.addEventListener("abort", recording.stop);
 
   function passOn(error: unknown, next: () => void): void {
-    if (!target.headersSent) passedOn ??= { error };
+    if (!target.headersSent) passedOn = { error };
     if (error) recording.fail();
     // Express closes the connection for an error that comes after the response.
     recording.afterEnd(next);
@@ -62,7 +62,7 @@ export function followHandler<Given extends object>(
       if (isResponse(value)) ownStatuses.add(value.status);
       return value;
     } catch (error) {
-      await new Promise<void>((resolve) => passOn(error, resolve));
+      await new Promise<void>((resolve) => passOn(error || new Error("rejected"), resolve));
       throw error;
     }
   }
@@ -78,9 +78,11 @@ export function followHandler<Given extends object>(
     if (!response.body) await readUpTo(recorded.body, rules.maxAnswerBytes);
     const stored = { ...(await readResponse(response, rules)).stored, status };
     if (status < 400) return stored;
-    if (passedOn) return errorFreesKey(passedOn.error, rules) ? undefined : stored;
+    if (passedOn?.error) return errorFreesKey(passedOn.error, rules) ? undefined : stored;
     if (!freesKey(response, rules)) return stored;
-    if (!ownStatuses.has(status)) throw new Error("the refusal is not the handler's.");
+    // After `next()`, the rest of the request is the handler. It has no proxy, so the status of a timeout frees nothing.
+    const isOwn = passedOn ? status !== 408 && status < 500 : ownStatuses.has(status);
+    if (!isOwn) throw new Error("the refusal is not the handler's.");
     return undefined;
   }
 
