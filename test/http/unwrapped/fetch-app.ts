@@ -1,7 +1,7 @@
 import { openAsBlob } from "node:fs";
 import type { RequestListener } from "node:http";
 import { ReadableStream } from "node:stream/web";
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { getRequestListener } from "@hono/node-server";
@@ -42,14 +42,18 @@ function handler(request: Request): Promise<Response> {
 
 /** Copies the response, as middleware does to change its headers, and lets go of the original. */
 async function copying(inner: Fetch, request: Request): Promise<Response> {
-  const copy = await inner(request).then((response) => new Response(response.body, response));
+  // The server's request would keep the response alive.
+  const init = { method: "POST", headers: [...request.headers], body: "{}" };
+  const copy = await inner(new Request(request.url, init)).then(
+    (response) => new Response(response.body, response),
+  );
   // A collection is slow, so only some plans have one.
   const { reply, leaves } = sceneOf(request).plan;
-  if (reply !== "value" || leaves === "before the handler") return copy;
-  await nextTurn();
+  if (!["value", "bare"].includes(reply) || leaves !== "never") return copy;
+  // The wrapper's own timer keeps the original alive for 50 ms. Finalizers run a turn after the collection.
+  await sleep(60);
   collectGarbage();
-  await nextTurn();
-  await nextTurn();
+  await sleep(1);
   return copy;
 }
 
