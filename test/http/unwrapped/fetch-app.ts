@@ -1,9 +1,6 @@
 import { openAsBlob } from "node:fs";
 import type { RequestListener } from "node:http";
 import { ReadableStream } from "node:stream/web";
-import { setTimeout as sleep } from "node:timers/promises";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { getRequestListener } from "@hono/node-server";
 import { Hono, type MiddlewareHandler } from "hono";
 import { cors } from "hono/cors";
@@ -12,9 +9,6 @@ import { errorStatusOf } from "./plan.ts";
 import { Scene } from "./scene.ts";
 
 export type Fetch = (request: Request) => Promise<Response>;
-
-setFlagsFromString("--expose-gc");
-const collectGarbage: () => void = runInNewContext("gc");
 
 const sceneOf = ({ headers }: Request) => Scene.of(headers.get("x-scene"));
 
@@ -40,21 +34,10 @@ function handler(request: Request): Promise<Response> {
   );
 }
 
-/** Copies the response, as middleware does to change its headers, and lets go of the original. */
+/** Copies the response, as middleware does to change its headers. */
 async function copying(inner: Fetch, request: Request): Promise<Response> {
-  // The server's request would keep the response alive.
-  const init = { method: "POST", headers: [...request.headers], body: "{}" };
-  const copy = await inner(new Request(request.url, init)).then(
-    (response) => new Response(response.body, response),
-  );
-  // A collection is slow, so only some plans have one.
-  const { reply, leaves } = sceneOf(request).plan;
-  if (!["value", "bare"].includes(reply) || leaves !== "never") return copy;
-  // The wrapper's own timer keeps the original alive for 50 ms. Finalizers run a turn after the collection.
-  await sleep(60);
-  collectGarbage();
-  await sleep(1);
-  return copy;
+  const response = await inner(request);
+  return new Response(response.body, response);
 }
 
 export interface Wrappers {
