@@ -237,6 +237,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
       scripts: "fine",
       commands: "fine",
       lifetimes: "fine",
+      "script-memory": "fine",
       sha1hex: "fine",
       channels: "fine",
       "wake-ups": "fine",

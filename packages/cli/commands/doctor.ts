@@ -1,11 +1,13 @@
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signals.ts";
 import { type ConnectOptions, openDatabase } from "../connect.ts";
-import { commands, hashing, keyLocking, lifetimes, listing, scripts } from "../doctor/checks/commands.ts";
+import { commands, hashing, keyLocking, listing, scripts } from "../doctor/checks/commands.ts";
 import { cost, handOver } from "../doctor/checks/hand-over.ts";
+import { lifetimes } from "../doctor/checks/lifetimes.ts";
 import { requestSize, scriptLimit } from "../doctor/checks/limits.ts";
 import { replicas, slots } from "../doctor/checks/nodes.ts";
 import { readRegions } from "../doctor/checks/read-regions.ts";
+import { scriptMemory } from "../doctor/checks/script-memory.ts";
 import { clock, connection, eviction } from "../doctor/checks/server.ts";
 import { channels, wakeUps } from "../doctor/checks/wake-ups.ts";
 import { examine } from "../doctor/examine.ts";
@@ -32,6 +34,7 @@ const CHECKS: readonly Check[] = [
   clock,
   listing,
   requestSize,
+  scriptMemory,
   scriptLimit,
   wakeUps,
   handOver,

@@ -95,6 +95,11 @@ describe("servers that the tests cannot start", () => {
     expect(finding).toMatchObject({ status: "not-supported", severity });
   });
 
+  it("Kvrocks' refusal of key locking is no problem", async () => {
+    const kvrocks = server("this machine", () => ({ error: "ERR Unknown flag given: allow-key-locking" }));
+    expect(await run(keyLocking, kvrocks)).toMatchObject({ status: "not-supported", severity: "none" });
+  });
+
   it.each([1, 9, 64, 124, 146, 255])(
     "finds the limit of a server that stops scripts after 250 ms, with varying latency (%i)",
     async (seed) => {

@@ -1,4 +1,5 @@
 import { KEY_LOCKING } from "../../../sdk/core/store/index.ts";
+import { REFUSES_KEY_LOCKING } from "../../../sdk/core/store/script-runner.ts";
 import { evaluate, readResult } from "../database.ts";
 import { type Check, classifyRefusal, problem, refused, type Status, success } from "../finding.ts";
 
@@ -109,34 +110,6 @@ export const scripts: Check = {
   },
 };
 
-/** A DUMP of a hash with an empty field, as the scripts of locks restore it. */
-const RESTORE = String.raw`
-local made = redis.pcall('RESTORE', KEYS[1], '10000', '\004\001\001\045\000\006\000\187\107\222\254\155\209\022\073')
-return type(made) == 'table' and made.err or redis.call('EXISTS', KEYS[1])
-`;
-
-/**
- * Only RESTORE creates a hash or sorted set together with its TTL, and a server may stop a script between two commands.
- */
-export const lifetimes: Check = {
-  id: "lifetimes",
-  optional: true,
-  async run(context) {
-    const answer = await evaluate(context, RESTORE, [context.key("restored")]);
-    const error = "error" in answer ? answer.error : context.database.clean(String(answer.result));
-    if (error === "1") return success("keys are created with their TTL (RESTORE)");
-    const without =
-      "Locks work without it, but a script that is stopped midway may leave a key that never expires.";
-    return refused(
-      context.namespace,
-      "warning",
-      error,
-      { "not-allowed": "Allow the user +restore." },
-      without,
-    );
-  },
-};
-
 /** The SHA-1 of "abc" (FIPS 180, appendix A). */
 const DIGEST_OF_ABC = "a9993e364706816aba3e25717850c26c9cd0d89d";
 
@@ -167,7 +140,7 @@ export const keyLocking: Check = {
     const source = `${KEY_LOCKING}return redis.call('EXISTS', KEYS[1])`;
     const answer = await evaluate(context, source, [context.key("flag")]);
     if (!("error" in answer)) return success("scripts lock only the keys that they name");
-    if (!/shebang|compil/i.test(answer.error)) return refused(context.namespace, "warning", answer.error);
+    if (!REFUSES_KEY_LOCKING.test(answer.error)) return refused(context.namespace, "warning", answer.error);
     const { host } = context.database;
     return {
       status: "not-supported",
@@ -176,7 +149,7 @@ export const keyLocking: Check = {
       cure:
         host === "Upstash"
           ? "Report it: on Upstash each lock then blocks the whole database for a moment."
-          : "Nothing to do: Redis and Valkey run one script at a time anyway.",
+          : "Nothing to do: only Upstash needs this flag.",
     };
   },
 };

@@ -6,7 +6,10 @@ import { traitsOf } from "./traits.ts";
 const script: Script = { name: "test", source: "return 1", digest: "plain", keyLockingDigest: "flagged" };
 
 /** A server with a script cache, with or without support for the flag. Records the commands. */
-function server({ knowsFlag = false } = {}) {
+function server({
+  knowsFlag = false,
+  refusal = "ERR Unexpected flag in script shebang: allow-key-locking",
+} = {}) {
   const cached = new Set<string>();
   const commands: string[] = [];
   const fetch: typeof globalThis.fetch = async (_, init) => {
@@ -16,7 +19,7 @@ function server({ knowsFlag = false } = {}) {
     commands.push(`${verb} ${digest}`);
     const refuse = (error: string) => Response.json({ error }, { status: 400 });
     if (verb === "EVALSHA" && !cached.has(digest)) return refuse("NOSCRIPT No matching script.");
-    if (isFlagged && !knowsFlag) return refuse("ERR Unexpected flag in script shebang: allow-key-locking");
+    if (isFlagged && !knowsFlag) return refuse(refusal);
     cached.add(digest);
     return Response.json({ result: 1 });
   };
@@ -45,6 +48,12 @@ test.each([
     expect(commands).toEqual([`EVALSHA ${digest}`]);
   },
 );
+
+test("Kvrocks, which refuses the flag in other words, gets the script without it", async () => {
+  const { commands, fetch } = server({ refusal: "ERR Unknown flag given: allow-key-locking" });
+  expect(await run("https://kvrocks.invalid", fetch)).toBe(1);
+  expect(commands).toEqual(["EVALSHA flagged", "EVAL flagged", "EVALSHA plain", "EVAL plain"]);
+});
 
 test("calls do not wait for each other once the script is known, and one sends it again after a restart", async () => {
   const { commands, fetch, flush } = server({ knowsFlag: true });

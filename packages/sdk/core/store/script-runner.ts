@@ -23,10 +23,11 @@ export interface ScriptServer {
 }
 
 /**
- * How servers refuse the line {@link KEY_LOCKING}: Redis 7 and Valkey name the flag, older servers fail to compile the
- * script.
+ * How servers refuse the line {@link KEY_LOCKING}: Redis 7, Valkey and Kvrocks name the flag, older servers fail to compile
+ * the script.
  */
-const REFUSES_KEY_LOCKING = /unexpected flag in script shebang|error compiling script/i;
+export const REFUSES_KEY_LOCKING: RegExp =
+  /unexpected flag in script shebang|unknown flag given|error compiling script/i;
 
 /** How Upstash refuses a key that is not in KEYS, whether or not it shares a hash tag with one that is. */
 const REFUSES_KEY = /dynamic keys are not allowed/i;

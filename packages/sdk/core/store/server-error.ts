@@ -106,7 +106,7 @@ const RULES: readonly Rule[] = [
   },
   {
     beginning:
-      /^(NOSCRIPT|unknown (redis )?command|command is not|unexpected flag|error compiling|syntax error|write commands)/i,
+      /^(NOSCRIPT|unknown (redis )?command|command is not|(unexpected|unknown) flag|error compiling|syntax error|write commands)/i,
     code: "refused",
     advice: "check that it is Redis 6.2 or newer and allows EVAL",
   },

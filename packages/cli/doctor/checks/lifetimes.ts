@@ -1,0 +1,80 @@
+import { evaluate } from "../database.ts";
+import { type Check, type Context, type Finding, problem, refused, success } from "../finding.ts";
+
+interface Payload {
+  readonly what: string;
+  /** The DUMP, as the text of a Lua string. */
+  readonly dump: string;
+  /** The command that reads its placeholder, the placeholder, and the right reply. */
+  readonly read: readonly [command: string, placeholder: string, reply: string];
+}
+
+const QUEUE_ENTRY = "- - 0 0 - 0 0 1 - - -";
+
+/** Each payload that the scripts of locks, jobs and `once` restore. */
+export const PAYLOADS: readonly Payload[] = [
+  {
+    what: "a hash",
+    dump: String.raw`\004\001\001\045\000\006\000\187\107\222\254\155\209\022\073`,
+    read: ["HGET", "-", ""],
+  },
+  {
+    what: "a sorted set of locks",
+    dump: String.raw`\003\001\021${QUEUE_ENTRY}\001\048\006\000\160\154\185\101\068\161\184\213`,
+    read: ["ZSCORE", QUEUE_ENTRY, "0"],
+  },
+  {
+    what: "a sorted set of runs",
+    dump: String.raw`\003\001\001\045\001\048\006\000\205\160\022\252\159\041\089\062`,
+    read: ["ZSCORE", "-", "0"],
+  },
+];
+
+/** Reads the placeholder, since the documented ACL does not allow TYPE. Returns 1, 0 for a wrong key, or an error's text. */
+const restoreAndRead = (dump: string) => `
+local made = redis.pcall('RESTORE', KEYS[1], '10000', '${dump}')
+if type(made) == 'table' and made.err then return made.err end
+local found = redis.pcall(ARGV[1], KEYS[1], ARGV[2])
+if type(found) == 'table' and found.err and not string.find(found.err, 'WRONGTYPE', 1, true) then return found.err end
+return found == ARGV[3] and 1 or 0
+`;
+
+/**
+ * Only RESTORE creates a hash or sorted set together with its TTL, and a server may stop a script between two commands.
+ * Scripts do without it if it is refused, but rely on the key if it is accepted.
+ */
+export const lifetimes: Check = {
+  id: "lifetimes",
+  optional: true,
+  async run(context) {
+    const findings = await Promise.all(PAYLOADS.map((payload, i) => findFault(context, payload, i)));
+    return (
+      findings.find((finding) => finding?.severity === "error") ??
+      findings.find(Boolean) ??
+      success("keys are created with their TTL (RESTORE)")
+    );
+  },
+};
+
+async function findFault(
+  context: Context,
+  { what, dump, read }: Payload,
+  index: number,
+): Promise<Finding | undefined> {
+  const answer = await evaluate(context, restoreAndRead(dump), [context.key(`restored-${index}`)], read);
+  const outcome = "error" in answer ? answer.error : context.database.clean(String(answer.result));
+  if (outcome === "1") return undefined;
+  if (outcome === "0")
+    return problem(
+      "error",
+      `RESTORE accepts the dump of ${what}, but creates something else`,
+      "Use Redis 6.2 or newer, or Valkey, or deny the user RESTORE: locks work without it, but not with a wrong one.",
+    );
+  return refused(
+    context.namespace,
+    "warning",
+    outcome,
+    { "not-allowed": "Allow the user +restore." },
+    "Locks work without it, but a script that is stopped midway may leave a key that never expires.",
+  );
+}

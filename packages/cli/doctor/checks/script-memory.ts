@@ -1,0 +1,45 @@
+import { evaluate } from "../database.ts";
+import { type Check, problem, refused, success } from "../finding.ts";
+
+/** Allocates ARGV[1] different strings of 1 kB, and keeps them all. */
+const ALLOCATE = `
+local padding, kept = string.rep('x', 996), {}
+for i = 1, tonumber(ARGV[1]) do kept[i] = padding .. (1000 + i) end
+return #kept
+`;
+
+/**
+ * What scripts allocate on an interpreter that frees nothing while they run: ten times a free lock, `acquireAll` of 100
+ * names, and a transaction of 1,000 writes. The advice is for a server that allows less.
+ */
+const NEEDS = [
+  { kB: 100, severity: "error", cure: "Raise the server's memory limit for scripts: any lock may fail." },
+  {
+    kB: 1400,
+    severity: "warning",
+    cure: "Keep transactions well below 1,000 writes, and acquireAll well below 100 names.",
+  },
+  { kB: 2500, severity: "warning", cure: "Keep transactions well below 1,000 writes." },
+] as const;
+
+/** Upstash limits the memory of a script, and documents neither the limit nor its error. */
+export const scriptMemory: Check = {
+  id: "script-memory",
+  optional: true,
+  async run(context) {
+    const allocate = (kB: number) => evaluate(context, ALLOCATE, [], [String(kB)]);
+    // An error of this one is not about memory.
+    const control = await allocate(0);
+    if ("error" in control) return refused(context.namespace, "warning", control.error);
+    let bytes = 0;
+    for (const { kB, severity, cure } of NEEDS) {
+      const answer = await allocate(kB);
+      if ("error" in answer)
+        return problem(severity, `a script could not allocate ${kB / 1000} MB: ${answer.error}`, cure, {
+          bytes,
+        });
+      bytes = kB * 1000;
+    }
+    return success(`${bytes / 1_000_000} MB and more, which the largest script needs`, { bytes });
+  },
+};

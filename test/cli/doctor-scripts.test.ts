@@ -1,0 +1,72 @@
+import { globSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, it } from "vitest";
+import { lifetimes, PAYLOADS } from "../../packages/cli/doctor/checks/lifetimes.ts";
+import { scriptMemory } from "../../packages/cli/doctor/checks/script-memory.ts";
+import { type Database, restDatabase } from "../../packages/cli/doctor/database.ts";
+import { examine } from "../../packages/cli/doctor/examine.ts";
+import type { Check } from "../../packages/cli/doctor/finding.ts";
+import { onRealEngine, TOKEN } from "../support/fixture.ts";
+
+onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) => {
+  /** Runs a check on Redis, with each of its scripts changed as another server would run it. */
+  async function check(which: Check, change: (source: string) => string) {
+    const real = restDatabase(f.gateway.url, TOKEN);
+    const ask: Database["ask"] = ([name = "", source = "", ...rest], limitMs) =>
+      real.ask([name, name === "EVAL" ? change(source) : source, ...rest], limitMs);
+    const options = { namespace: "holdfast", scriptLimit: false, signal: new AbortController().signal };
+    const { findings, keysLeft } = await examine({ ...real, ask }, [which], options);
+    expect(keysLeft).toBe(0);
+    return findings[0];
+  }
+
+  /** Replaces the RESTORE of one payload with this Lua expression. */
+  const restoring = (dump: string, instead: string) => (source: string) =>
+    `
+    local real = redis
+    local redis = { pcall = function(name, key, ...)
+      if name == 'RESTORE' and select(2, ...) == '${dump}' then return ${instead} end
+      return real.pcall(name, key, ...)
+    end }
+    ${source}`;
+
+  it.each(PAYLOADS)("it is an error if RESTORE makes a string of $what", async ({ what, dump }) => {
+    const finding = await check(lifetimes, restoring(dump, "real.call('SET', key, 'x', 'PX', 10000)"));
+    expect(finding).toMatchObject({
+      status: "problem",
+      severity: "error",
+      found: expect.stringContaining(what),
+    });
+  });
+
+  it.each(PAYLOADS)("it is a warning if RESTORE refuses $what", async ({ dump }) => {
+    const finding = await check(lifetimes, restoring(dump, "{ err = 'ERR foreign payload' }"));
+    expect(finding).toMatchObject({ severity: "warning", found: "ERR foreign payload" });
+  });
+
+  it.each([
+    [4000, { status: "fine", data: { bytes: 2_500_000 } }],
+    [2400, { status: "problem", severity: "warning", data: { bytes: 1_400_000 } }],
+    [1000, { status: "problem", severity: "warning", cure: expect.stringContaining("acquireAll") }],
+    [50, { status: "problem", severity: "error", found: expect.stringContaining("too much") }],
+    [-1, { status: "unknown", severity: "warning" }],
+  ])("a limit of %i kB for each script is found", async (limitKb, expected) => {
+    const limited = (source: string) => `
+      collectgarbage()
+      collectgarbage('stop')
+      local before = collectgarbage('count')
+      local result = (function() ${source} end)()
+      local used = collectgarbage('count') - before
+      collectgarbage('restart')
+      return used > ${limitKb} and redis.error_reply('ERR too much') or result`;
+    expect(await check(scriptMemory, limited)).toMatchObject(expected);
+  });
+});
+
+it("doctor tries every payload that a script restores", () => {
+  const packages = fileURLToPath(new URL("../../packages/", import.meta.url));
+  const lua = globSync(`${packages}{sdk,service}/*/lua/**/*.lua`).map((file) => readFileSync(file, "utf8"));
+  // A dump ends with its version, and a checksum of the rest.
+  const checksums = (text: string) => new Set(text.match(/\\006\\000(\\\d{3}){8}/g));
+  expect(checksums(PAYLOADS.map(({ dump }) => dump).join())).toEqual(checksums(lua.join()));
+});
