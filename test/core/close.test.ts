@@ -1,5 +1,12 @@
+import { once } from "node:events";
 import { expect, it, vi } from "vitest";
-import { createLocks, LockLostError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import {
+  createLocks,
+  type Lease,
+  LockLostError,
+  type Locks,
+  restStore,
+} from "../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
 import { named } from "../properties/calls.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -13,8 +20,8 @@ onEveryEngine("close() of locks", (f) => {
     const { locks, network } = f.client();
     const names = Array.from({ length: 50 }, () => f.name());
     const leases = await Promise.all(names.map((name) => locks.acquire(name)));
-    const working = vi.fn();
-    void locks.request(f.name(), () => new Promise(working));
+    const working = vi.fn(({ signal }: Lease) => once(signal, "abort"));
+    void locks.request(f.name(), working);
     await vi.waitFor(() => expect(working).toHaveBeenCalled());
     network.clear();
     await locks.close();

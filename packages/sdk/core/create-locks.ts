@@ -161,7 +161,10 @@ const CONNECTION_PARTS = ["commands", "subscribe", "revocable", "maker", "onHand
 function locksOver(connection: Connection, options: ClientOptions): Locks {
   const context = createContext(connection, options);
   const { clock, subscribe } = context;
-  connection.revocable?.(() => void context.current.keeper.revokeLeases());
+  connection.revocable?.(() => {
+    for (const lease of context.current.keeper.ownLeases())
+      lease.revoke("its client was closed, or has released all of its leases");
+  });
   return {
     ...mutexes(context),
     readWrite(name) {

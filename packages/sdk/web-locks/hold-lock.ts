@@ -81,6 +81,8 @@ export function holdLock(
     if (settled) return;
     stop();
     reportLoss(why, cause);
+    // A client that is being closed still holds the lease, so that the callback can finish.
+    if (lease.signal.aborted && lease.remainingMs() > 0) return;
     // Stops the renewal, and releases the lease if it still exists.
     lease.release().catch(() => {});
   }

@@ -1,7 +1,9 @@
 import { abortedBy, abortWith, completeSignal, onAbort } from "../abort.ts";
 import { type Clock, sleep } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
+import { LEAVE_MS } from "../lease/held-lease.ts";
 import type { LeaseKeeper } from "../lease/keeper.ts";
+import type { LeaseState } from "../lease/lease-state.ts";
 import type { ParsedOptions } from "../lease/options.ts";
 import { releaseLater } from "../lease/release.ts";
 import { isWorkerd } from "../request-scope.ts";
@@ -10,8 +12,9 @@ import { FINISHED_WAIT_MS } from "../store/retry.ts";
 /** Platforms end a process some seconds after they have asked it to stop: Deno Deploy after 5. */
 const CLOSE_MS = 4000;
 const POLL_MS = 10;
+const CAUSE = "its client was closed";
 
-/** Closes a client: ends its waiting calls, and releases its leases. */
+/** Closes a client: ends its waiting calls, lets running functions finish, and releases its leases. */
 export class Closing {
   readonly #clock: Clock;
   readonly #keeper: () => LeaseKeeper;
@@ -55,11 +58,18 @@ export class Closing {
     if (this.#controller) abortWith(this.#controller, closed());
     const keeper = this.#keeper();
     const started = this.#clock.now();
-    endLeases(keeper);
+    const waitedMs = () => this.#clock.now() - started;
+    endLeases(keeper, hasWork);
     // Calls take some steps to end: a cancelled wait leaves its queue, and a grant that has arrived becomes a lease.
-    await sleep(this.#clock, POLL_MS);
-    endLeases(keeper);
-    while (isWorthWaiting(keeper, this.#clock.now() - started)) await sleep(this.#clock, POLL_MS);
+    do {
+      await sleep(this.#clock, POLL_MS);
+      endLeases(keeper, hasWork);
+    } while (keeper.ownLeases().length > 0 && waitedMs() < CLOSE_MS);
+    endLeases(keeper, isWriting);
+    keeper.renewer.stopAll();
+    // The release after a function that took all the time still needs its round trip.
+    const limitMs = Math.max(CLOSE_MS, waitedMs() + LEAVE_MS);
+    while (isWorthWaiting(keeper, waitedMs(), limitMs)) await sleep(this.#clock, POLL_MS);
     if (keeper.openReleases > 0)
       throw new HoldfastError(
         "unavailable",
@@ -69,14 +79,29 @@ export class Closing {
 }
 
 /** Cleanups after failed or cancelled calls get less time and cause no error, since the caller holds no lease from them. */
-function isWorthWaiting({ openReleases, cleanUp }: LeaseKeeper, waitedMs: number): boolean {
-  return openReleases > 0 ? waitedMs < CLOSE_MS : cleanUp.size > 0 && waitedMs < FINISHED_WAIT_MS;
+function isWorthWaiting({ openReleases, cleanUp }: LeaseKeeper, waitedMs: number, limitMs: number): boolean {
+  return openReleases > 0 ? waitedMs < limitMs : cleanUp.size > 0 && waitedMs < FINISHED_WAIT_MS;
 }
 
-function endLeases(keeper: LeaseKeeper): void {
-  // The holders must not rely on their leases any more when the releases are sent.
-  for (const lease of keeper.revokeLeases()) void releaseLater(keeper, lease);
-  keeper.renewer.stopAll();
+/** Aborts the signals of all leases, and releases the leases that may not stay. */
+function endLeases(keeper: LeaseKeeper, mayStay: (lease: LeaseState) => boolean): void {
+  for (const lease of keeper.ownLeases()) {
+    if (mayStay(lease)) lease.askToStop(CAUSE);
+    else {
+      // The holder must not rely on its lease any more when the release is sent.
+      lease.revoke(CAUSE);
+      void releaseLater(keeper, lease);
+    }
+  }
+}
+
+function hasWork(lease: LeaseState): boolean {
+  return lease.openWork > 0;
+}
+
+/** A write that is on its way releases the lease itself. Another release could overtake it. */
+function isWriting(lease: LeaseState): boolean {
+  return lease.isReleasing;
 }
 
 function closed(): HoldfastError {

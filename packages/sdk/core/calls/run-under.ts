@@ -44,12 +44,16 @@ export async function runUnder<T>(
   release: ReleaseMode,
   fn: (lease: Lease) => T | Promise<T>,
 ): Promise<T> {
+  const outer = outermost(lease);
   // Keep a Node process alive: `fn` may wait for `lease.signal` alone.
-  const letExit = keepAlive(outermost(lease));
+  const letExit = keepAlive(outer);
+  // `beginWork` does not count the function of a nested lease, which ends without a release.
+  const nestedWork = outer === lease ? 0 : 1;
+  outer.leaseState.openWork += nestedWork;
   let isAwaited = release !== "background";
   try {
     // Also for a nested lease, which is not extended.
-    outermost(lease).checkHeld();
+    outer.checkHeld();
     return await beginWork(lease, () => fn(lease));
   } catch (error) {
     // An error that nobody catches ends the process at once, and a release in the background with it.
@@ -57,6 +61,7 @@ export async function runUnder<T>(
     throw restoreAbortReason(error, lease.signal);
   } finally {
     letExit();
+    outer.leaseState.openWork -= nestedWork;
     if (isAwaited) await leave(lease);
     else context.releases.start(lease);
   }

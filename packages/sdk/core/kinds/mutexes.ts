@@ -63,10 +63,12 @@ export interface Mutexes extends AsyncDisposable {
   update(key: string, fn: UpdateFunction, options?: UpdateOptions): Promise<string | null>;
   /**
    * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`, and
-   * current leases are lost (`taken`). A lease whose JSON was taken is left to its adopter, and no longer renewed here. For
-   * the end of a process. `await using` does the same. Calling it again has no further effect.
+   * the signals of all leases abort with a `LockLostError` (`taken`). A running function, as of `request` or `update`, keeps
+   * its lock for up to 4 seconds, and its result is written. A lease whose JSON was taken is left to its adopter, and no
+   * longer renewed here. For the end of a process. `await using` does the same. Calling it again has no further effect.
    *
-   * @throws HoldfastError `unavailable` when a lease could not be released within 4 seconds. It then expires.
+   * @throws HoldfastError `unavailable` when a lease could not be released in time, which is less than 5 seconds. The
+   * lease then expires.
    * @example
    * ```ts
    * process.once("SIGTERM", () => locks.close().finally(() => process.exit()));

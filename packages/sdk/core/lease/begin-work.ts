@@ -19,7 +19,7 @@ const MAX_BLOCKS = 1000;
 
 /**
  * Calls `work`, after extending the lease if other work has used up much of it. Not an async function: nothing must run
- * between the check and the work.
+ * between the check and the work. The caller must release the lease after the work, since `close()` waits for that.
  *
  * @throws LockLostError if the lease has ended, or the error of its extension. The work has then not begun.
  */
@@ -28,6 +28,7 @@ export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Prom
   if (!isHeldLease(lease)) return work();
   lease.leaseState.checkHeld();
   if (wasHeldUp(lease)) return lease.extend().then(() => beginWork(lease, work));
+  lease.leaseState.openWork++;
   const { clock } = lease.keeper;
   const began = instant(clock);
   try {

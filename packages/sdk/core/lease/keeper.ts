@@ -50,10 +50,8 @@ export class LeaseKeeper {
     return lease;
   }
 
-  /** Marks the leases as taken and returns them, except those that another process may have adopted. */
-  revokeLeases(): LeaseState[] {
-    const revoked = [...this.leases].filter(({ isHandedOver }) => !isHandedOver);
-    for (const lease of revoked) lease.lose("taken");
-    return revoked;
+  /** The leases that the client may give up: all except those that another process may have adopted. */
+  ownLeases(): LeaseState[] {
+    return [...this.leases].filter(({ isHandedOver }) => !isHandedOver);
   }
 }

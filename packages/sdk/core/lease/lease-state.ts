@@ -31,6 +31,8 @@ export class LeaseState {
   isReleasing = false;
   /** The end of a write that goes on in the background, and that the release must not overtake. */
   lastWrite: Promise<void> | undefined;
+  /** Above 0 while a function runs under the lease, or its result is being stored. `close()` waits for that. */
+  openWork = 0;
   /** The limit of a renewed lease. `isReached`: the latest extension lasts until the limit. */
   maxHold: { readonly deadline: Deadline; isReached: boolean } | undefined;
 
@@ -40,6 +42,9 @@ export class LeaseState {
   readonly #since: Instant;
   readonly #timer: LeaseTimer;
   readonly #endListeners: (() => void)[] = [];
+  readonly #stopListeners: (() => void)[] = [];
+  /** Why the lease's own client gives it up. */
+  #stopCause: string | undefined;
   #terms: LeaseTerms;
   #deadline: Deadline;
   #isConfirmed: boolean;
@@ -104,6 +109,15 @@ export class LeaseState {
   get loss(): LossReason | undefined {
     this.expireIfDue();
     return this.#end === "released" ? undefined : this.#end;
+  }
+
+  /** Why the holder must stop: the lease is lost, or its client is about to give it up. */
+  get stopReason(): LossReason | undefined {
+    return this.loss ?? (this.#stopCause === undefined ? undefined : "taken");
+  }
+
+  lostError(reason: LossReason): LockLostError {
+    return new LockLostError(this.name, this.fence, reason, reason === "taken" ? this.#stopCause : undefined);
   }
 
   /** The time until the deadline, even if the holder may not rely on it. */
@@ -175,6 +189,19 @@ export class LeaseState {
     this.#notifyEnd();
   }
 
+  /** Aborts the signal of a lease that its client is going to give up. The lease is still held and renewed. */
+  askToStop(cause: string): void {
+    if (this.hasEnded) return;
+    this.#stopCause ??= cause;
+    callOnce(this.#stopListeners);
+  }
+
+  /** Ends the lease for its holder, since its client gives it up. The client must then release it. */
+  revoke(cause: string): void {
+    this.#stopCause ??= cause;
+    this.lose("taken");
+  }
+
   /** Ends the lease without a loss: it is released, or something else continues it. */
   finish(): void {
     if (this.#end) return;
@@ -188,6 +215,11 @@ export class LeaseState {
     else this.#endListeners.push(listener);
   }
 
+  /** Calls `listener` once, when the holder is asked to stop or the lease ends. */
+  onStop(listener: () => void): void {
+    this.#stopListeners.push(listener);
+  }
+
   /** Keeps a Node process alive until the lease ends, or the returned function is called. */
   keepAlive(): () => void {
     return this.#timer.keepAlive();
@@ -196,12 +228,17 @@ export class LeaseState {
   /** @throws LockLostError if the lease is lost, HoldfastError `invalid-argument` if it was released. */
   checkHeld(): void {
     const { loss } = this;
-    if (loss) throw new LockLostError(this.name, this.fence, loss);
+    if (loss) throw this.lostError(loss);
     if (this.#end) throw invalid(`the lease on ${JSON.stringify(this.name)} was released; acquire again.`);
   }
 
   #notifyEnd(): void {
     this.#timer.clear();
-    for (const listener of this.#endListeners.splice(0)) listener();
+    callOnce(this.#endListeners);
+    callOnce(this.#stopListeners);
   }
+}
+
+function callOnce(listeners: (() => void)[]): void {
+  for (const listener of listeners.splice(0)) listener();
 }

@@ -1,6 +1,5 @@
 import { abortWith, guardSignal } from "../abort.ts";
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
-import { LockLostError } from "../errors.ts";
 import type { LeaseState } from "./lease-state.ts";
 
 /**
@@ -21,7 +20,7 @@ export class LossSignal {
   constructor(clock: Clock, lease: LeaseState) {
     this.#clock = clock;
     this.#lease = lease;
-    lease.onEnd(() => {
+    lease.onStop(() => {
       if (!this.#controller) return;
       this.#abortedAt = instant(clock);
       this.#abortIfLost(this.#controller);
@@ -54,7 +53,7 @@ export class LossSignal {
   }
 
   #abortIfLost(controller: AbortController): void {
-    const { name, fence, loss } = this.#lease;
-    if (loss) abortWith(controller, new LockLostError(name, fence, loss));
+    const { stopReason } = this.#lease;
+    if (stopReason) abortWith(controller, this.#lease.lostError(stopReason));
   }
 }

@@ -127,16 +127,6 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBeNull();
     });
 
-    it("when the release of close() has overtaken the write", async () => {
-      const key = fixture.name();
-      const { locks, network } = await client();
-      network.fail({ action: "delay-request", delayMs: 500, when: isWrite });
-      const failed = expect(locks.update(key, () => "mine")).rejects.toMatchObject(UNKNOWN);
-      await vi.waitFor(() => expect(network.requests).toHaveLength(2), { interval: 1 });
-      await Promise.all([locks.close(), failed]);
-      expect(await read(key)).toBeNull();
-    });
-
     it("when a Redis client has repeated the write by itself, and only the repetition is refused", async () => {
       const key = fixture.name();
       const redis = new Redis({ url: fixture.gateway.url, token: TOKEN, responseEncoding: false });

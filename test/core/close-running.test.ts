@@ -1,0 +1,128 @@
+import { expect, it, vi } from "vitest";
+import { createLocks, LockLostError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { createOnce } from "../../packages/sdk/once/index.ts";
+import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { restOptions } from "./waiting/queue.ts";
+
+type Work = (signal: AbortSignal) => Promise<void>;
+type Call = (locks: Locks, name: string, work: Work) => Promise<unknown>;
+
+const WRITING: Record<string, Call> = {
+  update: (locks, name, work) => locks.update(name, (_, { signal }) => work(signal).then(() => "rotated")),
+  transaction: (locks, name, work) =>
+    locks.transaction(name, [], (_, { signal }) => work(signal).then(() => [["SET", name, "rotated"]])),
+  "a transaction with two locks": (locks, name, work) =>
+    locks.transaction([name, `${name}-2`], [], (_, { signal }) =>
+      work(signal).then(() => [["SET", name, "rotated"]]),
+    ),
+};
+
+const RUNNING: Record<string, Call> = {
+  ...WRITING,
+  request: (locks, name, work) => locks.request(name, ({ signal }) => work(signal)),
+  "a nested request": async (locks, name, work) =>
+    locks.request(name, { within: await locks.acquire(name) }, ({ signal }) => work(signal)),
+  "a web lock": (locks, name, work) =>
+    createLockManager(locks)
+      .request(name, (lock) => work(lock.signal))
+      .catch((error) => expect(error.name).toBe("AbortError")),
+};
+
+onEveryEngine("close() while a function runs", (f) => {
+  const isHeld = async (name: string) => (await f.client().locks.inspect(name)).held;
+
+  /** Resolves when the function has begun. It then runs until `finish` is called. */
+  async function start(call: Call, locks: Locks, name: string) {
+    const begun = Promise.withResolvers<AbortSignal>();
+    const { promise: finished, resolve: finish } = Promise.withResolvers<void>();
+    const result = call(locks, name, (signal) => {
+      begun.resolve(signal);
+      return finished;
+    });
+    return { signal: await begun.promise, finish, result };
+  }
+
+  it.each(Object.entries(RUNNING))(
+    "aborts the signal of %s, and keeps its lock to its end",
+    async (kind, call) => {
+      const [name, idle] = [f.name(), f.name()];
+      const { locks } = f.client();
+      await locks.acquire(idle);
+      const { signal, finish, result } = await start(call, locks, name);
+      const started = performance.now();
+      const closed = locks.close();
+      expect(signal.aborted).toBe(true);
+      await vi.waitFor(async () => expect(await isHeld(idle)).toBe(false));
+      expect(await isHeld(name)).toBe(true);
+      finish();
+      await closed;
+      expect(performance.now() - started).toBeLessThan(3500);
+      expect(await isHeld(name)).toBe(false);
+      expect(await f.gateway.command("GET", name)).toBe(kind in WRITING ? "rotated" : null);
+      await result;
+    },
+  );
+
+  it("stores the result of once before it resolves", async () => {
+    const key = f.name();
+    const store = restStore(restOptions(f));
+    const locks = createLocks({ store });
+    const call: Call = (locks, name, work) =>
+      createOnce({ store, locks })(name, ({ signal }) => work(signal).then(() => "first"));
+    const { signal, finish } = await start(call, locks, key);
+    const closed = locks.close();
+    const repeat = () => createOnce({ store })(key, () => "second", { waitMs: 0 });
+    expect(signal.aborted).toBe(true);
+    await expect(repeat()).rejects.toMatchObject({ code: "timeout" });
+    finish();
+    await closed;
+    expect(await repeat()).toMatchObject({ result: "first" });
+  });
+
+  it("says that the client was closed, with the class, code and reason of a lost lease", async () => {
+    const { locks } = f.client();
+    const lease = await locks.acquire(f.name());
+    const { signal, finish } = await start(RUNNING.request as Call, locks, f.name());
+    const closed = locks.close();
+    finish();
+    await closed;
+    for (const error of [signal.reason, lease.signal.reason, await lease.extend().catch((error) => error)]) {
+      expect(error).toBeInstanceOf(LockLostError);
+      expect(error).toMatchObject({ code: "lost", reason: "taken" });
+      expect(error.message).toMatch(/is lost: its client was closed\.$/);
+    }
+  });
+
+  it("does not overtake a write that is on its way", async () => {
+    const key = f.name();
+    const { locks, network } = f.client();
+    await locks.update(f.name(), () => "loads the scripts");
+    network.clear();
+    network.fail({ action: "delay-request", delayMs: 300, when: (sent) => sent.flat().includes("mine") });
+    const result = locks.update(key, () => "mine");
+    await vi.waitFor(() => expect(network.requests).toHaveLength(2), { interval: 1 });
+    await locks.close();
+    expect([await f.gateway.command("GET", key), await result]).toEqual(["mine", "mine"]);
+  });
+
+  it("renews the lease for four seconds, and then releases it and writes nothing", async () => {
+    const key = f.name();
+    const { locks } = f.client();
+    const short: Call = (locks, name, work) =>
+      locks.update(name, (_, { signal }) => work(signal).then(() => "late"), { ttlMs: 2000 });
+    const { finish, result } = await start(short, locks, key);
+    const started = performance.now();
+    const closed = locks.close();
+    await f.client().locks.acquire(key);
+    expect(performance.now() - started).toBeGreaterThan(3900);
+    await closed;
+    expect(performance.now() - started).toBeLessThan(5000);
+    finish();
+    await expect(result).rejects.toMatchObject({
+      code: "lost",
+      message: expect.stringMatching(/was closed/),
+    });
+    expect(await f.gateway.command("GET", key)).toBeNull();
+  });
+});
