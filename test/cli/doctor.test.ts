@@ -132,7 +132,7 @@ describe("holdfast doctor with problems", () => {
     const { report, checks, out } = await examine({ rest: gateway.url, token: "wrong-secret-token" });
     const cure = expect.stringContaining("token");
     expect(checks.connection).toMatchObject({ status: "not-allowed", severity: "error", cure });
-    expect(report.checks).toHaveLength(18);
+    expect(report.checks).toHaveLength(19);
     expect(report.keysLeft).toBe(0);
     expect(out).not.toContain("wrong-secret");
   });
@@ -173,7 +173,7 @@ describe("holdfast doctor with problems", () => {
     expect(performance.now() - began).toBeLessThan(20_000);
     expect(report.ok).toBe(false);
     expect(statuses).toMatchObject({ connection: "unknown", eviction: "unknown", "hand-over": "unknown" });
-    expect(report.checks).toHaveLength(18);
+    expect(report.checks).toHaveLength(19);
   });
 
   it("strict key locking causes no problem, and the time limit of scripts can be measured", async () => {
