@@ -33,7 +33,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "packages/sdk/stores/upstash/{store-contract,upstash-store}.test.ts",
       "packages/dev/gateway/{conformance,engine}/*.test.ts",
       "test/{chaos,core/replication}/*.test.ts",
-      "test/{compat/red*,stores/redis/one-endpoint}.test.ts",
+      "test/{compat/red*,stores/redis/one-endpoint,stores/redis/binary-values}.test.ts",
       "test/core/quorum/*.test.ts",
       "test/core/{acl,misuse}.test.ts",
     ],

@@ -57,7 +57,7 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
     name: "write-and-release",
     last: [
       [1, "written"],
-      [1, "repeated"],
+      [1, "conflict"],
     ],
     not: [
       [0, "lost"],
@@ -88,7 +88,7 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
     name: "commit-transaction",
     last: [
       [1, "written", ["done", [1]]],
-      [1, "repeated", []],
+      [1, "written", []],
       [1, "failed-2", []],
     ],
     not: [

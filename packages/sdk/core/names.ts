@@ -73,6 +73,11 @@ export function cancellationKeys(namespace: string, names: readonly string[], at
   return names.map((name) => `${buildKeys(namespace, name).at(-1)}:${attempt}`);
 }
 
+/** The key that keeps the answer to an attempt's write (`lib/write-once.lua`). A script gets it as its last key. */
+export function receiptKey(namespace: string, name: string, attempt: string): string {
+  return `${buildKeys(namespace, name)[0]}:receipt:${attempt}`;
+}
+
 /** The number of keys that `buildKeys` returns. */
 export const KEYS_PER_NAME = 5;
 

@@ -57,6 +57,24 @@ const transaction = (lockCount: number): Writer => ({
 const isWrite = (commands: readonly (readonly string[])[]) =>
   commands.flat().some((word) => word === "mine" || word === "APPEND");
 
+/** The beginning of the keys whose writes `changingWrite` changes. */
+const VICTIM = "victim-";
+const TOO_LARGE = "ERR max request size exceeded. Limit: 10485760 bytes, Actual: 12000091 bytes";
+const USED_UP = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
+
+/** What the network makes of a request. `send` passes it on to the database. */
+type Change = (send: () => Promise<Response>) => Promise<Response>;
+
+const breakOff: Change = () => Promise.reject(new TypeError("fetch failed"));
+
+function refuse(error: string, status = 400): Change {
+  return async () => Response.json({ error }, { status });
+}
+
+function afterRunning(change: Change): Change {
+  return (send) => send().then(() => change(send));
+}
+
 for (const { title, lockCount, write, values } of [update, transaction(1), transaction(2)])
   onEveryEngine(`${title} under faults`, (fixture) => {
     const read = (key: string) => fixture.gateway.command("GET", key);
@@ -118,6 +136,70 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
         expect([network.requests.length, await read(key)]).toEqual([2, value]);
       },
     );
+
+    /** A network that runs `change` on the first request with the write, and `later` on its repetitions. */
+    function changingWrite(change: Change, later: Change = (send) => send()): typeof fetch {
+      let count = 0;
+      return (url, init) => {
+        const send = () => fetch(url, init);
+        const body = String(init?.body);
+        if (!body.includes(":receipt:") || !body.includes(VICTIM)) return send();
+        return count++ === 0 ? change(send) : later(send);
+      };
+    }
+
+    it("P3 a repetition gets the first answer, however many have had the lock since", async () => {
+      const { names } = scene();
+      const key = VICTIM + fixture.name();
+      const { locks } = await client(
+        changingWrite(async (send) => {
+          await send();
+          const others = fixture.client().locks;
+          for (let i = 0; i < 20; i++)
+            await others.update(key, (value) => `${value}.`, { lock: names[0] as string });
+          throw new TypeError("fetch failed");
+        }),
+      );
+      await write({ locks, names, key });
+      expect(await read(key)).toBe(`mine${".".repeat(20)}`);
+    });
+
+    it("the receipt outlives the lease by a minute", async () => {
+      const { locks, network } = await client();
+      await write({ locks, ...scene(), options: { ttlMs: 600_000 } });
+      const receipt = network.requests
+        .flatMap(({ commands }) => commands.flat())
+        .find((word) => word.includes(":receipt:"));
+      const leftMs = Number(await fixture.gateway.command("PTTL", receipt as string));
+      expect(leftMs).toBeGreaterThan(650_000);
+      expect(leftMs).toBeLessThanOrEqual(660_000);
+    });
+
+    it.each<[string, string, Change, Change | undefined]>([
+      ["a request that is too large", "refused: null", refuse(TOO_LARGE), refuse(TOO_LARGE)],
+      ["a reply that is too large", "written: mine", afterRunning(refuse(TOO_LARGE)), undefined],
+      [
+        "a reply that is too large, then a used-up plan",
+        "unknown-outcome: mine",
+        afterRunning(refuse(TOO_LARGE)),
+        refuse(USED_UP),
+      ],
+      ["a used-up plan", "refused: null", refuse(USED_UP), undefined],
+      ["full memory", "refused: null", refuse("OOM command not allowed"), undefined],
+      ["a revoked token", "unauthorized: null", refuse("Unauthorized", 401), undefined],
+      ["a lost reply, then a used-up plan", "unknown-outcome: mine", afterRunning(breakOff), refuse(USED_UP)],
+      [
+        "an unknown command in the script",
+        "unknown-outcome: mine",
+        afterRunning(refuse("ERR unknown command")),
+        undefined,
+      ],
+    ])("%s ends as %j", async (_, expected, first, later) => {
+      const key = VICTIM + fixture.name();
+      const { locks } = await client(changingWrite(first, later));
+      const outcome = await outcomeOf(write({ locks, names: scene().names, key }));
+      expect(`${outcome}: ${await read(key)}`).toBe(expected);
+    });
 
     it("P13 a stopped write whose lease is broken before the retry is never reported as not written", async () => {
       const { outcomes } = await atEveryPoint(fixture, async (stop) => {

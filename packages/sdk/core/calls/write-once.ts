@@ -1,4 +1,5 @@
-import { HoldfastError, hasCode, LockLostError, withLock } from "../errors.ts";
+import type { WritingCommands } from "../commands/work.ts";
+import { HoldfastError, hasCode, LockLostError, UnacknowledgedError, withLock } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import { type ReleaseWork, releaseWith } from "./work.ts";
 
@@ -20,6 +21,7 @@ const LEASE_ENDED = "the lease had ended when the request was answered.";
  * @throws HoldfastError `unknown-outcome` if something may have been written. After any other error nothing was.
  */
 export async function writeOnce<T extends { readonly status: string }>(
+  { reportsRetries }: WritingCommands,
   lease: HeldLease,
   doubts: Doubts,
   send: ReleaseWork<T>,
@@ -27,33 +29,48 @@ export async function writeOnce<T extends { readonly status: string }>(
   lease.checkHeld();
   const { name, names, fence, leaseState: state } = lease;
   const unknownOutcome = (cause: unknown) => withLock(describeDoubt(doubts, cause), names);
-  /** An earlier try may have written, and have been stopped before its release. */
+  /** An earlier try may have written. */
   let wasRetried = false;
   const onRetry = () => {
     wasRetried = true;
   };
+  const sendOnce: ReleaseWork<T> = (held, claim, options) => send(held, claim, { ...options, onRetry });
   let reply: T;
   try {
-    reply = await releaseWith(lease, (held, claim, options) => send(held, claim, { ...options, onRetry }));
+    reply = await releaseWith(lease, (...request) =>
+      sendOnce(...request).catch((error) => {
+        if (!isTooLarge(error)) throw error;
+        // That may have been the reply, after the writes. A repetition gets a short one.
+        onRetry();
+        return sendOnce(...request);
+      }),
+    );
   } catch (error) {
-    const mayHaveRun = wasRetried || !refusesEveryTry(error);
+    const wasOnlyTry = reportsRetries && !wasRetried;
+    const mayHaveRun = !refusesEveryTry(error) && !(wasOnlyTry && isPlainRefusal(error));
     throw mayHaveRun ? unknownOutcome(error) : error;
   }
   const { status } = reply;
   if (status === "uncertain") throw unknownOutcome(doubts.stopped);
-  // The release proves the write, unless `close()` or an adopter may have released the lease without one.
-  if (status === "repeated" && (state.loss || state.isHandedOver)) throw unknownOutcome(LEASE_ENDED);
-  if (status === "forgotten" || (status === "lost" && wasRetried)) throw unknownOutcome(LEASE_ENDED);
   if (status !== "lost") return reply;
+  // A script that was stopped has left no receipt, and a database may lose one.
+  if (wasRetried) throw unknownOutcome(LEASE_ENDED);
   throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
 }
 
-/**
- * A refusal may answer a repetition, since Redis clients repeat requests by themselves. But a request that is too large,
- * or whose keys are in several slots, is refused each time.
- */
+function isTooLarge(error: unknown): boolean {
+  return hasCode(error, "refused") && error.reason === "too-large";
+}
+
+/** A request whose keys are in several slots is refused each time, and so is one whose repetition is too large. */
 function refusesEveryTry(error: unknown): boolean {
-  return hasCode(error, "invalid-argument") || (hasCode(error, "refused") && error.reason === "too-large");
+  return hasCode(error, "invalid-argument") || isTooLarge(error);
+}
+
+/** Whether the database has refused a try before its first write. An unknown command may be found in the middle. */
+function isPlainRefusal(error: unknown): boolean {
+  if (error instanceof UnacknowledgedError) return false;
+  return hasCode(error, "unauthorized") || (hasCode(error, "refused") && error.reason !== undefined);
 }
 
 /** `cause`: the error of the request, or a sentence about its answer. */

@@ -1,5 +1,6 @@
 import { HoldfastError } from "../errors.ts";
 import type { RunOptions, Store } from "../store/store.ts";
+import { isIntact, NOT_TEXT } from "./intact.ts";
 import { decodeWhole, garbage, list, text } from "./replies.ts";
 import { guardScript } from "./scripts.generated.ts";
 
@@ -45,10 +46,15 @@ export function guardCommand(store: Store): GuardCommand {
     const isRead = action.type === "get";
     // A read answers with a token only if it was refused.
     if (!Array.isArray(reply)) return { fence: decodeWhole(reply, isRead ? fence + 1 : fence), value: null };
-    const [status, found = null] = list(reply);
+    const [status, found = null, measure] = list(reply);
     if (status === "kind")
       throw new HoldfastError("kind-mismatch", `${JSON.stringify(fenceKey)} is in use by something else.`);
     if (!isRead || status !== "found") throw garbage();
+    if (!isIntact(found, measure))
+      throw new HoldfastError(
+        "kind-mismatch",
+        `the value of ${JSON.stringify(key)} ${NOT_TEXT}. Store binary data as base64.`,
+      );
     return { fence, value: found === null ? null : text(found) };
   };
 }

@@ -1,8 +1,9 @@
 import { invalid, withLock } from "../errors.ts";
-import { buildKeys, cancellationKeys } from "../names.ts";
+import { buildKeys, cancellationKeys, receiptKey } from "../names.ts";
 import { redact } from "../store/redact.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { type Batch, type BatchKind, parseBatch } from "./batch.ts";
+import { isIntact, NOT_TEXT } from "./intact.ts";
 import {
   type AcquireAllReply,
   decodeAcquireAll,
@@ -29,6 +30,7 @@ import {
   type WorkScripts,
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
+  type WritingCommands,
 } from "./work.ts";
 
 /** The command at `index` has failed, after those before it. Only the execution that ran it knows the `reason`. */
@@ -44,7 +46,7 @@ export type BatchResult = { readonly status: "done"; readonly replies: Reply[] }
 export type CommitResult = { readonly status: WriteOnceStatus; readonly replies?: Reply[] } | BatchFailure;
 
 /** The commands of `transaction`. Each can be executed any number of times for one call. */
-export interface TransactionCommands {
+export interface TransactionCommands extends WritingCommands {
   /** Sends nothing. @throws HoldfastError `invalid-argument` unless one script can run them under these locks. */
   prepare(kind: BatchKind, commands: unknown, names: readonly string[]): Batch;
   /** Like `acquire`. With a grant it also runs the reads; otherwise `work` is `undefined`. */
@@ -78,6 +80,7 @@ export function transactionCommands(
     });
 
   return {
+    reportsRetries: store.reportsRetries,
     prepare(kind, commands, names) {
       const batch = parseBatch(kind, commands);
       for (const key of batch.keys) checkValueKey(namespace, key);
@@ -91,7 +94,7 @@ export function transactionCommands(
       const request = scripts.acquire({ script: beginTransactionScript, ...reads }, ...acquire);
       const { lock, work } = await inOneSlot([name], request);
       const isGranted = lock !== "skipped" && lock.status === "granted";
-      return { lock, work: isGranted ? decodeResult(reads, work) : undefined };
+      return { lock, work: isGranted ? decodeReads(reads, work) : undefined };
     },
     async beginAll(reads, names, claim, terms, options) {
       const args = [encodeQueueEntry(namespace, mutex(""), claim, terms), names.length, ...reads.args];
@@ -100,11 +103,12 @@ export function transactionCommands(
       const [ofLocks, work] = list(await inOneSlot(names, request));
       checkReadable(names, list(ofLocks));
       const lock = decodeAcquireAll(list(ofLocks), names.length);
-      return { lock, work: lock.status === "granted" ? decodeResult(reads, work) : undefined };
+      return { lock, work: lock.status === "granted" ? decodeReads(reads, work) : undefined };
     },
-    async commit(writes, names, { fence }, { attempt, owner }, options) {
+    async commit(writes, names, { name, fence }, { attempt, owner }, options) {
       const args = [attempt, owner, fence, names.length, ...writes.args];
-      const request = run(commitTransactionScript, "release", names, args, options, writes.keys);
+      const keys = [...writes.keys, receiptKey(namespace, name, attempt)];
+      const request = run(commitTransactionScript, "release", names, args, options, keys);
       const [wasHeld, status, result] = list(await inOneSlot(names, request));
       return { wasHeld: decodeFlag(wasHeld), work: decodeCommit(writes, text(status), list(result)) };
     },
@@ -118,6 +122,15 @@ function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): B
   if (status !== "failed") throw garbage();
   const index = decodeWhole(detail, 1, names.length) - 1;
   return { status, index, reason: redact(text(line), [...keys, ...args]) };
+}
+
+/** A read fails if its reply has arrived changed, since the function might write that back. */
+function decodeReads(reads: Batch, reply: Reply | undefined): BatchResult {
+  const result = decodeResult(reads, reply);
+  if (result.status === "failed") return result;
+  const measures = list(list(reply)[2]);
+  const index = result.replies.findIndex((one, i) => !isIntact(one, measures[i]));
+  return index < 0 ? result : { status: "failed", index, reason: `a value ${NOT_TEXT}` };
 }
 
 function decodeCommit(writes: Batch, status: string, result: readonly Reply[]): CommitResult {

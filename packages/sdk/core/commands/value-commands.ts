@@ -1,6 +1,7 @@
 import { type HoldfastError, invalid, withLock } from "../errors.ts";
-import { buildKeys } from "../names.ts";
+import { buildKeys, receiptKey } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
+import { isIntact } from "./intact.ts";
 import { garbage, list, text } from "./replies.ts";
 import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
 import { failedAcrossSlots } from "./slots.ts";
@@ -12,6 +13,7 @@ import {
   type WorkScripts,
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
+  type WritingCommands,
 } from "./work.ts";
 
 /** The string in a key, or `null` if there is no such key. */
@@ -21,8 +23,8 @@ export interface ValueFound {
   readonly digest?: string;
 }
 
-/** What a key holds. `other-type`: something that is not a string. */
-export type ValueRead = ValueFound | "other-type";
+/** What a key holds. `other-type`: something that is not a string. `not-text`: a string that arrives changed. */
+export type ValueRead = ValueFound | "other-type" | "not-text";
 
 /** A change of a key that still holds what was `read`. A `set` without `ttlMs` keeps the key's TTL. */
 export type ValueWrite = { readonly read: ValueFound } & (
@@ -34,7 +36,7 @@ export type ValueWrite = { readonly read: ValueFound } & (
 export type WriteStatus = WriteOnceStatus | "conflict";
 
 /** The commands of `update`. Both can be executed any number of times for one call. */
-export interface ValueCommands {
+export interface ValueCommands extends WritingCommands {
   /** Like `acquire`. With a grant it also reads the key; otherwise `work` is `undefined`. */
   acquireAndRead(key: string, ...acquire: AcquireArguments): Promise<AcquiredWith<ValueRead | undefined>>;
   /** If the lease is held and has not expired, releases it, and changes the key unless somebody else has. */
@@ -47,6 +49,7 @@ export interface ValueCommands {
 
 export function valueCommands(store: Store, namespace: string, scripts: WorkScripts): ValueCommands {
   return {
+    reportsRetries: store.reportsRetries,
     async acquireAndRead(key, ...acquire) {
       const [{ name }] = acquire;
       const [record = ""] = buildKeys(namespace, name);
@@ -64,7 +67,9 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
       const [value, ttlMs = 0] = write.type === "set" ? [write.value, write.ttlMs] : [""];
       const args = [write.read.digest ?? "", write.type, value, ttlMs];
       const script = writeAndReleaseScript;
-      const { wasHeld, work } = await scripts.release({ script, keys: [key], args }, ...release);
+      const [{ name }, { attempt }] = release;
+      const keys = [key, receiptKey(namespace, name, attempt)];
+      const { wasHeld, work } = await scripts.release({ script, keys, args }, ...release);
       const status = work === "conflict" ? work : WRITE_ONCE_STATUSES.find((known) => known === work);
       if (!status) throw garbage();
       return { wasHeld, work: status };
@@ -79,8 +84,9 @@ export function checkValueKey(namespace: string, key: string): void {
 }
 
 function decodeRead(reply: Reply): ValueRead {
-  const [status, value = null, digest = null] = list(reply);
-  if (status === "found") return { value: text(value), digest: text(digest) };
+  const [status, value = null, digest = null, measure] = list(reply);
+  if (status === "found")
+    return isIntact(value, measure) ? { value: text(value), digest: text(digest) } : "not-text";
   if (status === "missing") return { value: null };
   if (status === "other-type") return status;
   throw garbage();

@@ -28,15 +28,16 @@ export interface ReleasedWith<T> {
 /**
  * What has become of writes that travel with a release (`lib/write-once.lua`).
  *
- * - `written`: the lease was held, and this request has written.
+ * - `written`: the lease was held, and this request or an earlier execution of it has written.
  * - `uncertain`: an earlier execution of this request was stopped, and may have written.
- * - `repeated`: the lease had been released before, as by an earlier execution of this request that has written.
- * - `lost`: the lease has ended without a release.
- * - `forgotten`: the lease has ended, and the lock no longer remembers how.
+ * - `lost`: the lease has ended, and no execution has left a receipt.
  */
 export type WriteOnceStatus = (typeof WRITE_ONCE_STATUSES)[number];
 
-export const WRITE_ONCE_STATUSES = ["written", "uncertain", "repeated", "lost", "forgotten"] as const;
+export const WRITE_ONCE_STATUSES = ["written", "uncertain", "lost"] as const;
+
+/** Commands that send writes with a release. */
+export type WritingCommands = { readonly reportsRetries: Store["reportsRetries"] };
 
 /**
  * Work that travels with a grant or a release, and so costs no round trip of its own. Its script calls the lock's own

@@ -55,7 +55,7 @@ export interface Guard {
    * Reads the key like GET, and refuses all writes with a smaller fencing token from then on. Use it if a write depends
    * on what was read. With guarded writes alone, a paused holder could write between a later holder's read and write.
    *
-   * @throws HoldfastError as `set`.
+   * @throws HoldfastError as `set`, and `kind-mismatch` for a value that is not UTF-8.
    * @example
    * ```ts
    * const count = await guard.get("count", { fence: lease.fence });

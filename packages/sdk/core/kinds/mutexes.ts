@@ -54,7 +54,8 @@ export interface Mutexes extends AsyncDisposable {
    * @param key - 1 to 512 UTF-16 units, as it is in Redis: no namespace is added.
    * @throws HoldfastError `unknown-outcome` if the key may have been written. After any other error it was not: those of
    * `acquire` and of `fn`, LockLostError, `conflict` if the key expired or another writer changed it meanwhile,
-   * `kind-mismatch` for another data type, and `invalid-argument` for a store that keeps no values.
+   * `kind-mismatch` for another data type or bytes that are not UTF-8, and `invalid-argument` for a store that keeps no
+   * values.
    * @example
    * ```ts
    * const balance = await locks.update("balance:42", (value) => String(Number(value) + 10));

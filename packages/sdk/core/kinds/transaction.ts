@@ -79,7 +79,9 @@ export async function transaction(
       const readReplies = read.replies;
       const writes = transactions.prepare("write", (await fn(readReplies, lease)) ?? [], names);
       if (writes.names.length === 0) return { written: false, readReplies, writeReplies: [] };
-      const result = await writeOnce(lease, DOUBTS, (...held) => transactions.commit(writes, names, ...held));
+      const result = await writeOnce(transactions, lease, DOUBTS, (...held) =>
+        transactions.commit(writes, names, ...held),
+      );
       if (result.status === "failed") throw commandFailed("write", writes, result, names);
       return { written: true, readReplies, writeReplies: result.replies };
     });

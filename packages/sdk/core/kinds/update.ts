@@ -3,6 +3,7 @@ import { parseRelease, runToEnd, runUnder } from "../calls/run-under.ts";
 import { takeWith } from "../calls/work.ts";
 import { writeOnce } from "../calls/write-once.ts";
 import { checkMs, checkObject } from "../check.ts";
+import { NOT_TEXT } from "../commands/intact.ts";
 import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
 import type { ValueCommands, ValueFound, ValueWrite } from "../commands/value-commands.ts";
 import { HoldfastError, invalid, withLock } from "../errors.ts";
@@ -62,6 +63,7 @@ export async function update(
     );
     const lease = taken.lease as HeldLease;
     return runUnder(context, lease, release, async () => {
+      if (read === "not-text") throw notText(key, name);
       if (typeof read !== "object") throw notAString(key, name);
       const value = checkResult(await fn(read.value, lease));
       if (value === undefined) return read.value;
@@ -89,7 +91,7 @@ async function writeIfHeld(
     outcome: `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before you repeat the change.`,
     stopped: "the database stopped the write halfway, and the key changed before it was repeated.",
   };
-  const { status } = await writeOnce(lease, doubts, async (...release) => {
+  const { status } = await writeOnce(values, lease, doubts, async (...release) => {
     const { wasHeld, work } = await values.writeAndRelease(key, write, ...release);
     return { wasHeld, work: { status: work } };
   });
@@ -139,6 +141,13 @@ function isWellFormed(text: string): boolean {
 
 function notAString(key: string, name: string): unknown {
   const message = `the key ${JSON.stringify(key)} holds another data type, and update changes strings only.`;
+  return withLock(new HoldfastError("kind-mismatch", message), [name]);
+}
+
+function notText(key: string, name: string): unknown {
+  const message =
+    `the value of ${JSON.stringify(key)} ${NOT_TEXT}. Nothing was written. Store binary data as base64, or change a ` +
+    "bitmap with the commands of a transaction.";
   return withLock(new HoldfastError("kind-mismatch", message), [name]);
 }
 

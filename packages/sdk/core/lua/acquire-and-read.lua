@@ -3,7 +3,7 @@
 -- KEYS   the five keys of the name (lib/lock.lua), the key to read, and the attempt's cancellation key
 -- ARGV   as for acquire.lua
 -- reply  {the reply of acquire.lua, what was read}
---        what was read: {"found", value, digest} | {"missing"} | {"other-type"} | {} without a grant
+--        what was read: the result of Value.read (lib/value.lua), or {} without a grant
 --        {"kind", kind, capacity, 1} | {"newer", 1}
 --
 -- One step, to save a round trip.

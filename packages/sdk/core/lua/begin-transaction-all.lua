@@ -16,5 +16,5 @@ local reads = Batch.decode(5 * name_count + 1, 3)
 
 local reply = AcquireAll.run(name_count, entry)
 local result = {}
-if reply[1] == 'granted' then result = Batch.run(reads) end
+if reply[1] == 'granted' then result = Batch.read(reads) end
 return { reply, result }

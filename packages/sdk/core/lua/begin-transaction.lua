@@ -13,7 +13,7 @@ local Batch = require('locks.batch')
 local reads = Batch.decode(6, 6)
 
 local function read()
-  return Batch.run(reads)
+  return Batch.read(reads)
 end
 
 local reply = AcquireWith.fast(read)

@@ -1,7 +1,7 @@
 -- Runs the writes of a transaction and releases its lease, only if that is still held for all names. The
 -- writes are begun at most once. They end at the first that fails, and nothing is rolled back.
 --
--- KEYS   five keys for each name (lib/lock.lua), then the keys of the writes
+-- KEYS   five keys for each name (lib/lock.lua), the keys of the writes, and the receipt (lib/write-once.lua)
 -- ARGV   1 attempt
 --        2 owner
 --        3 fence, the same for all names
@@ -33,10 +33,11 @@ local function write(begin, was_stopped)
   return 'written'
 end
 
+WriteOnce.read()
 local status = name_count == 1 and WriteOnce.run_fast(lease, write)
-if status == 'written' then return { 1, status, result } end
+if status then return { 1, status, result } end
 
-local reply = WriteOnce.run(name_count, lease, write, status)
+local reply = WriteOnce.run(name_count, lease, write)
 if Lock.is_newer(reply) then return reply end
 table.insert(reply, result)
 return Notifications.mark_if_muted(reply)

@@ -4,7 +4,7 @@
 -- ARGV   1 fence  2 writer  3 the writer's number for this write  4 TTL of the fence record in ms
 --        5 "get" | "set" | "delete"  6 value  7 TTL of the value in ms; 0 for none
 -- reply  the greatest fencing token of the key: the write happened if that is the given one
---        {"found", value or nil} | {"kind"}
+--        {"found", value or nil, its measure (lib/text.lua)} | {"kind"}
 --
 -- The fence record is "fence writer:number ...": the writers with this token, the latest first, and the
 -- latest number of each. So a repetition is recognized, and does not undo a later write of the same writer.
@@ -12,6 +12,7 @@
 -- One step, because a greater token could write between the check and the write.
 --@acknowledged guarded
 local Form = require('locks.form')
+local Text = require('locks.text')
 
 local key, fence_key = KEYS[1], KEYS[2]
 local fence, writer, write_number, fence_ttl_ms = tonumber(ARGV[1]), ARGV[2], tonumber(ARGV[3]), ARGV[4]
@@ -78,7 +79,10 @@ if record.fence < fence then
   record = { fence = fence, writes = {} }
   save(record)
 end
-if action == 'get' then return { 'found', redis.call('GET', key) } end
+if action == 'get' then
+  local found = redis.call('GET', key)
+  return { 'found', found, { Text.measure(found) } }
+end
 if not is_repetition(record) then
   change_value()
   save(with_this_write(record))

@@ -1,7 +1,7 @@
 -- Changes a string and releases the lease, only if the lease is still held and the key still holds what was
 -- read.
 --
--- KEYS   the five keys of the name (lib/lock.lua), then the key to change
+-- KEYS   the five keys of the name (lib/lock.lua), the key to change, and the receipt (lib/write-once.lua)
 -- ARGV   1 attempt
 --        2 owner
 --        3 fence
@@ -16,7 +16,6 @@
 -- One step, because another client could read or write between the checks and the write.
 --@acknowledged written
 local Form = require('locks.form')
-local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 local Value = require('locks.value')
 local WriteOnce = require('locks.write-once')
@@ -25,11 +24,9 @@ local key = KEYS[6]
 local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }
 local read_digest, change, value, ttl_ms = ARGV[4], ARGV[5], ARGV[6], tonumber(ARGV[7])
 
--- One billed command reads both. But MGET shows a key of another type as missing.
-local record_text, current_text = unpack(redis.call('MGET', KEYS[1], key))
-Lock.replace_peeked(record_text)
+local current_text = WriteOnce.read(key)
 
--- Changes a key that seems to be missing. Returns false if it has another type instead.
+-- Changes a key that MGET has shown as missing. Returns false if it has another type instead.
 local function create()
   if change == 'delete' then return redis.call('EXISTS', key) == 0 end
   if ttl_ms > 0 then return redis.call('SET', key, value, 'NX', 'PX', Form.digits(ttl_ms)) ~= false end
@@ -67,6 +64,6 @@ local function write_if_unchanged(begin, was_stopped)
 end
 
 local status = WriteOnce.run_fast(lease, write_if_unchanged)
-if status == 'written' then return { 1, status } end
+if status then return { 1, status } end
 
-return Notifications.mark_if_muted(WriteOnce.run(1, lease, write_if_unchanged, status))
+return Notifications.mark_if_muted(WriteOnce.run(1, lease, write_if_unchanged))

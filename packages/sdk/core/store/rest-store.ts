@@ -75,7 +75,7 @@ export function createRestStore(maker: string, options: RestStoreOptions): Store
   const given = { url: givenText("url", url), token: givenText("token", token) };
   const href = given.url && checkUrl(given.url, UPSTASH_VARIABLES.url);
   const bearer = checkToken(given.token, UPSTASH_VARIABLES.token);
-  if (href && bearer) return storeAt(href, bearer, fetch, timing);
+  if (href && bearer) return { ...storeAt(href, bearer, fetch, timing), reportsRetries: true };
   const missing = href ? "token" : "url";
   return deferredStore(() => {
     throw notConfigured(`restStore: ${missing} is missing; is ${UPSTASH_VARIABLES[missing]} set here?`);
@@ -99,7 +99,7 @@ function storeOfVariables(
     namespace = readNamespace(variables());
     return storeAt(url, token, fetch, timing);
   });
-  return { ...store, defaultNamespace: () => namespace ?? readNamespace(variables()) };
+  return { ...store, reportsRetries: true, defaultNamespace: () => namespace ?? readNamespace(variables()) };
 }
 
 /** Removes whitespace, line ends and a byte-order mark around a copied value. Returns "" for a missing one. */

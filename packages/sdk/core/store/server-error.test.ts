@@ -28,7 +28,7 @@ describe("serverError", () => {
     ["Unauthorized: invalid token", "unauthorized", "check the token"],
     ["ERR max requests limit exceeded. Limit: 500000, Usage: 500000.", "refused", "no requests left"],
     ["ERR max daily request limit exceeded. Limit: 10000", "refused", "no requests left"],
-    ["ERR max request size exceeded. Limit: 10485760 bytes", "refused", "send less"],
+    ["ERR max request size exceeded. Limit: 10485760 bytes", "refused", "send or read less"],
     ["ERR unknown command 'EVALSHA'", "refused", "allows EVAL"],
     ["ERR Command is not available: 'EVAL'.", "refused", "allows EVAL"],
     ["LOADING Redis is loading the dataset in memory", "unavailable", "busy or loading"],

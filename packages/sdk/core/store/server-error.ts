@@ -84,7 +84,7 @@ const RULES: readonly Rule[] = [
     beginning: /^max (request|single record) size/,
     code: "refused",
     reason: "too-large",
-    advice: "the request is too large for the database; send less",
+    advice: "the request or its reply is too large for the database; send or read less",
   },
   {
     beginning: /^NOREPLICAS/,
@@ -189,6 +189,7 @@ export function serverError(script: string, line: string, sent?: readonly string
   const { match, code, reason, advice, retry } = rule;
   const message = advice ? `${failed} (${match}): ${advice}.` : `${failed} (NOPERM): ${missingRight(line)}.`;
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
-  if (retry === "status") return new UnacknowledgedError(code, message, { reason });
+  // Upstash refuses a reply that is too large in the same words as a request, but after the script has run.
+  if (retry === "status" || reason === "too-large") return new UnacknowledgedError(code, message, { reason });
   return new HoldfastError(code, message, { reason });
 }

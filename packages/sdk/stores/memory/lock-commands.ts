@@ -40,6 +40,7 @@ export function lockCommands(store: Store, namespace: string): StoreCommands {
     latch: (name, ask, options) => run("latch", options, (step) => latch(step, name, ask)),
     list: (query, options) => listNames(store, namespace, query, options),
     values: {
+      reportsRetries: true,
       async acquireAndRead(key, target, claim, terms, mode, maxWaiters, options) {
         checkValueKey(namespace, key);
         const request = { target, claim, terms };

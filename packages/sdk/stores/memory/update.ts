@@ -2,13 +2,13 @@ import type { AcquireMode } from "../../core/commands/lease-commands.ts";
 import type { Claim } from "../../core/commands/target.ts";
 import type { ValueRead, ValueWrite, WriteStatus } from "../../core/commands/value-commands.ts";
 import type { AcquiredWith, ReleasedWith } from "../../core/commands/work.ts";
-import type { Step } from "./database/database.ts";
+import { openTable, type Step } from "./database/database.ts";
+import type { Table } from "./database/table.ts";
 import { values } from "./guard.ts";
 import { acquire } from "./lock/acquire.ts";
-import { endLease, findOwnLease } from "./lock/holders.ts";
+import { findOwnLease } from "./lock/holders.ts";
 import { release } from "./lock/leases.ts";
-import { findLock, type Lock, type Request, remember } from "./lock/lock.ts";
-import { advance } from "./lock/queue.ts";
+import { findLock, type Request } from "./lock/lock.ts";
 
 // `locks.update`: the read travels with the grant, and the write with the release.
 
@@ -31,46 +31,37 @@ export interface WritingLease extends Claim {
   readonly fence: number;
 }
 
-/**
- * Writes only while the lease is held, and the key holds what was read. A lost lease is not released: a repetition would
- * take that for a write.
- */
+/** The answer to a write, for its repetitions. */
+interface Receipt {
+  readonly status: WriteStatus;
+  readonly keptUntil: number;
+}
+
+/** How long a receipt outlives the lease. A client repeats its request until the lease is over. */
+const SPARE_MS = 60_000;
+
+/** Writes only while the lease is held, and the key holds what was read. A repetition gets the first answer. */
 export function writeAndRelease(
   step: Step,
   key: string,
   write: ValueWrite,
   lease: WritingLease,
 ): ReleasedWith<WriteStatus> {
+  const receipts: Table<Receipt> = openTable(step, "receipts");
+  const id = JSON.stringify([lease.name, lease.attempt]);
   const lock = findLock(step, lease.name);
-  if (!lock) return { wasHeld: false, work: "lost" };
-  const holder = findOwnLease(lock, lease);
-  if (!holder) return answerEnded(step, lock, lease);
-  if (holder.fence !== lease.fence || holder.expiresAt <= step.now) return { wasHeld: false, work: "lost" };
-  if ((values(step).get(key)?.text ?? null) === write.read.value) {
-    change(step, key, write);
-    release(step, lease.name, lease);
-    return { wasHeld: true, work: "written" };
+  const holder = lock && findOwnLease(lock, lease);
+  if (!receipts.get(id) && holder?.fence === lease.fence && holder.expiresAt > step.now) {
+    const isUnchanged = (values(step).get(key)?.text ?? null) === write.read.value;
+    if (isUnchanged) change(step, key, write);
+    receipts.set(id, {
+      status: isUnchanged ? "written" : "conflict",
+      keptUntil: holder.expiresAt + SPARE_MS,
+    });
   }
-  endLease(lock, holder, "released", step.now);
-  remember(lock, conflictOf(lease), "conflict");
-  advance(step, lock);
-  return { wasHeld: true, work: "conflict" };
-}
-
-/** A release proves a write, unless a conflict is remembered with it. No attempt begins with "+". */
-function conflictOf({ attempt }: Claim): string {
-  return `+conflict:${attempt}`;
-}
-
-function answerEnded(step: Step, lock: Lock, lease: WritingLease): ReleasedWith<WriteStatus> {
-  const outcome = lock.outcomes.get(lease.attempt);
-  if (outcome === "released") {
-    const work = lock.outcomes.has(conflictOf(lease)) ? "conflict" : "repeated";
-    release(step, lease.name, lease);
-    return { wasHeld: true, work };
-  }
-  const wasGranted = lock.firstFence <= lease.fence && lease.fence <= lock.fence;
-  return { wasHeld: false, work: !outcome && wasGranted ? "forgotten" : "lost" };
+  release(step, lease.name, lease);
+  const status = receipts.get(id)?.status ?? "lost";
+  return { wasHeld: status !== "lost", work: status };
 }
 
 function change(step: Step, key: string, write: ValueWrite): void {

@@ -12,8 +12,8 @@ onRealEngine("what writes with a release cost", (fixture) => {
     return (await fixture.gateway.meter.read()).billedCommands;
   }
 
-  it("four commands more than the lock: the read, the time, the note that writing has begun, and the write", async () => {
-    const expected = 4 + (await billed((locks, key) => locks.request(key, () => {})));
+  it("five commands more than the lock: the read, the time, the mark that writing has begun, the write, and its receipt", async () => {
+    const expected = 5 + (await billed((locks, key) => locks.request(key, () => {})));
     expect(await billed((locks, key) => locks.update(key, (value) => `${value}.`))).toBe(expected);
     expect(await billed((locks, key) => locks.transaction(key, [["GET", key]], () => [["INCR", key]]))).toBe(
       expected,

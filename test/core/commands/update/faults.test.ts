@@ -37,6 +37,22 @@ onEveryEngine("update under faults", (fixture) => {
     };
   }
 
+  it("a value that is too large for a reply leaves the lock free", async () => {
+    const key = fixture.name();
+    await fixture.gateway.command("SET", key, "a large value");
+    const { locks } = await client(async (url, init) => {
+      const response = await fetch(url, init);
+      if (!String(init?.body).includes(key) || !(await response.clone().text()).includes("a large value"))
+        return response;
+      return Response.json({ error: "ERR max request size exceeded" }, { status: 400 });
+    });
+    await expect(locks.update(key, increment)).rejects.toMatchObject({
+      code: "refused",
+      reason: "too-large",
+    });
+    await vi.waitFor(async () => expect((await locks.inspect(key)).holders).toEqual([]));
+  });
+
   describe("a lease that is not held writes nothing", () => {
     it("after a forced release that the holder has not noticed", async () => {
       const key = fixture.name();
@@ -66,6 +82,16 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBeNull();
     });
 
+    it("after an adopter has released it", async () => {
+      const key = fixture.name();
+      const handedOver = (await client()).locks.update(key, async (_, lease) => {
+        await fixture.client().locks.adopt(lease.toJSON()).release();
+        return "mine";
+      });
+      await expect(handedOver).rejects.toMatchObject({ code: "lost" });
+      expect(await read(key)).toBeNull();
+    });
+
     it("after the function has released it", async () => {
       const key = fixture.name();
       const release = (_: unknown, lease: Lease) => lease.release().then(() => "mine");
@@ -84,9 +110,13 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBe("theirs");
     });
 
-    it("and a conflict stays one, even if the key has its old value again by then", async () => {
+    it("and a conflict stays one, even if many others have had the key, and it has its old value again", async () => {
       const key = fixture.name();
-      const { locks } = await client(losingReply(() => fixture.gateway.command("DEL", key)));
+      const others = async () => {
+        const { locks } = fixture.client();
+        for (let i = 0; i < 20; i++) await locks.update(key, () => null);
+      };
+      const { locks } = await client(losingReply(others));
       const change = () => fixture.gateway.command("SET", key, "theirs").then(() => "mine");
       await expect(locks.update(key, change)).rejects.toMatchObject({ code: "conflict" });
       expect(await read(key)).toBeNull();
@@ -104,27 +134,6 @@ onEveryEngine("update under faults", (fixture) => {
       await expect(locks.update(key, () => "mine")).rejects.toMatchObject({ ...UNKNOWN, lock: key });
       expect(await read(key)).toBe(value);
       await vi.waitFor(async () => expect((await locks.inspect(key)).holders).toEqual([]));
-    });
-
-    it("when the lock has forgotten the lease before the retry arrives", async () => {
-      const key = fixture.name();
-      const others = async () => {
-        const { locks } = fixture.client();
-        for (let i = 0; i < 16; i++) await locks.update(key, () => "theirs");
-      };
-      const { locks } = await client(losingReply(others));
-      await expect(locks.update(key, () => "mine")).rejects.toMatchObject(UNKNOWN);
-      expect(await read(key)).toBe("theirs");
-    });
-
-    it("when an adopter has released the lease, which looks like an earlier write", async () => {
-      const key = fixture.name();
-      const handedOver = (await client()).locks.update(key, async (_, lease) => {
-        await fixture.client().locks.adopt(lease.toJSON()).release();
-        return "mine";
-      });
-      await expect(handedOver).rejects.toMatchObject(UNKNOWN);
-      expect(await read(key)).toBeNull();
     });
 
     it("when a Redis client has repeated the write by itself, and only the repetition is refused", async () => {
@@ -145,12 +154,6 @@ onEveryEngine("update under faults", (fixture) => {
       const outcome = await locks.update(key, change).catch((error) => error);
       globalThis.fetch = send;
       expect([outcome, await read(key)]).toMatchObject([UNKNOWN, "mine"]);
-    });
-
-    it("but a request that is too large has not written", async () => {
-      const { locks, network } = await client();
-      network.fail({ action: "status", status: 413, when: isWrite });
-      await expect(locks.update(fixture.name(), () => "mine")).rejects.toMatchObject({ reason: "too-large" });
     });
   });
 

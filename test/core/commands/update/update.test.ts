@@ -156,12 +156,6 @@ onEveryEngine("update", (fixture) => {
       expect(new Set(outcomes)).toEqual(new Set(["returned", "conflict"]));
       expect(await redis("GET", key)).toBe(String(outcomes.filter((one) => one === "returned").length));
     });
-
-    it("and bytes that are not UTF-8 do not look like a change", async () => {
-      const key = fixture.name();
-      await redis("EVAL", String.raw`return redis.call('SET', KEYS[1], '\255')`, 1, key);
-      expect(await fixture.client().locks.update(key, () => "text")).toBe("text");
-    });
   });
 
   describe("refuses", () => {

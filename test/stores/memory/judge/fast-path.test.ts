@@ -10,6 +10,7 @@ import { type BothWays, replaceOnce, startBothWays } from "./both-ways.ts";
 // The judge sends each state that it reaches down both ways (seeds.ts). Here are the borders of the fast path, which random
 // moves seldom hit, and records that only other versions write: each differs from a plain record in one field.
 
+const RECEIPT = "{n}:receipt:mine";
 const KEYS = ["{n}", "{n}:queue", "{n}:holders", "{n}:expiries", "{n}:gone"];
 const FENCE = 1_800_000_000_000_001;
 
@@ -95,13 +96,17 @@ const REQUESTS: readonly Request[] = [
   [scripts.extendScript, [], ["mine", "owner", 1000, FENCE + 5]],
   [scripts.releaseScript, [], ["mine", "owner", FENCE]],
   [scripts.releaseScript, [], ["-", "-", FENCE]],
-  [scripts.writeAndReleaseScript, ["value"], write(FENCE, DIGEST)],
-  [scripts.writeAndReleaseScript, ["value"], write(FENCE, "")],
-  [scripts.writeAndReleaseScript, ["value"], write(FENCE - 1, DIGEST)],
+  [scripts.writeAndReleaseScript, ["value", RECEIPT], write(FENCE, DIGEST)],
+  [scripts.writeAndReleaseScript, ["value", RECEIPT], write(FENCE, "")],
+  [scripts.writeAndReleaseScript, ["value", RECEIPT], write(FENCE - 1, DIGEST)],
   [scripts.beginTransactionScript, ["value", "{n}:gone:mine"], [...acquire({}), "ak", "GET", ""]],
-  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE, 1, "aka", "APPEND", "", "new"]],
-  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE, 1, "ak", "INCR", ""]],
-  [scripts.commitTransactionScript, ["value"], ["mine", "owner", FENCE - 1, 1, "ak", "DEL", ""]],
+  [
+    scripts.commitTransactionScript,
+    ["value", RECEIPT],
+    ["mine", "owner", FENCE, 1, "aka", "APPEND", "", "new"],
+  ],
+  [scripts.commitTransactionScript, ["value", RECEIPT], ["mine", "owner", FENCE, 1, "ak", "INCR", ""]],
+  [scripts.commitTransactionScript, ["value", RECEIPT], ["mine", "owner", FENCE - 1, 1, "ak", "DEL", ""]],
   [ofOnce.acquireAndBeginScript, ["task", "{n}:gone:mine"], [...acquire({}), "call", 1000, 1000, "", 0, 0]],
   [ofOnce.finishAndReleaseScript, ["task"], finish(FENCE)],
   [ofOnce.finishAndReleaseScript, ["task"], finish(FENCE - 1)],
@@ -143,7 +148,7 @@ describe("the fast path", () => {
     "is found to differ with the mistake $name",
     async ({ file, find, replace }) => {
       const read = (path: string) =>
-        path === `core/${file}` ? replaceOnce(readFile(path), find, replace) : readFile(path);
+        path === file ? replaceOnce(readFile(path), find, replace) : readFile(path);
       await expect(tryAll(build(read))).rejects.toThrow(/The two ways of .* differ/);
     },
   );

@@ -5,21 +5,27 @@ export const UPDATES: Mistakes = {
   "core/lua/lib/write-once.lua": {
     "update-written-again": {
       what: "A repeated request writes again, over the value of a later holder.",
-      find: "  if not holder then return answer_ended(lock, lease) end\n",
+      find: "  local status = receipt or write_if_held(locks, lease, write)\n",
       replace:
-        "  if not holder then\n    local ended = answer_ended(lock, lease)\n" +
-        "    if ended == 'repeated' then write(function() end, false) end\n    return ended\n  end\n",
+        "  if receipt then write(function() end, false) end\n" +
+        "  local status = receipt or write_if_held(locks, lease, write)\n",
       primitive: "update",
       scene: "busy",
       faults: ["repeat", "lose-reply"],
       seed: 2,
     },
+    "write-without-a-receipt": {
+      what: "A write that others wait for leaves no receipt, so its repetition is told that nothing was written.",
+      find: "  store_receipt(status, holder.expires_at)\n",
+      replace: "",
+      primitive: "update",
+      scene: "busy",
+      faults: ["repeat", "lose-reply"],
+    },
     "update-without-the-lease": {
       what: "A value is written although its lease has ended.",
-      find: "  if not holder then return answer_ended(lock, lease) end\n",
-      replace:
-        "  if not holder then\n    local ended = answer_ended(lock, lease)\n" +
-        "    if ended == 'lost' then return write(function() end, false) end\n    return ended\n  end\n",
+      find: "  if not holder then return 'lost' end\n",
+      replace: "  if not holder then return write(function() end, false) end\n",
       primitive: "update",
       scene: "busy",
       faults: ["delay"],

@@ -4,7 +4,23 @@
 -- argument, "k" for a key. The word of a key is empty, and stands for the next of KEYS, where a cluster, key
 -- locking and a client's key prefix expect it. So HGET cart:1 total is "aka", "HGET", "", "total", with
 -- cart:1 in KEYS.
+local Text = require('locks.text')
+
 local Batch = {}
+
+-- Lua rounds the greatest integers of Redis up to 2^63, which a reply would show as negative. This is the next
+-- number below that.
+local MAX_INTEGER = 2 ^ 63 - 1024
+
+local function keep_sign(reply)
+  if type(reply) == 'number' then return math.min(reply, MAX_INTEGER) end
+  if type(reply) == 'table' then
+    for i, item in ipairs(reply) do
+      reply[i] = keep_sign(item)
+    end
+  end
+  return reply
+end
 
 -- Returns the commands that begin at these positions of KEYS and ARGV, each as a list of words.
 function Batch.decode(key_at, shape_at)
@@ -31,9 +47,20 @@ function Batch.run(commands)
     if type(reply) == 'table' and reply.err then return { 'failed', i, reply.err } end
     if type(reply) == 'table' and reply.ok then reply = reply.ok end
     -- A nil would end the list.
-    replies[i] = reply or false
+    replies[i] = keep_sign(reply) or false
   end
   return { 'done', replies }
+end
+
+-- Like Batch.run. After the replies, it adds the measure of each (text.lua).
+function Batch.read(commands)
+  local result = Batch.run(commands)
+  if result[1] == 'failed' then return result end
+  local measures = {}
+  for i, reply in ipairs(result[2]) do
+    measures[i] = { Text.measure(reply) }
+  end
+  return { 'done', result[2], measures }
 end
 
 return Batch

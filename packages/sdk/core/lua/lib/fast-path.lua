@@ -71,7 +71,7 @@ function FastPath.extend(mutex, ttl_ms)
   return expires_at - Clock.now()
 end
 
--- Like WriteOnce.begin.
+-- Step 1 of write-once.lua.
 function FastPath.begin_write(mutex)
   mutex.is_writing = true
   save(mutex, 'KEEPTTL')

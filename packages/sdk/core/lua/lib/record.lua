@@ -12,8 +12,8 @@
 --   hidden            the set of attempts whose entries in those keys no longer count
 --   closed_until      nobody is granted the name before this time (lock-delay)
 --   released, broken  the latest attempts that released their lease, and that lost it (attempts.lua).
---                     `broken` also lists the ids of calls of ../force-release.lua and ../resize.lua,
---                     and `released` the writes that failed (write-once.lua)
+--                     `broken` also lists the ids of calls of ../force-release.lua and ../resize.lua.
+--                     Legacy entries of `released` begin with "+", and match no attempt
 --   cancelled_until   until when there may be cancelled attempts (attempts.lua)
 --   has_cancelled_set whether some of them are in the set of legacy clients (legacy.lua)
 --   cancelled_waiters the latest of them that may still be in the queue (attempts.lua)

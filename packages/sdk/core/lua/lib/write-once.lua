@@ -1,17 +1,22 @@
--- Lets a holder write other keys with its release, so that a repeated request learns what the first one did.
+-- Lets a holder write other keys with its release, so that a repeated request gets the first answer.
 --
--- A script can be stopped between a write and the release, and the keys do not show who wrote them. So the
--- record says first that this holder has begun to write. A release usually proves the writes. If they failed,
--- the list of releases also gets "+<status>:<attempt>". That entry is the newer of the two, so it is listed
--- for as long as the release. No attempt begins with "+". Of several names, the first keeps these notes.
+-- That answer is kept in a receipt: a key of the attempt, and the last of KEYS. It outlives the lease that was
+-- released, however many others have the lock meanwhile. A script can be stopped after any command, so it
+-- takes four steps in this order. Of several names, the first has the mark and the receipt.
+--
+--   step                               what a repetition does if the script was stopped after it
+--   1. mark the holder as writing      calls `write` with `was_stopped`, which must not apply anything twice
+--   2. write                           the same: the keys do not show who wrote them
+--   3. store the status as a receipt   answers with the receipt, and releases
+--   4. release                         answers with the receipt
+--
+-- The mark is in the record, so it lasts exactly as long as the lease that could write again.
 --
 -- The statuses, besides the failures that a script adds:
 --
 --   written     the lease was held, and everything is written
 --   uncertain   a stopped execution had begun to write, and it is unknown how far it came
---   repeated    the lease was released before, and without a failure
---   lost        it has ended without a release
---   forgotten   it has ended, and the record no longer says how
+--   lost        the lease has ended, and there is no receipt
 --
 -- A script passes two things:
 --
@@ -19,17 +24,34 @@
 --   write(begin, was_stopped)  calls `begin` right before its first write, and returns "written" or a
 --                              failure. `was_stopped`: an earlier execution has called `begin`
 local Clock = require('locks.clock')
-local Commit = require('locks.commit')
 local FastPath = require('locks.fast-path')
-local Handover = require('locks.handover')
+local Form = require('locks.form')
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
-local Recent = require('locks.recent')
 local Release = require('locks.release')
 local Save = require('locks.save')
 
 local WriteOnce = {}
+
+-- How long a receipt outlives the lease. A client repeats its request until the lease is over.
+local SPARE_MS = 60000
+
+-- The status that an earlier execution has stored, or false.
+local receipt
+
+-- Call this first. One billed command reads the receipt, the first record and the given keys. Returns the
+-- strings in those keys. MGET shows a key of another type as missing.
+function WriteOnce.read(...)
+  local texts = redis.call('MGET', KEYS[#KEYS], KEYS[1], ...)
+  receipt = texts[1]
+  Lock.replace_peeked(texts[2])
+  return unpack(texts, 3)
+end
+
+local function store_receipt(status, expires_at)
+  redis.call('SET', KEYS[#KEYS], status, 'PX', Form.digits(expires_at + SPARE_MS - Clock.now()))
+end
 
 -- The holder of a lease that is still valid, or nil. A holder with another token does not count: the lock was
 -- lost with its data, and then granted to a late request.
@@ -46,78 +68,42 @@ local function holds_the_others(locks, lease)
   return true
 end
 
-local function find_failure(record, attempt)
-  for status, failed_attempt in string.gmatch(',' .. record.released, ',%+([^:,]+):([^,]+)') do
-    if failed_attempt == attempt then return status end
-  end
-  return nil
-end
-
-local function release_with_failure(lock, holder, status)
-  Holders.release(lock, holder)
-  lock.record.released = Recent.add(lock.record.released, '+' .. status .. ':' .. holder.attempt)
-  Handover.catch_up(lock)
-  Commit.run(lock)
-end
-
--- Returns the status of a lease that is no longer valid. It does not release an expired lease: a repetition
--- would take that for the proof of a write.
-local function answer_ended(lock, lease)
-  if not lock or Holders.find_own(lock, lease.attempt, lease.owner) then return 'lost' end
-  if Recent.has(lock.record.released, lease.attempt) then
-    local status = find_failure(lock.record, lease.attempt) or 'repeated'
-    -- This continues a handover that has reached a limit.
-    Release.run(lock, lease)
-    return status
-  end
-  -- The lease was probably released, and a plain release would say so. But a failover may have dropped the
-  -- grant instead, so this is no proof of the write.
-  if Release.was_released(lock.record, lease) then return 'forgotten' end
-  return 'lost'
-end
-
-local function write_and_release_first(locks, lease, write, failure)
-  local lock = locks[1]
-  local holder = find_holder(lock, lease)
-  if not holder then return answer_ended(lock, lease) end
+-- Steps 1 to 3. Returns the status.
+local function write_if_held(locks, lease, write)
+  local holder = find_holder(locks[1], lease)
+  if not holder then return 'lost' end
 
   local function begin()
     holder.is_writing = true
-    Save.keeping_ttl(lock)
+    Save.keeping_ttl(locks[1])
   end
 
-  local status = 'lost'
-  if failure then
-    status = failure
-  elseif holds_the_others(locks, lease) then
+  local status = 'uncertain'
+  if holds_the_others(locks, lease) then
     status = write(begin, holder.is_writing)
-  elseif holder.is_writing then
-    status = 'uncertain'
+  elseif not holder.is_writing then
+    return 'lost'
   end
-  if status == 'written' then
-    Release.run(lock, lease)
-  else
-    release_with_failure(lock, holder, status)
-  end
+  store_receipt(status, holder.expires_at)
   return status
 end
 
--- The fast path (fast-path.lua) for one name. Returns "written" if it has written and released, a failure
--- that WriteOnce.run must still note, or nil if it has not called `write`.
+-- The fast path (fast-path.lua) for one name. Returns the status, or nil if it has not called `write`.
 function WriteOnce.run_fast(lease, write)
-  local mutex = FastPath.find_own(lease)
+  local mutex = not receipt and FastPath.find_own(lease)
   if not mutex or tonumber(mutex.fence) ~= lease.fence or FastPath.has_expired(mutex) then return nil end
   local function begin()
     FastPath.begin_write(mutex)
   end
   local status = write(begin, false)
-  if status == 'written' then FastPath.release(mutex) end
+  store_receipt(status, tonumber(mutex.expires_at))
+  FastPath.release(mutex)
   return status
 end
 
--- Calls `write` if the lease is valid for the first `count` names in KEYS, and releases them. `failure` is
--- that of WriteOnce.run_fast, if any. Returns {1 if the lease was held or else 0, status} | {"newer", index}.
-function WriteOnce.run(count, lease, write, failure)
+-- Calls `write` if the lease is valid for the first `count` names in KEYS, and releases them.
+-- Returns {1 if the lease was held or else 0, status} | {"newer", index}.
+function WriteOnce.run(count, lease, write)
   Limits.divide(count)
   local locks = {}
   for i = 1, count do
@@ -125,11 +111,11 @@ function WriteOnce.run(count, lease, write, failure)
     if Lock.is_newer(refusal) then return refusal end
     locks[i] = lock or false
   end
-  local status = write_and_release_first(locks, lease, write, failure)
-  for i = 2, count do
+  local status = receipt or write_if_held(locks, lease, write)
+  for i = 1, count do
     if locks[i] then Release.run(locks[i], lease) end
   end
-  if status == 'lost' or status == 'forgotten' then return { 0, status } end
+  if status == 'lost' then return { 0, status } end
   return { 1, status }
 end
 

@@ -66,9 +66,9 @@ export interface Waiter extends Request {
 
 /**
  * How a lease ended: `released` by its holder, or `broken` by expiry, a steal or a force-release. Or what an operator's
- * call did, or that an update met a `conflict`.
+ * call did.
  */
-export type Outcome = "released" | "broken" | "broke-a-lease" | "broke-nothing" | "resized" | "conflict";
+export type Outcome = "released" | "broken" | "broke-a-lease" | "broke-nothing" | "resized";
 
 /** How long an unused name and a cancelled attempt are remembered. */
 export const KEEP_MS = 60_000;
