@@ -65,15 +65,17 @@ onEveryEngine("close() while a function runs", (f) => {
   );
 
   it("stores the result of once before it resolves", async () => {
-    const key = f.name();
+    const [key, idle] = [f.name(), f.name()];
     const store = restStore(restOptions(f));
     const locks = createLocks({ store });
+    await locks.acquire(idle);
     const call: Call = (locks, name, work) =>
       createOnce({ store, locks })(name, ({ signal }) => work(signal).then(() => "first"));
     const { signal, finish } = await start(call, locks, key);
     const closed = locks.close();
     const repeat = () => createOnce({ store })(key, () => "second", { waitMs: 0 });
     expect(signal.aborted).toBe(true);
+    await vi.waitFor(async () => expect(await isHeld(idle)).toBe(false));
     await expect(repeat()).rejects.toMatchObject({ code: "timeout" });
     finish();
     await closed;
