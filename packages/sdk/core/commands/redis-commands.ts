@@ -12,6 +12,7 @@ export interface CommandRule {
   readonly isKey: IsKey;
 }
 
+const none: IsKey = () => false;
 const first: IsKey = (at) => at === 1;
 const firstTwo: IsKey = (at) => at === 1 || at === 2;
 const all: IsKey = (at) => at >= 1;
@@ -37,6 +38,7 @@ const READS: readonly Group[] = [
   [first, "JSON.ARRINDEX:-4 JSON.ARRLEN:-2 JSON.GET:-2 JSON.OBJKEYS:-2 JSON.OBJLEN:-2 JSON.TYPE:-2"],
   [all, "EXISTS:-2 MGET:-2 PFCOUNT:-2 SDIFF:-2 SINTER:-2 SUNION:-2"],
   [counted, "SINTERCARD:-3 ZDIFF:-3 ZINTER:-3 ZINTERCARD:-3 ZUNION:-3"],
+  [none, "TIME:1"],
 ];
 
 const WRITES: readonly Group[] = [
@@ -58,7 +60,7 @@ const WRITES: readonly Group[] = [
   [counted, "LMPOP:-4 ZMPOP:-4"],
   [firstAndCounted, "ZDIFFSTORE:-4 ZINTERSTORE:-4 ZUNIONSTORE:-4"],
   // A channel is no key.
-  [() => false, "PUBLISH:3"],
+  [none, "PUBLISH:3"],
 ];
 
 let rules: ReadonlyMap<string, CommandRule> | undefined;

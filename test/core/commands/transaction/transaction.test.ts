@@ -226,7 +226,7 @@ onEveryEngine("transaction", (fixture) => {
     let compared = 0;
     for (const [name, { arity, isKey, isRead }] of commandRules()) {
       const [info] = (await redis("COMMAND", "INFO", name)) as [[string, number, string[]] | null];
-      if (!info || name === "PUBLISH") continue;
+      if (!info || name === "PUBLISH" || name === "TIME") continue;
       const [, ownArity, flags] = info;
       expect([name, Math.abs(arity), isRead]).toEqual([name, Math.abs(ownArity), !flags.includes("write")]);
       // The words are numbers, since some commands count their keys.
