@@ -9,6 +9,7 @@ import { checkKnown, checkWhole } from "./check.ts";
 import { latchChannel } from "./commands/channels.ts";
 import type { Connection } from "./commands/connection.ts";
 import { lockCommands } from "./commands/lock-scripts.ts";
+import type { RedisCommand, RepliesTo } from "./commands/reply-types.ts";
 import { randomToken } from "./commands/target.ts";
 import { invalid } from "./errors.ts";
 import { acquireAll, checkNames } from "./kinds/acquire-all.ts";
@@ -26,7 +27,6 @@ import { type Mutexes, mutexes } from "./kinds/mutexes.ts";
 import { type ReadWriteLock, readWriteLock } from "./kinds/read-write.ts";
 import { type Semaphore, semaphore } from "./kinds/semaphore.ts";
 import {
-  type RedisCommand,
   type TransactionFunction,
   type TransactionOptions,
   type TransactionResult,
@@ -67,17 +67,19 @@ export interface Locks extends Mutexes {
    *
    * Reads and writes are up to 1,000 commands each, with up to 999 arguments in a command and 20,000 in all. They may
    * be the commands of strings, hashes, lists, sets, sorted sets, streams and JSON that name their keys and do not
-   * block, and `PUBLISH`. Keys get no namespace. Values must be UTF-8 text, and a reply that is an integer is exact up
-   * to 2^53.
+   * block, and `TIME` and `PUBLISH`. Keys get no namespace. Values must be UTF-8 text, and a reply that is an integer is
+   * exact up to 2^53. The reply to a read has the type that its command gives, if the reads are written in the call or
+   * `as const`.
    *
-   * @param locks - The name of a lock, or 1 to 50 names. On a cluster it is one name, which is the hash tag of every key.
+   * @param locks - The name of a lock, or 1 to 50 names. Name each lock after its key, as `update` does. On a cluster
+   * it is one name, which is the hash tag of every key.
    * @throws CommandFailedError if Redis refused a command; the writes before it stay. HoldfastError `unknown-outcome` if
    * all or the first writes may have been applied. After any other error nothing was written: those of `acquire` and of
    * `fn`, LockLostError, and `invalid-argument`, which is also the answer of `memoryStore()`, a quorum and the client of
    * the lock service.
    * @example
    * ```ts
-   * const { written } = await locks.transaction(["ada", "bob"], [["GET", "funds:ada"]], ([funds]) => {
+   * const { written } = await locks.transaction(["funds:ada", "funds:bob"], [["GET", "funds:ada"]], ([funds]) => {
    *   if (Number(funds) < 20) return;
    *   return [
    *     ["DECRBY", "funds:ada", 20],
@@ -86,12 +88,12 @@ export interface Locks extends Mutexes {
    * });
    * ```
    */
-  transaction(
+  transaction<const Reads extends readonly RedisCommand[]>(
     locks: string | readonly string[],
-    reads: readonly RedisCommand[],
-    fn: TransactionFunction,
+    reads: Reads,
+    fn: TransactionFunction<RepliesTo<Reads>>,
     options?: TransactionOptions,
-  ): Promise<TransactionResult>;
+  ): Promise<TransactionResult<RepliesTo<Reads>>>;
   /** An election with one leader at a time. Does no I/O; throws HoldfastError `invalid-argument` for a bad name. */
   election(name: string): Election;
   /**

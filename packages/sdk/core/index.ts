@@ -1,6 +1,7 @@
 export type { LockVerbs } from "./calls/calls.ts";
 export type { LocksOptions } from "./calls/context.ts";
 export { type Clock, systemClock } from "./clock.ts";
+export type { RedisCommand } from "./commands/reply-types.ts";
 export type { LockKind } from "./commands/target.ts";
 export { createLocks, type Locks } from "./create-locks.ts";
 export {
@@ -30,7 +31,6 @@ export type { Mutexes } from "./kinds/mutexes.ts";
 export type { ReadWriteLock } from "./kinds/read-write.ts";
 export type { Semaphore, Weight } from "./kinds/semaphore.ts";
 export type {
-  RedisCommand,
   TransactionFunction,
   TransactionOptions,
   TransactionResult,

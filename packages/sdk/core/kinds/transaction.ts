@@ -5,6 +5,7 @@ import { type Doubts, writeOnce } from "../calls/write-once.ts";
 import { checkObject } from "../check.ts";
 import type { Batch, BatchKind } from "../commands/batch.ts";
 import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
+import type { RedisCommand } from "../commands/reply-types.ts";
 import { MAX_CHANGED_NAMES } from "../commands/slots.ts";
 import type { BatchFailure, BatchResult, TransactionCommands } from "../commands/transaction-commands.ts";
 import { CommandFailedError, invalid, withLock } from "../errors.ts";
@@ -15,15 +16,12 @@ import { acquire } from "../queue/acquire.ts";
 import type { Reply } from "../store/store.ts";
 import { acquireAll, checkNames } from "./acquire-all.ts";
 
-/** A Redis command as its name and its arguments, such as `["HINCRBY", "user:7", "funds", -20]`. */
-export type RedisCommand = readonly (string | number)[];
-
 /**
  * Gets the reply to each read, as Redis sends it: a string, a number, `null`, or an array of those. Returns the commands
  * to write, or `undefined` or an empty array to write nothing.
  */
-export type TransactionFunction = (
-  replies: Reply[],
+export type TransactionFunction<Replies = Reply[]> = (
+  replies: Replies,
   lease: Lease,
   // biome-ignore lint/suspicious/noConfusingVoidType: a function without a return value writes nothing.
 ) => readonly RedisCommand[] | undefined | void | Promise<readonly RedisCommand[] | undefined | void>;
@@ -35,11 +33,11 @@ export type TransactionFunction = (
 export type TransactionOptions = Omit<RequestOptions, "attemptId" | "within">;
 
 /** What a transaction has done. */
-export interface TransactionResult {
+export interface TransactionResult<Replies = Reply[]> {
   /** True if every write was applied, once. False if the function returned no writes. */
   readonly written: boolean;
   /** The reply to each read, as the function got it. */
-  readonly readReplies: Reply[];
+  readonly readReplies: Replies;
   /**
    * The reply to each write, like the result of `EXEC`. It is `undefined` if that answer was lost on the network: the
    * repeated request then proves that the writes were applied, but the database does not keep their replies. A number
@@ -56,13 +54,13 @@ const DOUBTS: Doubts = {
 };
 
 /** `locks.transaction`: the reads travel with the grant, and the writes with the release. */
-export async function transaction(
+export async function transaction<Replies>(
   context: LocksContext,
   locks: string | readonly string[],
   givenReads: readonly RedisCommand[],
-  fn: TransactionFunction,
+  fn: TransactionFunction<Replies>,
   given: TransactionOptions = {},
-): Promise<TransactionResult> {
+): Promise<TransactionResult<Replies>> {
   const { names, release, options } = parseTransaction(context, locks, fn, given);
   const { transactions } = context.commands as StoreCommands;
   if (!transactions)
@@ -76,7 +74,7 @@ export async function transaction(
     const { lease, read } = await takeAndRead(context, transactions, names, reads, options);
     return runUnder(context, lease, release, async () => {
       if (read.status === "failed") throw commandFailed("read", reads, read, names);
-      const readReplies = read.replies;
+      const readReplies = read.replies as Replies;
       const writes = transactions.prepare("write", (await fn(readReplies, lease)) ?? [], names);
       if (writes.names.length === 0) return { written: false, readReplies, writeReplies: [] };
       const result = await writeOnce(transactions, lease, DOUBTS, (...held) =>

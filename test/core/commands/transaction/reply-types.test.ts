@@ -1,0 +1,74 @@
+import { expect, expectTypeOf, it } from "vitest";
+import type { RedisCommand, Reply, TransactionFunction } from "../../../../packages/sdk/core/index.ts";
+import { onRealEngine } from "../../../support/fixture.ts";
+
+// The type check of the repository tests the types, and the server the values beside them.
+
+onRealEngine("the replies of a transaction", (fixture) => {
+  it("have the types that their commands give", async () => {
+    const { locks } = fixture.client();
+    const [hash, set, zset, none] = [fixture.name(), fixture.name(), fixture.name(), fixture.name()];
+    await locks.transaction([hash, set, zset], [], () => [
+      ["HSET", hash, "a", 1],
+      ["SADD", set, "a"],
+      ["ZADD", zset, 1.5, "a"],
+    ]);
+    const { readReplies } = await locks.transaction(
+      [hash, set, zset],
+      [
+        ["get", none],
+        ["ZCARD", zset],
+        ["ZSCORE", zset, "a"],
+        ["ZRANK", zset, "a"],
+        ["HMGET", hash, "a", "b"],
+        ["MGET", ...[none].map(String)],
+        ["HGETALL", hash],
+        ["SRANDMEMBER", set],
+        ["SRANDMEMBER", set, 1],
+        ["SSCAN", set, 0],
+      ],
+      () => {},
+    );
+    type Text = string | null;
+    expectTypeOf(readReplies).toEqualTypeOf<
+      [Text, number, Text, number | null, [Text, Text], Text[], string[], Text, string[], [string, string[]]]
+    >();
+    expect(readReplies).toEqual([
+      null,
+      1,
+      "1.5",
+      0,
+      ["1", null],
+      [null],
+      ["a", "1"],
+      "a",
+      ["a"],
+      ["0", ["a"]],
+    ]);
+  });
+
+  it("include the clock of the server", async () => {
+    const key = fixture.name();
+    const { readReplies } = await fixture
+      .client()
+      .locks.transaction(key, [["TIME"]], ([[seconds]]) => [["SET", key, seconds]]);
+    const [[seconds]] = readReplies;
+    expect(seconds).toMatch(/^\d{10}$/);
+    expect(await fixture.gateway.command("GET", key)).toBe(seconds);
+  });
+
+  it("may be cast, and are of any type where the compiler does not know the command", async () => {
+    const { locks } = fixture.client();
+    const key = fixture.name();
+    const decide: TransactionFunction = ([value]) => [["SET", key, (value as string | null) ?? "a"]];
+    await locks.transaction(key, [["GET", key]], decide);
+    await locks.transaction(key, [["MGET", key]], (replies) => {
+      expect((replies as string[][])[0]).toEqual(["a"]);
+      expect(replies[0] as readonly Reply[]).toEqual(["a"]);
+    });
+    const reads: RedisCommand[] = [["GET", key]];
+    const { readReplies } = await locks.transaction(key, reads, () => {});
+    expectTypeOf(readReplies).toEqualTypeOf<Reply[]>();
+    expect(readReplies).toEqual(["a"]);
+  });
+});
