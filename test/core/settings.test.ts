@@ -197,7 +197,7 @@ describe("an error names the variable, and no secret", () => {
     [
       "the TCP address of another one",
       rest("rediss://:s3cret@a.example"),
-      /ioredisStore.* of holdfast\/redis/,
+      /Set UPSTASH_REDIS_REST_URL to the REST URL .*ioredisStore.* of holdfast\/redis/,
     ],
     ["an invalid namespace", { HOLDFAST_NAMESPACE: "feature/cart" }, /HOLDFAST_NAMESPACE must be 1 to 64/],
   ])("%s", async (_, env, message) => {

@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { onRealEngine } from "../../support/fixture.ts";
 
 const messageOf = (wait: Promise<unknown>) => wait.then(String, (error) => error.message);
@@ -19,6 +19,18 @@ onRealEngine("the error of a wait that times out", (f) => {
     expect(error.heldForMs).toBeLessThan(ended - began + 50);
     expect(error.freeInMs).toBeLessThan(20_000 - 1400);
     expect(error.freeInMs).toBeGreaterThan(20_000 - (ended - began) - 50);
+  });
+
+  it("says how many waiters were ahead", async () => {
+    const name = f.name();
+    const { locks } = f.client();
+    const lease = await locks.acquire(name);
+    const ahead = [1, 2].map(() => locks.request(name, () => {}));
+    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(2));
+    const message = await messageOf(f.client().locks.acquire(name, { waitMs: 300 }));
+    expect(message).toContain("at position 3 of the queue, with 2 waiters ahead");
+    await lease.release();
+    await Promise.all(ahead);
   });
 
   it("mentions a lease of this client on the same name, but not one of another client", async () => {

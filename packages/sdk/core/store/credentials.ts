@@ -43,13 +43,14 @@ function tcpUrl(text: string, variable: string): HoldfastError {
   const problem = `restStore: url must begin with https://, but ${scheme}// is an address for TCP.`;
   const [, upstashHost] = /[@/]([\w-]+\.upstash\.io)(?::\d+)?\/?$/i.exec(text) ?? [];
   if (upstashHost)
-    return invalid(`${problem} Set ${variable} to https://${upstashHost}, and use the REST token.`);
-  return invalid(
-    isWorkerd()
-      ? `${problem} A Worker keeps no connection between requests, so it needs a database with Upstash's REST protocol.`
-      : `${problem} Connect to it with ioredis or node-redis, and pass ioredisStore(client) or nodeRedisStore(client) ` +
-          "of holdfast/redis as the option store.",
-  );
+    return invalid(
+      `${problem} Set ${variable} to https://${upstashHost}, its REST URL, and use the REST token.`,
+    );
+  const otherwise = isWorkerd()
+    ? "A Worker keeps no connection between requests, so it needs a database with Upstash's REST protocol."
+    : "If it has none, connect with ioredis or node-redis, and pass ioredisStore(client) or nodeRedisStore(client) " +
+      "of holdfast/redis as the option store.";
+  return invalid(`${problem} Set ${variable} to the REST URL of the database. ${otherwise}`);
 }
 
 /**
