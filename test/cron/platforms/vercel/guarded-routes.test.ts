@@ -32,7 +32,7 @@ describe("a handler that refuses the backup trigger", () => {
   const fromVercel = { "user-agent": "vercel-cron/1.0" };
   const isFromVercel = (request: Request) => request.headers.get("user-agent") === "vercel-cron/1.0";
 
-  it.each([401, 403, 429])("with %i has not done its work, so Vercel's delivery runs", async (status) => {
+  it.each([401, 403])("with %i has not done its work, so Vercel's delivery runs", async (status) => {
     const handler = vi.fn((request: Request) =>
       isFromVercel(request) ? new Response("sent") : new Response("who are you?", { status }),
     );
@@ -59,6 +59,16 @@ describe("a handler that refuses the backup trigger", () => {
     expect(await states()).toEqual(["failed"]);
   });
 });
+
+it.each([409, 429, 503])(
+  "a handler that is busy, and answers %i, gets its further attempts",
+  async (status) => {
+    const handler = vi.fn(() => new Response("sent")).mockReturnValueOnce(new Response(null, { status }));
+    const route = withVercelCron("job", handler, { ...options, attempts: 3, backoff: { firstMs: 1 } });
+    expect(await (await route(delivery())).text()).toBe("sent");
+    expect(await states()).toEqual(["failed", "succeeded"]);
+  },
+);
 
 it("a handler that answers 404 because it has found nothing to do has succeeded", async () => {
   await withVercelCron("job", () => new Response("no subscribers", { status: 404 }), options)(delivery());

@@ -58,7 +58,7 @@ export function cloudflareCron<
  *
  * The function may be the `scheduled` handler that you have: its first argument is both the run and the controller.
  * What it passes to `ctx.waitUntil` is part of the run. The run has failed if any of that work rejects, or if the
- * function returns a `Response` with a status of 500 or more.
+ * function returns a `Response` that is a refusal, such as a 429, or has any 5xx status.
  *
  * `run.signal` aborts 5 seconds before Cloudflare ends the trigger after 15 minutes. The default `ttlMs` is one and a
  * half times the time until the trigger fires again, and at most 5 minutes. A short run takes about 6 subrequests, and

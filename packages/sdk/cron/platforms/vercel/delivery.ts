@@ -2,7 +2,7 @@ import { createBackground } from "../../../core/background.ts";
 import { HoldfastError } from "../../../core/index.ts";
 import { processVariables, readVariable } from "../../../core/platform.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
-import { endingOf, FailedResponse, isUndoneResponse } from "../../../runs/results/response-rule.ts";
+import { endingOf, FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
 import { answerJson, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { hasSecret, readSecrets, refuseCaller } from "./caller.ts";
@@ -64,7 +64,10 @@ export function createDelivery(
   };
 }
 
-/** Throws if the work is not done. `cron.run` cannot see the framework's response, and would retry a 4xx. */
+/** Another attempt would have the same request, so no pause helps. */
+const CALLER_REFUSED = [401, 403];
+
+/** Throws if the work is not done. `cron.run` cannot see the framework's response, and would retry a refused caller. */
 async function attemptWork(
   exchange: Exchange,
   work: () => unknown,
@@ -74,7 +77,7 @@ async function attemptWork(
   try {
     const result = await work();
     if (hasFailed()) throw new Error(`the handler answered with the status ${exchange.status()}.`);
-    if (isUndoneResponse(result) && result.status < 500) throw new FailedResponse(result);
+    if (isResponse(result) && CALLER_REFUSED.includes(result.status)) throw new FailedResponse(result);
     return result;
   } catch (error) {
     // Another attempt would be refused too, or find the response used.

@@ -45,9 +45,8 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
 /**
  * Wraps the handler of a cron route that you have, so that it runs once for each time of each schedule that calls it.
  * The handler gets the arguments that it got before, and what it returns, writes or throws reaches the framework
- * unchanged. Its run has failed if it throws, or answers with a status of 500 or more, or refuses its caller with 401 or
- * 403. A `(req, res)` handler is done when it has returned and has ended its response, even if its caller has left.
- * Does no I/O.
+ * unchanged. Its run has failed if it throws, or answers with a refusal, such as a 401 or a 429, or with any 5xx. A
+ * `(req, res)` handler is done when it has returned and has ended its response, even if its caller has left. Does no I/O.
  *
  * Holdfast answers only the requests for which the handler is not called: those without `CRON_SECRET`, duplicates, and
  * those during an outage of the database. These answers, the frameworks and the options are those of `vercelCron`.
