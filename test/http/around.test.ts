@@ -383,6 +383,13 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([await told(await send()), runs.count]).toEqual(["400 key-missing", 0]);
   });
 
+  it("asks the option scope of a second registration, which may refuse a caller", async () => {
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    const forAdmins = idempotency({ store, scope: () => undefined }) as MiddlewareHandler;
+    const { runs, send } = payments((guard) => [guard, forAdmins]);
+    expect([await told(await send()), runs.count]).toEqual(["401 caller-unknown", 0]);
+  });
+
   it("a timeout that is combined with the handler does not free the key, whatever route follows", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const pay = vi.fn(() => pause(600).then(() => new Response("paid")));

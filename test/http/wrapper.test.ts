@@ -203,6 +203,13 @@ onEveryEngine("idempotent", (fixture) => {
     expect(runs).toHaveBeenCalledTimes(2);
   });
 
+  it("asks its scope inside another wrapper too, since that may refuse the caller", async () => {
+    const forAdmins = wrap(() => new Response(), { scope: () => undefined });
+    const { handle } = wrap(forAdmins.handle);
+    expect(await told(await handle(requests()()))).toBe("401 caller-unknown");
+    expect(forAdmins.runs).not.toHaveBeenCalled();
+  });
+
   it("says what is wrong before it asks the store", async () => {
     const { handle, network } = wrap(() => new Response());
     const read = requests()();

@@ -10,7 +10,7 @@ import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } 
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { declaresBody, type RequestBody } from "./request.ts";
-import { idempotentRun } from "./run.ts";
+import { type IdempotentRun, idempotentRun } from "./run.ts";
 
 // The protocol of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header), for all frameworks. This file
 // identifies a request, and handle-once.ts runs it. An adapter only describes its request and starts its handler.
@@ -20,8 +20,8 @@ export interface Exchange<Args> extends Handler {
   /** The arguments of the handler, for the functions among the options. */
   readonly args: Args;
   readonly platform: Platform;
-  /** The object by which the handler finds its run, if that is not `request`. */
-  readonly handlerRequest?: object;
+  /** The run that this request is already part of, if the framework has a place for it that lasts for one request. */
+  readonly enclosing?: IdempotentRun | undefined;
   /**
    * Reads the body, so that the handler can still read it.
    *
@@ -86,11 +86,14 @@ export function createGuard<Args extends readonly unknown[]>(
   }
 
   async function guard(exchange: Exchange<Args>): Promise<Handled | "unguarded"> {
-    const { request, args, platform, handlerRequest = request } = exchange;
-    // An app and its route may both be wrapped. The option `key` may check a signature, so it is never passed over.
-    const enclosing = seen.has(handlerRequest) ? undefined : idempotentRun(handlerRequest);
-    seen.add(handlerRequest);
-    if (enclosing && !options.key) return "unguarded";
+    const { request, args, platform } = exchange;
+    // An app and its route may both be wrapped. `key` and `scope` may check the caller, so they are never passed over.
+    const enclosing = exchange.enclosing ?? (seen.has(request) ? undefined : idempotentRun(request));
+    seen.add(request);
+    if (enclosing && !options.key) {
+      if (options.scope) checkCaller(await options.scope(...args));
+      return "unguarded";
+    }
     const key = await findKey(exchange);
     if (key === undefined) return "unguarded";
     const caller = options.scope

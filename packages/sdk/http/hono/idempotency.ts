@@ -63,9 +63,6 @@ export function idempotency<E extends Env = Env>(
   const guard = createGuard<[c: Context<E>]>("idempotency", options as RequestRules<[c: Context<E>]>);
 
   return async (given, next) => {
-    // If the middleware is registered twice, for all routes and for this one, the first one handles the header.
-    // The option `key` may check a signature, so it is never passed over.
-    if (given.get("idempotency") !== undefined && !options.key) return next();
     try {
       return await handle(guard, realContext(given) as unknown as Context<E>, next);
     } catch (error) {
@@ -79,6 +76,7 @@ async function handle<E extends Env>(
   c: Context<E>,
   next: Next,
 ): Promise<Response | undefined> {
+  const variables = c as unknown as Context<{ Variables: IdempotencyVariables }>;
   const wasAnswered = c.finalized;
   let handling: Handling | undefined;
   let choice: { readonly bodyError?: unknown } = {};
@@ -87,10 +85,11 @@ async function handle<E extends Env>(
     request: c.req.raw,
     args: [c],
     platform: platformOf(c),
+    enclosing: variables.get("idempotency"),
     readBody: (maxBytes) => readBody(c, maxBytes),
     isAnswered: () => c.finalized && !wasAnswered,
     start(run, rules) {
-      (c as unknown as Context<{ Variables: IdempotencyVariables }>).set("idempotency", run);
+      variables.set("idempotency", run);
       setRun(c.req.raw, run);
       const inherited = readHeaders(c);
       handling = startHandling(c, next);

@@ -109,10 +109,12 @@ function toResponse({ status, headers, body }: Recorded): Response {
 
 /**
  * Only an error that was made to be answered, by http-errors or @fastify/error, is a response of the handler's own. Any
- * other counts as a 500: its status may be that of a request that failed halfway through the work.
+ * other counts as a 500: its status may be that of a request that failed halfway through the work. So does the 503
+ * of connect-timeout in a wrapped router, whose route is still at work.
  */
 function errorFreesKey(error: unknown, rules: StoreRules): boolean {
-  const { name, expose, statusCode, headers } = Object(error);
-  if (typeof expose !== "boolean" && name !== "FastifyError") return repeatsAfterCutOff(rules);
+  const { name, code, expose, statusCode, headers } = Object(error);
+  const isMadeToBeAnswered = typeof expose === "boolean" || name === "FastifyError";
+  if (!isMadeToBeAnswered || code === "ETIMEDOUT") return repeatsAfterCutOff(rules);
   return freesKey({ status: statusCode ?? 500, headers: new Headers(headers) }, rules);
 }

@@ -2,7 +2,7 @@ import type { IncomingMessage, OutgoingHttpHeaders } from "node:http";
 import type { Guard } from "../guard.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
-import { setRun } from "../run.ts";
+import { idempotentRun, setRun } from "../run.ts";
 import { withResolvers } from "../with-resolvers.ts";
 import { followHandler, type NodeCall, type NodeWork } from "./follow-handler.ts";
 import { toHeaders } from "./head.ts";
@@ -44,7 +44,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
       request: head,
       args,
       platform: {},
-      handlerRequest: parsed,
+      enclosing: idempotentRun(parsed),
       readBody: (maxBytes) => describeParsed(request, head, parsed, maxBytes),
       isAnswered: () => response.headersSent,
       start(run, rules) {

@@ -5,39 +5,15 @@ import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { ReadableStream } from "node:stream/web";
 import express, { type ErrorRequestHandler, type RequestHandler } from "express";
-import { fastify, type RouteHandlerMethod } from "fastify";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
-import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/order.ts";
 import { serve } from "../../support/serve.ts";
 import { byAnn } from "../app.ts";
+import { callerOf, httpError, type Options, optionsWith, otherError } from "./caller.ts";
 
-// The ways in which only handlers of Express and Fastify respond.
-
-interface Options {
-  readonly timeoutMs?: number;
-  readonly key?: () => undefined;
-}
-
-/** A retry waits for the first request. */
-const optionsWith = (options: Options) => ({ store: memoryStore(), waitMs: 10_000, ...options });
-/** Like an error of the package http-errors. */
-const httpError = (statusCode: number) => Object.assign(new Error("no"), { statusCode, expose: true });
-const otherError = (statusCode: number) => Object.assign(new Error("no"), { statusCode });
-
-/** Returns a function that sends one request again and again, and describes the response. */
-function callerOf(url: string): (init?: RequestInit) => Promise<string> {
-  const headers = byAnn();
-  return async (init) => {
-    const response = await fetch(url, { method: "POST", headers, body: "{}", ...init });
-    expect(response.headers.get("access-control-allow-origin")).toBe("*");
-    const isProblem = response.headers.get("content-type") === "application/problem+json";
-    const said = isProblem ? (await response.json()).code : await response.text();
-    return `${response.status} ${said}${response.headers.has("idempotent-replayed") ? " replayed" : ""}`;
-  };
-}
+// The ways in which only handlers of Express respond.
 
 describe("in Express", () => {
   const onError: ErrorRequestHandler = (error, _request, response, next) =>
@@ -127,6 +103,17 @@ describe("in Express", () => {
     expect(pay).toHaveBeenCalledTimes(1);
   });
 
+  it("the 503 of a timeout in a wrapped router does not free the key", async () => {
+    const pay = vi.fn();
+    // As connect-timeout does when its time is up.
+    const timeout: RequestHandler = (_request, _response, next) => {
+      setImmediate(() => next(Object.assign(httpError(503), { code: "ETIMEDOUT" })));
+      next();
+    };
+    const { send } = await start(express.Router().use(timeout, pay));
+    expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 no", "503 no replayed", 1]);
+  });
+
   it.each([
     [429, "429 no", 2],
     [408, "409 answer-not-kept", 1],
@@ -196,6 +183,16 @@ describe("in Express", () => {
       optionsWith({}),
     );
     const { send } = await start(inner);
+    expect([await send(), await send()]).toEqual(["200 paid", "200 paid replayed"]);
+  });
+
+  it("one wrapper may be passed twice, as a middleware for all routes and for this one", async () => {
+    const middleware = forExpress.idempotent<RequestHandler>((_, __, next) => next(), {
+      store: memoryStore(),
+    });
+    const app = express().use(allowOrigin, express.json(), middleware);
+    await using server = await serve(app.post("/", middleware, (_, response) => response.send("paid")));
+    const send = callerOf(server.url);
     expect([await send(), await send()]).toEqual(["200 paid", "200 paid replayed"]);
   });
 
@@ -274,79 +271,5 @@ describe("in Express", () => {
       "200 read",
       "413 body-too-large",
     ]);
-  });
-});
-
-describe("in Fastify", () => {
-  async function start(handler: RouteHandlerMethod, options: Options = {}) {
-    const app = fastify({ forceCloseConnections: true });
-    app.addHook(
-      "onRequest",
-      async (_request, reply) => void reply.header("access-control-allow-origin", "*"),
-    );
-    app.addHook("onSend", async (_request, _reply, payload) => `[${payload ?? ""}]`);
-    app.setErrorHandler((error: { statusCode?: number }, _request, reply) =>
-      reply.code(error.statusCode ?? 500).send("no"),
-    );
-    app.post("/", forFastify.idempotent(handler, optionsWith(options)));
-    onTestFinished(() => app.close());
-    return callerOf(await app.listen({ host: "127.0.0.1", port: 0 }));
-  }
-
-  it.each<[string, RouteHandlerMethod, string, boolean]>([
-    ["a value", async () => ({ paid: true }), '200 [{"paid":true}]', true],
-    ["nothing", async () => {}, "200 []", true],
-    ["a value and a 429", async (_, reply) => `no${reply.code(429).statusCode}`, "429 [no429]", false],
-    ["the reply", async (_, reply) => reply.code(402).send("no"), "402 [no]", true],
-    ["the reply and a 429", async (_, reply) => reply.code(429).send("no"), "429 [no]", false],
-    ["a callback", (_, reply) => void setTimeout(() => reply.send("paid"), 5), "200 [paid]", true],
-    ["an HTTP error that frees the key", () => Promise.reject(httpError(429)), "429 [no]", false],
-    ["an error with the status of another request", () => Promise.reject(otherError(429)), "429 [no]", true],
-    [
-      "its instance as `this`",
-      async function () {
-        return typeof this.inject;
-      },
-      "200 [function]",
-      true,
-    ],
-  ])("the handler responds with %s", async (_, handler, seen, isStored) => {
-    const send = await start(handler);
-    expect([await send(), await send()]).toEqual([seen, isStored ? `${seen} replayed` : seen]);
-  });
-
-  it("works with inject(), which has no socket", async () => {
-    const app = fastify().post(
-      "/",
-      forFastify.idempotent(async (request) => request.body, optionsWith({})),
-    );
-    const headers = byAnn();
-    const inject = () => app.inject({ method: "POST", url: "/", headers, payload: { a: 1 } });
-    const [first, again] = [await inject(), await inject()];
-    expect([first.body, again.body, again.headers["idempotent-replayed"]]).toEqual([
-      '{"a":1}',
-      '{"a":1}',
-      "true",
-    ]);
-  });
-
-  it("leaves a body to the handler if the route's own parser does, also with inject()", async () => {
-    const app = fastify();
-    app.addContentTypeParser("text/csv", (_request, payload, done) => done(null, payload));
-    app.post(
-      "/",
-      forFastify.idempotent((request) => buffer(request.body as Readable), optionsWith({})),
-    );
-    const headers = { ...byAnn(), "content-type": "text/csv" };
-    const inject = (payload: string) => app.inject({ method: "POST", url: "/", headers, payload });
-    expect([(await inject("1,2")).body, (await inject("1,3")).statusCode]).toEqual(["1,2", 422]);
-  });
-
-  it("a retry gets the value that the handler returns after timeoutMs", async () => {
-    const { opened, open } = gate();
-    const send = await start(() => opened.then(() => "paid"), { timeoutMs: 50 });
-    expect(await send()).toBe("504 timeout");
-    open();
-    expect(await send()).toBe("200 [paid] replayed");
   });
 });
