@@ -23,7 +23,11 @@ describe("with npm", () => {
   beforeAll(async () => {
     project = await newProject();
     await project.write({
-      "package.json": { private: true, dependencies: { ...dependencies, hono: "4.0.0" }, devDependencies },
+      "package.json": {
+        private: true,
+        dependencies: { ...dependencies, hono: "4.0.0", fastify: "4.17.0" },
+        devDependencies,
+      },
     });
     await project.run("npm", "install", "--ignore-scripts");
     before = installed();
@@ -38,6 +42,19 @@ describe("with npm", () => {
   it("locks work", async () => {
     await project.write({ "lock.mjs": lockProgram('import { createLocks, restStore } from "holdfast";') });
     expect(await project.run("node", "lock.mjs")).toMatch(/^fence \d+$/m);
+  });
+
+  it("a route of Fastify runs once", async () => {
+    await project.write({
+      "route.mjs": `import fastify from "fastify";
+import { idempotent } from "holdfast/idempotency/fastify";
+let runs = 0;
+const app = fastify().post("/orders", idempotent(async () => ({ order: ++runs })));
+const headers = { authorization: "Bearer ann", "idempotency-key": crypto.randomUUID() };
+const send = async () => (await app.inject({ method: "POST", url: "/orders", headers, payload: {} })).body;
+console.log(await send(), await send());`,
+    });
+    expect(await project.run("node", "route.mjs")).toContain('{"order":1} {"order":1}');
   });
 
   it.each([

@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { checkHandler, createGuard } from "../guard.ts";
+import type { NotInferred } from "../no-infer.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle.ts";
 import type { ParsedRequest } from "../node/request.ts";
 
@@ -32,7 +33,7 @@ type Request = IncomingMessage & ParsedRequest;
  */
 export function idempotent<Handler extends NodeHandler>(
   handler: Handler,
-  options: NoInfer<NodeOptions<Handler>> = {},
+  options: NotInferred<NodeOptions<Handler>> = {},
 ): Handler {
   checkHandler(handler);
   const guard = createGuard<[Request, ServerResponse]>("idempotent", options);

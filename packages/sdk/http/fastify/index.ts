@@ -1,5 +1,6 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { checkHandler, createGuard } from "../guard.ts";
+import type { NotInferred } from "../no-infer.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle.ts";
 import type { ParsedRequest } from "../node/request.ts";
 import { idempotentRun } from "../run.ts";
@@ -36,7 +37,7 @@ interface Reply {
  */
 export function idempotent<Handler extends NodeHandler>(
   handler: Handler,
-  options: NoInfer<NodeOptions<Handler>> = {},
+  options: NotInferred<NodeOptions<Handler>> = {},
 ): Handler {
   checkHandler(handler);
   const guard = createGuard<[Request, Reply]>("idempotent", options);

@@ -1,4 +1,5 @@
 import { checkHandler, createGuard } from "../guard.ts";
+import type { NotInferred } from "../no-infer.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
 import { describeBody } from "../request.ts";
@@ -42,7 +43,7 @@ export function idempotent<
   This = unknown,
 >(
   handler: (this: This, ...args: Args) => Result,
-  options: NoInfer<IdempotentOptions<Args, WithPlainRequest<Args>>> = {},
+  options: NotInferred<IdempotentOptions<Args, WithPlainRequest<Args>>> = {},
 ): (this: This, ...args: Args) => Promise<Awaited<Result> | Response> {
   checkHandler(handler);
   const guard = createGuard("idempotent", options as IdempotentOptions<Args>);

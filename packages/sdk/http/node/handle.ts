@@ -34,7 +34,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
   { args, request, response, headers, callHandler }: NodeExchange<Args>,
 ): Promise<unknown> {
   const [parsed, given] = args;
-  const head = headOf(request, parsed.originalUrl, response);
+  const head = headOf(request, parsed.originalUrl ?? request.url ?? "/", response);
   const output = outputOf(response);
   const started = withResolvers<unknown>();
   let work: NodeWork | undefined;

@@ -13,7 +13,8 @@ import { peekBody } from "./peek-body.ts";
 
 /** What Express and Fastify have in their requests. */
 export interface ParsedRequest {
-  readonly originalUrl: string;
+  /** The URL before a router has changed it. Early versions of Fastify 4 do not have it. */
+  readonly originalUrl?: string;
   readonly body?: unknown;
   /** Where parsers such as multer and express-fileupload put uploads. */
   readonly file?: unknown;
