@@ -7,6 +7,9 @@ import { shardOf } from "./shards.ts";
 
 const PREFIX = "value-";
 
+/** Faults that neither stop a script before its receipt, nor delay a repetition until the receipt has expired. */
+const KEEP_RECEIPTS: readonly string[] = ["lose-request", "lose-reply", "repeat"];
+
 /** The values of `locks.update` and `locks.transaction` have no TTL, and are no leak. */
 export function isValueKey(key: string): boolean {
   return key.startsWith(PREFIX);
@@ -57,6 +60,7 @@ export function createUpdates() {
   /** Operations that were told that they had not written. */
   const denied = new Set<Operation>();
   let report: Recorder["report"] = () => {};
+  let hasAllReceipts = true;
 
   function noteWrite(key: string, before: string | undefined, value: string): void {
     const [op = "", read] = lastEntry(value);
@@ -70,7 +74,10 @@ export function createUpdates() {
   }
 
   function noteFailure(op: Operation, error: unknown): void {
-    if ((error as { code?: string }).code === "unknown-outcome") return;
+    const { code, cause } = error as { code?: string; cause?: unknown };
+    // An unknown outcome without a cause was the database's answer, which should have been the receipt.
+    if (code === "unknown-outcome" && (cause !== undefined || !hasAllReceipts)) return;
+    if (code === "unknown-outcome" && !written.has(op)) return;
     if (written.has(op)) report("updates", `op ${op} has written, and was told: ${error}`, [op]);
     denied.add(op);
   }
@@ -101,6 +108,7 @@ export function createUpdates() {
       // A server that loses data may lose writes, and the lock that protected them.
       onFault(({ kind }) => {
         if (kind === "lose-data" || kind === "failover") report = () => {};
+        if (!KEEP_RECEIPTS.includes(kind)) hasAllReceipts = false;
       });
       for (const server of servers)
         server.onCommand(

@@ -15,12 +15,13 @@ export const UPDATES: Mistakes = {
       seed: 2,
     },
     "write-without-a-receipt": {
-      what: "A write that others wait for leaves no receipt, so its repetition is told that nothing was written.",
+      what: "A write that others wait for leaves no receipt, so its repetition does not get the first answer.",
       find: "  store_receipt(status, holder.expires_at)\n",
       replace: "",
       primitive: "update",
       scene: "busy",
       faults: ["repeat", "lose-reply"],
+      seed: 2,
     },
     "update-without-the-lease": {
       what: "A value is written although its lease has ended.",
@@ -39,7 +40,6 @@ export const UPDATES: Mistakes = {
       primitive: "update",
       scene: "busy",
       faults: ["stop-script"],
-      seed: 3,
     },
   },
   "core/lua/write-and-release.lua": {
