@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
-import { eventually, readState } from "../core/waiting/queue.ts";
+import { eventually, readState, scriptRequests } from "../core/waiting/queue.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { about } from "../support/keys.ts";
 import { Order } from "../support/order.ts";
@@ -19,14 +19,17 @@ onEveryEngine("P4 an unknown outcome", (fixture) => {
     ["what was executed is never answered", true],
     ["nothing arrives", false],
   ])(
-    "P4 acquire rejects with unavailable within waitMs, and its grant is released (%s)",
+    "P4 acquire rejects with unavailable after its last try, and its grant is released (%s)",
     async (_, afterExecuting) => {
       const name = fixture.name();
-      const client = await fixture.warmClient({ timeoutMs: 200 });
+      const [WAIT_MS, TRY_MS] = [1000, 200];
+      const client = await fixture.warmClient({ timeoutMs: TRY_MS });
       const order = new Order();
       client.network.fail({ action: "hang", afterExecuting, times: ALWAYS });
-      const waitOver = order.after(600 + 100 + STALL_MS, "waitMs and a little");
-      const error = await client.locks.acquire(name, { ttlMs: TTL_MS, waitMs: 600 }).catch((error) => error);
+      const waitOver = order.after(WAIT_MS + 2 * TRY_MS + 100 + STALL_MS, "waitMs and a little");
+      const error = await client.locks
+        .acquire(name, { ttlMs: TTL_MS, waitMs: WAIT_MS })
+        .catch((error) => error);
       order.note("rejected");
       expect(error).toBeInstanceOf(HoldfastError);
       expect(error.code).toBe("unavailable");
@@ -44,12 +47,12 @@ onEveryEngine("P4 an unknown outcome", (fixture) => {
 
   it("P4 a single request without an answer is cancelled at once", async () => {
     const name = fixture.name();
-    const { locks, network } = await fixture.warmClient();
+    const { locks, network } = await fixture.warmClient({ timeoutMs: 200 });
     fixture.gateway.faults.inject({ action: "hang", afterExecuting: true, when: about(name) });
-    const acquiring = locks.acquire(name, { ttlMs: TTL_MS, waitMs: 200 });
+    const acquiring = locks.acquire(name, { ttlMs: TTL_MS, waitMs: 200, maxRequests: 2 });
     await expect(acquiring).rejects.toMatchObject({ code: "unavailable" });
     await isFree(name);
-    expect(network.requests).toHaveLength(2);
+    expect(scriptRequests(network)).toHaveLength(2);
   });
 
   it.each([

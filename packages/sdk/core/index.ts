@@ -73,6 +73,6 @@ export {
 } from "./store/deprecated.ts";
 export type { RestStoreOptions } from "./store/rest-store.ts";
 export { restStore } from "./store/rest-store.ts";
-export type { RetryPolicy } from "./store/retry.ts";
+export type { RetryPolicy } from "./store/retry-options.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "./store/store.ts";
 export type { Json, LeaseMode, ReleaseOutcome } from "./values.ts";

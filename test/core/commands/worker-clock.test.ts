@@ -22,11 +22,11 @@ onEveryEngine("on the clock of a deployed Worker", (fixture) => {
     },
   );
 
-  it("a call whose wait the computing has used up fails, and leaves no lock behind", async () => {
+  it("a call gets a free lock after computing for longer than its wait, and leaves no lock behind", async () => {
     const { locks, compute } = worker();
     const name = fixture.name();
     compute(12_000);
-    await expect(locks.acquire(name)).rejects.toMatchObject({ code: "unavailable" });
+    expect(await (await locks.acquire(name)).release()).toBe("released");
     expect(await locks.request(name, () => "done")).toBe("done");
   });
 

@@ -78,9 +78,9 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     await eventually(() => heldOf(fixture, all), 0);
   });
 
-  it("P4 if the server stops answering, the call ends when its wait does", async () => {
+  it("P4 if the server stops answering, the call ends when its wait and its retries do", async () => {
     const all = names(2);
-    const { locks, network } = await fixture.warmClient();
+    const { locks, network } = await fixture.warmClient({ timeoutMs: 100 });
     network.fail({
       action: "hang",
       times: Number.POSITIVE_INFINITY,
@@ -92,15 +92,20 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     network.clear();
   });
 
-  it("the call reports a busy name even if the end of its wait cuts the last request short", async () => {
+  it("the call reports a busy name even if its last request gets no answer", async () => {
     const [a, b] = names(2).sort() as [string, string];
     const holder = await fixture.client().locks.acquire(a);
-    const { locks, network } = await fixture.warmClient();
+    const { locks, network } = await fixture.warmClient({ timeoutMs: 300 });
     const waiting = expect(locks.acquireAll([a, b], { waitMs: 900 })).rejects.toThrow("was not free");
     await untilWaiting(fixture, a, 1);
-    network.fail({ action: "hang", when: ([c]) => c?.some((key) => key.includes(b)) ?? false });
+    network.fail({
+      action: "hang",
+      times: Number.POSITIVE_INFINITY,
+      when: ([c]) => c?.some((key) => key.includes(b)) ?? false,
+    });
     await holder.release();
     await waiting;
+    network.clear();
   });
 
   it("the call begins anew if it loses a name while it waits for another", async () => {

@@ -44,7 +44,8 @@ onEveryEngine("found by simulation", (fixture) => {
     const error = await locks.acquire(name, { waitMs: 1000, maxRequests: 4 }).catch((error) => error);
     expect(error).toMatchObject({ code: "timeout" });
     expect(error.waitedMs).toBeGreaterThanOrEqual(999);
-    expect(asked.times).toBeLessThanOrEqual(3);
+    // The last request is another try, in place of the one that leaves the queue.
+    expect(asked.times).toBe(4);
   });
 
   it("mutex seed 4: a request that does not wait reports that the store did not answer in time", async () => {
@@ -54,12 +55,12 @@ onEveryEngine("found by simulation", (fixture) => {
     });
   });
 
-  it("a wait whose few polls come too late for its grant times out", async () => {
+  it("a wait whose few polls come too late for its grant takes the lock with its last request", async () => {
     const { name, holder } = await heldName(fixture);
     const options = { waitMs: 1500, maxRequests: 3, claimMs: 400 };
     const [waiting] = await enqueue(fixture, name, [() => polling(fixture).locks.acquire(name, options)]);
     await holder.release();
-    await expect(waiting).rejects.toMatchObject({ code: "timeout" });
+    expect(await (await waiting).release()).toBe("released");
   });
 
   it("update seed 11: a wait with few requests polls when the lease expires, even if it was told of that twice", async () => {

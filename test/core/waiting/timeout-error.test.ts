@@ -71,9 +71,9 @@ onRealEngine("the error of a wait that times out", (f) => {
   it("mentions the unit if there was no time for an answer", async () => {
     const fetch = () => new Promise<never>(() => {});
     const { locks } = f.client({ fetch });
-    const seconds = await locks.acquire(f.name(), { waitMs: 30 }).catch((error) => error);
+    const seconds = await locks.acquire(f.name(), { ttlMs: 30 }).catch((error) => error);
     expect(seconds).toMatchObject({ code: "unavailable", message: expect.stringMatching(/milliseconds/) });
-    const long = await locks.acquire(f.name(), { waitMs: 1500 }).catch((error) => error);
+    const long = await locks.acquire(f.name(), { ttlMs: 1500 }).catch((error) => error);
     expect(long.message).not.toMatch(/milliseconds/);
   });
 });

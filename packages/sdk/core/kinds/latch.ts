@@ -110,7 +110,9 @@ export function latch(
 
     try {
       do {
-        const budgetMs = waitMs === 0 ? SINGLE_POLL_LIMIT_MS : Math.min(leftMs(), POLL_LIMIT_MS);
+        // However short the wait is, its first poll gets as long for an answer as that of a call which does not wait.
+        const leastMs = remaining === undefined ? SINGLE_POLL_LIMIT_MS : 0;
+        const budgetMs = Math.max(Math.min(leftMs(), POLL_LIMIT_MS), leastMs);
         const sentAt = instant(clock);
         remaining = await context.commands.latch(name, read, { signal, budgetMs, patienceMs: leftMs() });
         if (remaining === 0) return;

@@ -70,7 +70,7 @@ describe("extend", () => {
     const { hold, extend } = leaseBench();
     await hold(TTL_MS).extend();
     const { budgetMs = 0, attemptMs = 0 } = extend.mock.calls[0]?.[1] ?? {};
-    expect(budgetMs).toBe(9898);
+    expect(budgetMs).toBe(9898 - 500);
     expect(attemptMs).toBeLessThanOrEqual(budgetMs / 3);
   });
 

@@ -57,7 +57,7 @@ export interface TryAcquireOptions {
 export interface AcquireOptions extends TryAcquireOptions {
   /**
    * How long to wait for the lock, network time included. 0 or less tries once, so it can be the time left until a
-   * deadline. At most 2,147,483,647, or `Infinity`. Default 10,000 ms.
+   * deadline. The first answer of the database may take 5 seconds even if the wait is shorter. At most 2,147,483,647, or `Infinity`. Default 10,000 ms.
    */
   readonly waitMs?: number;
   /**

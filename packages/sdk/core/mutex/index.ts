@@ -21,6 +21,6 @@ export type {
   TryAcquireOptions,
 } from "../lease/options.ts";
 export { type RestStoreOptions, restStore } from "../store/rest-store.ts";
-export type { RetryPolicy } from "../store/retry.ts";
+export type { RetryPolicy } from "../store/retry-options.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "../store/store.ts";
 export type { Json, LeaseMode, ReleaseOutcome } from "../values.ts";

@@ -11,6 +11,8 @@ import { Wait } from "./wait.ts";
 
 /** The pause before retrying a missed grant, so that a faulty server is not flooded. */
 export const MISSED_GRANT_PAUSE_MS = 50;
+/** A queue entry outlasts its wait by the time that joining took. If that was longer than this, the entry is cancelled. */
+const MAX_LAPSE_MS = 1000;
 
 /** Takes the target with one request. Returns `null` if it is not free. */
 export async function tryAcquire(
@@ -47,11 +49,13 @@ export async function acquire(
   const { claimMs, signal } = options;
   signal?.throwIfAborted();
   const call = new Call(context, options);
+  const begin = () => new Attempt(context, target, call, claim ?? createClaim(context, options));
   for (;;) {
-    const attempt = new Attempt(context, target, call, claim ?? createClaim(context, options));
+    const attempt = begin();
     try {
       return hold(context, attempt, await waitForGrant(context, attempt));
     } catch (error) {
+      if (!claim && hasLastTry(attempt, error)) return await tryLast(context, attempt, begin());
       const cancelled = attempt.cancel();
       const mayRetry = error instanceof MissedLeaseError && call.leftMs() > 0 && call.pollsLeft() > 0;
       if (claim || !mayRetry) throw reportFailure(attempt, error);
@@ -59,6 +63,35 @@ export async function acquire(
       await atMost(clock, Math.min(claimMs, call.leftMs()), cancelled, signal);
     }
     await sleep(clock, MISSED_GRANT_PAUSE_MS, signal);
+  }
+}
+
+/**
+ * Whether a wait that `maxRequests` has held back spends its last request on another try. Its few polls may have missed
+ * that the lock became free. It needs no request to leave the queue, since its entry expires with the wait.
+ */
+function hasLastTry(attempt: Attempt, error: unknown): boolean {
+  const { call } = attempt;
+  const { attemptId, signal, steal, waitMs } = call.options;
+  // An attempt that the caller has named cannot be followed by another.
+  if (waitMs <= 0 || steal || attemptId !== undefined || signal?.aborted) return false;
+  const isOver =
+    error instanceof MissedLeaseError || (error instanceof LockTimeoutError && call.leftMs() <= 0);
+  return isOver && call.pollsLeft() === 0 && attempt.msUntilLapsed() <= MAX_LAPSE_MS;
+}
+
+/** Asks once more, when the store has forgotten the attempt before. Otherwise that one would get the lock. */
+async function tryLast(context: WaitContext, before: Attempt, attempt: Attempt): Promise<HeldLease> {
+  const { call, target } = attempt;
+  try {
+    await sleep(context.clock, before.msUntilLapsed(), call.options.signal);
+    before.noteLeft();
+    const grant = await askOnce(attempt);
+    if (!grant) throw call.timeoutError(target.name);
+    return hold(context, attempt, grant);
+  } catch (error) {
+    void attempt.cancel();
+    throw reportFailure(attempt, error);
   }
 }
 
@@ -72,10 +105,9 @@ async function waitForGrant(context: WaitContext, attempt: Attempt): Promise<Gra
 
 /** Asks without joining the queue. */
 function askOnce(attempt: Attempt): Promise<Grant | undefined> {
-  const { fair, steal, ttlMs } = attempt.call.options;
-  const limits = { budgetMs: ttlMs };
-  if (steal) return attempt.ask("barge-steal", limits);
-  return attempt.ask(fair ? "try" : "barge-try", limits);
+  const { fair, steal } = attempt.call.options;
+  if (steal) return attempt.ask("barge-steal");
+  return attempt.ask(fair ? "try" : "barge-try");
 }
 
 /** Reports the end of a call without a lease. Returns the error for the caller. */

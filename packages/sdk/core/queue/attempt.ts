@@ -1,4 +1,4 @@
-import { attemptMs, elapsedMs, type Instant, instant } from "../clock.ts";
+import { attemptMs, type Deadline, elapsedMs, type Instant, instant, msUntil } from "../clock.ts";
 import type { AcquireMode } from "../commands/lease-commands.ts";
 import type { AcquireReply } from "../commands/replies.ts";
 import { type AttemptTerms, type Claim, randomToken, type Target } from "../commands/target.ts";
@@ -13,6 +13,8 @@ import { createServerClock, type ServerClock } from "./server-clock.ts";
 
 /** How long to try to cancel a wait without an end, whose queue entry does not expire. */
 const CANCEL_MS = 60_000;
+/** The store counts whole milliseconds, and a local timer may fire one early. */
+const ROUNDING_MS = 2;
 
 /** Draws the id and the owner token of a new attempt, unless the caller has chosen them. */
 export function createClaim(
@@ -21,13 +23,6 @@ export function createClaim(
 ): Claim {
   const { attemptId, purpose } = options;
   return { owner, attempt: attemptId ?? (purpose ? `${purpose}:${owner}` : owner) };
-}
-
-/** The time limits of one request. */
-export interface AskLimits {
-  readonly budgetMs: number;
-  /** For a confirmation: how long the reservation lasts. Several tries must fit into that. */
-  readonly reservedMs?: number | undefined;
 }
 
 /** The requests of one attempt. All have the same claim, so that the store counts them as one. */
@@ -44,6 +39,10 @@ export class Attempt {
   /** Whether the store may have something of it: a lease, a queue entry, or a request on its way. */
   #mayHaveLeftovers = false;
   #isQueued = false;
+  /** Whether a request has had no answer, so that it may still arrive. */
+  #hasOpenRequest = false;
+  /** When its queue entry expires. Unset if it has none, or one that does not expire. */
+  #lapses: Deadline | undefined;
 
   constructor(context: WaitContext, target: Target, call: Call, claim: Claim) {
     const { ttlMs, lockDelayMs, claimMs, metadataJson: metadata } = call.options;
@@ -62,19 +61,19 @@ export class Attempt {
    * Sends one acquire. It takes a free name, confirms a reservation, joins the queue or polls: the store knows which.
    * Returns `undefined` if the name is busy, with the details in `call.busy`.
    *
+   * @param reservedMs - For a confirmation: how long the reservation lasts. Several tries must fit into that.
    * @throws LockTimeoutError if the queue is full.
    */
-  async ask(acquireMode: AcquireMode, { budgetMs, reservedMs }: AskLimits): Promise<Grant | undefined> {
+  async ask(acquireMode: AcquireMode, reservedMs?: number): Promise<Grant | undefined> {
     const { clock, commands, keeper } = this.#context;
     const { call, claim, target } = this;
     const { attemptId, maxWaiters, sendAcquire, signal, ttlMs } = call.options;
     const sent: Instant[] = [];
+    const waits = acquireMode === "wait" || acquireMode === "barge";
     const run: RunOptions = {
       signal,
-      budgetMs,
+      ...(waits ? call.waitingLimits() : { budgetMs: ttlMs, patienceMs: 0 }),
       attemptMs: attemptMs(reservedMs ?? ttlMs),
-      // A call that waits for the lock also waits for the end of an outage.
-      patienceMs: acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0,
       retryWhile: () => call.pollsLeft() > 0,
       ...call.options.patience,
       onSend: () => {
@@ -87,11 +86,14 @@ export class Attempt {
     try {
       reply = await send(target, claim, this.terms, acquireMode, maxWaiters, run);
     } catch (error) {
+      this.#hasOpenRequest = true;
       this.#noteFailure(error, sent);
       throw error;
     }
     // An earlier try may still be on its way, whatever the last one returned.
     if (sent.length > 1 || leavesSomething(reply)) this.#mayHaveLeftovers = true;
+    if (sent.length > 1) this.#hasOpenRequest = true;
+    this.#noteLapse(reply);
     if (reply.status === "ended") throw attemptEnded(target.name, attemptId);
 
     const sentAt = sent.at(-1) ?? call.started;
@@ -110,13 +112,33 @@ export class Attempt {
 
   /** Undoes in the background whatever the requests may have done: a grant, a queue entry. */
   async cancel(): Promise<void> {
-    if (!this.#mayHaveLeftovers) return;
+    if (!this.#mayHaveLeftovers) return this.noteLeft();
     const { commands, keeper } = this.#context;
     const { call, claim, target, terms } = this;
     const leftover = { name: target.name, claim, asked: { target, terms } };
     const lastsMs = Math.max(terms.ttlMs, Number.isFinite(call.options.waitMs) ? terms.placeMs : CANCEL_MS);
     await keeper.cleanUp.add(lastsMs, [leftover], (run) => commands.takeBack([target], claim, terms, run));
     notify(call.options.onPlace, "left");
+  }
+
+  /** Reports that the attempt is no longer in the queue, if it ever was. */
+  noteLeft(): void {
+    if (this.#isQueued) notify(this.call.options.onPlace, "left");
+  }
+
+  /** The time after which nothing of the attempt is left in the store, even without `cancel`. */
+  msUntilLapsed(): number {
+    if (!this.#mayHaveLeftovers) return 0;
+    if (this.#hasOpenRequest || !this.#lapses) return Number.POSITIVE_INFINITY;
+    return msUntil(this.#context.clock, this.#lapses);
+  }
+
+  #noteLapse({ status }: AcquireReply): void {
+    const { placeMs } = this.terms;
+    // The entry became a reservation, which has ended.
+    if (status === "ended" && this.#isQueued && !this.#hasOpenRequest) this.#mayHaveLeftovers = false;
+    if (status !== "queued" || placeMs === 0) this.#lapses = undefined;
+    else this.#lapses ??= { from: instant(this.#context.clock), ms: placeMs + ROUNDING_MS };
   }
 
   #noteBusy(reply: Extract<AcquireReply, { place: number }>): void {

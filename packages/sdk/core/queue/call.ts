@@ -3,6 +3,7 @@ import type { Busy } from "../commands/replies.ts";
 import { adviseOnTimeout, LockTimeoutError, withCaller } from "../errors.ts";
 import type { ParsedOptions } from "../lease/options.ts";
 import { MIN_CLAIM_MS } from "../limits.ts";
+import type { RunOptions } from "../store/store.ts";
 import type { WaitContext } from "./context.ts";
 
 /** What the store last said about a busy name. */
@@ -59,7 +60,18 @@ export class Call {
     return this.options.waitMs - this.waitedMs();
   }
 
-  /** Requests left for polling. One is kept for the end of the wait: to confirm the grant, or to leave the queue. */
+  /**
+   * The time limits of a request that may wait. Until the name is found busy, the request gets as long for its answer as
+   * that of a call which does not wait, however short the wait is. After that, the end of the wait is a timeout.
+   */
+  waitingLimits(): RunOptions {
+    const { ttlMs } = this.options;
+    const leftMs = Math.min(this.leftMs(), ttlMs);
+    if (this.#busy) return { budgetMs: leftMs, patienceMs: Number.POSITIVE_INFINITY };
+    return { budgetMs: ttlMs, patienceMs: Math.max(leftMs, 0) };
+  }
+
+  /** Requests left for polling. One is kept for the end of the wait: to confirm, to leave the queue, or for a last try. */
   pollsLeft(): number {
     return this.options.maxRequests - this.requests - 1;
   }

@@ -6,8 +6,6 @@ import { type Pace, pollingPace, type QueueState, wokenPace } from "./pace.ts";
 const MIN_LAST_POLL_MS = 50;
 /** With `maxRequests`, the shortest pause before a poll at an expiry. It doubles with each request. */
 const FIRST_GAP_MS = 25;
-/** A waiter joins the queue, and asks again when its stream is open. */
-const JOINING_REQUESTS = 2;
 
 /**
  * The time until the last poll of a wait, or after that poll until the end. Without it, a wait could time out while the
@@ -45,22 +43,20 @@ export class PollPlan {
   }
 
   /**
-   * Stretches a pause so that the remaining polls last for the whole wait. The first waiter polls sooner if a lease expires,
-   * in case its holder is gone. But it keeps its last poll for the end of the wait, unless that is its only one.
+   * Stretches a pause so that the remaining polls divide the rest of the wait evenly. The first waiter polls sooner if a
+   * lease expires, in case its holder is gone.
    */
   #ration(pauseMs: number, { position, freeInMs }: QueueState): number {
     const { call } = this.#attempt;
-    const polls = call.pollsLeft();
-    const hasEnd = Number.isFinite(call.options.waitMs);
+    const [leftMs, polls] = [call.leftMs(), call.pollsLeft()];
+    const hasEnd = Number.isFinite(leftMs);
     if (polls <= 0) return hasEnd ? Number.POSITIVE_INFINITY : pauseMs;
-    const stretchedMs = hasEnd ? Math.max(pauseMs, call.leftMs() / polls) : pauseMs;
-    const isKept = hasEnd && polls === 1 && call.requests > JOINING_REQUESTS;
-    if (position !== 1 || isKept) return stretchedMs;
+    const stretchedMs = hasEnd ? Math.max(pauseMs, leftMs / polls) : pauseMs;
     // Many leases may expire in a row, and a poll for each would use up the requests.
-    const soonerMs = Math.max(freeInMs, FIRST_GAP_MS * 2 ** call.requests);
-    if (soonerMs >= stretchedMs) return stretchedMs;
+    const expiryMs = Math.max(freeInMs, FIRST_GAP_MS * 2 ** call.requests);
+    if (position !== 1 || expiryMs >= stretchedMs) return stretchedMs;
     // Not early, even if the server's clock is slower: that would take a second poll.
-    const driftMs = soonerMs - reliableMs(soonerMs);
-    return soonerMs + driftMs + 1;
+    const driftMs = expiryMs - reliableMs(expiryMs);
+    return expiryMs + driftMs + 1;
   }
 }

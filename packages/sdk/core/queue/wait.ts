@@ -86,11 +86,10 @@ export class Wait {
   /** Sends the attempt's request. Returns `undefined` if the wait goes on. */
   async #ask(reservedMs?: number): Promise<Grant | undefined> {
     const { clock, wakeUps } = this.#context;
-    const { fair, ttlMs } = this.#call.options;
+    const { fair } = this.#call.options;
     const wasListening = this.#inbox !== undefined && wakeUps.open;
     try {
-      const budgetMs = Math.min(this.#call.leftMs(), ttlMs);
-      const grant = await this.#attempt.ask(fair ? "wait" : "barge", { budgetMs, reservedMs });
+      const grant = await this.#attempt.ask(fair ? "wait" : "barge", reservedMs);
       this.#answeredAt = instant(clock);
       this.#latest = { wasAnswered: true, wasListening, endedAt: clock.now() };
       return grant;

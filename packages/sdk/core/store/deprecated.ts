@@ -26,10 +26,12 @@ export type {
 } from "./replies.ts";
 export {
   /** @deprecated Import it from `holdfast/store`. */
-  parseRetryPolicy,
-  /** @deprecated Import it from `holdfast/store`. */
   withRetries,
 } from "./retry.ts";
+export {
+  /** @deprecated Import it from `holdfast/store`. */
+  parseRetryPolicy,
+} from "./retry-options.ts";
 export {
   /** @deprecated Import it from `holdfast/store`. */
   serverError,

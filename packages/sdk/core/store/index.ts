@@ -12,13 +12,8 @@ export { type Answer, exchange, retryAfterMs } from "./exchange.ts";
 export { fetchFailure, type Sent } from "./fetch-failure.ts";
 export type { CommandReply, SendOutcome } from "./replies.ts";
 export { restListen, restReplies } from "./rest-protocol.ts";
-export {
-  parseRetryPolicy,
-  type RetryPolicy,
-  type TryFailure,
-  type TryOutcome,
-  withRetries,
-} from "./retry.ts";
+export { type TryFailure, type TryOutcome, withRetries } from "./retry.ts";
+export { parseRetryPolicy, type RetryPolicy } from "./retry-options.ts";
 export { serverError } from "./server-error.ts";
 export type { Reply, RetryInfo, RunOptions, Store, Subscribe, Subscription } from "./store.ts";
 export { KEY_LOCKING, type Script } from "./store.ts";

@@ -1,7 +1,8 @@
-import { atMost, type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
+import { atMost, type Clock, type Instant, instant } from "../clock.ts";
 import { withCaller } from "../errors.ts";
 import type { Acks } from "./acks.ts";
 import type { NextCommand, Replies } from "./replies.ts";
+import { forgiveDelay, runningMs } from "./running-time.ts";
 import { type Loaders, ScriptLoading } from "./script-loading.ts";
 import { serverError } from "./server-error.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
@@ -45,9 +46,12 @@ export async function runScript(
 ): Promise<Reply> {
   const { clock, ask, traits, acks } = server;
   const started = instant(clock);
-  const loading = new ScriptLoading(server.loaders(), script.digest, (loader) => {
-    const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, started);
-    return atMost(clock, Math.min(leftMs / 2, MAX_LOAD_WAIT_MS), loader, options.signal, options.background);
+  const loading = new ScriptLoading(server.loaders(), script.digest, async (loader) => {
+    const atMs = runningMs(clock, started);
+    const limitMs = Math.min(((options.budgetMs ?? Number.POSITIVE_INFINITY) - atMs) / 2, MAX_LOAD_WAIT_MS);
+    const hasEnded = await atMost(clock, limitMs, loader, options.signal, options.background);
+    forgiveDelay(clock, started, atMs + limitMs);
+    return hasEnded;
   });
   const isLoaded = () => traits.loaded?.has(script.digest) === true;
   try {

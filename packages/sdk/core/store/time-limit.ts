@@ -2,10 +2,11 @@ import { atMost, type Clock } from "../clock.ts";
 import { unitHint } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
 import type { TryFailure } from "./retry.ts";
+import { isWorkerClock, wasClockBehind } from "./running-time.ts";
 import type { RunOptions } from "./store.ts";
 
 /** A Worker's clock stands still while code computes, and its timers count from that stale time. */
-const WORKER_HINT = " (in a Worker, computing since the last fetch counts too)";
+const WORKER_HINT = " (in a Worker, computing since the last fetch can count too)";
 
 /**
  * Runs one try for at most `limitMs`, then returns a timeout. It settles in time even if the work ignores its signal.
@@ -38,5 +39,7 @@ export async function withTimeLimit<T extends object>(
   }
   if (inTime) return inTime;
   const hint = unitHint(limitMs) || (isWorkerd() ? WORKER_HINT : "");
-  return { retry: "timeout", text: `no answer within ${Math.round(limitMs)} ms${hint}` };
+  const timeout: TryFailure = { retry: "timeout", text: `no answer within ${Math.round(limitMs)} ms${hint}` };
+  const wasBehind = isWorkerClock(clock) && (await wasClockBehind(clock, answer, background));
+  return wasBehind ? { ...timeout, wasClockBehind: true } : timeout;
 }

@@ -60,7 +60,8 @@ describe.each(Object.entries(makers))("over %s", (_, make) => {
     const acquiring = ["a", "b", "c"].map((name) => locks.acquire(name, { ttlMs: 60_000, waitMs: 700 }));
     for (const outcome of await Promise.allSettled(acquiring))
       expect(outcome).toMatchObject({ status: "rejected", reason: { code: "unavailable" } });
-    expect(performance.now() - started).toBeLessThan(2500);
+    // A short wait gets 5.5 seconds for its first answer.
+    expect(performance.now() - started).toBeLessThan(5500 + 1800);
     await server.restart();
     const watch = await another();
     for (const name of ["a", "b", "c"])

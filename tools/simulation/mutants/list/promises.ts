@@ -105,10 +105,10 @@ export const PROMISES: Mistakes = {
       seed: 7,
     },
   },
-  "core/store/retry.ts": {
+  "core/store/retry-options.ts": {
     "impatient-call-hangs": {
       what: "A call that does not wait for the lock waits for a silent server as long as any other.",
-      find: "Math.max(options.patienceMs ?? Number.POSITIVE_INFINITY,",
+      find: "Math.max(patienceMs ?? Number.POSITIVE_INFINITY,",
       replace: "Math.max(Number.POSITIVE_INFINITY,",
       primitive: "mutex",
       scene: "bulk",

@@ -1,0 +1,80 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { manualClock } from "../../../dev/testing/index.ts";
+import { type Clock, systemClock } from "../clock.ts";
+import { createStore, type Transport } from "./create-store.ts";
+import { script } from "./store.ts";
+
+const SCRIPT = script("test", "digest", "key-locking digest", () => "return 1");
+const ROUND_TRIP_MS = 20;
+
+/** The replies of a server that has not loaded the script. */
+const answer = (commands: readonly (readonly string[])[]) =>
+  commands.map(([verb]) => (verb === "EVAL" ? { result: 1 } : { error: "NOSCRIPT" }));
+
+/**
+ * A store in a Worker whose clock is `behindMs` behind. Its overdue timers fire at once, each at the time for which it was
+ * set. The end of a request moves the clock by `stepMs`, since the next timer holds it back.
+ */
+function inWorker(behindMs: number, stepMs: number) {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  let nowMs = 0;
+  const clock: Clock = {
+    ...systemClock,
+    now: () => nowMs,
+    wall: () => nowMs,
+    setTimeout(fire, ms) {
+      const dueMs = nowMs + ms;
+      const fireOnTime = () => {
+        nowMs = Math.max(nowMs, dueMs);
+        fire();
+      };
+      return setTimeout(fireOnTime, Math.max(dueMs - Math.max(nowMs, behindMs), 0));
+    },
+  };
+  const requests = { count: 0 };
+  const send: Transport["send"] = async (commands, signal) => {
+    requests.count++;
+    const isAnswered = await new Promise((resolve) => {
+      setTimeout(resolve, ROUND_TRIP_MS, true);
+      signal().addEventListener("abort", () => setTimeout(resolve, 0, false));
+    });
+    if (isAnswered) return answer(commands);
+    nowMs = Math.max(nowMs, Math.min(nowMs + stepMs, behindMs));
+    return [{ retry: "network" }];
+  };
+  async function run() {
+    const running = createStore({ send }, { clock }).run(SCRIPT, [], [], { patienceMs: 0 });
+    const [reply] = await Promise.all([running, vi.runAllTimersAsync()]);
+    return reply;
+  }
+  return { requests, run };
+}
+
+it.each([
+  ["at once", Number.POSITIVE_INFINITY],
+  ["in steps", 50],
+])(
+  "gets an answer in a Worker that has computed for 25 seconds, whose clock catches up %s",
+  async (_, stepMs) => {
+    expect(await inWorker(25_000, stepMs).run()).toBe(1);
+  },
+);
+
+it("gives up in a Worker whose clock never catches up", async () => {
+  const { run, requests } = inWorker(1e9, 50);
+  await expect(run()).rejects.toMatchObject({ code: "unavailable" });
+  expect(requests.count).toBeLessThanOrEqual(10);
+});
+
+it("lets calls that wait for a script to be loaded outlast a blocked thread", async () => {
+  const clock = manualClock();
+  const send: Transport["send"] = async (commands) => {
+    await new Promise<void>((resolve) => clock.setTimeout(resolve, ROUND_TRIP_MS));
+    return answer(commands);
+  };
+  const store = createStore({ send }, { clock });
+  const runs = Promise.all([1, 2, 3].map(() => store.run(SCRIPT, [], [], { patienceMs: 0 })));
+  clock.freeze(6000);
+  await Promise.all([expect(runs).resolves.toEqual([1, 1, 1]), clock.advance(5000)]);
+});

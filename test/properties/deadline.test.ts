@@ -1,0 +1,148 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { manualClock } from "../../packages/dev/testing/index.ts";
+import { createLocks, type Locks } from "../../packages/sdk/core/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { type Network, OUTAGES, outcomeOf, slowStore } from "./slow-store.ts";
+
+// "Trying again" in docs/guarantees.md, sentence by sentence.
+
+const TTL_MS = 30_000;
+const RUNS = { seed: 1, numRuns: 50 };
+const between = (min: number, max: number) => fc.integer({ min, max });
+const seed = between(1, 1_000_000);
+/** Even, since each way takes whole milliseconds. Timers are rounded up, so the limit itself is too slow. */
+const roundTrips = (belowMs: number) => between(0, belowMs / 2 - 1).map((ms) => 2 * ms);
+const waits = fc.oneof(between(1, 6000), between(1, 20_000));
+const CALLS = {
+  acquire: (locks: Locks, waitMs: number) => locks.acquire("a", { waitMs }),
+  acquireAll: (locks: Locks, waitMs: number) => locks.acquireAll(["a", "b"], { waitMs }),
+};
+const calls = fc.constantFrom("acquire", "acquireAll");
+
+function setUp(seed: number, network: Network) {
+  const clock = manualClock(undefined, seed);
+  const database = memoryStore({ clock });
+  return { clock, database, locks: createLocks({ store: slowStore(clock, database, network), clock }) };
+}
+
+describe("a call on a free lock", () => {
+  /** The kind of the outage may change from request to request. */
+  const kinds = fc.array(fc.constantFrom(...OUTAGES), { minLength: 1, maxLength: 3 });
+
+  function duringOutage(
+    seed: number,
+    roundTripMs: number,
+    kinds: readonly (typeof OUTAGES)[number][],
+    untilMs: number,
+  ) {
+    let requests = 0;
+    const outage = () => (made.clock.now() < untilMs ? kinds[requests++ % kinds.length] : undefined);
+    const made: ReturnType<typeof setUp> = setUp(seed, { roundTripMs, outage });
+    return made;
+  }
+
+  it("outlasts every outage that ends before its wait does", async () => {
+    const scenes = fc.record({ seed, call: calls, waitMs: waits, roundTripMs: roundTrips(500), kinds });
+    const spare = fc.oneof(between(0, 600), between(0, 20_000));
+    await fc.assert(
+      fc.asyncProperty(scenes, spare, async ({ seed, call, waitMs, roundTripMs, kinds }, spareMs) => {
+        const { clock, locks } = duringOutage(seed, roundTripMs, kinds, waitMs - spareMs);
+        expect((await outcomeOf(clock, CALLS[call](locks, waitMs), TTL_MS)).outcome).toBe("ok");
+      }),
+      RUNS,
+    );
+  });
+
+  it("gives up after its wait, and at most half a second after its wait or five seconds", async () => {
+    const scenes = fc.record({ seed, call: calls, waitMs: waits, roundTripMs: roundTrips(500), kinds });
+    await fc.assert(
+      fc.asyncProperty(scenes, async ({ seed, call, waitMs, roundTripMs, kinds }) => {
+        const { clock, locks } = duringOutage(seed, roundTripMs, kinds, Number.POSITIVE_INFINITY);
+        const { outcome, atMs } = await outcomeOf(clock, CALLS[call](locks, waitMs), 21_000);
+        expect(kinds.includes("failover") ? ["unavailable", "refused"] : ["unavailable"]).toContain(outcome);
+        expect(atMs).toBeGreaterThanOrEqual(waitMs);
+        expect(atMs).toBeLessThanOrEqual(Math.max(waitMs, 5000) + 501);
+      }),
+      RUNS,
+    );
+  });
+
+  it("succeeds with any wait if it succeeds without one", async () => {
+    await fc.assert(
+      fc.asyncProperty(seed, calls, waits, roundTrips(4000), async (seed, call, waitMs, roundTripMs) => {
+        const outcomeWith = async (waitMs: number) => {
+          const { clock, locks } = setUp(seed, { roundTripMs });
+          return (await outcomeOf(clock, CALLS[call](locks, waitMs), TTL_MS)).outcome;
+        };
+        if ((await outcomeWith(0)) === "ok") expect(await outcomeWith(waitMs)).toBe("ok");
+        else expect(roundTripMs).toBeGreaterThan(3000);
+      }),
+      RUNS,
+    );
+  });
+
+  it("does not blame the database for a thread that was blocked", async () => {
+    const scenes = fc.record({
+      seed,
+      call: calls,
+      waitMs: fc.oneof(fc.constant(0), waits),
+      roundTripMs: roundTrips(500),
+    });
+    await fc.assert(
+      fc.asyncProperty(scenes, between(0, 20_000), async ({ seed, call, waitMs, roundTripMs }, blockedMs) => {
+        const { clock, locks } = setUp(seed, { roundTripMs });
+        const calling = CALLS[call](locks, waitMs);
+        clock.freeze(blockedMs);
+        expect((await outcomeOf(clock, calling, TTL_MS)).outcome).toBe("ok");
+      }),
+      RUNS,
+    );
+  });
+});
+
+it("an extension outlasts every outage that ends a second before its lease does", async () => {
+  const scenes = fc.record({
+    seed,
+    ttlMs: between(2500, TTL_MS),
+    roundTripMs: roundTrips(500),
+    kind: fc.constantFrom(...OUTAGES),
+  });
+  await fc.assert(
+    fc.asyncProperty(scenes, async ({ seed, ttlMs, roundTripMs, kind }) => {
+      let untilMs = 0;
+      const { clock, locks } = setUp(seed, {
+        roundTripMs,
+        outage: () => (clock.now() < untilMs ? kind : undefined),
+      });
+      const acquiring = locks.acquire("a", { ttlMs });
+      await clock.advance(500);
+      const lease = await acquiring;
+      untilMs = clock.now() + lease.remainingMs() - 1001;
+      expect((await outcomeOf(clock, lease.extend(), ttlMs)).outcome).toBe("ok");
+    }),
+    RUNS,
+  );
+});
+
+it("a wait with maxRequests gets a lock that became free during its first half", async () => {
+  const scenes = fc.record({
+    seed,
+    maxRequests: fc.oneof(between(2, 6), between(2, 40)),
+    freeAtMs: between(1000, TTL_MS),
+    isReleased: fc.boolean(),
+    hasStream: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(scenes, async ({ seed, maxRequests, freeAtMs, isReleased, hasStream }) => {
+      const { clock, database } = setUp(seed, { roundTripMs: 0 });
+      const holder = createLocks({ store: database, clock });
+      const lease = await holder.acquire("a", { ttlMs: isReleased ? 2 * TTL_MS : freeAtMs });
+      if (isReleased) clock.setTimeout(() => void lease.release(), freeAtMs);
+      const store = hasStream ? database : slowStore(clock, database, { roundTripMs: 40 });
+      const waiting = createLocks({ store, clock }).acquire("a", { maxRequests, waitMs: 2 * TTL_MS });
+      expect((await outcomeOf(clock, waiting, 2 * TTL_MS + 1000)).outcome).toBe("ok");
+    }),
+    RUNS,
+  );
+});

@@ -1,0 +1,54 @@
+import type { ManualClock } from "../../packages/dev/testing/index.ts";
+import { type Clock, sleep } from "../../packages/sdk/core/clock.ts";
+import type { Reply, Store } from "../../packages/sdk/core/index.ts";
+import { createStore, type SendOutcome, type Transport } from "../../packages/sdk/core/store/index.ts";
+
+export const OUTAGES = ["refused", "503", "failover", "lost requests", "lost replies"] as const;
+export type Outage = (typeof OUTAGES)[number];
+
+export interface Network {
+  readonly roundTripMs: number;
+  /** The outage that a request meets if it is sent now. */
+  readonly outage?: () => Outage | undefined;
+}
+
+const FAILURES: Partial<Record<Outage, SendOutcome>> = {
+  refused: { retry: "network" },
+  "503": { retry: "status" },
+  failover: { error: "READONLY You can't write against a read only replica." },
+};
+
+/** A store with the usual tries and time limits and without a stream, which reaches `database` in virtual time. */
+export function slowStore(clock: Clock, { subscribe: _, ...database }: Store, network: Network): Store {
+  const sending =
+    (execute: () => Promise<Reply>): Transport["send"] =>
+    async (_commands, signal) => {
+      const travel = (ms: number) => sleep(clock, ms, signal());
+      const outage = network.outage?.();
+      await travel(outage === "lost requests" ? Number.POSITIVE_INFINITY : network.roundTripMs / 2);
+      const outcome = (outage && FAILURES[outage]) ?? { result: await execute() };
+      await travel(outage === "lost replies" ? Number.POSITIVE_INFINITY : network.roundTripMs / 2);
+      return [outcome];
+    };
+  return {
+    ...database,
+    run(script, keys, args, options) {
+      const send = sending(() => database.run(script, keys, args));
+      return createStore({ send }, { clock }).run(script, keys, args, options);
+    },
+  };
+}
+
+/** Advances the clock by `forMs`. Returns "ok" or the code of the call's error, and when the call ended. */
+export async function outcomeOf(clock: ManualClock, call: Promise<unknown>, forMs: number) {
+  let ended = { outcome: "still waiting", atMs: Number.POSITIVE_INFINITY };
+  const end = (outcome: string) => {
+    ended = { outcome, atMs: clock.now() };
+  };
+  call.then(
+    () => end("ok"),
+    (error) => end(error.code ?? String(error)),
+  );
+  await clock.advance(forMs);
+  return ended;
+}
