@@ -107,6 +107,26 @@ it.each([
   expect(await states()).toContain(state);
 });
 
+it("withVercelCron has failed if its handler begins a response and then passes on an error", async () => {
+  const error = new Error("no");
+  function handler(_req: IncomingMessage, res: ServerResponse, next: (error: Error) => void): void {
+    res.write("begun", () => next(error));
+  }
+  const route = withVercelCron("job", handler, options);
+  const next = vi.fn();
+  // Express closes the connection then, and never ends the response.
+  const { call, states } = await start((req, res) =>
+    route(
+      req,
+      res,
+      next.mockImplementation(() => req.socket.destroy()),
+    ),
+  );
+  await expect(call().then((answer) => answer.text())).rejects.toThrow();
+  expect(await states()).toEqual(["failed"]);
+  expect(next.mock.calls).toEqual([[error]]);
+});
+
 it("Vercel is asked to keep the function alive until a run that has answered is recorded", async () => {
   const kept: Promise<unknown>[] = [];
   vi.stubGlobal(Symbol.for("@vercel/request-context"), {

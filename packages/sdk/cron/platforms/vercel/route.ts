@@ -1,6 +1,7 @@
 import type { CronHandlerOptions, ScheduledRun } from "../handler.ts";
 import { createDelivery } from "./delivery.ts";
 import { type RouteAnswer, type RouteInput, readExchange } from "./exchange.ts";
+import { watchNext } from "./watch-next.ts";
 
 /**
  * Creates the route of a Vercel schedule or cron job, which runs the function once for each time of each schedule that
@@ -76,9 +77,10 @@ export function withVercelCron<
       const ended = exchange.ended();
       // The handler's own error comes first.
       ended.catch(() => {});
-      latestCall = (async () => handler(...args))();
+      const watched = watchNext(args, exchange);
+      latestCall = (async () => handler(...watched.args))();
       const result = await latestCall;
-      await ended;
+      await Promise.race([ended, watched.cutOff]);
       return result;
     });
     if (latestCall) return await latestCall;
