@@ -77,7 +77,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect((await anyone.send({ user: "bob" })).headers.get("idempotent-replayed")).toBe("true");
   });
 
-  it.each([undefined, null, "user:undefined", "null/7", "[object Object]"])(
+  it.each([undefined, null, "", "user:undefined", "null/7", "[object Object]"])(
     "lets no callers share their keys because scope returns %s",
     async (user) => {
       const app = appOver(fixture, { options: { scope: () => user } });

@@ -75,6 +75,7 @@ export function checkCaller(caller: string | null | undefined): string {
   if (
     caller === undefined ||
     caller === null ||
+    caller === "" ||
     (typeof caller === "string" && isFromMissingValue("scope", caller))
   )
     throw new Problem(
