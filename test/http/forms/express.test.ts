@@ -73,6 +73,12 @@ describe("in Express", () => {
     ["an HTTP error that frees the key", () => Promise.reject(httpError(429)), "429 no", false],
     ["an error with the status of another request", () => Promise.reject(otherError(429)), "429 no", true],
     ["a router", express.Router().post("/", (_, response) => response.send("paid")), "200 paid", true],
+    [
+      "a router's 429",
+      express.Router().use((_, response) => response.status(429).send("no")),
+      "429 no",
+      false,
+    ],
   ])("the handler responds with %s", async (_, handler, seen, isStored) => {
     const { send } = await start(handler);
     expect([await send(), await send()]).toEqual([seen, isStored ? `${seen} replayed` : seen]);
@@ -112,6 +118,33 @@ describe("in Express", () => {
     };
     const { send } = await start(express.Router().use(timeout, pay));
     expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 no", "503 no replayed", 1]);
+  });
+
+  it.each<[string, RequestHandler, string[]]>([
+    ["answers", (_, response) => response.status(503).send("slow"), ["503 slow", "409 answer-not-kept"]],
+    ["passes on an error", (_, __, next) => next(httpError(408)), ["408 no", "408 no replayed"]],
+  ])("a timeout in a wrapped router that %s does not free the key", async (_, onTimeout, seen) => {
+    const pay = vi.fn();
+    const timeout: RequestHandler = (request, response, next) => {
+      setImmediate(onTimeout, request, response, next);
+      next();
+    };
+    const { send } = await start(express.Router().use(timeout, pay));
+    expect([await send(), await send()]).toEqual(seen);
+    expect(pay).toHaveBeenCalledTimes(1);
+  });
+
+  it("a read-only method of the response can be called, and its refusal is the handler's", async () => {
+    const addMethod: RequestHandler = (_request, response, next) => {
+      Object.defineProperty(response, "busy", {
+        value(this: typeof response) {
+          this.status(429).send("no");
+        },
+      });
+      next();
+    };
+    const { send } = await start((_, response) => Object(response).busy(), {}, addMethod);
+    expect([await send(), await send()]).toEqual(["429 no", "429 no"]);
   });
 
   it.each([

@@ -20,8 +20,8 @@ type Request = IncomingMessage & ParsedRequest;
  * The handler gets a proxy of the response, by which its own refusal is told from that of a timeout in front. If the
  * client leaves, the response stays open to the handler until it has ended, so that a retry gets it.
  *
- * If the handler calls `next()`, the rest of the request counts as the handler. Its 408 or 503 may be that of a timeout,
- * and does not free the key.
+ * If the handler calls `next()`, the rest of the request counts as the handler. Its 408 or 503, like that of a
+ * router, may come from a timeout, and does not free the key.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
@@ -44,6 +44,7 @@ export function idempotent<Handler extends NodeHandler>(
       request,
       response,
       headers: response.getHeaders(),
+      isRouter: "use" in handler,
       async callHandler(given, passOn) {
         await handler(request, given, (error?: unknown) => passOn(error, () => next(error)));
       },

@@ -24,6 +24,8 @@ export interface NodeCall<Given> {
   readonly response: ServerResponse;
   /** The response as the framework passes it to a handler. */
   readonly given: Given;
+  /** A router has many steps. One of them may be a timeout, which answers while another is still at work. */
+  readonly isRouter?: boolean;
   /** If the handler leaves the response to later code, as with `next(error)`, it does so through `passOn`. */
   callHandler(given: Given, passOn: (error: unknown, next: () => void) => void): unknown;
 }
@@ -37,7 +39,7 @@ export interface NodeWork extends Work {
 
 /** Calls the handler, and finds what the key remembers of it. */
 export function followHandler<Given extends object>(
-  { response: target, given, callHandler }: NodeCall<Given>,
+  { response: target, given, isRouter, callHandler }: NodeCall<Given>,
   output: Output,
   rules: StoreRules,
   lost: AbortSignal,
@@ -78,10 +80,11 @@ export function followHandler<Given extends object>(
     if (!response.body) await readUpTo(recorded.body, rules.maxAnswerBytes);
     const stored = { ...(await readResponse(response, rules)).stored, status };
     if (status < 400) return stored;
-    if (passedOn?.error) return errorFreesKey(passedOn.error, rules) ? undefined : stored;
+    if (passedOn?.error) return errorFreesKey(passedOn.error, rules, isRouter) ? undefined : stored;
     if (!freesKey(response, rules)) return stored;
-    // After `next()`, the rest of the request is the handler. It has no proxy, so the status of a timeout frees nothing.
-    const isOwn = passedOn ? status !== 408 && status < 500 : ownStatuses.has(status);
+    // After `next()`, the rest of the request is the handler. It has no proxy, and has many steps like a router.
+    if ((passedOn || isRouter) && mayBeTimeout(status)) throw new Error("the refusal may be a timeout's.");
+    const isOwn = passedOn || ownStatuses.has(status);
     if (!isOwn) throw new Error("the refusal is not the handler's.");
     return undefined;
   }
@@ -107,14 +110,19 @@ function toResponse({ status, headers, body }: Recorded): Response {
   return new Response(WITHOUT_BODY.includes(status) ? null : body, init);
 }
 
+function mayBeTimeout(status: number): boolean {
+  return status === 408 || status >= 500;
+}
+
 /**
  * Only an error that was made to be answered, by http-errors or @fastify/error, is a response of the handler's own. Any
- * other counts as a 500: its status may be that of a request that failed halfway through the work. So does the 503
- * of connect-timeout in a wrapped router, whose route is still at work.
+ * other counts as a 500: its status may be that of a request that failed halfway through the work. So does that of
+ * a timeout, whose route is still at work. The code of connect-timeout is known even if a function hides its router.
  */
-function errorFreesKey(error: unknown, rules: StoreRules): boolean {
+function errorFreesKey(error: unknown, rules: StoreRules, isRouter = false): boolean {
   const { name, code, expose, statusCode, headers } = Object(error);
   const isMadeToBeAnswered = typeof expose === "boolean" || name === "FastifyError";
-  if (!isMadeToBeAnswered || code === "ETIMEDOUT") return repeatsAfterCutOff(rules);
+  const isTimeout = code === "ETIMEDOUT" || (isRouter && mayBeTimeout(statusCode));
+  if (!isMadeToBeAnswered || isTimeout) return repeatsAfterCutOff(rules);
   return freesKey({ status: statusCode ?? 500, headers: new Headers(headers) }, rules);
 }

@@ -30,6 +30,7 @@ export function watchStatus<Given extends object>(
       set: (_, key, value) => watched(() => Reflect.set(real, key, value)),
       get(_, key) {
         const value: unknown = Reflect.get(real, key);
+        if (isReadOnly(real, key)) return value;
         if (!isMethod(key, value)) return forHandler(value);
         // Node compares `this` with the response that a socket belongs to.
         return function (this: unknown, ...args: unknown[]) {
@@ -41,6 +42,12 @@ export function watchStatus<Given extends object>(
   }
 
   return forHandler(given) as Given;
+}
+
+/** JavaScript lets no proxy give another value for such a member. */
+function isReadOnly(object: object, key: PropertyKey): boolean {
+  const member = Object.getOwnPropertyDescriptor(object, key);
+  return member?.writable === false && !member.configurable;
 }
 
 /** A function with members is used as an object, like `response.app` in Express. */
