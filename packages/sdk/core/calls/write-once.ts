@@ -46,8 +46,9 @@ export async function writeOnce<T extends { readonly status: string }>(
       }),
     );
   } catch (error) {
-    const wasOnlyTry = reportsRetries && !wasRetried;
-    const mayHaveRun = !refusesEveryTry(error) && !(wasOnlyTry && isPlainRefusal(error));
+    const wasTurnedAway = cannotBeSent(error) || (reportsRetries && isPlainRefusal(error));
+    // An error speaks only of the last try. But if even the repetition is too large, so was each request.
+    const mayHaveRun = !isTooLarge(error) && (wasRetried || !wasTurnedAway);
     throw mayHaveRun ? unknownOutcome(error) : error;
   }
   const { status } = reply;
@@ -62,9 +63,9 @@ function isTooLarge(error: unknown): boolean {
   return hasCode(error, "refused") && error.reason === "too-large";
 }
 
-/** A request whose keys are in several slots is refused each time, and so is one whose repetition is too large. */
-function refusesEveryTry(error: unknown): boolean {
-  return hasCode(error, "invalid-argument") || isTooLarge(error);
+/** Whether the Redis client is closed, or the keys are in several slots. */
+function cannotBeSent(error: unknown): boolean {
+  return hasCode(error, "invalid-argument");
 }
 
 /** Whether the database has refused a try before its first write. An unknown command may be found in the middle. */

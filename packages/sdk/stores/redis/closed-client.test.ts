@@ -1,0 +1,55 @@
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { type RedisServer, realRedis, startRedisServer } from "../../../dev/testing/node/index.ts";
+import { createLocks, type Locks } from "../../core/index.ts";
+import { ioredisStore } from "./index.ts";
+import { testClients } from "./test-clients.ts";
+
+// An application closes its Redis client, as at a shutdown, while a write is under way.
+
+/** Each calls `meanwhile` under its lock, and then writes "mine". */
+const writers: Record<string, (locks: Locks, key: string, meanwhile: () => unknown) => Promise<unknown>> = {
+  update: (locks, key, meanwhile) =>
+    locks.update(key, async () => {
+      await meanwhile();
+      return "mine";
+    }),
+  transaction: (locks, key, meanwhile) =>
+    locks.transaction(key, [], async () => {
+      await meanwhile();
+      return [["SET", key, "mine"]];
+    }),
+};
+
+describe.each(Object.entries(writers))("%s over a client that is closed", (title, write) => {
+  if (!realRedis()) return;
+  const clients = testClients();
+  let server: RedisServer;
+  beforeAll(async () => {
+    server = await startRedisServer();
+  });
+  afterAll(() => server?.stop());
+  const read = (key: string) => clients.ioredis(server).get(key);
+
+  test("before the write says so, and has written nothing", async () => {
+    const redis = clients.ioredis(server);
+    const locks = createLocks({ store: ioredisStore(redis) });
+    const close = () => new Promise((resolve) => redis.once("end", resolve).disconnect());
+    await expect(write(locks, title, close)).rejects.toMatchObject({
+      code: "invalid-argument",
+    });
+    expect(await read(title)).toBeNull();
+  });
+
+  test("between the write and its reply has an unknown outcome", async () => {
+    const redis = clients.ioredis(server, { retryStrategy: () => null });
+    const locks = createLocks({ store: ioredisStore(redis) });
+    await write(locks, "loads the scripts", () => {});
+    const breakAtNextReply = () =>
+      redis.stream.removeAllListeners("data").once("data", () => redis.stream.destroy());
+    await expect(write(locks, "cut", breakAtNextReply)).rejects.toMatchObject({
+      code: "unknown-outcome",
+      message: expect.stringContaining("the client is closed"),
+    });
+    expect(await read("cut")).toBe("mine");
+  });
+});
