@@ -37,7 +37,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     const name = f.name();
     const { locks } = f.client();
     const own = await locks.request(name, () => messageOf(locks.acquire(name, { waitMs: 300 })));
-    expect(own).toMatch(/This client holds it itself.*docs\/reference\/errors/);
+    expect(own).toMatch(/Another call of this client holds it.*docs\/reference\/errors/);
     // The caller may be another request, which nesting would let in.
     expect(own).not.toMatch(/re-entry|within/);
     await using _ = await locks.acquire(name);
@@ -45,18 +45,28 @@ onRealEngine("the error of a wait that times out", (f) => {
     expect(others).toMatch(/Wait longer \(waitMs\), or treat it as busy\./);
   });
 
-  it("does so for every kind of lock, and for several names", async () => {
+  it("advises a longer wait to callers that merely share a client", async () => {
+    const name = f.name();
+    const { locks } = f.client();
+    await using _ = await locks.acquire(name);
+    const message = await messageOf(locks.update(name, () => "new", { waitMs: 300 }));
+    expect(message).toContain("Another call of this client holds it. Wait longer (waitMs)");
+  });
+
+  it("mentions such a lease for every kind of lock, and for several names", async () => {
     const [name, other] = [f.name(), f.name()];
     const { locks } = f.client();
     const pool = locks.semaphore(f.name(), { permits: 1 });
-    expect(await pool.request(() => messageOf(pool.acquire({ waitMs: 300 })))).toMatch(/holds it itself/);
+    expect(await pool.request(() => messageOf(pool.acquire({ waitMs: 300 })))).toMatch(
+      /this client holds it/,
+    );
     const lock = locks.readWrite(f.name());
     expect(await lock.read.request(() => messageOf(lock.write.acquire({ waitMs: 300 })))).toMatch(
-      /holds it itself/,
+      /this client holds it/,
     );
     await locks.acquireAll([name, other]);
-    expect(await messageOf(locks.acquire(other, { waitMs: 300 }))).toMatch(/holds it itself/);
-    expect(await messageOf(locks.acquireAll([name, other], { waitMs: 300 }))).toMatch(/holds it itself/);
+    expect(await messageOf(locks.acquire(other, { waitMs: 300 }))).toMatch(/this client holds it/);
+    expect(await messageOf(locks.acquireAll([name, other], { waitMs: 300 }))).toMatch(/this client holds it/);
   });
 
   it("mentions the unit after a very short wait for a busy name", async () => {
