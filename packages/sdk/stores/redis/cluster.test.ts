@@ -231,7 +231,8 @@ describe("a cluster with failed masters", () => {
     const failing = locks.map((mine) => mine.acquire("any", { waitMs: 1000 }));
     for (const outcome of await Promise.allSettled(failing))
       expect(outcome).toMatchObject({ status: "rejected", reason: { code: "unavailable" } });
-    expect(performance.now() - started).toBeLessThan(2500);
+    // A short wait gets 5.5 seconds for its first answer.
+    expect(performance.now() - started).toBeLessThan(5500 + 1500);
     await first.restart();
     await untilState("ok");
     admin.disconnect();

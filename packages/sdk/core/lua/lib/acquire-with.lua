@@ -1,8 +1,9 @@
 -- Acquires the first name in KEYS, and does more work in the same step, such as a read. ARGV 1 to 5 are those
--- of ../acquire.lua. The reply is {the reply of acquire.lua, the result of the work}, or a refusal of the name.
+-- of ../acquire.lua. The reply is {the reply of acquire.lua, the result of the work}, or a refusal.
 --
--- A script calls `fast`, and then `general` in a statement of its own. The linker defines a module right before
--- the first statement that needs it, so one function for both would make the fast path pay for all modules.
+-- A script calls `fast`, and then `general` in a statement of its own. The linker defines a module right
+-- before the first statement that needs it, so one function for both would make the fast path pay for all
+-- modules.
 local Acquire = require('locks.acquire')
 local FastPath = require('locks.fast-path')
 local Notifications = require('locks.notifications')

@@ -8,8 +8,8 @@ local Text = require('locks.text')
 
 local Batch = {}
 
--- Lua rounds the greatest integers of Redis up to 2^63, which a reply would show as negative. This is the next
--- number below that.
+-- Lua rounds the greatest integers of Redis up to 2^63, which a reply would show as negative. This is the
+-- next number below that.
 local MAX_INTEGER = 2 ^ 63 - 1024
 
 local function keep_sign(reply)

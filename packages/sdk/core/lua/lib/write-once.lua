@@ -1,7 +1,7 @@
 -- Lets a holder write other keys with its release, so that a repeated request gets the first answer.
 --
--- That answer is kept in a receipt: a key of the attempt, and the last of KEYS. It outlives the lease that was
--- released, however many others have the lock meanwhile. A script can be stopped after any command, so it
+-- That answer is kept in a receipt: a key of the attempt, and the last of KEYS. It outlives the lease that
+-- was released, however many others have the lock meanwhile. A script can be stopped after any command, so it
 -- takes four steps in this order. Of several names, the first has the mark and the receipt.
 --
 --   step                               what a repetition does if the script was stopped after it
