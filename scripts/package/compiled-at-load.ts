@@ -6,7 +6,7 @@ import { type ESTree, Visitor } from "rolldown/utils";
 // Worker has a limit of its own. There is no such form for the methods of a class.
 
 /** What every lock runs through. Other code stays as it is, since an import would pay for functions that it never calls. */
-const OF_EVERY_LOCK = /\/packages\/sdk\/core\/((client|commands|lease|queue|store)\/)?[\w-]+\.ts$/;
+const OF_EVERY_LOCK = /\/packages\/sdk\/core\/((calls|commands|lease|queue|store)\/)?[\w-]+\.ts$/;
 
 /** Turns each `function f() {}` at the top of these modules into `const f = (function f() {})`. */
 export const compiledAtLoad: Plugin = {
