@@ -32,8 +32,10 @@ onRealEngine("mistakes of beginners", (f) => {
     "the function ahead of the options": () =>
       locks().request("x", (() => 1) as never, { ttlMs: 1000 } as never),
     "a misspelt option": () => locks().acquire("x", { ttl: 30 } as never),
-    "seconds for a wait": () =>
-      f.client({ fetch: () => new Promise(() => {}) }).locks.acquire("x", { waitMs: 30 }),
+    "seconds for a wait": async () => {
+      const { name } = await locks().acquire(f.name());
+      return locks().acquire(name, { waitMs: 30 });
+    },
     "seconds for a lease": () => locks().acquire("x", { ttlMs: 5 }),
     "a lock inside itself": () => {
       const client = locks();
