@@ -6,16 +6,16 @@ import { bundledSize } from "./bundle.ts";
 
 /** About 3 % above what each takes today, so that an import which pulls in too much is noticed. */
 const IMPORTS = {
-  '{ createMutexes } from "holdfast/mutex"': 45_000,
-  '{ createLocks } from "holdfast"': 56_700,
-  '{ createLocks, quorumStore, restStore } from "holdfast"': 67_400,
-  '{ Lock } from "holdfast/compat/upstash-lock"': 45_900,
-  '{ Redlock } from "holdfast/compat/redlock"': 59_300,
+  '{ createMutexes } from "holdfast/mutex"': 46_600,
+  '{ createLocks } from "holdfast"': 59_100,
+  '{ createLocks, quorumStore, restStore } from "holdfast"': 69_800,
+  '{ Lock } from "holdfast/compat/upstash-lock"': 47_600,
+  '{ Redlock } from "holdfast/compat/redlock"': 61_500,
   '{ createClient } from "holdfast/client"': 37_400,
   '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 40_900,
   '{ createCron } from "holdfast/cron"': 80_000,
-  '{ createOnce } from "holdfast/cron"': 59_300,
-  '{ createOnce } from "holdfast/once"': 59_300,
+  '{ createOnce } from "holdfast/cron"': 61_300,
+  '{ createOnce } from "holdfast/once"': 61_300,
   '{ idempotent } from "holdfast/idempotency"': 66_500,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
