@@ -12,7 +12,7 @@ import {
   newerFormat,
   type RunDetails,
 } from "../../runs/commands/replies.ts";
-import { runScript } from "../../runs/commands/run-script.ts";
+import { sendScript } from "../../runs/commands/send-script.ts";
 import type {
   BeginAsk,
   CronCommands,
@@ -40,7 +40,7 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
       const { keepForMs, lockAtMostForMs } = ask;
       const task = ask.task as Occurrence;
       const listedMs = listedForMs(ask);
-      const reply = await runScript(
+      const reply = await sendScript(
         store,
         beginScript,
         taskKeys(namespace, task),
@@ -56,7 +56,7 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
       const { state, fence, round } = ask;
       const task = ask.task as Occurrence;
       const reply = decodeFinish(
-        await runScript(store, finishScript, taskKeys(namespace, task), finishArguments(task, ask), options),
+        await sendScript(store, finishScript, taskKeys(namespace, task), finishArguments(task, ask), options),
       );
       if (state === "failed") await list.noteFailure(task.job, `${fence}.${round}`, options);
       return reply;
@@ -82,7 +82,7 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
     },
     reopen: async ({ force, ...task }, options) => reopen(reader, store, namespace, { task, force }, options),
     removeJob: async ({ job }, options) =>
-      decodeRemoveJob(await runScript(store, removeJobScript, jobKeys(namespace, job), [], options)),
+      decodeRemoveJob(await sendScript(store, removeJobScript, jobKeys(namespace, job), [], options)),
   };
 }
 
@@ -172,6 +172,6 @@ async function reopen(
   const [found] = (await reader.tasks([task], false, options)).found;
   const abandonedId = found?.record.state === "abandoned" ? found.runId : "";
   return decodeReopen(
-    await runScript(store, reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
+    await sendScript(store, reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
   );
 }

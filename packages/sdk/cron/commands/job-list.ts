@@ -3,7 +3,7 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import { decodeName, encodeName } from "../../core/names.ts";
 import { failuresKey, listKeys } from "../../runs/commands/keys.ts";
 import type { FoundJob } from "../../runs/commands/replies.ts";
-import { runScript } from "../../runs/commands/run-script.ts";
+import { sendScript } from "../../runs/commands/send-script.ts";
 import { createReader } from "./job-reader.ts";
 import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
@@ -46,7 +46,7 @@ export function createJobList(store: Store, namespace: string) {
    */
   async function write(what: string, ms: number, words: readonly string[], options: RunOptions) {
     if (words.length === 0) return [];
-    return runScript(store, updateListScript, keys, [what, ms, ...words], options).then(
+    return sendScript(store, updateListScript, keys, [what, ms, ...words], options).then(
       decodeTexts,
       () => undefined,
     );
@@ -62,7 +62,7 @@ export function createJobList(store: Store, namespace: string) {
   }
   const listed = async (prefix: string, offset: number, count: number, options: RunOptions) => {
     const [scanned = "", ...names] = decodeTexts(
-      await runScript(store, readListScript, keys, [prefix, offset, count], options),
+      await sendScript(store, readListScript, keys, [prefix, offset, count], options),
     );
     return { scanned, names };
   };
@@ -77,7 +77,7 @@ export function createJobList(store: Store, namespace: string) {
     /** Ignores errors: the run's failure is already stored, and is found later without the note. */
     async noteFailure(job: string, runId: string, options: RunOptions): Promise<void> {
       const args = [`${runId} ${encodeName(job)}`, FAILURES_KEPT_MS, MAX_FAILURES_BYTES];
-      await runScript(store, noteFailureScript, [failuresKey(namespace)], args, {
+      await sendScript(store, noteFailureScript, [failuresKey(namespace)], args, {
         ...options,
         budgetMs: ADD_MS,
       }).catch(() => {});

@@ -1,7 +1,7 @@
 import type { RunOptions, Store } from "../../core/index.ts";
 import { jobKeys, jobLock } from "../../runs/commands/keys.ts";
 import { decodeHistories, type FoundJob, type FoundTask } from "../../runs/commands/replies.ts";
-import { runScript } from "../../runs/commands/run-script.ts";
+import { sendScript } from "../../runs/commands/send-script.ts";
 import type { RunRecord } from "../../runs/commands/task-commands.ts";
 import {
   createBatcher,
@@ -28,7 +28,7 @@ export function createReader(store: Store, namespace: string, locks: InspectsLoc
     async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]> {
       const found = await inScripts(jobs, JOBS_PER_SCRIPT, jobLock, async (part) => {
         const keys = part.flatMap((job) => jobKeys(namespace, job));
-        return decodeHistories(await runScript(store, historyScript, keys, [limit], options), part);
+        return decodeHistories(await sendScript(store, historyScript, keys, [limit], options), part);
       });
       // The history can be outdated: see `settled`.
       const running = found.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));

@@ -4,7 +4,7 @@ import type { Store } from "../../core/index.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
 import { onceChannel, taskKeys, taskLock } from "../../runs/commands/keys.ts";
 import { decodeBegin, decodeFinish, decodeForget } from "../../runs/commands/replies.ts";
-import { runScript } from "../../runs/commands/run-script.ts";
+import { sendScript } from "../../runs/commands/send-script.ts";
 import type { BeginAsk, FinishAsk, TaskCommands } from "../../runs/commands/task-commands.ts";
 import { createTaskReader, type InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { beginOnceScript, finishOnceScript, forgetScript } from "./scripts.generated.ts";
@@ -16,11 +16,11 @@ export function keyCommands(store: Store, namespace: string, locks?: InspectsLoc
   return {
     begin: async (ask, options) =>
       decodeBegin(
-        await runScript(store, beginOnceScript, taskKeys(namespace, ask.task), beginArguments(ask), options),
+        await sendScript(store, beginOnceScript, taskKeys(namespace, ask.task), beginArguments(ask), options),
       ),
     finish: async (ask, options) =>
       decodeFinish(
-        await runScript(
+        await sendScript(
           store,
           finishOnceScript,
           taskKeys(namespace, ask.task),
@@ -36,7 +36,9 @@ export function keyCommands(store: Store, namespace: string, locks?: InspectsLoc
       };
     },
     forget: async ({ once, id, fence = 0 }, options) =>
-      decodeForget(await runScript(store, forgetScript, taskKeys(namespace, { once }), [id, fence], options)),
+      decodeForget(
+        await sendScript(store, forgetScript, taskKeys(namespace, { once }), [id, fence], options),
+      ),
     subscribe: subscribeTo(store, namespace),
   };
 }

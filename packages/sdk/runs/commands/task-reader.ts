@@ -6,8 +6,8 @@ import { createSlotLookup, perSlot } from "../../core/commands/slots.ts";
 import type { Json, RunOptions, Store } from "../../core/index.ts";
 import { chooseLockName, taskKeys } from "./keys.ts";
 import { decodeLook, type FoundTask } from "./replies.ts";
-import { runScript } from "./run-script.ts";
 import { lookScript } from "./scripts.generated.ts";
+import { sendScript } from "./send-script.ts";
 import type { Task } from "./task-commands.ts";
 
 /** A long script is stopped, and each task costs one command. */
@@ -60,7 +60,7 @@ export function createTaskReader(
     const found = await inScripts(tasks, TASKS_PER_SCRIPT, jobLockFor, async (part) => {
       const keys = part.map((task) => taskKeys(namespace, task)[0] ?? "");
       const reply = decodeLook(
-        await runScript(store, lookScript, keys, [Number(results)], options),
+        await sendScript(store, lookScript, keys, [Number(results)], options),
         part.length,
       );
       now = reply.now;

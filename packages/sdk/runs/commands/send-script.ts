@@ -1,7 +1,7 @@
 import type { Reply, RunOptions, Script, Store } from "../../core/index.ts";
 
 /** Runs a script whose arguments may be numbers. Scripts on the keys of a lock use `scriptCaller` of core instead. */
-export function runScript(
+export function sendScript(
   store: Store,
   script: Script,
   keys: readonly string[],
