@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { type AppProcess, type Payments, startApp, startPayments } from "./site.ts";
@@ -11,11 +11,11 @@ describe("the app on Deno Deploy, which ends it five seconds after SIGINT", { ti
   let locks: Locks;
   let app: AppProcess;
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     [gateway, payments] = await Promise.all([startGateway({ port: 0, tokens: TOKEN }), startPayments()]);
     locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });
   });
-  afterAll(async () => {
+  afterEach(async () => {
     await app?.stop();
     await payments?.stop();
     await gateway?.close();

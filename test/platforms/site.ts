@@ -154,6 +154,8 @@ export async function startApp(
   const output: string[] = [];
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => output.push(String(data)));
   const gone = once(child, "exit");
+  // Such a script dies of a signal at once. The app has ended when nothing writes to its output any more.
+  const closed = once(child, "close");
 
   const url = `http://127.0.0.1:${port}`;
   const kill = (signal: NodeJS.Signals) => {
@@ -163,14 +165,14 @@ export async function startApp(
       // The process group has ended.
     }
   };
-  const end = async (signal: NodeJS.Signals) => {
+  const end = async (signal: NodeJS.Signals, until = closed) => {
     kill(signal);
     const deadline = setTimeout(() => kill("SIGKILL"), 5000);
-    await gone;
+    await until;
     clearTimeout(deadline);
   };
   const stop = async () => {
-    await end("SIGTERM");
+    await end("SIGTERM", gone);
     kill("SIGKILL");
   };
   const answers = async () => {
