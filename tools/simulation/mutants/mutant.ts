@@ -1,4 +1,7 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "rolldown";
 import type { FaultKind } from "../../../packages/dev/testing/simulation/index.ts";
@@ -53,8 +56,21 @@ export async function loadMutant<Exports = Code>(
   const sources = changedSources(mutant);
   const program = entries.map((entry) => `export * from ${JSON.stringify(path(entry))};`).join("");
   const changed: Plugin = { name: "mutant", load: (id) => sources.get(id) ?? null };
-  const code = await bundled(program, path("core/index.ts"), { platform: "neutral", plugins: [changed] });
-  return await import(`data:text/javascript,${encodeURIComponent(code)}#${mutant.name}`);
+  const options = { platform: "neutral", plugins: [changed] } as const;
+  // By default the bundler looks for dead code, which takes ten times as long as the rest.
+  return loadModule(await bundled(program, path("core/index.ts"), options, { minify: false }));
+}
+
+/** From a file, since a `data:` URL would put the whole code into each line of an error's stack. */
+function loadModule<Exports>(code: string): Exports {
+  const folder = mkdtempSync(join(tmpdir(), "holdfast-mutant-"));
+  const file = join(folder, "mutant.mjs");
+  try {
+    writeFileSync(file, code);
+    return createRequire(import.meta.url)(file);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }
 
 /** The changed sources by absolute path. For Lua, those are the files that are generated from it. */
