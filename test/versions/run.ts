@@ -1,4 +1,5 @@
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { delimiter } from "node:path";
 import { fileURLToPath } from "node:url";
 import { findCondaInstaller, installFromConda } from "../../scripts/programs/conda.ts";
@@ -37,16 +38,28 @@ if (findCondaInstaller() === undefined) {
   );
   process.exit(SKIPPED);
 }
-const failed = Object.entries(SERVERS).filter(([name, server]) => {
-  console.log(`\n${name}`);
+const installed = Object.entries(SERVERS).map(([name, server]) => ({
+  name,
+  folder: installFromConda(server, serversHome()),
+}));
+// The tests spend most of their time waiting for leases and timeouts, so the servers are tested side by side.
+const results = await Promise.all(installed.map(({ name, folder }) => passes(name, folder)));
+const failed = results.filter((passed) => !passed).length;
+console.log(`\n${results.length - failed} servers passed, ${failed} failed`);
+process.exitCode = failed === 0 ? 0 : 1;
+
+/** Runs the tests on the server in this folder, and prints their output in one piece. */
+async function passes(name: string, folder: string): Promise<boolean> {
   // Tests look for `redis-server` on the PATH.
-  const PATH = `${installFromConda(server, serversHome())}${delimiter}${process.env.PATH}`;
-  const { status } = spawnSync(
-    "npx",
-    ["vitest", "run", "--project", "timed", "-t", "\\[redis-server\\]", ...TESTS],
-    { cwd: ROOT, stdio: "inherit", env: { ...process.env, PATH, HOLDFAST_REDIS_SERVER: "" } },
-  );
-  return status !== 0;
-});
-console.log(`\n${Object.keys(SERVERS).length - failed.length} servers passed, ${failed.length} failed`);
-process.exitCode = failed.length === 0 ? 0 : 1;
+  const PATH = `${folder}${delimiter}${process.env.PATH}`;
+  const child = spawn("npx", ["vitest", "run", "--project", "timed", "-t", "\\[redis-server\\]", ...TESTS], {
+    cwd: ROOT,
+    stdio: ["ignore", "pipe", "pipe"],
+    env: { ...process.env, PATH, HOLDFAST_REDIS_SERVER: "" },
+  });
+  const output: Buffer[] = [];
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => output.push(data));
+  const [status] = await once(child, "close");
+  console.log(`\n${name}\n${Buffer.concat(output)}`);
+  return status === 0;
+}
