@@ -4,6 +4,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { ReadableStream } from "node:stream/web";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import express, { type ErrorRequestHandler, type RequestHandler } from "express";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
@@ -72,6 +73,14 @@ describe("in Express", () => {
     ["next(error)", (_, __, next) => next(new Error("no")), "500 no", true],
     ["an HTTP error that frees the key", () => Promise.reject(httpError(429)), "429 no", false],
     ["an error with the status of another request", () => Promise.reject(otherError(429)), "429 no", true],
+    ["a 503 in its own call", (_, response) => void response.status(503).send("no"), "503 no", false],
+    ["next() with a 503 in its own call", (_, __, next) => next(httpError(503)), "503 no", false],
+    [
+      "a 503 whose body it awaits",
+      async (_, response) => response.status(503).send(await nextTurn("no")),
+      "503 no",
+      false,
+    ],
     ["a router", express.Router().post("/", (_, response) => response.send("paid")), "200 paid", true],
     [
       "a router's 429",
@@ -82,56 +91,6 @@ describe("in Express", () => {
   ])("the handler responds with %s", async (_, handler, seen, isStored) => {
     const { send } = await start(handler);
     expect([await send(), await send()]).toEqual([seen, isStored ? `${seen} replayed` : seen]);
-  });
-
-  it("the 408 of a timeout in front does not free the key", async () => {
-    const [begun, finish] = [gate(), gate()];
-    const pay = vi.fn(() => Promise.resolve(begun.open()).then(() => finish.opened));
-    const timeout: RequestHandler = (_request, response, next) => {
-      if (pay.mock.calls.length === 0) void begun.opened.then(() => response.status(408).send("slow"));
-      next();
-    };
-    const { send } = await start(pay, {}, timeout);
-    expect(await send()).toBe("408 slow");
-    finish.open();
-    expect([await send(), pay.mock.calls.length]).toEqual(["409 answer-not-kept", 1]);
-  });
-
-  it("the 503 of a timeout in front does not free the key of a handler that works in a callback", async () => {
-    const begun = gate();
-    const pay = vi.fn(begun.open);
-    const timeout: RequestHandler = (_request, response, next) => {
-      if (pay.mock.calls.length === 0) void begun.opened.then(() => response.sendStatus(503));
-      next();
-    };
-    const { send } = await start(pay, {}, timeout);
-    expect([await send(), await send()]).toEqual(["503 Service Unavailable", "409 answer-not-kept"]);
-    expect(pay).toHaveBeenCalledTimes(1);
-  });
-
-  it("the 503 of a timeout in a wrapped router does not free the key", async () => {
-    const pay = vi.fn();
-    // As connect-timeout does when its time is up.
-    const timeout: RequestHandler = (_request, _response, next) => {
-      setImmediate(() => next(Object.assign(httpError(503), { code: "ETIMEDOUT" })));
-      next();
-    };
-    const { send } = await start(express.Router().use(timeout, pay));
-    expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 no", "503 no replayed", 1]);
-  });
-
-  it.each<[string, RequestHandler, string[]]>([
-    ["answers", (_, response) => response.status(503).send("slow"), ["503 slow", "409 answer-not-kept"]],
-    ["passes on an error", (_, __, next) => next(httpError(408)), ["408 no", "408 no replayed"]],
-  ])("a timeout in a wrapped router that %s does not free the key", async (_, onTimeout, seen) => {
-    const pay = vi.fn();
-    const timeout: RequestHandler = (request, response, next) => {
-      setImmediate(onTimeout, request, response, next);
-      next();
-    };
-    const { send } = await start(express.Router().use(timeout, pay));
-    expect([await send(), await send()]).toEqual(seen);
-    expect(pay).toHaveBeenCalledTimes(1);
   });
 
   it("a read-only method of the response can be called, and its refusal is the handler's", async () => {

@@ -1,5 +1,6 @@
 import type { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { fastify, type RouteHandlerMethod } from "fastify";
 import { describe, expect, it, onTestFinished } from "vitest";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
@@ -31,6 +32,14 @@ describe("in Fastify", () => {
     ["a value and a 429", async (_, reply) => `no${reply.code(429).statusCode}`, "429 [no429]", false],
     ["the reply", async (_, reply) => reply.code(402).send("no"), "402 [no]", true],
     ["the reply and a 429", async (_, reply) => reply.code(429).send("no"), "429 [no]", false],
+    [
+      "the reply and a 503",
+      (_, reply) => nextTurn().then(() => reply.code(503).send("no")),
+      "503 [no]",
+      false,
+    ],
+    ["a 503 in its own call", (_, reply) => void reply.code(503).send("no"), "503 [no]", false],
+    ["a 503 as a returned error", async () => httpError(503), "503 [no]", false],
     ["a callback", (_, reply) => void setTimeout(() => reply.send("paid"), 5), "200 [paid]", true],
     ["an HTTP error that frees the key", () => Promise.reject(httpError(429)), "429 [no]", false],
     ["an error with the status of another request", () => Promise.reject(otherError(429)), "429 [no]", true],

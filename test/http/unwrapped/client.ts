@@ -34,7 +34,7 @@ export function serveScenes(app: RequestListener): Promise<Serving> {
 /** Not `fetch`, which hides some headers and refuses some statuses. */
 export async function send(
   url: string,
-  { id }: Scene,
+  { id }: { readonly id: string },
   more: object = {},
   leave?: Promise<void>,
 ): Promise<Seen> {

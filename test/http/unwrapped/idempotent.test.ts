@@ -43,10 +43,12 @@ const asReplayed = (seen: Seen) => without([...FRAMING, "set-cookie", "idempoten
 const problemOf = ({ status, body }: Seen) => (status === 409 ? JSON.parse(body).code : undefined);
 
 /** Whether the documents allow that a retry is told that the response was not kept. */
-function mayBeLost(form: string, { reply, bytes }: Plan, expected: Seen): boolean {
+function mayBeLost(form: string, { reply, bytes, style }: Plan, expected: Seen): boolean {
   // A wrapper around a fetch handler cannot see the 500 that the framework makes of an error.
   const isUnseen = form === "a fetch handler" && expected.body === "Internal Server Error";
-  return isUnseen || expected === BROKEN || reply === "broken off" || bytes === TOO_LONG;
+  // The 503 of a callback may be that of a timeout.
+  const mayBeTimeout = /Express|Fastify/.test(form) && style !== "async" && expected.status === 503;
+  return isUnseen || mayBeTimeout || expected === BROKEN || reply === "broken off" || bytes === TOO_LONG;
 }
 
 it.each(Object.entries(FORMS))(

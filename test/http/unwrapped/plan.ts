@@ -34,7 +34,8 @@ const HEADERS = [
 const REFUSED_HEADER = ["location", "/thanks?name=Łódź"] as const;
 
 /** Every value is as likely as any other, unless it is listed twice. */
-const oneOf = <const T extends unknown[]>(...values: T) => fc.noBias(fc.constantFrom<T[number][]>(...values));
+export const oneOf = <const T extends unknown[]>(...values: T) =>
+  fc.noBias(fc.constantFrom<T[number][]>(...values));
 
 export const plans: fc.Arbitrary<Plan> = fc
   .record({

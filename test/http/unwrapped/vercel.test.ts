@@ -26,7 +26,8 @@ const aroundFetch =
     withVercelCron(String(request.headers.get("x-scene")), handler, options)(request);
 
 beforeAll(() => {
-  for (const level of ["info", "error"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+  for (const level of ["info", "warn", "error"] as const)
+    vi.spyOn(console, level).mockImplementation(() => {});
 });
 
 it.each([

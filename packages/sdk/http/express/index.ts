@@ -20,8 +20,8 @@ type Request = IncomingMessage & ParsedRequest;
  * The handler gets a proxy of the response, by which its own refusal is told from that of a timeout in front. If the
  * client leaves, the response stays open to the handler until it has ended, so that a retry gets it.
  *
- * If the handler calls `next()`, the rest of the request counts as the handler. Its 408 or 503, like that of a
- * router, may come from a timeout, and does not free the key.
+ * A 408 or 503 frees the key only if the handler ends with it. One that comes later, from a callback or a router, may be
+ * that of a timeout. If the handler calls `next()`, the rest of the request counts as such a callback.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
@@ -38,13 +38,17 @@ export function idempotent<Handler extends NodeHandler>(
   checkHandler(handler);
   const guard = createGuard<[Request, ServerResponse]>("idempotent", options);
 
-  function wrapped(request: Request, response: ServerResponse, next: (error?: unknown) => void): void {
-    handleOnNode(guard, {
+  // It returns its promise, so that a wrapper around this one sees the handler end.
+  function wrapped(
+    request: Request,
+    response: ServerResponse,
+    next: (error?: unknown) => void,
+  ): Promise<unknown> {
+    return handleOnNode(guard, {
       args: [request, response],
       request,
       response,
       headers: response.getHeaders(),
-      isRouter: "use" in handler,
       async callHandler(given, passOn) {
         await handler(request, given, (error?: unknown) => passOn(error, () => next(error)));
       },

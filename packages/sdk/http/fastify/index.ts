@@ -29,6 +29,8 @@ interface Reply {
  * The handler gets a proxy of the reply, by which its own refusal is told from that of a timeout in front. If the client
  * leaves, the reply stays open to the handler until it has been sent, so that a retry gets it.
  *
+ * A 408 or 503 frees the key only if the handler ends with it. One from a callback may be that of a timeout.
+ *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
@@ -42,23 +44,22 @@ export function idempotent<Handler extends NodeHandler>(
   checkHandler(handler);
   const guard = createGuard<[Request, Reply]>("idempotent", options);
 
-  function wrapped(this: unknown, request: Request, reply: Reply): Promise<unknown> {
-    return handleOnNode(guard, {
+  async function wrapped(this: unknown, request: Request, reply: Reply): Promise<unknown> {
+    const payload = await handleOnNode(guard, {
       args: [request, reply],
       request: request.raw,
       response: reply.raw,
       headers: reply.getHeaders(),
-      callHandler: async (given) => {
+      callHandler: (given) => {
         const result = handler.call(this, request, given);
         // A handler that is not async may send later. Awaiting the reply keeps Fastify from sending an empty one.
-        if (result === undefined) return reply;
-        const payload = await result;
-        // Fastify sends an empty response only to a client that is still there, but a retry needs it too.
-        const isLeftOut = !reply.sent && !reply.raw.headersSent && request.raw.socket?.destroyed;
-        if (payload === undefined && isLeftOut && idempotentRun(request)) reply.send();
-        return payload;
+        return result === undefined ? given : result;
       },
     });
+    // Fastify sends an empty response only to a client that is still there, but a retry needs it too.
+    const isLeftOut = !reply.sent && !reply.raw.headersSent && request.raw.socket?.destroyed;
+    if (payload === undefined && isLeftOut && idempotentRun(request)) reply.send();
+    return payload;
   }
   return wrapped as Handler;
 }

@@ -1,31 +1,27 @@
 import type { ServerResponse } from "node:http";
+import type { Socket } from "node:net";
 import { isResponse } from "../../runs/results/response-rule.ts";
 import { readUpTo } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
-import {
-  freesKey,
-  repeatsAfterCutOff,
-  type StoreRules,
-  type Verdict,
-  verdictAfterCutOff,
-} from "../remember.ts";
+import { freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
 import { readResponse } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 import { toHeaders } from "./head.ts";
+import { followLastAct } from "./last-act.ts";
+import { overlay } from "./overlay.ts";
 import { watchStatus } from "./own-status.ts";
 import { type Recorded, record } from "./recording.ts";
 import type { Output } from "./send.ts";
 
 // The work lasts until the response has ended, whether or not its caller is still there. The key remembers that
 // response, whoever has given it. Only a refusal needs an author: it frees the key if it is the handler's own.
+// A timeout may be hidden inside the handler, so a status that timeouts give must also be the handler's last act.
 
 /** The handler of one request. */
 export interface NodeCall<Given> {
   readonly response: ServerResponse;
   /** The response as the framework passes it to a handler. */
   readonly given: Given;
-  /** A router has many steps. One of them may be a timeout, which answers while another is still at work. */
-  readonly isRouter?: boolean;
   /** If the handler leaves the response to later code, as with `next(error)`, it does so through `passOn`. */
   callHandler(given: Given, passOn: (error: unknown, next: () => void) => void): unknown;
 }
@@ -39,20 +35,32 @@ export interface NodeWork extends Work {
 
 /** Calls the handler, and finds what the key remembers of it. */
 export function followHandler<Given extends object>(
-  { response: target, given, isRouter, callHandler }: NodeCall<Given>,
+  { response: target, given, callHandler }: NodeCall<Given>,
   output: Output,
   rules: StoreRules,
   lost: AbortSignal,
 ): NodeWork {
   const recording = record(target, output, rules.maxAnswerBytes);
   const ownStatuses = new Set<number>();
+  const lastAct = followLastAct<number | "hang up">();
   let passedOn: { readonly error: unknown } | undefined;
-  const watched = watchStatus(given, target, (status) => ownStatuses.add(status));
+  const watched = watchStatus(given, target, give, lastAct.end);
+  const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAct.note("hang up"));
+  // Otherwise a destroyed socket is a caller that has left, and a callback may still answer.
+  void lastAct.known.then((act) => act === "hang up" && recording.stop());
   lost.addEventListener("abort", recording.stop);
+
+  function give(status: number): void {
+    ownStatuses.add(status);
+    lastAct.note(status);
+  }
 
   function passOn(error: unknown, next: () => void): void {
     if (!target.headersSent) passedOn = { error };
-    if (error) recording.fail();
+    if (error) {
+      lastAct.note(meaningOf(error).status);
+      recording.fail();
+    }
     // Express closes the connection for an error that comes after the response.
     recording.afterEnd(next);
   }
@@ -60,11 +68,14 @@ export function followHandler<Given extends object>(
   async function run(): Promise<unknown> {
     try {
       const value = await callHandler(watched, passOn);
-      if (value instanceof Error) passedOn ??= { error: value };
-      if (isResponse(value)) ownStatuses.add(value.status);
+      if (value instanceof Error) passOn(value, () => {});
+      if (isResponse(value)) give(value.status);
+      lastAct.end();
       return value;
     } catch (error) {
-      await new Promise<void>((resolve) => passOn(error || new Error("rejected"), resolve));
+      const passed = new Promise<void>((resolve) => passOn(error || new Error("rejected"), resolve));
+      lastAct.end();
+      await passed;
       throw error;
     }
   }
@@ -80,26 +91,25 @@ export function followHandler<Given extends object>(
     if (!response.body) await readUpTo(recorded.body, rules.maxAnswerBytes);
     const stored = { ...(await readResponse(response, rules)).stored, status };
     if (status < 400) return stored;
-    if (passedOn?.error) return errorFreesKey(passedOn.error, rules, isRouter) ? undefined : stored;
-    if (!freesKey(response, rules)) return stored;
-    // After `next()`, the rest of the request is the handler. It has no proxy, and has many steps like a router.
-    if ((passedOn || isRouter) && mayBeTimeout(status)) throw new Error("the refusal may be a timeout's.");
-    const isOwn = passedOn || ownStatuses.has(status);
-    if (!isOwn) throw new Error("the refusal is not the handler's.");
+    const said = passedOn?.error ? meaningOf(passedOn.error) : response;
+    if (!freesKey(said, rules)) return stored;
+    // After `next()`, the rest of the request is the handler, and has no proxy.
+    if (!passedOn && !ownStatuses.has(status)) throw new Error("the refusal is not the handler's.");
+    // The handler may be waiting for the events of its response.
+    recording.stop();
+    if (mayBeTimeout(said.status) && said.status !== (await lastAct.known))
+      throw new Error("the refusal may be a timeout's.");
     return undefined;
   }
 
-  return {
-    result,
-    release: recording.release,
-    verdict: recording.begun
-      .then(judge)
-      .finally(recording.stop)
-      // The key stays in progress as long as the handler is known to run.
-      .catch(() => ended.then(() => verdictAfterCutOff(rules))),
-    mustNotWait: afterCollecting(recording.begun),
-    abandon() {},
-  };
+  const verdict = recording.begun
+    .then(judge)
+    .finally(recording.stop)
+    .finally(stopWatchingSocket)
+    // The key stays in progress as long as the handler is known to run.
+    .catch(() => ended.then(() => verdictAfterCutOff(rules)));
+  const mustNotWait = afterCollecting(recording.begun);
+  return { result, release: recording.release, verdict, mustNotWait, abandon() {} };
 }
 
 const WITHOUT_BODY = [204, 205, 304];
@@ -116,13 +126,22 @@ function mayBeTimeout(status: number): boolean {
 
 /**
  * Only an error that was made to be answered, by http-errors or @fastify/error, is a response of the handler's own. Any
- * other counts as a 500: its status may be that of a request that failed halfway through the work. So does that of
- * a timeout, whose route is still at work. The code of connect-timeout is known even if a function hides its router.
+ * other counts as a 500: its status may be that of a request that failed halfway through the work.
  */
-function errorFreesKey(error: unknown, rules: StoreRules, isRouter = false): boolean {
-  const { name, code, expose, statusCode, headers } = Object(error);
+function meaningOf(error: unknown): Pick<Response, "status" | "headers"> {
+  const { name, expose, statusCode = 500, headers } = Object(error);
   const isMadeToBeAnswered = typeof expose === "boolean" || name === "FastifyError";
-  const isTimeout = code === "ETIMEDOUT" || (isRouter && mayBeTimeout(statusCode));
-  if (!isMadeToBeAnswered || isTimeout) return repeatsAfterCutOff(rules);
-  return freesKey({ status: statusCode ?? 500, headers: new Headers(headers) }, rules);
+  return isMadeToBeAnswered ? { status: statusCode, headers } : { status: 500, headers: new Headers() };
+}
+
+/** Returns the function that ends this. The stand-ins of tests may have no such socket. */
+function watchDestroy(socket: Socket | undefined, onCall: () => void): () => void {
+  if (!socket?.destroy) return () => {};
+  const destroy = socket.destroy.bind(socket);
+  return overlay(socket, {
+    destroy(error?: Error) {
+      onCall();
+      return destroy(error);
+    },
+  });
 }

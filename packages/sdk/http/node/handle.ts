@@ -31,7 +31,7 @@ export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
 /** Settles like the handler. If that does not run, it resolves to `undefined` when the caller has been answered. */
 export async function handleOnNode<Args extends readonly [ParsedRequest, object]>(
   guard: Guard<Args>,
-  { args, request, response, headers, isRouter = false, callHandler }: NodeExchange<Args>,
+  { args, request, response, headers, callHandler }: NodeExchange<Args>,
 ): Promise<unknown> {
   const [parsed, given] = args;
   const head = headOf(request, parsed.originalUrl ?? request.url ?? "/", response);
@@ -50,12 +50,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
       start(run, rules) {
         setRun(parsed, run);
         const inherited = toHeaders(Object.entries(headers));
-        work = followHandler(
-          { response, given, isRouter, callHandler },
-          output,
-          { ...rules, inherited },
-          run.signal,
-        );
+        work = followHandler({ response, given, callHandler }, output, { ...rules, inherited }, run.signal);
         // The framework has to see the handler's end before there can be a response to store.
         started.resolve(work.result);
         return work;

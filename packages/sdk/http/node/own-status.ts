@@ -8,20 +8,26 @@ import type { ServerResponse } from "node:http";
  * Returns the proxy for the handler.
  *
  * @param given - The framework's response: `target`, or an object that has it as a member.
- * @param onStatus - Called with each status that the handler sets.
+ * @param onStatus - Called with the handler's status when it sets that, and again when it ends the response.
+ * @param onAwait - Called when the handler returns or awaits Fastify's reply, which settles only once it is sent.
  */
 export function watchStatus<Given extends object>(
   given: Given,
   target: ServerResponse,
   onStatus: (status: number) => void,
+  onAwait: () => void,
 ): Given {
   const proxies = new Map<unknown, object>([given, target].map((real) => [real, proxyOf(real)]));
   const forHandler = (value: unknown) => proxies.get(value) ?? value;
+  let own: number | undefined;
 
   function watched<T>(act: () => T): T {
+    if (target.writableEnded) return act();
     const before = target.statusCode;
     const result = act();
-    if (target.statusCode !== before) onStatus(target.statusCode);
+    const isChanged = target.statusCode !== before;
+    if (isChanged) own = target.statusCode;
+    if (own && (isChanged || target.writableEnded)) onStatus(own);
     return result;
   }
 
@@ -34,6 +40,7 @@ export function watchStatus<Given extends object>(
         if (!isMethod(key, value)) return forHandler(value);
         // Node compares `this` with the response that a socket belongs to.
         return function (this: unknown, ...args: unknown[]) {
+          if (key === "then") onAwait();
           const self = this === proxies.get(real) ? real : this;
           return forHandler(watched(() => value.apply(self, args)));
         };

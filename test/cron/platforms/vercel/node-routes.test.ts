@@ -18,7 +18,8 @@ const HEADERS = {
 let options: { store: ReturnType<typeof memoryStore>; env: object };
 beforeEach(() => {
   options = { store: memoryStore(), env: { CRON_SECRET } };
-  for (const level of ["info", "error"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+  for (const level of ["info", "warn", "error"] as const)
+    vi.spyOn(console, level).mockImplementation(() => {});
 });
 afterEach(() => {
   vi.restoreAllMocks();
@@ -125,6 +126,35 @@ it("withVercelCron has failed if its handler begins a response and then passes o
   await expect(call().then((answer) => answer.text())).rejects.toThrow();
   expect(await states()).toEqual(["failed"]);
   expect(next.mock.calls).toEqual([[error]]);
+});
+
+it.each(["its caller leaves", "its time is up"])(
+  "a handler that has returned without ending its response is logged when %s, and may still end it",
+  async (moment) => {
+    const caller = new AbortController();
+    let end = () => {};
+    function handler(_req: IncomingMessage, res: ServerResponse): void {
+      end = () => void res.end();
+      if (moment === "its caller leaves") caller.abort();
+    }
+    const limit = moment === "its time is up" && { lockAtMostForMs: 1000 };
+    const { call, states } = await start(withVercelCron("job", handler, { ...options, ...limit }));
+    const answered = call({ signal: caller.signal }).catch(() => {});
+    const logged = [[expect.stringMatching(/handler of job .* without ending its response/)]];
+    await expect.poll(() => vi.mocked(console.warn).mock.calls, { timeout: 10_000 }).toEqual(logged);
+    end();
+    await answered;
+    if (!limit) expect(await states()).toEqual(["succeeded"]);
+  },
+);
+
+it("nothing is logged for a handler that has ended its response and returns after its caller has gone", async () => {
+  const { call, states } = await start(
+    withVercelCron("job", (_req, res) => new Promise((resolve) => res.end().once("close", resolve)), options),
+  );
+  await call();
+  expect(await states()).toEqual(["succeeded"]);
+  expect(console.warn).not.toHaveBeenCalled();
 });
 
 it("Vercel is asked to keep the function alive until a run that has answered is recorded", async () => {

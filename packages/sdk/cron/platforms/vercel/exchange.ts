@@ -2,6 +2,7 @@ import { invalid } from "../../../core/errors.ts";
 import {
   type NodeRequest,
   type NodeResponse,
+  nodeClosed,
   nodeEnded,
   toWebRequest,
   writeAnswer,
@@ -43,6 +44,8 @@ export interface Exchange {
   hasAnswered(): boolean;
   /** A `(req, res)` handler may return before its work is done. Called before it, this resolves when it has answered. */
   ended(): Promise<void>;
+  /** Resolves when the connection of a `(req, res)` handler has closed. */
+  closed(): Promise<void>;
   /** Answers with this response. Returns what the route must return. */
   answer(response: Response): Promise<Response | undefined>;
 }
@@ -69,6 +72,7 @@ export function readExchange(maker: string, [first, second]: readonly unknown[])
     return {
       ...sharing(input as NodeRequest, second),
       ended: () => nodeEnded(second),
+      closed: () => nodeClosed(second),
       answer: (response) => writeAnswer(response, second),
     };
   throw invalid(
@@ -84,6 +88,7 @@ function returning(request: WebRequest): Exchange {
     status: () => undefined,
     hasAnswered: () => false,
     ended: async () => {},
+    closed: async () => {},
     answer: async (response) => response,
   };
 }

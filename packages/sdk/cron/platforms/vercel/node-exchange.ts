@@ -36,7 +36,7 @@ export function nodeEnded(res: NodeResponse): Promise<void> {
   const { end, destroy } = res;
   // The stand-ins of tests often lack these members. Their handler is done when it returns.
   if (res.writableEnded !== false || !res.once || !destroy) return Promise.resolve();
-  const event = (name: "close" | "pipe") => new Promise<void>((resolve) => res.once?.(name, resolve));
+  const piped = new Promise<void>((resolve) => res.once?.("pipe", resolve));
   return new Promise((resolve, reject) => {
     // No event reports these calls once the connection is closed.
     res.end = (...args) => {
@@ -49,8 +49,13 @@ export function nodeEnded(res: NodeResponse): Promise<void> {
       return destroy.call(res, error);
     };
     // A stream or a file that is piped into a closed connection never ends the response.
-    void Promise.all([event("pipe"), res.destroyed || event("close")]).then(() => resolve());
+    void Promise.all([piped, nodeClosed(res)]).then(() => resolve());
   });
+}
+
+/** Resolves when the connection has closed. */
+export function nodeClosed(res: NodeResponse): Promise<void> {
+  return new Promise((resolve) => (res.destroyed ? resolve() : res.once?.("close", resolve)));
 }
 
 /** These describe a body as it was received, and `fetch` has decoded it since. */

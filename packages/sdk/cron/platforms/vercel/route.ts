@@ -1,4 +1,5 @@
 import type { CronHandlerOptions, ScheduledRun } from "../handler.ts";
+import { awaitEnd } from "./await-end.ts";
 import { createDelivery } from "./delivery.ts";
 import { type RouteAnswer, type RouteInput, readExchange } from "./exchange.ts";
 import { watchNext } from "./watch-next.ts";
@@ -73,14 +74,14 @@ export function withVercelCron<
   return async (...args): Promise<Awaited<Result> | RouteAnswer<Input>> => {
     const exchange = readExchange("withVercelCron", args);
     let latestCall: Promise<Result> | undefined;
-    const answer = await deliver(exchange, async () => {
+    const answer = await deliver(exchange, async (run) => {
       const ended = exchange.ended();
       // The handler's own error comes first.
       ended.catch(() => {});
       const watched = watchNext(args, exchange);
       latestCall = (async () => handler(...watched.args))();
       const result = await latestCall;
-      await Promise.race([ended, watched.cutOff]);
+      await awaitEnd(Promise.race([ended, watched.cutOff]), exchange, run);
       return result;
     });
     if (latestCall) return await latestCall;

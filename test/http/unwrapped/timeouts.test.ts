@@ -1,0 +1,123 @@
+import type { RequestListener } from "node:http";
+import express, { type RequestHandler } from "express";
+import fc from "fast-check";
+import { fastify, type RouteHandlerMethod } from "fastify";
+import { expect, it, vi } from "vitest";
+import * as forExpress from "../../../packages/sdk/http/express/index.ts";
+import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { gate } from "../../support/order.ts";
+import { serve } from "../../support/serve.ts";
+import { BROKEN, PATIENCE, send } from "./client.ts";
+import { oneOf } from "./plan.ts";
+import { type SlowWork, slowExpressApp, slowFastifyApp, type Timeout } from "./timeout-apps.ts";
+
+// Requests that end without the handler's response. The work runs once, and its key does not stay in progress.
+
+const options = { store: memoryStore() };
+const same = <T>(handler: T) => handler;
+const inExpress = (handler: RequestHandler) => forExpress.idempotent(handler, options);
+const inFastify = (handler: RouteHandlerMethod) => forFastify.idempotent(handler, options);
+
+const timeouts: fc.Arbitrary<Timeout> = fc
+  .record({
+    place: oneOf("in front", "in the handler", "in a router", "in a hidden router", "after next()"),
+    way: oneOf("answers", "passes on an error"),
+    status: oneOf(408, 429, 500, 503, 504),
+    style: oneOf("async", "callback"),
+    workEnds: oneOf("at once", "after the response"),
+  })
+  // Inside the handler, nothing tells a timeout's 429 from that of a callback, which is a refusal.
+  .filter(({ place, status }) => place === "in front" || status !== 429);
+
+const retry = (url: string, id: string) =>
+  vi.waitFor(async () => {
+    const seen = await send(url, { id });
+    expect(seen.body).not.toContain("in-progress");
+    return seen;
+  }, PATIENCE);
+
+/** Sends a request that times out, and repeats it during the work and after it. */
+async function play(
+  { workEnds }: Timeout,
+  create: (slow: SlowWork) => RequestListener | Promise<RequestListener>,
+) {
+  const id = crypto.randomUUID();
+  const finish = gate();
+  let fire = () => {};
+  let runs = 0;
+  const app = await create({
+    onTimeUp(given) {
+      fire = given;
+    },
+    work() {
+      runs++;
+      setImmediate(fire);
+      if (workEnds === "at once") setImmediate(finish.open);
+      return finish.opened;
+    },
+  });
+  await using server = await serve(app);
+  const first = await send(server.url, { id });
+  await send(server.url, { id });
+  finish.open();
+  await retry(server.url, id);
+  return { first, runs };
+}
+
+it.each([
+  ["Express", slowExpressApp, inExpress],
+  ["Fastify", slowFastifyApp, inFastify],
+] as const)("in %s, a timeout answers as without the wrapper, and frees no key", async (_, create, wrap) => {
+  const property = fc.asyncProperty(timeouts, async (timeout) => {
+    const { first } = await play(timeout, (slow) => create(timeout, slow, same));
+    expect(await play(timeout, (slow) => create(timeout, slow, wrap as typeof same))).toEqual({
+      first,
+      runs: 1,
+    });
+  });
+  await fc.assert(property, { numRuns: 50, endOnFailure: true });
+});
+
+type Destroy = (response: { destroy(): unknown }, socket: { destroy(error?: Error): unknown }) => unknown;
+
+const DESTROYS: [string, Destroy][] = [
+  ["its response", (response) => void response.destroy()],
+  ["its socket", (_, socket) => void socket.destroy()],
+  [
+    "its socket after other work",
+    (_, socket) => new Promise(setImmediate).then(() => void socket.destroy(new Error())),
+  ],
+];
+
+it.each(DESTROYS)(
+  "the key of a handler that ends by destroying %s is not left in progress",
+  async (_, given) => {
+    const destroy = vi.fn(given);
+    const viaExpress = express().use(inExpress(({ socket }, response) => destroy(response, socket)));
+    const viaFastify = fastify().post(
+      "/",
+      inFastify(({ socket }, { raw }) => destroy(raw, socket)),
+    );
+    await viaFastify.ready();
+    for (const app of [viaExpress, viaFastify.routing]) {
+      const id = crypto.randomUUID();
+      await using server = await serve(app);
+      expect(await send(server.url, { id })).toBe(BROKEN);
+      expect((await retry(server.url, id)).body).toContain("answer-not-kept");
+    }
+    expect(destroy).toHaveBeenCalledTimes(2);
+  },
+);
+
+it("a retry gets the response of a callback whose socket a timeout of the server has destroyed", async () => {
+  const id = crypto.randomUUID();
+  const app = express().use(
+    inExpress(({ socket }, response) => {
+      socket.setTimeout(1).once("close", () => response.send("paid"));
+    }),
+  );
+  await using server = await serve(app);
+  expect(await send(server.url, { id })).toBe(BROKEN);
+  expect((await retry(server.url, id)).body).toBe("paid");
+});
