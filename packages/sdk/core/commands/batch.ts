@@ -1,5 +1,6 @@
 import { invalid } from "../errors.ts";
 import { commandRules } from "./redis-commands.ts";
+import { checkSyntax } from "./write-syntax.ts";
 
 /** The reads or the writes of a transaction, checked, and encoded for `lib/batch.lua`. */
 export interface Batch {
@@ -17,23 +18,6 @@ const MAX_COMMANDS = 1000;
 const MAX_WORDS = 1000;
 /** ioredis passes all words of a request as the arguments of one function, of which V8 allows about 100,000. */
 const MAX_ARGUMENTS_IN_ALL = 20_000;
-/** Commands whose arguments end in pairs, and the number of words before those. */
-const WORDS_BEFORE_PAIRS: Readonly<Record<string, number>> = { HMSET: 2, HSET: 2, MSET: 1, MSETNX: 1 };
-/** Where commands take an amount or a time, which callers compute. Redis would refuse a fraction after earlier writes. */
-const WHOLE_NUMBER_AT: Readonly<Record<string, number>> = {
-  DECRBY: 2,
-  INCRBY: 2,
-  HINCRBY: 3,
-  EXPIRE: 2,
-  EXPIREAT: 2,
-  PEXPIRE: 2,
-  PEXPIREAT: 2,
-  PSETEX: 2,
-  SETEX: 2,
-};
-
-/** The options of SET that are followed by a time. */
-const EXPIRY_OPTION = /^(EX|PX)(AT)?$/i;
 
 /** @throws HoldfastError `invalid-argument` unless these are commands that a transaction can run. */
 export function parseBatch(kind: BatchKind, commands: unknown): Batch {
@@ -77,26 +61,11 @@ function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly
   const named = `${which} (${name})`;
   const words = [name, ...args.map((arg, i) => toWord(arg, i + 1, named))];
   checkLength(named, words, rule.arity);
-  const wholeAt = findWholeNumber(words);
-  if (wholeAt !== undefined && !/^-?\d+$/.test(words[wholeAt] ?? ""))
-    throw invalid(
-      `argument ${wholeAt} of ${named} must be a whole number. Round it, or count in a smaller unit, such as cents.`,
-    );
+  checkSyntax(named, words);
   return { words, isKey: rule.isKey };
 }
 
-/** Where the command needs a whole number, if it does. */
-function findWholeNumber(words: readonly string[]): number | undefined {
-  const [name = ""] = words;
-  if (name !== "SET") return WHOLE_NUMBER_AT[name];
-  // The key, the value and that of IFEQ may be any text, such as "ex".
-  const timeAt = words.findIndex(
-    (word, at) => at > 3 && EXPIRY_OPTION.test(words[at - 1] as string) && /^[\d.]+$/.test(word),
-  );
-  return timeAt < 0 ? undefined : timeAt;
-}
-
-function checkLength(which: string, [name = "", ...args]: readonly string[], arity: number): void {
+function checkLength(which: string, [, ...args]: readonly string[], arity: number): void {
   const needed = Math.abs(arity) - 1;
   if (args.length < needed || (arity > 0 && args.length > needed))
     throw invalid(
@@ -104,9 +73,6 @@ function checkLength(which: string, [name = "", ...args]: readonly string[], ari
     );
   if (args.length >= MAX_WORDS)
     throw invalid(`${which} has more than ${MAX_WORDS - 1} arguments; divide it into several commands.`);
-  const beforePairs = WORDS_BEFORE_PAIRS[name];
-  if (beforePairs !== undefined && (args.length + 1 - beforePairs) % 2 !== 0)
-    throw invalid(`${which} lacks the value of its last pair.`);
 }
 
 function toWord(arg: unknown, at: number, which: string): string {

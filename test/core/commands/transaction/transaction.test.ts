@@ -189,6 +189,9 @@ onEveryEngine("transaction", (fixture) => {
       ["a price with cents", [["HINCRBY", "a", "funds", -19.99]], "argument 3 of write 2"],
       ["an amount as text", [["DECRBY", "a", "0.5"]], "must be a whole number"],
       ["a fraction of a second", [["EXPIRE", "a", 1.5]], "must be a whole number"],
+      ["a TTL that has run out", [["SET", "a", "b", "EX", 0]], "must be a whole number, 1 or more"],
+      ["options that exclude each other", [["SET", "a", "b", "nx", "XX"]], "cannot have both NX and XX"],
+      ["a TTL without its option", [["SET", "a", "b", 60]], "is not an option of that command"],
       ["the same as an option of SET", [["SET", "ex", "px", "NX", "ex", 1.5]], "argument 5 of write 2"],
     ])("in the writes, before any of them runs: %s", async (_, writes, text) => {
       const key = fixture.name();

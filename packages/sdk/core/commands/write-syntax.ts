@@ -1,0 +1,167 @@
+import { invalid } from "../errors.ts";
+
+// Redis rolls nothing back, so a write that it refuses for its arguments would leave the writes in front of it applied.
+// This table lets the client refuse such a write first. Servers differ, and it allows what any supported one accepts.
+// A test compares it with each of them on generated commands.
+
+/**
+ * The arguments of the commands, in order. A word in lower case is a kind of argument. Options are in upper case, come
+ * in any order, and have their own arguments after colons; those joined by `|` exclude each other. The kinds after `*`
+ * repeat to the end. The command's arity says how many of the arguments are required.
+ */
+export const WRITE_SYNTAX: Readonly<Record<string, string>> = {
+  "EXPIRE EXPIREAT PEXPIRE PEXPIREAT": "text whole NX|XX NX|GT|LT",
+  "HEXPIRE HEXPIREAT HPEXPIRE HPEXPIREAT": "text count NX|XX NX|GT|LT FIELDS:counted",
+  // Valkey accepts any word in place of FIELDS.
+  HPERSIST: "text text counted",
+  SET:
+    "text text GET NX|XX IFEQ:text|IFNE:text|IFDEQ:text|IFDNE:text " +
+    "KEEPTTL|EX:positive|PX:positive|EXAT:positive|PXAT:positive",
+  GETEX: "text PERSIST|EX:positive|PX:positive|EXAT:positive|PXAT:positive",
+  "SETEX PSETEX": "text positive text",
+  "MSET MSETNX": "* text text",
+  "DECRBY INCRBY": "text whole",
+  INCRBYFLOAT: "text finite",
+  SETBIT: "text count bit",
+  SETRANGE: "text count text",
+  "HSET HMSET": "text * text text",
+  HINCRBY: "text text whole",
+  HINCRBYFLOAT: "text text finite",
+  "LPOP RPOP SPOP": "text count",
+  // Redis 6.2 accepts a negative count here.
+  "ZPOPMAX ZPOPMIN": "text whole",
+  "LREM LSET": "text whole text",
+  "LTRIM ZREMRANGEBYRANK": "text whole whole",
+  LINSERT: "text where text text",
+  LMOVE: "text text side side",
+  ZADD: "text CH INCR NX|XX NX|GT|LT * score text",
+  ZINCRBY: "text score text",
+  ZREMRANGEBYSCORE: "text scoreBound scoreBound",
+  ZREMRANGEBYLEX: "text textBound textBound",
+  GEOADD: "text CH NX|XX * longitude latitude text",
+  XADD:
+    "text NOMKSTREAM KEEPREF|DELREF|ACKED IDMP:filled:filled|IDMPAUTO:filled MAXLEN:sign:count|MINID:sign:id LIMIT:count " +
+    "newId * text text",
+  XTRIM: "text KEEPREF|DELREF|ACKED MAXLEN:sign:count|MINID:sign:id LIMIT:count",
+  XDEL: "text * id",
+  XACK: "text text * id",
+};
+
+/** The numbers that C's `strtod` reads, as Redis does. */
+const SCORE = /^[+-]?(inf(inity)?|(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?|0x[\da-f.]+(p[+-]?\d+)?)$/i;
+const ID = /^\s*\+?\d+(-\s*\+?\d+)?$/;
+
+const isWhole = (word: string) =>
+  /^(0|-?[1-9]\d{0,18})$/.test(word) && BigInt.asIntN(64, BigInt(word)) === BigInt(word);
+const isWithin = (word: string, limit: number) => SCORE.test(word) && Math.abs(Number(word)) <= limit;
+
+/** What an argument of each kind must be, and the test for that. `text` is anything. */
+const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean]>> = {
+  whole: ["a whole number of 64 bits. Round it, or count in a smaller unit, such as cents", isWhole],
+  count: ["a whole number, 0 or more", (word) => isWhole(word) && Number(word) >= 0],
+  positive: [
+    "a whole number, 1 or more. Round a computed time up",
+    (word) => isWhole(word) && Number(word) > 0,
+  ],
+  counted: ["the number of fields that follow it", (word) => isWhole(word) && Number(word) > 0],
+  filled: ["a text that is not empty", (word) => word !== ""],
+  bit: ["0 or 1", (word) => /^[01]$/.test(word)],
+  score: ["a number", (word) => SCORE.test(word)],
+  finite: ["a finite number", (word) => SCORE.test(word) && !/inf/i.test(word)],
+  longitude: ["a longitude from -180 to 180", (word) => isWithin(word, 180)],
+  latitude: ["a latitude from -85.05112878 to 85.05112878", (word) => isWithin(word, 85.05112878)],
+  // Redis takes an empty bound for 0.
+  scoreBound: [
+    'a score, such as 5, "(5" or "-inf"',
+    (word) => SCORE.test(word.replace(/^\(?\s*/, "") || "0"),
+  ],
+  textBound: ['"-", "+", or a text after "[" or "("', (word) => /^([+-]$|[[(])/.test(word)],
+  where: ["BEFORE or AFTER", (word) => /^(BEFORE|AFTER)$/i.test(word)],
+  side: ["LEFT or RIGHT", (word) => /^(LEFT|RIGHT)$/i.test(word)],
+  id: ['the id of an entry, such as "1700000000000-0"', (word) => ID.test(word)],
+  newId: [
+    '"*", or an id above "0-0"',
+    (word) => /^(\d+-)?\*$/.test(word) || (ID.test(word) && /[1-9]/.test(word)),
+  ],
+};
+
+/**
+ * The rules that the table cannot express.
+ *
+ * @param options - The names of a command's options in their order, with the sign before the limit of a stream.
+ * @param rest - The arguments after them.
+ */
+function findConflict(options: string, rest: readonly string[]): string | undefined {
+  // Redis accepts them in the other order.
+  if (/[NX]X.* IF/.test(options)) return "cannot have a comparison after NX or XX";
+  if (options.includes("INCR") && rest.length > 2) return "can have only one pair with INCR";
+  if (options.includes("IDMP") && rest[0] !== "*") return 'needs the id "*" with IDMP or IDMPAUTO';
+  if (options.includes("LIMIT") && !options.includes("~"))
+    return 'needs "~" after MAXLEN or MINID with LIMIT';
+  return undefined;
+}
+
+/**
+ * `which`: how errors name the command. They show none of its arguments, which may be confidential.
+ *
+ * @throws HoldfastError `invalid-argument` if the words do not fit the command's row in the table.
+ */
+export function checkSyntax(which: string, words: readonly string[]): void {
+  const row = Object.entries(WRITE_SYNTAX).find(([names]) => names.split(" ").includes(words[0] as string));
+  if (!row) return;
+  const [once = "", repeated] = row[1].split("*");
+  const upper = words.map((word) => word.toUpperCase());
+  const options: string[] = [];
+  let at = 1;
+
+  function take(kind: string, ifMissing: string): void {
+    const word = words[at];
+    if (word === undefined) throw invalid(`${which} lacks ${ifMissing}.`);
+    if (kind === "sign") {
+      // It may be left out.
+      if (word !== "~" && word !== "=") return;
+      options.push(word);
+    }
+    const [expected, fits] = KINDS[kind] ?? [];
+    if (fits && !fits(word)) throw invalid(`argument ${at} of ${which} must be ${expected}.`);
+    at++;
+    if (kind === "counted") for (let left = Number(word); left > 0; left--) take("text", "a field");
+  }
+
+  function takeOptions(groups: readonly string[]): void {
+    const chosen = new Map<string, string>();
+    while (at < words.length) {
+      const name = upper[at] as string;
+      let kinds: string[] | undefined;
+      for (const group of groups) {
+        const option = group.split("|").find((one) => one.split(":")[0] === name);
+        if (!option) continue;
+        const rival = chosen.get(group) ?? name;
+        if (rival !== name) throw invalid(`${which} cannot have both ${rival} and ${name}.`);
+        chosen.set(group, name);
+        kinds = option.split(":").slice(1);
+      }
+      if (!kinds) break;
+      options.push(name);
+      at++;
+      // If an expiry is given twice, Redis reads only the last one.
+      if (kinds[0] === "positive" && upper.includes(name, at + 1)) kinds = ["text"];
+      for (const kind of kinds) take(kind, `the value of ${name}`);
+    }
+    const conflict = findConflict(options.join(" "), words.slice(at));
+    if (conflict) throw invalid(`${which} ${conflict}.`);
+  }
+
+  // A part is one kind, or all the options that stand together.
+  for (const [part] of once.matchAll(/([A-Z]\S* ?)+|\w+/g)) {
+    if (/^[A-Z]/.test(part)) takeOptions(part.trim().split(" "));
+    else if (at < words.length) take(part, "an argument");
+  }
+  if (repeated) {
+    const kinds = repeated.trim().split(" ");
+    const ifMissing = `a value of its last ${kinds.length === 2 ? "pair" : "entry"}`;
+    do for (const kind of kinds) take(kind, ifMissing);
+    while (at < words.length);
+  }
+  if (at < words.length) throw invalid(`argument ${at} of ${which} is not an option of that command.`);
+}
