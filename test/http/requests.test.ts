@@ -85,6 +85,31 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     },
   );
 
+  it.each(["john.null@example.com", "user:ann_null@example.com", "null.ann@example.com", "ann@null.com"])(
+    "takes %s for a scope and for a key",
+    async (text) => {
+      const key = `${fixture.name()}:${text}`;
+      const app = appOver(fixture, { options: { scope: () => text, key: () => key } });
+      expect([(await app.send()).status, app.runs.count]).toEqual([201, 1]);
+    },
+  );
+
+  it.each([
+    "null",
+    "undefined:x",
+    "user-null",
+    "order.null",
+    "null@example.com",
+    "user-undefined@example.com",
+    "ann@null",
+    "john.null@example.com:null",
+    "ann@example.com-null",
+  ])("refuses %s as a scope and as a key", async (text) => {
+    const send = (options: NonNullable<AppOptions["options"]>) => appOver(fixture, { options }).send();
+    expect(await told(await send({ scope: () => text }))).toBe("401 caller-unknown");
+    expect(await told(await send({ key: () => text }))).toBe("400 key-missing");
+  });
+
   it("has a scopedKey that is the same for each try, and differs between callers and keys", async () => {
     const app = appOver(fixture, { work: (c, run) => c.text(run?.scopedKey ?? "", 503) });
     const scopedKey = async (sent: Sent) => (await app.send(sent)).text();

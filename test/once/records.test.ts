@@ -89,7 +89,8 @@ it("a key that was made from a missing value is warned of, without the rest of t
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   const once = createOnce({ store: memoryStore() });
-  for (const key of ["annulled:7", "order:nullable", "finaNaNce"]) await once(key, () => 1);
+  for (const key of ["annulled:7", "order:nullable", "finaNaNce", "mail:john.null@example.com"])
+    await once(key, () => 1);
   expect(warn).not.toHaveBeenCalled();
   for (const key of ["secret:null", "other:null", "secret/undefined/1"]) await once(key, () => 1);
   expect(warn.mock.calls).toEqual([

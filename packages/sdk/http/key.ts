@@ -1,4 +1,5 @@
 import { warnOnce } from "../core/warn.ts";
+import { findMissingValues } from "../once/missing-value.ts";
 import { Problem } from "./problem.ts";
 
 // The key and the caller come from the client, so a bad one is answered with a 4xx. Where the cause may also be a
@@ -8,9 +9,6 @@ import { Problem } from "./problem.ts";
 // Items can have parameters, but none is defined.
 const STRING = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
 const LONGEST = 255;
-
-/** What a template makes of a missing header or field, between separators. Not NaN, which random keys do contain. */
-const MISSING_VALUE = /(?<![\p{L}\p{N}])(null|undefined|\[object \w+\])(?![\p{L}\p{N}])/u;
 
 /**
  * Most clients send their key without quotes, and make it from any text, such as `order #7 of ann@example.com`.
@@ -86,7 +84,8 @@ export function checkCaller(caller: string | null | undefined): string {
 }
 
 function isFromMissingValue(option: "key" | "scope", text: string): boolean {
-  const word = MISSING_VALUE.exec(text)?.[0].replace(/ \w+/, " …");
+  // Random keys do contain NaN between separators.
+  const word = findMissingValues(text).find((found) => found !== "NaN");
   if (word === undefined) return false;
   warnOnce(
     `a request was refused, since the option ${option} has returned a text with "${word}". It was probably made from a ` +

@@ -5,6 +5,7 @@ import type { Plan } from "../runs/attempt/plan.ts";
 import { checkFunction, checkOneOf, checkText, TASK_LIMITS } from "../runs/check.ts";
 import type { ThrownAnswer } from "../runs/results/thrown-success.ts";
 import { type KeepRule, parseKeepRule } from "./keeping.ts";
+import { findMissingValues } from "./missing-value.ts";
 import type { OnceOutcome, OnceRun } from "./outcome.ts";
 
 /** The options of one call of `once`. */
@@ -87,16 +88,13 @@ const KNOWN: readonly (keyof SkippingOnceOptions)[] = [
 ];
 const DEFAULT_RESULT_LENGTH = 1_000_000;
 
-/** What a template makes of a missing header or field, between separators. */
-const MISSING_VALUE = /(?:^|[^\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?:$|[^\p{L}\p{N}])/u;
-
 /** A key such as `order:null` may be meant, as for the first page of a list. So it is only warned of. */
 export function checkKey(given: unknown): string {
   const key = checkText("key", given, TASK_LIMITS.keyLength);
-  const [, word] = MISSING_VALUE.exec(key) ?? [];
+  const [word] = findMissingValues(key);
   if (word !== undefined)
     warnOnce(
-      `a key of once contains "${word.replace(/ \w+/, " …")}". If it was made from a missing header or field, unrelated ` +
+      `a key of once contains "${word}". If it was made from a missing header or field, unrelated ` +
         "calls share that key and get each other's result. Check the value before you call once.",
     );
   return key;
