@@ -7,6 +7,7 @@ import { digest } from "./digest.ts";
 import { fingerprintsOf } from "./fingerprint.ts";
 import { type Handled, type Handler, handleOnce } from "./handle-once.ts";
 import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } from "./key.ts";
+import { type Claim, claimOf, supersede, unclaimedName, withOuter } from "./nesting.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { declaresBody, type RequestBody } from "./request.ts";
@@ -54,8 +55,6 @@ export function createGuard<Args extends readonly unknown[]>(
   const settings = checkOptions(maker, options);
   const onceFor = onceClients(maker, options);
   const { required, maxRequestBytes } = settings;
-  /** A request object that is sent again still has its first run, which does not enclose the second. */
-  const seen = new WeakSet<object>();
 
   async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
     if (declaresBody(request)) return true;
@@ -85,27 +84,45 @@ export function createGuard<Args extends readonly unknown[]>(
     throw new Problem("key-missing", detail);
   }
 
+  function findOuter({ request, enclosing }: Exchange<Args>): Claim | undefined {
+    if (enclosing) return claimOf(enclosing);
+    const claim = claimOf(idempotentRun(request));
+    // A request object that is sent again still has its first run, which does not enclose the second.
+    return withOuter(claim).some(({ wrapper }) => wrapper === guard) ? undefined : claim;
+  }
+
+  /** A wrapper that finds no key or no Authorization header takes the key or the caller of the one around it. */
+  async function identify(exchange: Exchange<Args>, outer: Claim | undefined) {
+    const { request, args } = exchange;
+    const key = outer && !options.key ? outer.key : ((await findKey(exchange)) ?? outer?.key);
+    if (key === undefined) return undefined;
+    const { scope } = options;
+    if (scope) return { key, scope, caller: checkCaller(await scope(...args)) };
+    if (outer && !request.headers.get("authorization"))
+      return { key, scope: outer.scope, caller: outer.caller };
+    return { key, scope, caller: callerByAuthorization(request.headers) };
+  }
+
   async function guard(exchange: Exchange<Args>): Promise<Handled | "unguarded"> {
     const { request, args, platform } = exchange;
-    // An app and its route may both be wrapped. `key` and `scope` may check the caller, so they are never passed over.
-    const enclosing = exchange.enclosing ?? (seen.has(request) ? undefined : idempotentRun(request));
-    seen.add(request);
-    if (enclosing && !options.key) {
-      if (options.scope) checkCaller(await options.scope(...args));
-      return "unguarded";
-    }
-    const key = await findKey(exchange);
-    if (key === undefined) return "unguarded";
-    const caller = options.scope
-      ? checkCaller(await options.scope(...args))
-      : callerByAuthorization(request.headers);
+    const outer = findOuter(exchange);
+    const found = await identify(exchange, outer).catch((error: unknown) => {
+      // This refusal is not meant for other callers either.
+      supersede(outer);
+      throw error;
+    });
+    if (!found) return "unguarded";
+    const { key, scope, caller } = found;
+    if (key === outer?.key && scope === outer.scope && caller === outer.caller) return "unguarded";
+    supersede(outer);
     const hash = await digest([caller, key]);
-    if (enclosing && hash.startsWith(enclosing.scopedKey)) return "unguarded";
+    const name = unclaimedName(`http:${hash}`, outer);
+    const claim = { ...found, wrapper: guard, name, outer, isSuperseded: false };
     const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
     const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);
     const once = onceFor(args, platform);
-    return handleOnce({ key, hash, fingerprints }, exchange, { once, background, settings });
+    return handleOnce({ claim, hash, fingerprints }, exchange, { once, background, settings });
   }
 
   return (exchange) =>

@@ -6,6 +6,7 @@ import type { OnceOutcome, OnceRun } from "../once/outcome.ts";
 import type { Fingerprints } from "./fingerprint.ts";
 import { recallOrFree } from "./key-reuse.ts";
 import { isLegacyMismatch } from "./legacy.ts";
+import { type Claim, setClaim } from "./nesting.ts";
 import type { CheckedOptions } from "./options.ts";
 import { Problem, problemFor, responseToDisconnected } from "./problem.ts";
 import { repeatsAfterCutOff, type StoreRules, type Verdict } from "./remember.ts";
@@ -40,7 +41,7 @@ export interface Work {
 export type Handled = Response | "answered";
 
 interface Identity {
-  readonly key: string;
+  readonly claim: Claim;
   /** Of the caller and the request's key. */
   readonly hash: string;
   readonly fingerprints: Fingerprints;
@@ -67,7 +68,7 @@ export async function handleOnce(
   handler: Handler,
   { once, background, settings }: Means,
 ): Promise<Handled> {
-  const { key, hash, fingerprints } = identity;
+  const { claim, hash, fingerprints } = identity;
   // A disconnect cancels a wait, but not a run that has started.
   const waiting = abortedBy(handler.request.signal);
   const started = withResolvers<Work>();
@@ -77,10 +78,12 @@ export async function handleOnce(
     if (run.interrupted && !repeatsAfterCutOff(settings)) return INTERRUPTED;
     // The caller will try again.
     if (handler.isAnswered?.()) throw new NothingDone();
-    const work = handler.start({ ...run, key, scopedKey: hash.slice(0, SCOPED_KEY_LENGTH) }, settings);
+    const keyedRun = { ...run, key: claim.key, scopedKey: hash.slice(0, SCOPED_KEY_LENGTH) };
+    setClaim(keyedRun, claim);
+    const work = handler.start(keyedRun, settings);
     started.resolve(work);
     const stored = await work.verdict;
-    if (stored === undefined) throw new NothingDone();
+    if (stored === undefined || claim.isSuperseded) throw new NothingDone();
     return { ...stored, fingerprint: fingerprints.canonical };
   }
 
@@ -122,12 +125,11 @@ async function awaitResponse(
 /** @throws Problem 422 if the key belongs to another request. */
 async function callOnce(
   once: OnceCall,
-  { hash, fingerprints }: Identity,
+  { claim: { name }, fingerprints }: Identity,
   runHandler: (run: OnceRun) => Promise<StoredResponse>,
   settings: CheckedOptions,
   signal: AbortSignal,
 ): Promise<OnceOutcome<StoredResponse>> {
-  const name = `http:${hash}`;
   const { times, maxAnswerBytes } = settings;
   const storing = { keepForMs: times.keepForMs, maxResultLength: maxStoredLength(maxAnswerBytes), signal };
 

@@ -7,14 +7,23 @@ import { readResponse } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 import { cloneOf } from "./copies.ts";
 
-/** Finds what the key remembers of a handler that has been called. */
-export function followHandler(result: Promise<Response>, rules: StoreRules, lost: AbortSignal): Work {
+/**
+ * Finds what the key remembers of a handler that has been called.
+ *
+ * @param isInner - Whether a wrapper further in has given what the handler has returned or thrown.
+ */
+export function followHandler(
+  result: Promise<Response>,
+  rules: StoreRules,
+  lost: AbortSignal,
+  isInner: (answer: unknown) => boolean,
+): Work {
   const ended = result.then(responseForReturned, responseForThrown);
   let isAbandoned = false;
 
   async function chooseWhatToStore(response: Response | undefined): Promise<Verdict> {
     if (!isResponse(response)) return verdictAfterCutOff(rules);
-    if (freesKey(response, rules)) return undefined;
+    if (freesKey(response, rules) || (await result.then(isInner, isInner))) return undefined;
     const { stored, unread } = await readResponse(copyUnlessStream(response), rules);
     // Otherwise the clone would buffer all that is read of the original.
     if (unread !== response) unread.body?.cancel().catch(() => {});

@@ -1,4 +1,5 @@
 import { checkHandler, createGuard } from "../guard.ts";
+import { isInnerAnswer, noteAnswer } from "../nesting.ts";
 import type { NotInferred } from "../no-infer.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
@@ -62,12 +63,18 @@ export function idempotent<
       start(run, rules) {
         setRun(request, run);
         ownResponse = callHandler();
-        return followHandler(ownResponse, rules, run.signal);
+        return followHandler(ownResponse, rules, run.signal, (answer) =>
+          isInnerAnswer(answer, guard, request),
+        );
       },
     }).catch((error: unknown) => {
       if (error instanceof Problem) return error.toResponse();
       throw error;
     });
-    return typeof outcome === "string" ? (ownResponse ?? callHandler()) : outcome;
+    if (outcome === "unguarded") return callHandler();
+    const response = Promise.resolve(outcome === "answered" ? (ownResponse ?? callHandler()) : outcome);
+    const note = (answer: unknown) => noteAnswer(answer, guard, request);
+    response.then(note, note);
+    return response;
   };
 }

@@ -2,6 +2,7 @@ import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
 import { createGuard, type Guard } from "../guard.ts";
+import { noteAnswer } from "../nesting.ts";
 import type { RequestRules } from "../options.ts";
 import { type IdempotentRun, setRun } from "../run.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
@@ -101,9 +102,14 @@ async function handle<E extends Env>(
       return { verdict, mustNotWait: handling.answeredEarly, abandon: () => void dropAnswer(c) };
     },
   });
-  if (typeof outcome !== "string") return c.finalized ? outcome : withEarlierHeaders(c, outcome);
+  if (typeof outcome !== "string") {
+    const response = c.finalized ? outcome : withEarlierHeaders(c, outcome);
+    noteAnswer(response, guard, c.req.raw);
+    return response;
+  }
   await (outcome === "unguarded" ? next() : handling?.returned);
   if ("bodyError" in choice) throw choice.bodyError;
+  if (handling && c.finalized) noteAnswer(c.res, guard, c.req.raw);
   return undefined;
 }
 

@@ -1,0 +1,158 @@
+import express, { type RequestHandler } from "express";
+import { fastify, type RouteHandlerMethod } from "fastify";
+import { Hono, type MiddlewareHandler } from "hono";
+import { describe, expect, it, onTestFinished } from "vitest";
+import * as forExpress from "../../../packages/sdk/http/express/index.ts";
+import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
+import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
+import { idempotent } from "../../../packages/sdk/http/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { serve } from "../../support/serve.ts";
+
+// A wrapper inside a wrapper, in each framework.
+
+/** Requests come one after the other, so the options need not know how a framework passes them. */
+interface Rules {
+  readonly scope?: () => string | undefined;
+  readonly key?: () => string | undefined;
+  readonly required?: boolean;
+}
+type Options = Rules & { readonly store: ReturnType<typeof memoryStore>; readonly waitMs: number };
+type App = (init: RequestInit) => Response | Promise<Response>;
+type Nest = (outer: Options, inner: Options, work: () => string) => App | Promise<App>;
+
+const URL = "http://app/";
+const overFetch = (handle: (request: Request) => Promise<Response>): App => {
+  return (init) => handle(new Request(URL, init));
+};
+const honoApp = (layers: Options[], work: () => string) => {
+  const app = new Hono();
+  for (const options of layers) app.use(idempotency(options) as MiddlewareHandler);
+  return app.post("/", (c) => c.text(work()));
+};
+
+const NESTS: Record<string, Nest> = {
+  fetch(outer, inner, work) {
+    const route = idempotent((_: Request) => new Response(work()), inner);
+    return overFetch(idempotent(route, outer));
+  },
+  Hono(outer, inner, work) {
+    const app = honoApp([outer, inner], work);
+    return (init) => app.request(URL, init);
+  },
+  "Hono inside fetch"(outer, inner, work) {
+    const app = honoApp([inner], work);
+    return overFetch(idempotent(async (request: Request) => app.fetch(request), outer));
+  },
+  async Express(outer, inner, work) {
+    const route = forExpress.idempotent<RequestHandler>((_, response) => response.send(work()), inner);
+    const router = express.Router().post("/", route);
+    const { url, stop } = await serve(express().use(forExpress.idempotent(router, outer)));
+    onTestFinished(stop);
+    return (init) => fetch(url, init);
+  },
+  async Fastify(outer, inner, work) {
+    const route = forFastify.idempotent<RouteHandlerMethod>(async () => work(), inner);
+    const app = fastify({ forceCloseConnections: true }).post("/", forFastify.idempotent(route, outer));
+    onTestFinished(() => app.close());
+    const url = await app.listen({ host: "127.0.0.1", port: 0 });
+    return (init) => fetch(url, init);
+  },
+};
+
+/** As middleware does that adds a header to the request and to the response. */
+function copying(route: (request: Request) => Response | Promise<Response>) {
+  return async (request: Request) => {
+    const response = await route(new Request(request));
+    return new Response(response.body, response);
+  };
+}
+
+const COPYING_NESTS: Record<string, Nest> = {
+  "fetch, with copies in between": (outer, inner, work) =>
+    overFetch(idempotent(copying(idempotent((_: Request) => new Response(work()), inner)), outer)),
+  "Hono inside fetch, with copies in between": (outer, inner, work) =>
+    overFetch(idempotent(copying(honoApp([inner], work).fetch), outer)),
+};
+
+let user = "";
+const byUser = () => user;
+const SHARED = { scope: () => "everybody" };
+
+/** Sends one key for each of the users, and describes the responses. */
+async function answers(nest: Nest, outer: Rules, inner: Rules, users: string[], hasToken = true) {
+  const common = { store: memoryStore(), waitMs: 10_000 };
+  let runs = 0;
+  const send = await nest({ ...common, ...outer }, { ...common, ...inner }, () => `${user} ${++runs}`);
+  const said: string[] = [];
+  for (user of users) {
+    const headers = { "idempotency-key": "invoice-1", ...(hasToken && { authorization: `Bearer ${user}` }) };
+    const response = await send({ method: "POST", headers, body: "{}" });
+    const text = await response.text();
+    said.push(response.ok ? text : String(response.status));
+  }
+  return said;
+}
+
+const TWO_USERS = ["ann", "bob", "ann", "bob"];
+const EACH_THEIR_OWN = ["ann 1", "bob 2", "ann 1", "bob 2"];
+
+describe.each(Object.entries({ ...NESTS, ...COPYING_NESTS }))("a shared outer scope in %s", (_, nest) => {
+  it.each<[string, Rules]>([
+    ["its scope", { scope: byUser }],
+    ["the Authorization header", {}],
+    ["its key", { ...SHARED, key: byUser }],
+  ])("gives nobody another's response if the inner wrapper goes by %s", async (_how, inner) => {
+    expect(await answers(nest, SHARED, inner, TWO_USERS)).toEqual(EACH_THEIR_OWN);
+  });
+});
+
+describe.each(Object.entries(NESTS))("nested wrappers in %s", (_, nest) => {
+  it("ask the inner scope for each request, even if it has agreed with the outer one before", async () => {
+    const onlyAnn = { scope: () => (user === "ann" ? "everybody" : undefined) };
+    expect(await answers(nest, SHARED, onlyAnn, TWO_USERS)).toEqual(["ann 1", "401", "ann 1", "401"]);
+  });
+
+  it("do not replay the inner wrapper's refusal of another caller", async () => {
+    const onlyBob = { key: () => (user === "bob" ? "signed" : undefined) };
+    expect(await answers(nest, SHARED, onlyBob, TWO_USERS)).toEqual(["400", "bob 1", "400", "bob 1"]);
+  });
+
+  it("go by the inner scope and the outer key if the inner wrapper finds no key", async () => {
+    const inner = { scope: byUser, key: () => undefined, required: false };
+    expect(await answers(nest, SHARED, inner, TWO_USERS)).toEqual(EACH_THEIR_OWN);
+  });
+
+  it("go by the outer scope if the inner wrapper has neither a scope nor an Authorization header", async () => {
+    expect(await answers(nest, { scope: byUser }, {}, TWO_USERS, false)).toEqual(EACH_THEIR_OWN);
+  });
+});
+
+it("the outer wrapper also protects the code in between if both have the same scope", async () => {
+  const options = { store: memoryStore(), scope: () => "ann" };
+  const route = idempotent((_: Request) => new Response("paid"), options);
+  let runs = 0;
+  const send = overFetch(
+    idempotent((request: Request) => (runs++ ? Response.error() : route(request)), options),
+  );
+  const init = { method: "POST", headers: { "idempotency-key": "invoice-1" } };
+  expect([await (await send(init)).text(), await (await send(init)).text(), runs]).toEqual([
+    "paid",
+    "paid",
+    1,
+  ]);
+});
+
+it("a response that a handler gives to every request is not taken for an inner wrapper's", async () => {
+  const noContent = new Response(null, { status: 204 });
+  const users: string[] = [];
+  const nest: Nest = (outer, _, work) =>
+    overFetch(
+      idempotent(() => {
+        users.push(work());
+        return noContent;
+      }, outer),
+    );
+  await answers(nest, { scope: byUser }, {}, TWO_USERS);
+  expect(users).toEqual(["ann 1", "bob 2"]);
+});
