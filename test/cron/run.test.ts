@@ -101,6 +101,30 @@ onEveryEngine("cron.run", (f) => {
       expect(work).toHaveBeenCalledTimes(3);
     });
 
+    it("uses up an attempt, but a refusal does not", async () => {
+      const job = f.name();
+      const { cron } = cronClient(f);
+      const options = { job, occurrence: NIGHT, attempts: 2, throwOnFailure: false };
+      const answer = (status: number) => cron.run(options, () => new Response(null, { status }));
+      for (const [status, attemptsLeft] of [
+        [429, 2],
+        [503, 2],
+        [500, 1],
+        [429, 1],
+      ] as const) {
+        expect(await answer(status)).toMatchObject({ outcome: "failed", attemptsLeft });
+        expect(await cron.look(job, NIGHT)).toMatchObject({ state: "failed", attempt: 2 - attemptsLeft });
+      }
+      expect(await answer(200)).toMatchObject({ outcome: "ran", attempt: 2 });
+    });
+
+    it("ends a call after its attempts even if all were refusals", async () => {
+      const options = { job: f.name(), occurrence: NIGHT, attempts: 2, backoff: { firstMs: 1 } };
+      const busy = vi.fn(() => new Response(null, { status: 429 }));
+      const outcome = await cronClient(f).cron.run({ ...options, throwOnFailure: false }, busy);
+      expect([outcome.outcome, busy.mock.calls.length]).toEqual(["failed", 2]);
+    });
+
     it("is retried within the call with a backoff: three times, or up to the limit of attempts", async () => {
       const job = f.name();
       const { cron } = cronClient(f);

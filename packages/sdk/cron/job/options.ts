@@ -66,7 +66,8 @@ export interface CronRunOptions extends CommonOptions {
   readonly waitMs?: number;
   /**
    * The maximum number of attempts for an occurrence, over all deliveries and including crashes. Then it is given up.
-   * 1 to 1,000. Default: no limit, since the scheduler decides how often it delivers; 3 within one call.
+   * A refusal, such as a returned 429, counts only within its own call. 1 to 1,000. Default: no limit, since the
+   * scheduler decides how often it delivers; 3 within one call.
    */
   readonly attempts?: number;
   /** Retries within this call after a failure. Default: one attempt per call; the next delivery is the next attempt. */

@@ -19,6 +19,7 @@ local args = {
   -- "succeeded", "failed", "abandoned" or "withdrawn".
   state = ARGV[3],
   result = ARGV[4],
+  -- 0 with "failed" is a refusal: nothing was done.
   result_stored = tonumber(ARGV[5]),
   error = ARGV[6],
   keep_ms = tonumber(ARGV[7]),
@@ -47,11 +48,18 @@ local function withdraw_from_job()
   end
 end
 
+-- A refusal does not count. Any other attempt does, even if its start has not arrived.
+local function counted_attempts()
+  local is_refusal = args.state == 'failed' and args.result_stored == 0
+  if not is_refusal then return math.max(task.attempts, 1) end
+  if Task.is_same_attempt(args, task) then return task.attempts - 1 end
+  return task.attempts
+end
+
 local function record_in_task()
   Task.record_ending(task, {
     state = args.state,
-    -- The attempt counts even if its start has not arrived.
-    attempts = math.max(task.attempts, 1),
+    attempts = counted_attempts(),
     fence = args.fence,
     round = args.round,
     ended_at = now,

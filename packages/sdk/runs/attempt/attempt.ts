@@ -5,10 +5,11 @@ import { beginWork } from "../../core/lease/begin-work.ts";
 import { keepAlive } from "../../core/lease/held-lease.ts";
 import { TASK_LIMITS } from "../check.ts";
 import type { TaskContext } from "../context.ts";
+import { UndoneWork } from "../results/response-rule.ts";
 import type { StoredResult } from "../results/result.ts";
 import { asThrownSuccess, type ThrownSuccess } from "../results/thrown-success.ts";
 import type { Attempt, AttemptEnding, Plan } from "./plan.ts";
-import { type EndRecord, type Finish, NO_RESULT, recordEnd, WITHDRAWN, withdraw } from "./record.ts";
+import { type EndRecord, type Finish, recordEnd, WITHDRAWN, withdraw } from "./record.ts";
 
 /** An attempt that the store has recorded as started. */
 export interface StartedAttempt {
@@ -81,12 +82,12 @@ async function runAndRecord<T>(
 
   if (settled.status === "rejected") {
     const error: unknown = settled.reason;
-    await end({
-      ...NO_RESULT,
-      state: lease.signal.aborted ? "abandoned" : "failed",
-      error: errorText(error),
-    });
-    const attemptsLeft = attempts === 0 ? Number.POSITIVE_INFINITY : Math.max(attempts - attempt, 0);
+    const state = lease.signal.aborted ? "abandoned" : "failed";
+    // Only jobs limit their attempts.
+    const isRefusal = "job" in task && state === "failed" && error instanceof UndoneWork && error.isRefusal;
+    await end({ state, result: null, remembered: !isRefusal, error: errorText(error) });
+    const counted = isRefusal ? attempt - 1 : attempt;
+    const attemptsLeft = attempts === 0 ? Number.POSITIVE_INFINITY : Math.max(attempts - counted, 0);
     return { state: "failed", error, attempt, attemptsLeft };
   }
   const result = settled.value;

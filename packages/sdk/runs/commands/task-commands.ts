@@ -92,7 +92,10 @@ export interface FinishAsk {
   readonly result: string | null;
   /** JSON that says which values of the result are not what JSON makes of them. Stored and returned as it is. */
   readonly resultTypes?: string;
-  /** False: the result could not be stored, or only a reader that knows all of its `resultTypes` may return it. */
+  /**
+   * False: the result could not be stored, or only a reader that knows all of its `resultTypes` may return it. For a
+   * failed attempt of a job: it was a refusal, which the history shows, but which does not count as an attempt.
+   */
   readonly remembered: boolean;
   readonly error: string | null;
   readonly lockAtMostForMs: number;

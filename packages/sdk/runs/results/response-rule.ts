@@ -28,13 +28,23 @@ export function isUndoneResponse(value: unknown): value is Response {
   return isResponse(value) && endingOf(value) !== "done";
 }
 
-/** Thrown in the place of such a response, so that the attempt is recorded as failed. Its caller gets the response. */
-export class FailedResponse extends Error {
+/** Thrown if a function has answered with a refusal or a failure, so that the attempt is recorded as failed. */
+export class UndoneWork extends Error {
+  readonly isRefusal: boolean;
+
+  constructor(message: string, head: Parameters<typeof endingOf>[0]) {
+    super(message);
+    this.isRefusal = endingOf(head) === "refused";
+  }
+}
+
+/** Thrown in the place of a response that was returned. Its caller gets the response. */
+export class FailedResponse extends UndoneWork {
   override readonly name = "FailedResponse";
   readonly response: Response;
 
   constructor(response: Response) {
-    super(`the function returned a response with the status ${response.status}.`);
+    super(`the function returned a response with the status ${response.status}.`, response);
     this.response = response;
   }
 }

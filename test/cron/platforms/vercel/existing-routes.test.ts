@@ -196,6 +196,6 @@ onEveryEngine("an existing route", (f) => {
     const response = new Response("later", { status: 503 });
     await expect(cron.run(run, () => response)).rejects.toMatchObject({ response });
     expect(answerFor(await cron.run({ ...run, throwOnFailure: false }, () => response))).toBe(response);
-    expect(await cron.run(run, () => new Response())).toMatchObject({ outcome: "ran", attempt: 3 });
+    expect(await cron.run(run, () => new Response())).toMatchObject({ outcome: "ran", attempt: 1 });
   });
 });

@@ -70,6 +70,16 @@ it.each([409, 429, 503])(
   },
 );
 
+it("a refusal on the response of the framework leaves the only attempt to the next delivery", async () => {
+  const statuses = [429, 200];
+  const handler = (event: { req: Request; res: { status?: number } }) => {
+    event.res.status = statuses.shift() ?? 500;
+  };
+  const route = withVercelCron("job", handler, { ...options, attempts: 1 });
+  for (let i = 0; i < 2; i++) await route({ req: delivery(), res: {} });
+  expect(await states()).toEqual(["failed", "succeeded"]);
+});
+
 it("a handler that answers 404 because it has found nothing to do has succeeded", async () => {
   await withVercelCron("job", () => new Response("no subscribers", { status: 404 }), options)(delivery());
   expect(await states()).toEqual(["succeeded"]);

@@ -53,7 +53,7 @@ function Start.close_previous_attempt(call)
     Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = Clock.now() })
     Task.write(task, { state = 'abandoned', ended_at = Clock.now(), error = '' })
     task.error = ''
-  elseif task.attempts > 0 then
+  elseif task.attempts > 0 or task.state == 'failed' then
     Runs.record_end(job, Runs.id(task), { state = task.state, ended_at = task.ended_at, error = task.error })
   end
 end

@@ -2,7 +2,7 @@ import { createBackground } from "../../../core/background.ts";
 import { HoldfastError } from "../../../core/index.ts";
 import { processVariables, readVariable } from "../../../core/platform.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
-import { endingOf, FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
+import { endingOf, FailedResponse, isResponse, UndoneWork } from "../../../runs/results/response-rule.ts";
 import { answerJson, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { hasSecret, readSecrets, refuseCaller } from "./caller.ts";
@@ -73,10 +73,11 @@ async function attemptWork(
   work: () => unknown,
   giveUp: AbortController,
 ): Promise<unknown> {
-  const hasFailed = () => endingOf({ status: exchange.status() ?? 200 }) !== "done";
+  const head = () => ({ status: exchange.status() ?? 200 });
+  const hasFailed = () => endingOf(head()) !== "done";
   try {
     const result = await work();
-    if (hasFailed()) throw new Error(`the handler answered with the status ${exchange.status()}.`);
+    if (hasFailed()) throw new UndoneWork(`the handler answered with the status ${head().status}.`, head());
     if (isResponse(result) && CALLER_REFUSED.includes(result.status)) throw new FailedResponse(result);
     return result;
   } catch (error) {

@@ -27,7 +27,10 @@ export function finish(step: Step, ask: FinishAsk): FinishReply {
     return { state: "recorded", now };
   }
   if (verdict === "new") {
+    const attemptsBefore = task.attempts - Number(compareAttempts(ask, task.latest) === 0);
     recordEnding(step, task, { ...ask, state: ask.state }, now);
+    // A refusal does not count.
+    if ("job" in ask.task && ask.state === "failed" && !ask.remembered) task.attempts = attemptsBefore;
     recordInJob(step, { ...ask, state: ask.state }, task.countsFor ?? now);
   }
   notifyWaiters(step, ask.task);

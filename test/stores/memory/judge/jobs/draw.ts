@@ -157,6 +157,7 @@ function drawEnding(random: Random, task: Task): Ending {
     ],
     ["once" in task ? 2 : 0, { ...none, state: "failed", error: "refused", result: '{"status":400}' }],
     [6, { ...none, state: "failed", error: `error "${random.whole(1, 99)}"` }],
+    ["job" in task ? 3 : 0, { ...none, state: "failed", error: "a refusal", remembered: false }],
     [2, { ...none, state: "abandoned", error: "its lease was lost" }],
     [2, { ...none, state: "withdrawn" }],
   ]);
