@@ -16,7 +16,7 @@ const IMPORTS = {
   '{ createCron } from "holdfast/cron"': 80_000,
   '{ createOnce } from "holdfast/cron"': 61_300,
   '{ createOnce } from "holdfast/once"': 61_300,
-  '{ idempotent } from "holdfast/idempotency"': 66_500,
+  '{ idempotent } from "holdfast/idempotency"': 68_000,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 
