@@ -201,6 +201,37 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       expect(`${outcome}: ${await read(key)}`).toBe(expected);
     });
 
+    it("writes whose shared request has run, and whose repetitions are refused, end as unknown", async () => {
+      let isUsedUp = false;
+      const { promise: hasShared, resolve: noteShared } = Promise.withResolvers<void>();
+      const { locks } = await client(async (url, init) => {
+        const body = String(init?.body);
+        if (!body.includes(":receipt:") || !body.includes(VICTIM)) return fetch(url, init);
+        if (isUsedUp) return Response.json({ error: USED_UP }, { status: 400 });
+        const response = await fetch(url, init);
+        // The first writes keep all connections busy, so that the others share a request.
+        if (!String(url).endsWith("/pipeline")) return hasShared.then(() => response);
+        isUsedUp = true;
+        noteShared();
+        return Response.json({ error: TOO_LARGE }, { status: 400 });
+      });
+      const keys = Array.from({ length: 40 }, () => VICTIM + fixture.name());
+      const { promise: areAllHeld, resolve: noteAllHeld } = Promise.withResolvers<void>();
+      let held = 0;
+      const meanwhile = () => {
+        if (++held === keys.length) noteAllHeld();
+        return areAllHeld;
+      };
+      const outcomes = await Promise.all(
+        keys.map(async (key) => {
+          const outcome = await outcomeOf(write({ locks, names: scene().names, key, meanwhile }));
+          return `${outcome}: ${await read(key)}`;
+        }),
+      );
+      expect(outcomes).not.toContain("refused: mine");
+      expect(outcomes).toContain("unknown-outcome: mine");
+    });
+
     it("P13 a stopped write whose lease is broken before the retry is never reported as not written", async () => {
       const { outcomes } = await atEveryPoint(fixture, async (stop) => {
         const { names, key } = scene();

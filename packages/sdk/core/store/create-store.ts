@@ -91,12 +91,16 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
     next?: NextCommand,
     send: SendCommands = scope().send,
   ) => {
+    const onResend = () => {
+      options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
+      options.onSend?.();
+    };
     const tryOnce = async (limitMs: number) => {
       transport.check?.();
       options.signal?.throwIfAborted();
       options.onSend?.();
       const commands = next ? [command, next(limitMs)] : [command];
-      const sent = await withTimeLimit(clock, limitMs, options, (signal) => send(commands, signal));
+      const sent = await withTimeLimit(clock, limitMs, options, (signal) => send(commands, signal, onResend));
       return withHost("retry" in sent ? sent : combineOutcomes(sent), transport.host);
     };
     return withRetries(

@@ -16,8 +16,13 @@ export type SendCommand = (command: readonly string[], next?: NextCommand) => Pr
 /** What became of one command: the server's reply, or the reason why there is none. */
 export type SendOutcome = CommandReply | TryFailure;
 
-/** Sends commands in this order on one connection, and returns what became of each. See `Transport.send`. */
+/**
+ * Sends commands in this order on one connection, and returns what became of each. See `Transport.send`.
+ *
+ * @param onResend - Must be called before the commands are sent again, since they may have run.
+ */
 export type SendCommands = (
   commands: readonly (readonly string[])[],
   signal: () => AbortSignal,
+  onResend?: () => void,
 ) => Promise<readonly SendOutcome[]>;

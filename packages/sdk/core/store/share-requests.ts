@@ -1,6 +1,7 @@
 import { onAbort } from "../abort.ts";
 import { backgroundTimer, type Clock } from "../clock.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
+import { notify } from "../events.ts";
 import { isWorkerd } from "../request-scope.ts";
 import type { SendCommands, SendOutcome } from "./replies.ts";
 import { refusesAllCommands } from "./server-error.ts";
@@ -21,6 +22,7 @@ interface Call {
   readonly commands: readonly (readonly string[])[];
   readonly bytes: number;
   readonly signal: () => AbortSignal;
+  readonly onResend: (() => void) | undefined;
   resolve(outcomes: readonly SendOutcome[]): void;
   reject(error: unknown): void;
 }
@@ -60,11 +62,11 @@ export function shareRequests(clock: Clock, send: SendCommands): SendCommands {
     void sendTogether(request, calls);
   }
 
-  return (commands, signal) => {
+  return (commands, signal, onResend) => {
     if (waiting.length === 0 && !isFull()) return request(commands, signal);
     return new Promise((resolve, reject) => {
       const bytes = new TextEncoder().encode(JSON.stringify(commands)).length;
-      waiting.push({ commands, bytes, signal, resolve, reject });
+      waiting.push({ commands, bytes, signal, onResend, resolve, reject });
       if (waiting.length === 1) timer = backgroundTimer(clock, sendWaiting, MAX_WAIT_MS);
     });
   };
@@ -88,7 +90,8 @@ function countSharing(calls: readonly Call[]): number {
 
 /**
  * Sends calls in one request, and settles them. If the request is refused as a whole, its size or one of its commands
- * may be the cause. Each half is then sent again, until only the calls that are refused alone have failed.
+ * may be the cause. Each half is then sent again, until only the calls that are refused alone have failed. The
+ * commands may have run, as when only the reply was too large, so their callers are notified of the repetition.
  */
 async function sendTogether(request: SendCommands, calls: readonly Call[]): Promise<void> {
   const [first, second] = calls;
@@ -107,10 +110,13 @@ async function sendTogether(request: SendCommands, calls: readonly Call[]): Prom
       return;
     }
   }
-  const half = Math.ceil(calls.length / 2);
-  await Promise.all(
-    [calls.slice(0, half), calls.slice(half)].map((part) => sendTogether(request, part.filter(isAwaited))),
-  );
+  const awaited = calls.filter(isAwaited);
+  for (const call of awaited) notify(call.onResend, undefined);
+  const half = Math.ceil(awaited.length / 2);
+  await Promise.all([
+    sendTogether(request, awaited.slice(0, half)),
+    sendTogether(request, awaited.slice(half)),
+  ]);
 }
 
 /** Whether a request of several commands got a single error, which some of them alone might not get. */
