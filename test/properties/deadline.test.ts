@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
-import { createLocks, type Locks } from "../../packages/sdk/core/index.ts";
+import { sleep } from "../../packages/sdk/core/clock.ts";
+import { type AcquireOptions, createLocks, type Locks } from "../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { type Network, OUTAGES, outcomeOf, slowStore } from "./slow-store.ts";
 
@@ -125,24 +126,46 @@ it("an extension outlasts every outage that ends a second before its lease does"
   );
 });
 
-it("a wait with maxRequests gets a lock that became free during its first half", async () => {
+it.each<[string, (locks: Locks, options: AcquireOptions) => Promise<unknown>]>([
+  ["acquireAll", (locks, options) => locks.acquireAll(["a", "b"], options)],
+  ["a named attempt", (locks, options) => locks.acquire("a", { ...options, attemptId: "attempt-1" })],
+])("%s with maxRequests has a last try, too", async (_, call) => {
+  const { clock, database, locks } = setUp(1, { roundTripMs: 40 });
+  const lease = await createLocks({ store: database, clock }).acquire("a");
+  clock.setTimeout(() => void lease.release(), 1000);
+  const waiting = call(locks, { maxRequests: 2, waitMs: 5000 });
+  expect((await outcomeOf(clock, waiting, 6000)).outcome).toBe("ok");
+});
+
+it("a wait with maxRequests gets a lock that is free four round trips before its end, and ends in time", async () => {
   const scenes = fc.record({
     seed,
-    maxRequests: fc.oneof(between(2, 6), between(2, 40)),
-    freeAtMs: between(1000, TTL_MS),
-    isReleased: fc.boolean(),
+    maxRequests: fc.oneof(between(2, 4), between(2, 40)),
+    waitMs: fc.oneof(between(1000, 6000), between(1000, 60_000)),
+    roundTripMs: roundTrips(100),
+    /** Most of all within the last claim window, in which a reservation outlasts the wait. */
+    spareMs: fc.oneof(between(0, 2000), between(0, 60_000)),
+    holder: fc.constantFrom("dies", "releases", "renews and releases"),
     hasStream: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(scenes, async ({ seed, maxRequests, freeAtMs, isReleased, hasStream }) => {
-      const { clock, database } = setUp(seed, { roundTripMs: 0 });
-      const holder = createLocks({ store: database, clock });
-      const lease = await holder.acquire("a", { ttlMs: isReleased ? 2 * TTL_MS : freeAtMs });
-      if (isReleased) clock.setTimeout(() => void lease.release(), freeAtMs);
-      const store = hasStream ? database : slowStore(clock, database, { roundTripMs: 40 });
-      const waiting = createLocks({ store, clock }).acquire("a", { maxRequests, waitMs: 2 * TTL_MS });
-      expect((await outcomeOf(clock, waiting, 2 * TTL_MS + 1000)).outcome).toBe("ok");
-    }),
-    RUNS,
+    fc.asyncProperty(
+      scenes,
+      async ({ seed, maxRequests, waitMs, roundTripMs, spareMs, holder, hasStream }) => {
+        const { clock, database, locks } = setUp(seed, { roundTripMs });
+        const freeAtMs = Math.max(waitMs - 4 * Math.max(roundTripMs, 25) - spareMs, 500);
+        const other = createLocks({ store: database, clock });
+        if (holder === "renews and releases")
+          void other.request("a", { ttlMs: 3000 }, () => sleep(clock, freeAtMs));
+        else {
+          const lease = await other.acquire("a", { ttlMs: holder === "dies" ? freeAtMs : 2 * waitMs });
+          if (holder === "releases") clock.setTimeout(() => void lease.release(), freeAtMs);
+        }
+        const waiter = hasStream ? createLocks({ store: database, clock }) : locks;
+        const waiting = waiter.acquire("a", { maxRequests, waitMs });
+        expect((await outcomeOf(clock, waiting, waitMs + 3 * roundTripMs + 100)).outcome).toBe("ok");
+      },
+    ),
+    { ...RUNS, numRuns: 200 },
   );
 });

@@ -23,7 +23,7 @@ export async function tryAcquire(
   options.signal?.throwIfAborted();
   const attempt = new Attempt(context, target, new Call(context, options), createClaim(context, options));
   try {
-    const grant = await askOnce(attempt);
+    const grant = await attempt.ask();
     if (grant) return hold(context, attempt, grant);
     void attempt.cancel();
     return null;
@@ -55,7 +55,7 @@ export async function acquire(
     try {
       return hold(context, attempt, await waitForGrant(context, attempt));
     } catch (error) {
-      if (!claim && hasLastTry(attempt, error)) return await tryLast(context, attempt, begin());
+      if (hasLastTry(attempt, error, claim)) return await tryLast(context, attempt, begin());
       const cancelled = attempt.cancel();
       const mayRetry = error instanceof MissedLeaseError && call.leftMs() > 0 && call.pollsLeft() > 0;
       if (claim || !mayRetry) throw reportFailure(attempt, error);
@@ -70,13 +70,15 @@ export async function acquire(
  * Whether a wait that `maxRequests` has held back spends its last request on another try. Its few polls may have missed
  * that the lock became free. It needs no request to leave the queue, since its entry expires with the wait.
  */
-function hasLastTry(attempt: Attempt, error: unknown): boolean {
+function hasLastTry(attempt: Attempt, error: unknown, claim: Claim | undefined): boolean {
   const { call } = attempt;
   const { attemptId, signal, steal, waitMs } = call.options;
-  // An attempt that the caller has named cannot be followed by another.
-  if (waitMs <= 0 || steal || attemptId !== undefined || signal?.aborted) return false;
+  if (waitMs <= 0 || steal || signal?.aborted) return false;
+  // After a missed grant, the store refuses the attempt's id. An id that the caller has chosen cannot be replaced.
+  const getsNewId = !claim && attemptId === undefined;
   const isOver =
-    error instanceof MissedLeaseError || (error instanceof LockTimeoutError && call.leftMs() <= 0);
+    (error instanceof MissedLeaseError && getsNewId) ||
+    (error instanceof LockTimeoutError && call.leftMs() <= 0);
   return isOver && call.pollsLeft() === 0 && attempt.msUntilLapsed() <= MAX_LAPSE_MS;
 }
 
@@ -86,7 +88,7 @@ async function tryLast(context: WaitContext, before: Attempt, attempt: Attempt):
   try {
     await sleep(context.clock, before.msUntilLapsed(), call.options.signal);
     before.noteLeft();
-    const grant = await askOnce(attempt);
+    const grant = await attempt.ask();
     if (!grant) throw call.timeoutError(target.name);
     return hold(context, attempt, grant);
   } catch (error) {
@@ -98,16 +100,9 @@ async function tryLast(context: WaitContext, before: Attempt, attempt: Attempt):
 async function waitForGrant(context: WaitContext, attempt: Attempt): Promise<Grant> {
   const { steal, waitMs } = attempt.call.options;
   if (waitMs > 0 && !steal) return await new Wait(context, attempt).run();
-  const grant = await askOnce(attempt);
+  const grant = await attempt.ask();
   if (!grant) throw attempt.call.timeoutError(attempt.target.name);
   return grant;
-}
-
-/** Asks without joining the queue. */
-function askOnce(attempt: Attempt): Promise<Grant | undefined> {
-  const { fair, steal } = attempt.call.options;
-  if (steal) return attempt.ask("barge-steal");
-  return attempt.ask(fair ? "try" : "barge-try");
 }
 
 /** Reports the end of a call without a lease. Returns the error for the caller. */

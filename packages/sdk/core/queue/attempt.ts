@@ -61,15 +61,15 @@ export class Attempt {
    * Sends one acquire. It takes a free name, confirms a reservation, joins the queue or polls: the store knows which.
    * Returns `undefined` if the name is busy, with the details in `call.busy`.
    *
+   * @param waits - Whether to join the queue if the name is busy, or to stay in it.
    * @param reservedMs - For a confirmation: how long the reservation lasts. Several tries must fit into that.
    * @throws LockTimeoutError if the queue is full.
    */
-  async ask(acquireMode: AcquireMode, reservedMs?: number): Promise<Grant | undefined> {
+  async ask(waits = false, reservedMs?: number): Promise<Grant | undefined> {
     const { clock, commands, keeper } = this.#context;
     const { call, claim, target } = this;
     const { attemptId, maxWaiters, sendAcquire, signal, ttlMs } = call.options;
     const sent: Instant[] = [];
-    const waits = acquireMode === "wait" || acquireMode === "barge";
     const run: RunOptions = {
       signal,
       ...(waits ? call.waitingLimits() : { budgetMs: ttlMs, patienceMs: 0 }),
@@ -84,7 +84,7 @@ export class Attempt {
     const send = sendAcquire ?? commands.acquire.bind(commands);
     let reply: AcquireReply;
     try {
-      reply = await send(target, claim, this.terms, acquireMode, maxWaiters, run);
+      reply = await send(target, claim, this.terms, modeOf(call.options, waits), maxWaiters, run);
     } catch (error) {
       this.#hasOpenRequest = true;
       this.#noteFailure(error, sent);
@@ -167,6 +167,12 @@ export class Attempt {
     const durationMs = elapsedMs(clock, sent[0] ?? this.call.started);
     emit?.({ type: "unknown", name: this.target.name, during: "acquire", durationMs });
   }
+}
+
+function modeOf({ fair, steal }: ParsedOptions, waits: boolean): AcquireMode {
+  if (steal) return "barge-steal";
+  if (waits) return fair ? "wait" : "barge";
+  return fair ? "try" : "barge-try";
 }
 
 function leavesSomething(reply: AcquireReply): boolean {

@@ -17,7 +17,12 @@ export function msUntilLastPoll(leftMs: number, roundTripMs: number): number {
   return hasTimeForPoll ? lastPollInMs : leftMs;
 }
 
-/** When one wait polls: at the pace of its position, within `maxRequests`, and once more before `waitMs` is over. */
+/**
+ * When one wait polls: at the pace of its position, within `maxRequests`, and once more before `waitMs` is over.
+ *
+ * A waiter without notifications is in the queue only while it has a poll left for the end of its wait. Otherwise the
+ * lock could be reserved for it without its knowledge, and its last try (`acquire.ts`) would meet that reservation.
+ */
 export class PollPlan {
   readonly #attempt: Attempt;
   readonly #polling: Pace;
@@ -32,7 +37,7 @@ export class PollPlan {
   /** The pause before the next poll. `retryInMs`: what the store asked for instead. */
   nextMs(state: QueueState & { readonly retryInMs?: number | undefined }, isNotified: boolean): number {
     const pauseMs = state.retryInMs ?? (isNotified ? this.#notified : this.#polling).next(state);
-    return Number.isFinite(this.#attempt.call.options.maxRequests) ? this.#ration(pauseMs, state) : pauseMs;
+    return this.#ration(pauseMs, state, isNotified);
   }
 
   /** Shortens a pause to the last poll, if a request is left for it, or else to the end of the wait. */
@@ -43,14 +48,16 @@ export class PollPlan {
   }
 
   /**
-   * Stretches a pause so that the remaining polls divide the rest of the wait evenly. The first waiter polls sooner if a
-   * lease expires, in case its holder is gone.
+   * With `maxRequests`, stretches a pause so that the remaining polls divide the rest of the wait evenly. The first waiter
+   * polls sooner if a lease expires, in case its holder is gone.
    */
-  #ration(pauseMs: number, { position, freeInMs }: QueueState): number {
+  #ration(pauseMs: number, { position, freeInMs }: QueueState, isNotified: boolean): number {
     const { call } = this.#attempt;
     const [leftMs, polls] = [call.leftMs(), call.pollsLeft()];
+    if (!Number.isFinite(polls)) return pauseMs;
     const hasEnd = Number.isFinite(leftMs);
-    if (polls <= 0) return hasEnd ? Number.POSITIVE_INFINITY : pauseMs;
+    const keptForEnd = hasEnd && !isNotified ? 1 : 0;
+    if (polls <= keptForEnd) return hasEnd ? Number.POSITIVE_INFINITY : pauseMs;
     const stretchedMs = hasEnd ? Math.max(pauseMs, leftMs / polls) : pauseMs;
     // Many leases may expire in a row, and a poll for each would use up the requests.
     const expiryMs = Math.max(freeInMs, FIRST_GAP_MS * 2 ** call.requests);

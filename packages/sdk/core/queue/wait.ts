@@ -41,18 +41,19 @@ export class Wait {
 
   /** Takes the lock if it is free; otherwise joins the queue and waits for its turn. The caller cancels a failed attempt. */
   async run(): Promise<Grant> {
-    const { awaited } = this.#context;
+    const { awaited, wakeUps } = this.#context;
     const { name } = this.#attempt.target;
     const listensFirst = this.#listensFirst();
     awaited.add(name);
     try {
       if (listensFirst) await this.#listen(STREAM_GRACE_MS);
-      let grant = await this.#ask();
+      // A place is of use only if the waiter would learn of its turn: by its stream, or by a later poll.
+      let grant = await this.#ask(wakeUps.open || this.#call.pollsLeft() > 1);
       while (!grant) {
         await this.#listen(this.#call.options.claimMs / 2);
         const reservation = await this.#pause();
         if (reservation) grant = await this.#confirm(reservation);
-        else grant = await this.#ask();
+        else grant = await this.#ask(true);
       }
       return grant;
     } finally {
@@ -84,12 +85,11 @@ export class Wait {
   }
 
   /** Sends the attempt's request. Returns `undefined` if the wait goes on. */
-  async #ask(reservedMs?: number): Promise<Grant | undefined> {
+  async #ask(waits: boolean, reservedMs?: number): Promise<Grant | undefined> {
     const { clock, wakeUps } = this.#context;
-    const { fair } = this.#call.options;
     const wasListening = this.#inbox !== undefined && wakeUps.open;
     try {
-      const grant = await this.#attempt.ask(fair ? "wait" : "barge", reservedMs);
+      const grant = await this.#attempt.ask(waits, reservedMs);
       this.#answeredAt = instant(clock);
       this.#latest = { wasAnswered: true, wasListening, endedAt: clock.now() };
       return grant;
@@ -156,7 +156,7 @@ export class Wait {
     // If the confirmation fails, the next poll must not wait for the end of the previous lease.
     this.#call.noteBusy({ ...(this.#call.busy as BusyAnswer), position: 1, freeInMs: 0 });
     const { claimMs, ttlMs } = this.#call.options;
-    return this.#ask(Math.min(claimMs, ttlMs));
+    return this.#ask(true, Math.min(claimMs, ttlMs));
   }
 
   /** A reservation that lasts for the whole TTL needs no confirmation, unless its notification was held up. */
