@@ -82,6 +82,40 @@ onEveryEngine("close() while a function runs", (f) => {
     expect(await repeat()).toMatchObject({ result: "first" });
   });
 
+  it("stores a Response that the function of once returns", async () => {
+    const key = f.name();
+    const store = restStore(restOptions(f));
+    const locks = createLocks({ store });
+    const call: Call = (locks, name, work) =>
+      createOnce({ store, locks })(name, ({ signal }) => work(signal).then(() => new Response("rotated")));
+    const { finish } = await start(call, locks, key);
+    const closed = locks.close();
+    finish();
+    await closed;
+    const { result } = await createOnce({ store })(key, () => new Response("second"));
+    expect(await result?.text()).toBe("rotated");
+  });
+
+  it("records the result of once although the store refuses that at first", async () => {
+    const key = f.name();
+    let refusals = 0;
+    const store = restStore({
+      ...restOptions(f),
+      fetch: async (url, init) =>
+        String(init?.body).includes("rotated") && refusals++ === 0
+          ? Response.json({ error: "OOM command not allowed" }, { status: 400 })
+          : fetch(url, init),
+    });
+    const locks = createLocks({ store });
+    const call: Call = (locks, name, work) =>
+      createOnce({ store, locks })(name, ({ signal }) => work(signal).then(() => "rotated"));
+    const { finish } = await start(call, locks, key);
+    const closed = locks.close();
+    finish();
+    await closed;
+    expect(await createOnce({ store })(key, () => "second")).toMatchObject({ result: "rotated" });
+  });
+
   it("says that the client was closed, with the class, code and reason of a lost lease", async () => {
     const { locks } = f.client();
     const lease = await locks.acquire(f.name());

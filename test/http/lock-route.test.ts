@@ -225,6 +225,23 @@ onRealEngine("a route under a lock", (fixture) => {
     expect(seen).toEqual([expect.any(LockLostError)]);
   });
 
+  it("sends the response of a handler that finishes while its locks are being closed", async () => {
+    const closing = locks();
+    let closed: Promise<void> | undefined;
+    const { post } = appWith(
+      (c) => {
+        closed = closing.close();
+        return c.text("paid", 201);
+      },
+      { locks: closing, store: undefined } as never,
+    );
+    const id = fixture.name();
+    const answer = await post(id);
+    expect(`${answer.status} ${await answer.text()}`).toBe("201 paid");
+    await closed;
+    expect((await locks().inspect(`invoice:${id}`)).held).toBe(false);
+  });
+
   it("stops waiting and leaves the queue when its caller disconnects", async () => {
     const { post } = appWith((c) => c.text("in"), { waitMs: 60_000 });
     const id = fixture.name();

@@ -1,4 +1,5 @@
 import { hasCode } from "../core/errors.ts";
+import { trueLoss } from "../core/lease/true-loss.ts";
 import { runAttempt, type StartedAttempt } from "../runs/attempt/attempt.ts";
 import type { EndRecord, Finish } from "../runs/attempt/record.ts";
 import type { TaskContext } from "../runs/context.ts";
@@ -37,7 +38,7 @@ export async function runOnce<T>(
       failure = describeError(error);
       throw error;
     }
-    const encoded = await encode(value, plan.maxResultLength, run.lease.signal);
+    const encoded = await encode(value, plan.maxResultLength, trueLoss(run.lease));
     if (isUndoneResponse(value)) {
       failure = describeResponse(value, encoded);
       throw new FailedResponse(value);

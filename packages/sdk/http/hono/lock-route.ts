@@ -4,6 +4,7 @@ import { sleep, systemClock } from "../../core/clock.ts";
 import { invalid } from "../../core/errors.ts";
 import { type Lease, LockLostError } from "../../core/index.ts";
 import { beginWork } from "../../core/lease/begin-work.ts";
+import { trueLoss } from "../../core/lease/true-loss.ts";
 import { type AcquireOptions, createMutexes } from "../../core/mutex/index.ts";
 import { isStream, readUpTo } from "../bodies.ts";
 import { type ConnectionOptions, clientFor } from "../connection.ts";
@@ -155,13 +156,13 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     if (mayStillRun || isResponseHidden) return;
     // `idempotency` may want to store the handler's response. It takes its copy first.
     await sleep(systemClock, 0);
-    if ((await discardBody(ownResponse, lease.signal)) === "ended") await release();
+    if ((await discardBody(ownResponse, trueLoss(lease))) === "ended") await release();
   }
   /** A middleware may have replaced a response whose body is still being written. */
   async function releaseAfterSent(): Promise<void> {
     const { ownResponse } = await ended;
     // A middleware that has taken the handler's body has passed it on in the one that was sent.
-    if ((await discardBody(ownResponse, lease.signal)) !== "cancelled") await release();
+    if ((await discardBody(ownResponse, trueLoss(lease))) !== "cancelled") await release();
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
     void releaseAfterUnsent();
@@ -178,7 +179,7 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     return returned;
   }
   try {
-    lease.signal.throwIfAborted();
+    trueLoss(lease).throwIfAborted();
     await holdUntilSent(c, lease, () => briefly(releaseAfterSent()));
   } catch (error) {
     await release();
@@ -223,12 +224,12 @@ async function holdUntilSent(c: Context, lease: Lease, release: () => Promise<vo
     : await readUpTo(watchEnd(response.body), COLLECTED_BYTES);
   if ("whole" in body) {
     // The work that writes the body may have taken its time.
-    lease.signal.throwIfAborted();
+    trueLoss(lease).throwIfAborted();
     await release();
     c.res = new Response(body.whole, response);
     return;
   }
-  const rest = endingWith(body.longer, release, lease.signal);
+  const rest = endingWith(body.longer, release, trueLoss(lease));
   // A timeout has answered while the body was collected.
   if (c.res !== response) return rest.cancel();
   if (c.req.method === "HEAD") {

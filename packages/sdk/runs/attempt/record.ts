@@ -2,6 +2,7 @@ import { atMost } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
 import { leaveAfter } from "../../core/lease/held-lease.ts";
+import { trueLoss } from "../../core/lease/true-loss.ts";
 import { FINISHED_WAIT_MS, keepTrying } from "../../core/store/retry.ts";
 import type { FinishAsk, FinishReply } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
@@ -49,7 +50,7 @@ export async function recordEnd(
   finish: Finish,
   record: EndRecord,
 ): Promise<RecordedEnd> {
-  const recording = sendEnd(clock, lease.signal.aborted ? 0 : ttlMs, finish, record);
+  const recording = sendEnd(clock, trueLoss(lease).aborted ? 0 : ttlMs, finish, record);
   const recorded = await atMost(clock, FINISHED_WAIT_MS, recording, undefined);
   if (recorded) return recorded;
   background(recording);
