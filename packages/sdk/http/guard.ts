@@ -7,7 +7,7 @@ import { digest } from "./digest.ts";
 import { fingerprintsOf } from "./fingerprint.ts";
 import { type Handled, type Handler, handleOnce } from "./handle-once.ts";
 import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } from "./key.ts";
-import { type Claim, claimOf, supersede, unclaimedName, withOuter } from "./nesting.ts";
+import { type Claim, claimOf, nameFor, supersede, withOuter } from "./nesting.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { declaresBody, type RequestBody } from "./request.ts";
@@ -116,7 +116,7 @@ export function createGuard<Args extends readonly unknown[]>(
     if (key === outer?.key && scope === outer.scope && caller === outer.caller) return "unguarded";
     supersede(outer);
     const hash = await digest([caller, key]);
-    const name = unclaimedName(`http:${hash}`, outer);
+    const name = nameFor(hash, key, outer);
     const claim = { ...found, wrapper: guard, name, outer, isSuperseded: false };
     const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);

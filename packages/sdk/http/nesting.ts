@@ -40,9 +40,10 @@ export function supersede(claim: Claim | undefined): void {
   for (const each of withOuter(claim)) each.isSuperseded = true;
 }
 
-/** Two scopes may return the same text, and a wrapper must not wait for the lock of one around it. */
-export function unclaimedName(name: string, outer: Claim | undefined): string {
-  return withOuter(outer).some((each) => each.name === name) ? unclaimedName(`${name}:inner`, outer) : name;
+/** Two scopes may return the same text for different callers, so wrappers that share a key never share a name. */
+export function nameFor(hash: string, key: string, outer: Claim | undefined): string {
+  const depth = withOuter(outer).filter((each) => each.key === key).length;
+  return `http:${hash}${":inner".repeat(depth)}`;
 }
 
 // A fetch handler may pass on a copy of its request, which has no run. Then only the answer shows the inner wrapper.

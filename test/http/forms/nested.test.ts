@@ -113,6 +113,12 @@ describe.each(Object.entries(NESTS))("nested wrappers in %s", (_, nest) => {
     expect(await answers(nest, SHARED, onlyAnn, TWO_USERS)).toEqual(["ann 1", "401", "ann 1", "401"]);
   });
 
+  it("tell a user from the organization of another user that has the same id", async () => {
+    const byOrganization = { scope: () => (user === "1" ? "2" : "1") };
+    const said = await answers(nest, byOrganization, { scope: byUser }, ["1", "5", "1", "5"]);
+    expect(said).toEqual(["1 1", "5 2", "1 1", "5 2"]);
+  });
+
   it("do not replay the inner wrapper's refusal of another caller", async () => {
     const onlyBob = { key: () => (user === "bob" ? "signed" : undefined) };
     expect(await answers(nest, SHARED, onlyBob, TWO_USERS)).toEqual(["400", "bob 1", "400", "bob 1"]);
