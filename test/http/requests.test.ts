@@ -77,10 +77,10 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect((await anyone.send({ user: "bob" })).headers.get("idempotent-replayed")).toBe("true");
   });
 
-  it.each([undefined, null, "", "user:undefined", "null/7", "[object Object]"])(
+  it.each([undefined, null, "", false, Number.NaN, "user:undefined", "null/7", "[object Object]"])(
     "lets no callers share their keys because scope returns %s",
     async (user) => {
-      const app = appOver(fixture, { options: { scope: () => user } });
+      const app = appOver(fixture, { options: { scope: () => user as string } });
       expect([await told(await app.send()), app.runs.count]).toEqual(["401 caller-unknown", 0]);
     },
   );

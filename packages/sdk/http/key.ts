@@ -64,23 +64,21 @@ export function callerByAuthorization(headers: Pick<Headers, "get">): string {
   );
 }
 
+/** Without types, a scope may be `isSignedIn && user.id` or `Number(header)`. */
+const NO_CALLER: readonly unknown[] = [undefined, null, "", false, Number.NaN];
+
 /**
  * Checks what the option `scope` has returned.
  *
  * @throws Problem 401 without a caller: all such requests would get each other's responses.
  */
 export function checkCaller(caller: string | null | undefined): string {
-  if (
-    caller === undefined ||
-    caller === null ||
-    caller === "" ||
-    (typeof caller === "string" && isFromMissingValue("scope", caller))
-  )
+  if (NO_CALLER.includes(caller) || (typeof caller === "string" && isFromMissingValue("scope", caller)))
     throw new Problem(
       "caller-unknown",
       "This request does not say who has sent it. Sign in, and send it again.",
     );
-  return caller;
+  return caller as string;
 }
 
 function isFromMissingValue(option: "key" | "scope", text: string): boolean {
