@@ -1,6 +1,6 @@
 import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { isResponse } from "../../runs/results/response-rule.ts";
+import { isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
 import { readUpTo } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
 import { freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
@@ -118,10 +118,6 @@ const WITHOUT_BODY = [204, 205, 304];
 function toResponse({ status, headers, body }: Recorded): Response {
   const init = { status: status >= 200 && status <= 599 ? status : 500, headers: toHeaders(headers) };
   return new Response(WITHOUT_BODY.includes(status) ? null : body, init);
-}
-
-function mayBeTimeout(status: number): boolean {
-  return status === 408 || status >= 500;
 }
 
 /**

@@ -13,6 +13,11 @@ export function endingOf({ status, headers }: { status: number; headers?: Pick<H
   return status < 500 ? "done" : "failed";
 }
 
+/** Whether a timeout may have given this status, while the work goes on. */
+export function mayBeTimeout(status: number): boolean {
+  return status === 408 || status >= 500;
+}
+
 /** Whether a status asks the client to send the request again, with another body or to another address. */
 export function asksForCorrection(status: number): boolean {
   return [307, 308, 400, 422].includes(status);

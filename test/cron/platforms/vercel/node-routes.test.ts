@@ -108,6 +108,26 @@ it.each([
   expect(await states()).toContain(state);
 });
 
+it.each([408, 503])("the %i of a timeout beside a handler at work uses up an attempt", async (status) => {
+  const working = gate();
+  const rest = gate();
+  const handler = vi.fn((_req: IncomingMessage, _res: ServerResponse) => {
+    working.open();
+    return rest.opened;
+  });
+  const route = withVercelCron("job", handler, { ...options, attempts: 1 });
+  const { call, states } = await start((req, res) => {
+    void working.opened.then(() => res.headersSent || res.writeHead(status).end());
+    return route(req, res).catch(() => {});
+  });
+  expect((await call()).status).toBe(status);
+  rest.open();
+  await states();
+  await call();
+  await states();
+  expect(handler).toHaveBeenCalledTimes(1);
+});
+
 it("withVercelCron has failed if its handler begins a response and then passes on an error", async () => {
   const error = new Error("no");
   function handler(_req: IncomingMessage, res: ServerResponse, next: (error: Error) => void): void {

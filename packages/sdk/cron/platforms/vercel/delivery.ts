@@ -2,7 +2,13 @@ import { createBackground } from "../../../core/background.ts";
 import { HoldfastError } from "../../../core/index.ts";
 import { processVariables, readVariable } from "../../../core/platform.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
-import { endingOf, FailedResponse, isResponse, UndoneWork } from "../../../runs/results/response-rule.ts";
+import {
+  endingOf,
+  FailedResponse,
+  isResponse,
+  mayBeTimeout,
+  UndoneWork,
+} from "../../../runs/results/response-rule.ts";
 import { answerJson, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { hasSecret, readSecrets, refuseCaller } from "./caller.ts";
@@ -77,7 +83,7 @@ async function attemptWork(
   const hasFailed = () => endingOf(head()) !== "done";
   try {
     const result = await work();
-    if (hasFailed()) throw new UndoneWork(`the handler answered with the status ${head().status}.`, head());
+    if (hasFailed()) throw errorForStatus(head());
     if (isResponse(result) && CALLER_REFUSED.includes(result.status)) throw new FailedResponse(result);
     return result;
   } catch (error) {
@@ -85,6 +91,12 @@ async function attemptWork(
     if (error instanceof FailedResponse || hasFailed() || exchange.hasAnswered()) giveUp.abort(error);
     throw error;
   }
+}
+
+/** A timeout writes to the framework's response too, so a status that it may have set is no refusal. */
+function errorForStatus(head: { status: number }): Error {
+  const message = `the handler answered with the status ${head.status}.`;
+  return mayBeTimeout(head.status) ? new Error(message) : new UndoneWork(message, head);
 }
 
 /** Frameworks answer a rejection with an empty 500. Other errors, such as a redirect, are meant for the framework. */
