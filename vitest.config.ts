@@ -25,7 +25,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
     ],
     quickToo: true,
   },
-  /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them. */
+  /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them; the Durable Object. */
   servers: {
     files: [
       "packages/sdk/stores/redis/*.test.ts",
@@ -36,6 +36,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "test/{compat/red*,stores/redis/one-endpoint,stores/redis/binary-values}.test.ts",
       "test/core/quorum/*.test.ts",
       "test/core/{acl,misuse}.test.ts",
+      "test/stores/durable-object/**/*.test.ts",
     ],
   },
   /** Under virtual time: many seeds, the mutants and models that check the checks, and released versions beside this one. */
