@@ -169,3 +169,25 @@ it("a wait with maxRequests gets a lock that is free four round trips before its
     { ...RUNS, numRuns: 200 },
   );
 });
+
+it("a wait whose stream has gone silent gets a lock that is free four round trips before its end", async () => {
+  const scenes = fc.record({
+    seed,
+    waitMs: fc.oneof(between(1000, 6000), between(1000, 20_000)),
+    roundTripMs: roundTrips(100),
+    spareMs: between(0, 6000),
+  });
+  await fc.assert(
+    fc.asyncProperty(scenes, async ({ seed, waitMs, roundTripMs, spareMs }) => {
+      const { clock, database } = setUp(seed, { roundTripMs });
+      const subscribe = async () => ({ closed: new Promise<void>(() => {}) });
+      const store = { ...slowStore(clock, database, { roundTripMs }), subscribe };
+      const lease = await createLocks({ store: database, clock }).acquire("a");
+      const freeAtMs = Math.max(waitMs - 4 * Math.max(roundTripMs, 25) - spareMs, 500);
+      clock.setTimeout(() => void lease.release(), freeAtMs);
+      const waiting = createLocks({ store, clock }).acquire("a", { waitMs });
+      expect((await outcomeOf(clock, waiting, waitMs + 3 * roundTripMs + 100)).outcome).toBe("ok");
+    }),
+    { ...RUNS, numRuns: 200 },
+  );
+});

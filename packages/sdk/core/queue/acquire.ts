@@ -67,19 +67,19 @@ export async function acquire(
 }
 
 /**
- * Whether a wait that `maxRequests` has held back spends its last request on another try. Its few polls may have missed
- * that the lock became free. It needs no request to leave the queue, since its entry expires with the wait.
+ * Whether a wait that cannot go on tries once more, since the lock may be free: it has missed its grant, or `maxRequests`
+ * has held its polls back. It needs no request to leave the queue, since its entry expires with the wait.
  */
 function hasLastTry(attempt: Attempt, error: unknown, claim: Claim | undefined): boolean {
-  const { call } = attempt;
+  const { call, roundTripMs } = attempt;
   const { attemptId, signal, steal, waitMs } = call.options;
   if (waitMs <= 0 || steal || signal?.aborted) return false;
+  if (call.pollsLeft() < 0 || attempt.msUntilLapsed() > MAX_LAPSE_MS) return false;
+  const isHeldBack = call.pollsLeft() === 0;
+  if (error instanceof LockTimeoutError) return isHeldBack && call.leftMs() <= 0;
   // After a missed grant, the store refuses the attempt's id. An id that the caller has chosen cannot be replaced.
-  const getsNewId = !claim && attemptId === undefined;
-  const isOver =
-    (error instanceof MissedLeaseError && getsNewId) ||
-    (error instanceof LockTimeoutError && call.leftMs() <= 0);
-  return isOver && call.pollsLeft() === 0 && attempt.msUntilLapsed() <= MAX_LAPSE_MS;
+  if (!(error instanceof MissedLeaseError) || claim || attemptId !== undefined) return false;
+  return isHeldBack || call.leftMs() <= MISSED_GRANT_PAUSE_MS + 2 * roundTripMs;
 }
 
 /** Asks once more, when the store has forgotten the attempt before. Otherwise that one would get the lock. */
