@@ -3,6 +3,9 @@ import type { Context } from "hono";
 import { streamSSE } from "hono/streaming";
 import { expect, it } from "vitest";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
+import { idempotent } from "../../packages/sdk/http/index.ts";
+import { createOnce } from "../../packages/sdk/once/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { fails } from "../cron/client.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
@@ -327,4 +330,12 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     for (const documentation of ["see the wiki", "javascript:alert(1)", 'https://x.example/">', "https://"])
       expect(bad({ once: () => {}, documentation })).toThrow("documentation must be a URL");
   });
+});
+
+it("says how to pass a `once` that was given in place of a function that returns it", async () => {
+  const once = createOnce({ store: memoryStore() });
+  const handler = idempotent((_request: Request) => new Response("paid"), { once } as object);
+  const headers = { authorization: "ada", "idempotency-key": randomBytes(16).toString("hex") };
+  const request = new Request("https://shop.example/pay", { method: "POST", headers });
+  await expect(handler(request)).rejects.toThrow("{ once: () => once }");
 });

@@ -139,8 +139,15 @@ function onceClients<Args extends readonly unknown[]>(
 ): (args: Args, platform: Platform) => OnceCall {
   if (options.store !== undefined || !("once" in options)) return clientFor(maker, options, createOnce);
   const { once } = options;
-  if (typeof once !== "function") throw invalid("once must be a function: () => once.");
-  return (args) => once(...args);
+  const mistake = () => invalid("once must be a function that returns the client: { once: () => once }.");
+  if (typeof once !== "function") throw mistake();
+  return (args) => {
+    const client = once(...args);
+    if (typeof client === "function") return client;
+    // `{ once }` has called `once` itself with a request, and that rejection would end the process.
+    Promise.resolve(client).catch(() => {});
+    throw mistake();
+  };
 }
 
 /** @throws HoldfastError `invalid-argument`, as when a wrapper is used like a middleware. */
