@@ -59,7 +59,7 @@ const TESTS = {
 };
 
 /** Each is a script `check:<name>` in package.json, and a task in turbo.json. */
-const CHECKS_OF_SOURCES = ["lint", "lua", "unused"];
+const CHECKS_OF_SOURCES = ["lint", "lua", "unused", "reference"];
 const CHECKS = [...CHECKS_OF_SOURCES, "types", "package", "edge", "exports", "size"];
 
 /** @type {Record<string, Task>} */

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 export const SITE = join(ROOT, "site");
 
-/** What VitePress reads: the manual with the links that the site needs, and the generated reference. */
+/** What VitePress reads: the manual with the links that the site needs. */
 export const PAGES = join(SITE, ".pages");
 
 /** The reference's folder in `PAGES`. */

@@ -1,12 +1,10 @@
 import { existsSync, globSync, readFileSync, statSync } from "node:fs";
 import { join, posix, sep } from "node:path";
-import { API, pageOf, ROOT, SITE, writePage } from "./folders.ts";
-import type { Reference } from "./reference.ts";
+import { pageOf, ROOT, SITE, writePage } from "./folders.ts";
 
 // The pages are written for GitHub and for the package, where a link leads to a file. The site has no other files, so
 // whatever a page links becomes a page too.
 
-const REFERENCE_INDEX = "docs/reference/README.md";
 const IMAGE = /\.(png|svg|jpe?g|gif|webp)$/;
 /** Code, which stays as it is, or a relative link with its text, path and anchor. */
 const CODE_OR_LINK =
@@ -19,8 +17,8 @@ export function manualFiles(): string[] {
   return globSync("docs/**/*.md", { cwd: ROOT }).map((file) => file.replaceAll(sep, "/"));
 }
 
-/** @throws Error for a link to a file or to a public name that does not exist. */
-export function writeManual(reference: Reference): void {
+/** @throws Error for a link to a file that does not exist. */
+export function writeManual(_emptied?: unknown): void {
   // The loop also visits what is added on the way.
   const files = new Set([...manualFiles(), "CHANGELOG.md"]);
   for (const file of files) {
@@ -35,23 +33,14 @@ export function writeManual(reference: Reference): void {
     const linked = text.replace(CODE_OR_LINK, (whole, _fence, label: string, path?: string, anchor = "") => {
       if (path === undefined) return whole;
       const target = posix.join(posix.dirname(file), decodeURIComponent(path));
-      const page = destination(file, label, target);
-      return page ? `[${label}](./${posix.relative(from, page)}${page.includes("#") ? "" : anchor})` : label;
+      const page = destination(file, target);
+      return page ? `[${label}](./${posix.relative(from, page)}${anchor})` : label;
     });
-    const more =
-      file === REFERENCE_INDEX
-        ? `\n[All imports](./${posix.basename(API)}/overview.md) lists the rest.\n`
-        : "";
-    return linked.replace(TEST_MARK, "") + more;
+    return linked.replace(TEST_MARK, "");
   }
 
   /** Returns where a link leads on the site, or `undefined` for a folder. */
-  function destination(file: string, label: string, target: string): string | undefined {
-    const name = /^`([\w.]+)(?:\(\))?`$/.exec(label)?.[1];
-    if (target === REFERENCE_INDEX && name) {
-      if (!reference.has(name)) throw new Error(`${file} links ${name}, which the reference does not have.`);
-      return reference.get(name);
-    }
+  function destination(file: string, target: string): string | undefined {
     const path = join(ROOT, target);
     if (!existsSync(path)) throw new Error(`${file} links ${target}, which does not exist.`);
     if (statSync(path).isDirectory()) return undefined;

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { DefaultTheme } from "vitepress";
-import { entries } from "./entries.ts";
-import { API, pageOf, ROOT } from "./folders.ts";
+import { pageOf, ROOT } from "./folders.ts";
 import { manualFiles } from "./manual.ts";
 
 type Item = DefaultTheme.SidebarItem;
 
 const CONTENTS = "docs/README.md";
+const REFERENCE = "docs/reference/README.md";
 /** A heading, or an item of a list: its indentation, and a link or plain text. */
 const LINE = /^## (?<heading>.+)|^(?<indent> *)- (?:\[(?<label>.+?)\]\((?<path>.+?)\)|(?<group>.+))/gm;
 
@@ -29,7 +29,7 @@ export function readSidebar(): Item[] {
       item.link = `/${pageOf(file)}`;
       unlisted.delete(file);
     }
-    if (file === "docs/reference/README.md") Object.assign(item, { collapsed: true, items: imports() });
+    if (file === REFERENCE) Object.assign(item, { collapsed: true, items: generatedPages(unlisted) });
     const depth = heading ? 1 : 2 + indent.length / 2;
     const parent = parents[depth - 1];
     if (!parent) throw new Error(`${CONTENTS}: indent "${item.text}" by two spaces below its parent.`);
@@ -45,14 +45,12 @@ export function readSidebar(): Item[] {
   return sidebar;
 }
 
-function imports(): Item[] {
-  const links = (forExtending: boolean) =>
-    entries
-      .filter(({ isForExtending }) => isForExtending === forExtending)
-      .map(({ name }) => ({ text: name, link: `/${API}/${name}/overview.md` }));
-  return [
-    ...links(false),
-    { text: "For extending Holdfast", collapsed: true, items: links(true) },
-    { text: "Deprecated names", link: `/${API}/deprecated.md` },
-  ];
+/** The pages that the reference's own page lists. */
+function generatedPages(unlisted: Set<string>): Item[] {
+  const lines = readFileSync(join(ROOT, REFERENCE), "utf8").matchAll(/^- \[(.+?)\]\((.+?)\)/gm);
+  return [...lines].map(([, text = "", path = ""]) => {
+    const file = posix.join(posix.dirname(REFERENCE), path);
+    unlisted.delete(file);
+    return { text, link: `/${pageOf(file)}` };
+  });
 }

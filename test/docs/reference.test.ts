@@ -8,6 +8,8 @@ import { type PublicName, readPublicApi } from "./public-api.ts";
 const ROOT = join(import.meta.dirname, "../..");
 const INDEX = join("docs", "reference", "README.md");
 
+const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
+
 let api: PublicName[];
 beforeAll(() => {
   api = readPublicApi();
@@ -23,12 +25,32 @@ it("every public name, method and option has JSDoc", () => {
   expect([...new Map(missing.map(({ place, name }) => [place, `${place} ${name}`])).values()]).toEqual([]);
 });
 
-it("every name that a page links to the reference is public", () => {
-  const linked = globSync(["README.md", "docs/**/*.md"], { cwd: ROOT }).flatMap((page) =>
-    [...readFileSync(join(ROOT, page), "utf8").matchAll(/\[`([\w.]+)(?:\(\))?`\]\(([^)#]+)\)/g)]
-      .filter(([, , path = ""]) => join(dirname(page), path) === INDEX)
-      .map(([, name]) => ({ page, name })),
+it("has every public name, method and option", () => {
+  const pages = globSync("docs/reference/api/*.md", { cwd: ROOT }).map(read).join("\n");
+  const described = new Set([...pages.matchAll(/^(?:### |- )`+ ?(?:\w+\.)?(\w+)/gm)].map(([, name]) => name));
+  // The members of a union or an intersection stand in its code.
+  for (const [, name] of pages.matchAll(/^ +(\w+)[?(:]/gm)) described.add(name);
+  const missing = api.filter(
+    ({ name, needsComment }) => needsComment && !described.has(name.split(".").at(-1)),
   );
-  expect(linked).toContainEqual({ page: INDEX, name: "createLocks" });
-  expect(linked.filter((link) => !api.some(({ name }) => name === link.name))).toEqual([]);
+  expect(missing.map(({ name }) => name)).toEqual([]);
+});
+
+it("a link whose text is a name leads to the heading of that name, or of the type that has it", () => {
+  const links = globSync(["README.md", "docs/**/*.md"], { cwd: ROOT }).flatMap((page) =>
+    [...read(page).matchAll(/\[`([\w.]+)(?:\(\))?`\]\(([^)#]+)#?([^)]*)\)/g)]
+      .map(([, name = "", path = "", anchor = ""]) => ({
+        page,
+        name,
+        file: join(dirname(page), path),
+        anchor,
+      }))
+      .filter(({ file }) => file === INDEX || dirname(file) === join(dirname(INDEX), "api")),
+  );
+  expect(links).toContainEqual(expect.objectContaining({ page: INDEX, name: "createLocks" }));
+  const astray = links.filter(({ name, anchor }) => {
+    const parts = name.toLowerCase().split(".");
+    return ![parts.join(""), parts[0]].includes(anchor.split("-")[0]);
+  });
+  expect(astray).toEqual([]);
 });

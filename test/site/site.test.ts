@@ -2,7 +2,6 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { readPublicApi } from "../docs/public-api.ts";
 import { startChromium } from "../support/chromium.ts";
 import { BASE, DIST, fileAt, runInSite, SITE, serveSite } from "./built-site.ts";
 
@@ -41,31 +40,6 @@ it("llms.txt links the guides as Markdown, and not what only maintainers need", 
   const links = [...read("llms.txt").matchAll(/\]\((\/[^)]+)\)/g)].map(([, path = ""]) => path);
   expect(links).toContain(`${BASE}guides/locks.md`);
   expect(links.filter((path) => !fileAt(path) || /maintainers\/|holdfast\/commands/.test(path))).toEqual([]);
-});
-
-describe("the reference", () => {
-  it("has every public name, method and option", () => {
-    const pages = globSync("reference/api/**/*.md", { cwd: join(SITE, ".pages") });
-    const words = new Set(
-      pages.flatMap(
-        (page) =>
-          readFileSync(join(SITE, ".pages", page), "utf8")
-            .replaceAll("\\", "")
-            .match(/^#+ (?:~~)?\w+/gm)
-            ?.map((heading) => heading.replace(/^\W+/, "")) ?? [],
-      ),
-    );
-    const missing = readPublicApi().filter(
-      ({ name, needsComment }) => needsComment && !words.has(name.split(".").at(-1) ?? ""),
-    );
-    expect(missing.map(({ name }) => name)).toEqual([]);
-  });
-
-  it("lists deprecated names apart", () => {
-    expect(read("reference/api/holdfast/overview.html")).not.toContain("createScriptRunner");
-    expect(read("reference/api/holdfast/commands/overview.html")).not.toContain("checkFlag");
-    expect(read("reference/api/deprecated.html")).toMatch(/createScriptRunner.*checkFlag/s);
-  });
 });
 
 describe("in Chromium", () => {
@@ -134,14 +108,14 @@ describe("in Chromium", () => {
     await page.locator("#localsearch-input").fill("cron job");
     await expect.poll(results, SOON).toContain("guides/cron");
     await page.locator("#localsearch-input").fill("createLockManager");
-    await expect.poll(results, SOON).toContain("functions/createLockManager");
+    await expect.poll(results, SOON).toContain("api/compat.html#createlockmanager");
   });
 
   it("a name in a page leads to its description", async () => {
     const page = await open("reference/overview.html");
     await page.locator("main").getByRole("link", { name: "RequestOptions", exact: true }).click();
-    await page.getByRole("heading", { name: "ttlMs" }).waitFor(SOON);
-    expect(await page.locator("main").textContent()).toContain("30,000");
+    await page.waitForURL(/api\/locks\.html#requestoptions$/, SOON);
+    expect(await page.locator("#requestoptions ~ ul li").first().textContent(SOON)).toMatch(/^ttlMs.*30,000/);
   });
 
   it("follows the reader's choice of dark or light", async () => {
@@ -161,8 +135,8 @@ describe("in Chromium", () => {
     const page = await open("", PHONE);
     const faults: string[] = [];
     let drawn = 0;
-    const manual = builtPages().filter((path) => !/^(reference\/api|source)\/|^404/.test(path));
-    for (const path of [...manual, "reference/api/holdfast/interfaces/Locks.html"]) {
+    const manual = builtPages().filter((path) => !/^source\/|^404/.test(path));
+    for (const path of manual) {
       await page.goto(url + path);
       await page.waitForFunction(() => document.querySelector(".diagram:empty") === null);
       drawn += await page.locator(".diagram > svg").count();

@@ -1,0 +1,71 @@
+import ts from "typescript-api";
+import { checker, original } from "./sources.ts";
+
+// Declarations as a user reads them: as they are written, without bodies, comments and `readonly`.
+
+/** The type of a constant is left out if it is longer. Its comment says more than a screen of types. */
+const LONGEST_CONSTANT = 700;
+const printer = ts.createPrinter({ removeComments: true });
+
+function oneLine(node: ts.Node): string {
+  return tidy(printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile()));
+}
+
+function tidy(code: string): string {
+  return code
+    .replace(/\s+/g, " ")
+    .replace(/\breadonly (?=[\w"$]+\??:)/g, "")
+    .replaceAll("; }", " }")
+    .replace(/(?<=\[) | (?=\])/g, "");
+}
+
+export function typeOf(node: ts.Declaration): string {
+  if ("type" in node && node.type) return oneLine(node.type as ts.Node);
+  return tidy(checker.typeToString(checker.getTypeAtLocation(node), node, ts.TypeFormatFlags.NoTruncation));
+}
+
+/** @param name - What stands before the parameters, such as `function once`. */
+export function signature(name: string, node: ts.SignatureDeclaration, width = 110): string {
+  const parameters = node.parameters.map((parameter) => {
+    const label = ts.isIdentifier(parameter.name) ? parameter.name.text : nounOf(typeOf(parameter));
+    const mark = parameter.questionToken || parameter.initializer ? "?" : "";
+    return `${parameter.dotDotDotToken ? "..." : ""}${label}${mark}: ${typeOf(parameter)}`;
+  });
+  const head = node.typeParameters ? `${name}<${node.typeParameters.map(oneLine).join(", ")}>` : name;
+  const result = node.type ? `: ${oneLine(node.type)}` : "";
+  const short = `${head}(${parameters.join(", ")})${result}`;
+  return short.length <= width
+    ? short
+    : `${head}(\n${parameters.map((one) => `  ${one},\n`).join("")})${result}`;
+}
+
+/** A parameter that the function takes apart has no name. It gets the last word of its type: `options` or `props`. */
+function nounOf(type: string): string {
+  return /^\w*([A-Z][a-z]+)(?:<|$)/.exec(type)?.[1]?.toLowerCase() ?? "options";
+}
+
+export function constant(name: string, node: ts.Declaration): string | undefined {
+  const type = typeOf(node);
+  return type.length > LONGEST_CONSTANT ? undefined : `const ${name}: ${type}`;
+}
+
+/** An alias keeps its lines and its inner comments, which describe the cases of a union. */
+export function alias(node: ts.TypeAliasDeclaration): string {
+  return node
+    .getText()
+    .replace(/^export /, "")
+    .replace(/^ *\/\/.*\n/gm, "")
+    .replace(/\breadonly (?=[\w"$]+\??:)/g, "")
+    .replace(/\{@link (\S+)\}/g, "`$1`");
+}
+
+/** The named types that the visible part of a declaration mentions. */
+export function typesIn(node: ts.Node): ts.Symbol[] {
+  if (ts.isBlock(node) || ts.isHeritageClause(node)) return [];
+  const named = ts.isTypeReferenceNode(node) ? checker.getSymbolAtLocation(node.typeName) : undefined;
+  const found = named && !(named.flags & ts.SymbolFlags.TypeParameter) ? [original(named)] : [];
+  ts.forEachChild(node, (child) => {
+    if (!("initializer" in node && child === node.initializer)) found.push(...typesIn(child));
+  });
+  return found;
+}

@@ -1,0 +1,58 @@
+import ts from "typescript-api";
+import { checker, sourceOf } from "./sources.ts";
+
+/** Returns the JSDoc of declarations as paragraphs of Markdown, in which `{@link}` is still to be resolved. */
+export function paragraphsOf(nodes: readonly ts.Node[]): string[] {
+  const comments = nodes
+    .map(commented)
+    .flatMap((node) => ts.getJSDocCommentsAndTags(node).filter(ts.isJSDoc).slice(-1));
+  return [...new Set(comments)].flatMap(({ comment, tags = [] }) => [
+    ...split(ts.getTextOfJSDocComment(comment) ?? ""),
+    ...tags.flatMap(ofTag),
+  ]);
+}
+
+/** A function type has the comment of its alias, and a class's field without one has that of its interface. */
+function commented(node: ts.Node): ts.Node {
+  if (ts.isFunctionTypeNode(node)) return node.parent;
+  if (!ts.isPropertyDeclaration(node) || ts.getJSDocCommentsAndTags(node).length > 0) return node;
+  const bases = node.parent.heritageClauses?.flatMap(({ types }) => [...types]) ?? [];
+  const fields = bases.flatMap(
+    (base) => checker.getTypeAtLocation(base).getProperty(node.name.getText()) ?? [],
+  );
+  return (
+    fields.map(({ valueDeclaration }) => valueDeclaration).find((field) => field && sourceOf(field)) ?? node
+  );
+}
+
+function ofTag(tag: ts.JSDocTag): string[] {
+  const text = (ts.getTextOfJSDocComment(tag.comment) ?? "").replace(/^- /, "");
+  if (ts.isJSDocParameterTag(tag)) return split(`\`${tag.name.getText()}\`: ${text}`);
+  switch (tag.tagName.text) {
+    case "example":
+      return split(text);
+    case "returns":
+      return split(`**Returns** ${text}`);
+    case "throws":
+      return split(`**Throws** ${text}`);
+    case "deprecated":
+      return split(text);
+    default:
+      throw new Error(`${tag.getSourceFile().fileName}: the reference does not know @${tag.tagName.text}.`);
+  }
+}
+
+/** A paragraph becomes one line, so that a search for a name finds all that is said about it. */
+function split(text: string): string[] {
+  return text
+    .split(/(^```[\s\S]*?^```$)/m)
+    .flatMap((part) => (part.startsWith("```") ? [part] : part.split(/\n\s*\n/).map(prose)))
+    .filter((paragraph) => paragraph !== "");
+}
+
+function prose(text: string): string {
+  return text
+    .trim()
+    .replace(/\s*\n(?!\s*(?:- |\||\d+\. ))\s*/g, " ")
+    .replace(/`[^`]*`|</g, (found) => (found === "<" ? "&lt;" : found));
+}

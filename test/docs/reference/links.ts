@@ -1,0 +1,45 @@
+import type { Section } from "./outline.ts";
+import type { Topic } from "./topics.ts";
+
+/** The anchor that GitHub and the site make of a heading. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{M}\p{N}_\- ]/gu, "")
+    .replaceAll(" ", "-");
+}
+
+/** Gives each section a heading whose anchor is unique on its page, so that a new name moves no link. */
+export function createLinks(sections: readonly Section[]) {
+  const headings = new Map<Section, string>();
+  const taken = new Map<string, Section>();
+  for (const section of sections) {
+    const { name, entry, topic } = section;
+    const addressOf = (heading: string) => `${topic.file}#${anchorOf(heading)}`;
+    const isOtherEntry = entry && taken.get(addressOf(name))?.entry !== entry;
+    const choices = [`\`${name}\``, isOtherEntry ? `\`${name}\` of \`${entry}\`` : `\`${name}\` (type)`];
+    const heading = choices.find(
+      (one) => !taken.has(addressOf(one)) && anchorOf(one) !== anchorOf(topic.title),
+    );
+    if (!heading) throw new Error(`The page ${topic.file} has too many things that are called ${name}.`);
+    taken.set(addressOf(heading), section);
+    headings.set(section, heading);
+  }
+
+  const headingOf = (section: Section) => headings.get(section) as string;
+
+  function link(to: Section, from: Topic | undefined, label = to.name): string {
+    return `[\`${label}\`](${to.topic === from ? "" : `${to.topic.file}.md`}#${anchorOf(headingOf(to))})`;
+  }
+
+  /** Replaces each `{@link}`. A name of the same page wins, and one that is not public stays plain code. */
+  function resolve(text: string, from: Topic | undefined): string {
+    return text.replace(/\{@link\s+([\w.]+)\s*\}/g, (_, name: string) => {
+      const named = [name, name.split(".")[0]].flatMap((one) => sections.filter((to) => to.name === one));
+      const to = named.find(({ topic }) => topic === from) ?? named[0];
+      return to ? link(to, from, name) : `\`${name}\``;
+    });
+  }
+
+  return { headingOf, link, resolve };
+}

@@ -1,0 +1,105 @@
+import { join, posix, relative, sep } from "node:path";
+import ts from "typescript-api";
+import { deprecatedExports } from "../../../scripts/package/deprecated.ts";
+import { ENTRIES } from "../../../scripts/package/entries.ts";
+
+export const ROOT = join(import.meta.dirname, "../../..");
+const PACKAGES = join(ROOT, "packages");
+
+const program = ts.createProgram(
+  Object.values(ENTRIES).map((source) => join(PACKAGES, source)),
+  {
+    strict: true,
+    noEmit: true,
+    allowImportingTsExtensions: true,
+    module: ts.ModuleKind.Preserve,
+    target: ts.ScriptTarget.ESNext,
+    types: [],
+  },
+);
+export const checker = program.getTypeChecker();
+
+/** A name that an entry exports. */
+export interface Export {
+  readonly name: string;
+  /** What users import, such as `holdfast/cron`. */
+  readonly entry: string;
+  /** The entry's file below `packages/`. */
+  readonly source: string;
+  readonly symbol: ts.Symbol;
+  /** What to use instead, if it is deprecated. */
+  readonly advice: string | undefined;
+}
+
+export const EXPORTS: readonly Export[] = Object.entries(ENTRIES).flatMap(([subpath, source]) => {
+  const file = join(PACKAGES, source);
+  const module = checker.getSymbolAtLocation(program.getSourceFile(file) as ts.SourceFile) as ts.Symbol;
+  return checker
+    .getExportsOfModule(module)
+    .map((alias) => ({
+      name: alias.name,
+      entry: posix.join("holdfast", subpath),
+      source,
+      symbol: original(alias),
+      advice: deprecatedExports(file).get(alias.name),
+    }))
+    .filter(({ symbol }) => !symbol.declarations?.every((node) => hasTag(node, "internal")));
+});
+
+export function original(symbol: ts.Symbol): ts.Symbol {
+  return symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+}
+
+/** The file of a node below `packages/`, or `undefined` if it belongs to a library. */
+export function sourceOf(node: ts.Node): string | undefined {
+  const { fileName } = node.getSourceFile();
+  const path = relative(PACKAGES, fileName).replaceAll(sep, "/");
+  return /^\.\.|node_modules/.test(path) ? undefined : path;
+}
+
+export function hasTag(node: ts.Node, tag: string): boolean {
+  return ts.getJSDocTags(node).some(({ tagName }) => tagName.text === tag);
+}
+
+/** The declarations that users are meant to see: of a function with overloads, those that are not deprecated. */
+export function declarationsOf({ declarations = [] }: ts.Symbol): ts.Declaration[] {
+  const isImplementation = (node: ts.Node) =>
+    declarations.length > 1 && ts.isFunctionLike(node) && "body" in node && node.body;
+  return declarations.filter((node) => sourceOf(node) && !isImplementation(node) && isPublic(node));
+}
+
+/** A field, option or method of a type. */
+export interface Member {
+  readonly name: string;
+  readonly isOptional: boolean;
+  readonly nodes: readonly ts.Declaration[];
+}
+
+/** All members of a type, also the inherited ones, and those of each part of `A & (B | C)`. */
+export function membersOf(symbol: ts.Symbol): Member[] {
+  const type = checker.getDeclaredTypeOfSymbol(symbol);
+  const variants = type.isUnion() ? type.types : [type];
+  const members = new Map<string, Member>();
+  for (const member of variants.flatMap((variant) => variant.getProperties())) {
+    const { name } = member;
+    const nodes = declarationsOf(member);
+    // `store?: undefined` is no option. It only excludes one from a member of a union.
+    const isExcluded = checker.getTypeOfSymbol(member).getNonNullableType().flags & ts.TypeFlags.Never;
+    if (nodes.length === 0 || !/^[a-z]/i.test(name) || members.has(name)) continue;
+    if (isExcluded && variants.length > 1) continue;
+    const isOptional = variants.some(
+      (variant) => (variant.getProperty(name)?.flags ?? ts.SymbolFlags.Optional) & ts.SymbolFlags.Optional,
+    );
+    members.set(name, { name, isOptional, nodes });
+  }
+  // The compiler's order of picked members depends on what it has read before.
+  const home = symbol.declarations?.[0]?.getSourceFile();
+  const placeOf = ({ nodes: [node] }: Member) =>
+    `${node?.getSourceFile() === home ? "" : node && sourceOf(node)} ${String(node?.pos).padStart(6, "0")}`;
+  return [...members.values()].sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+}
+
+export function isPublic(node: ts.Declaration): boolean {
+  const isHidden = ts.getCombinedModifierFlags(node) & ts.ModifierFlags.NonPublicAccessibilityModifier;
+  return !isHidden && !hasTag(node, "internal") && !hasTag(node, "deprecated");
+}

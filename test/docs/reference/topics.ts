@@ -1,0 +1,88 @@
+/** A generated page of the reference. */
+export interface Topic {
+  /** Its file in `docs/reference/api`, without the extension. */
+  readonly file: string;
+  readonly title: string;
+  /** Paths below `packages/`. The longest that matches an entry's source decides. */
+  readonly sources: readonly string[];
+  /** What most applications need, in this order. All other names follow as advanced. */
+  readonly first: readonly string[];
+}
+
+/** Entries whose names are spread over several pages, by the files that declare them. */
+export const SPLIT: readonly string[] = ["holdfast", "holdfast/mutex"];
+
+/** The sources of the lock service's schemas, whose fields its OpenAPI document describes. */
+export const SCHEMAS = "service/protocol/";
+
+/** A name that several entries export is described on the first of their pages. */
+export const TOPICS: readonly Topic[] = [
+  {
+    file: "locks",
+    title: "Locks and updates",
+    sources: ["sdk/core/"],
+    first: [
+      ...["createLocks", "Locks.request", "Locks.update", "RequestOptions", "UpdateOptions"],
+      ...["UpdateFunction", "LocksOptions", "Lease", "HoldfastError", "LockTimeoutError", "LockLostError"],
+    ],
+  },
+  {
+    file: "once",
+    title: "Work that runs once",
+    sources: ["sdk/once/"],
+    first: ["createOnce", "Once", "OnceOptions", "OnceOutcome", "OnceRun", "CreateOnceOptions"],
+  },
+  {
+    file: "idempotency",
+    title: "Idempotent requests",
+    sources: ["sdk/http/"],
+    first: ["idempotent", "IdempotentOptions", "idempotency", "IdempotencyOptions"],
+  },
+  {
+    file: "cron",
+    title: "Cron jobs",
+    sources: ["sdk/cron/"],
+    first: ["cloudflareCron", "withVercelCron", "CronHandlerOptions", "ScheduledRun"],
+  },
+  {
+    file: "stores",
+    title: "Stores",
+    sources: ["sdk/stores/", "sdk/core/store/", "sdk/core/quorum/"],
+    first: ["restStore", "RestStoreOptions", "memoryStore", "upstashStore", "ioredisStore", "nodeRedisStore"],
+  },
+  {
+    file: "client",
+    title: "The client and React",
+    sources: ["sdk/client/"],
+    first: ["createClient", "ClientOptions", "LocksProvider", "useLock", "UseLockOptions", "UseLock"],
+  },
+  { file: "service", title: "The service as a Hono app", sources: ["service/"], first: [] },
+  {
+    file: "compat",
+    title: "Web Locks and other libraries",
+    sources: ["sdk/web-locks/", "sdk/compat/"],
+    first: [],
+  },
+  { file: "testing", title: "Faults, clocks and servers", sources: ["dev/"], first: [] },
+  {
+    file: "extending",
+    title: "Your own store or transport",
+    sources: ["sdk/core/store/index.ts", "sdk/core/commands/index.ts", SCHEMAS],
+    first: [],
+  },
+  {
+    file: "simulation",
+    title: "Histories and simulation",
+    sources: ["dev/testing/history/", "dev/testing/simulation/"],
+    first: [],
+  },
+];
+
+/** @throws Error if no topic has this file. */
+export function topicOf(source: string): Topic {
+  const [longest] = TOPICS.flatMap((topic) => topic.sources.map((path) => ({ topic, path })))
+    .filter(({ path }) => source.startsWith(path))
+    .sort((a, b) => b.path.length - a.path.length);
+  if (!longest) throw new Error(`Give packages/${source} a page in test/docs/reference/topics.ts.`);
+  return longest.topic;
+}
