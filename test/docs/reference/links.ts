@@ -2,7 +2,7 @@ import type { Section } from "./outline.ts";
 import type { Topic } from "./topics.ts";
 
 /** The anchor that GitHub and the site make of a heading. */
-export function anchorOf(heading: string): string {
+function anchorOf(heading: string): string {
   return heading
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}_\- ]/gu, "")
