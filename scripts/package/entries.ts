@@ -8,6 +8,7 @@ export const ENTRIES: Readonly<Record<string, string>> = {
   "./compat/redlock": "sdk/compat/redlock/index.ts",
   "./compat/redlock-4": "sdk/compat/redlock-4/index.ts",
   "./memory": "sdk/stores/memory/index.ts",
+  "./durable-object": "sdk/stores/durable-object/index.ts",
   "./upstash": "sdk/stores/upstash/index.ts",
   "./redis": "sdk/stores/redis/index.ts",
   "./redis/ioredis": "sdk/stores/redis/ioredis/index.ts",

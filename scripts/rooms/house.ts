@@ -52,7 +52,11 @@ export const HOUSE: Readonly<Record<string, Room>> = {
   },
   "sdk/stores/memory": {
     uses: ["sdk/core", "sdk/runs", "sdk/once", "sdk/cron"],
-    floors: ["database", "lock", "jobs", "."],
+    floors: ["database", "lock", "jobs", ".", "client", "memory-store.ts", "index.ts"],
+  },
+  "sdk/stores/durable-object": {
+    uses: ["sdk/core", "sdk/runs", "sdk/stores/memory"],
+    floors: [".", "storage", "holdfast-object.ts", "index.ts"],
   },
   "sdk/stores/upstash": { uses: ["sdk/core"], floors: ["."] },
   "sdk/stores/redis": { uses: ["sdk/core"], floors: ["store", "ioredis node-redis", "."] },

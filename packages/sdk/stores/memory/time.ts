@@ -1,5 +1,5 @@
 import { backgroundTimer, type Clock, elapsedMs, instant, systemClock } from "../../core/clock.ts";
-import type { Database } from "./database/database.ts";
+import type { MemoryDatabase } from "./database/database.ts";
 import { names } from "./database/names.ts";
 import { findLock } from "./lock/lock.ts";
 
@@ -65,7 +65,7 @@ export function testClock(): Clock {
  * The store's time in whole milliseconds. It is the date, except that it does not jump under a lease: a test that only
  * sets the date has not let a holder's timers run.
  */
-export function storeTime(clock: Clock, database: Database): () => number {
+export function storeTime(clock: Clock, database: MemoryDatabase): () => number {
   let start = { time: clock.wall(), at: instant(clock) };
   return () => {
     const date = clock.wall();
@@ -86,7 +86,7 @@ const WATCH_MS = 1000;
  * If a test fakes the timers but not the date, only a timer shows that time has passed. The returned function keeps one
  * running until the last lease has ended, and is called after each command.
  */
-export function watchLeaseEnds(clock: Clock, database: Database, now: () => number): () => void {
+export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () => number): () => void {
   let latest: unknown;
   return function watch() {
     if (!hasFakeTimers() || Date !== PlatformDate) return;
@@ -99,13 +99,13 @@ export function watchLeaseEnds(clock: Clock, database: Database, now: () => numb
 }
 
 /** When each stored lease ends, in all namespaces. */
-function listLeaseEnds(database: Database, now: number): number[] {
+function listLeaseEnds(database: MemoryDatabase, now: number): number[] {
   const namespaces = new Set([...database.tables.keys()].map((key) => key.slice(0, key.indexOf(" "))));
   return [...namespaces].flatMap((namespace) => {
     const step = { database, namespace, now };
     const locks = names(step)
-      .keys()
-      .map((name) => findLock(step, name));
+      .scan("0", Number.POSITIVE_INFINITY)
+      .keys.map((name) => findLock(step, name));
     return locks.flatMap((lock) => lock?.holders.map(({ expiresAt }) => expiresAt) ?? []);
   });
 }

@@ -1,15 +1,42 @@
 import { storedChannel } from "../../../core/commands/channels.ts";
 import { type Channels, createChannels } from "./channels.ts";
-import { type Expiring, Table } from "./table.ts";
+import { type Expiring, MapTable, type Table } from "./table.ts";
 
-/** Everything that a memory store has. */
+export type TableName = "names" | "tasks" | "jobs" | "histories" | "values" | "fences" | "receipts";
+
+/**
+ * What commands work on: maps in memory, or the storage of a Durable Object. The object stores the values of the tables
+ * as they are, so a change of their fields is a change of its format (`durable-object/storage/rows.ts`).
+ */
 export interface Database {
+  table(step: Step, name: TableName): Table<Expiring>;
+  readonly channels: Pick<Channels, "publish" | "hasSubscriber">;
+  /** Remembers the fencing tokens of a new lock for longer than the lock. */
+  keepFence(step: Step, name: string, lock: { readonly fence: number }): void;
+  /** The last fencing token of a name whose lock is forgotten, or 0. */
+  lastFence(step: Step, name: string): number;
+}
+
+export interface MemoryDatabase extends Database {
+  /** By namespace and name, with a space between them. */
   readonly tables: Map<string, Map<string, Expiring>>;
   readonly channels: Channels;
 }
 
-export function createDatabase(): Database {
-  return { tables: new Map(), channels: createChannels() };
+export function createDatabase(): MemoryDatabase {
+  const tables: MemoryDatabase["tables"] = new Map();
+  const latestLocks = new Map<string, { readonly fence: number }>();
+  return {
+    tables,
+    channels: createChannels(),
+    table({ namespace, now }, name) {
+      const values = tables.get(`${namespace} ${name}`) ?? new Map();
+      tables.set(`${namespace} ${name}`, values);
+      return new MapTable(values, now);
+    },
+    keepFence: ({ namespace }, name, lock) => void latestLocks.set(`${namespace} ${name}`, lock),
+    lastFence: ({ namespace }, name) => latestLocks.get(`${namespace} ${name}`)?.fence ?? 0,
+  };
 }
 
 /** One command as it runs. Like a script in Redis, it sees one time, and nothing else runs meanwhile. */
@@ -21,14 +48,8 @@ export interface Step {
 }
 
 /** The table of this name in the command's namespace. Each table is used by one file, which knows its values. */
-export function openTable<Value extends Expiring>(
-  { database, namespace, now }: Step,
-  name: string,
-): Table<Value> {
-  const key = `${namespace} ${name}`;
-  const values = database.tables.get(key) ?? new Map();
-  database.tables.set(key, values);
-  return new Table(values as Map<string, Value>, now);
+export function openTable<Value extends Expiring>(step: Step, name: TableName): Table<Value> {
+  return step.database.table(step, name) as Table<Value>;
 }
 
 export function publish({ database, namespace }: Step, channel: string, message: string): void {

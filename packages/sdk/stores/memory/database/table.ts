@@ -4,11 +4,26 @@ export interface Expiring {
   readonly keptUntil: number;
 }
 
+/** Values that expire, as they are at one time. A command changes a value in place, and sets only a new one. */
+export interface Table<Value extends Expiring> {
+  get(key: string): Value | undefined;
+  set(key: string, value: Value): void;
+  delete(key: string): void;
+  /** A page of keys, as with SCAN: `count` is a hint, and the cursor "0" is both the first and the last. */
+  scan(cursor: string, count: number): KeyPage;
+}
+
+export interface KeyPage {
+  /** In alphabetical order. */
+  readonly keys: readonly string[];
+  readonly cursor: string;
+}
+
 /** How many values each write looks at, so that those that nobody reads again do not stay forever. */
 const SWEPT_PER_WRITE = 2;
 
-/** A map of values that expire, as it is at one time. It sets no timer, so it keeps no process alive. */
-export class Table<Value extends Expiring> {
+/** A table in memory. It sets no timer, so it keeps no process alive. */
+export class MapTable<Value extends Expiring> implements Table<Value> {
   readonly #values: Map<string, Value>;
   readonly #now: number;
 
@@ -33,9 +48,12 @@ export class Table<Value extends Expiring> {
     this.#values.delete(key);
   }
 
-  /** The keys of the values that exist, in alphabetical order. */
-  keys(): string[] {
-    return [...this.#values.keys()].filter((key) => this.get(key) !== undefined).sort();
+  /** All keys, in one page. */
+  scan(): KeyPage {
+    return {
+      keys: [...this.#values.keys()].filter((key) => this.get(key) !== undefined).sort(),
+      cursor: "0",
+    };
   }
 
   /** Deletes the first value if it has expired, and otherwise moves it to the end. */

@@ -1,4 +1,5 @@
 import type {
+  CronCommands,
   JobHistory,
   JobPage,
   OnceDetails,
@@ -9,10 +10,8 @@ import type {
 import type { Step } from "../database/database.ts";
 import { copyJson, hasStarted, histories } from "./history.ts";
 import { jobs } from "./job.ts";
+import type { HasEnded } from "./running.ts";
 import { findTask, hasSharedResult, runId, type TaskState } from "./task.ts";
-
-/** A killed process records no end. This says whether an attempt that is recorded as running is over. */
-export type HasEnded = (task: TaskState) => boolean;
 
 export function look(step: Step, id: Task, withResult: boolean, hasEnded: HasEnded): TaskRecord | null {
   const task = findTask(step, id);
@@ -73,11 +72,20 @@ function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecor
   return [isLatest && !hasEnded(task) ? run : { ...run, state: "abandoned" }];
 }
 
-/** All jobs with a prefix that have something to show, in one page. */
-export function readJobs(step: Step, prefix: string, limit: number, hasEnded: HasEnded): JobPage {
-  const found = jobs(step)
-    .keys()
+const JOBS_PER_PAGE = 50;
+
+/** A page of the jobs with a prefix that have something to show. */
+export function readJobs(
+  step: Step,
+  { prefix, cursor, limit }: Parameters<CronCommands["jobs"]>[0],
+  hasEnded: HasEnded,
+): JobPage {
+  const page = jobs(step).scan(cursor, JOBS_PER_PAGE);
+  const found = page.keys
     .filter((name) => name.startsWith(prefix))
     .map((job) => ({ job, ...readHistory(step, job, limit, hasEnded) }));
-  return { jobs: found.filter(({ schedule, runs }) => schedule !== null || runs.length > 0), cursor: "0" };
+  return {
+    jobs: found.filter(({ schedule, runs }) => schedule !== null || runs.length > 0),
+    cursor: page.cursor,
+  };
 }

@@ -1,5 +1,4 @@
 import { fingerprintsDiffer } from "../../../runs/check.ts";
-import { chooseLockName } from "../../../runs/commands/keys.ts";
 import type { BeginAsk, Task, TaskLock } from "../../../runs/commands/task-commands.ts";
 import { openTable, type Step } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
@@ -61,25 +60,17 @@ export function saveTask(step: Step, task: TaskState, keepMs: number): void {
   tasks(step).set(taskKey(task.id), task);
 }
 
-/** The attempts that may still run, and the names of their locks. */
-export function listRunning(step: Step): { attempt: AttemptId; lock: string; ageMs: number }[] {
-  return tasks(step)
-    .keys()
-    .flatMap((key) => tasks(step).get(key) ?? [])
-    .filter(({ state, deadline }) => state === "running" && step.now < deadline)
-    .map((task) => ({
-      attempt: task.latest,
-      lock: chooseLockName(task.id, task.lock),
-      ageMs: step.now - (task.startedAt ?? 0),
-    }));
-}
-
 function tasks(step: Step): Table<TaskState> {
   return openTable(step, "tasks");
 }
 
 function taskKey(id: Task): string {
   return JSON.stringify("once" in id ? [id.once] : [id.job, id.occurrence]);
+}
+
+export function parseTaskKey(key: string): Task {
+  const [name, occurrence] = JSON.parse(key) as [string, string?];
+  return occurrence === undefined ? { once: name } : { job: name, occurrence };
 }
 
 /** A key of `once` forgets its fingerprint when every attempt has ended with an error of its own. */

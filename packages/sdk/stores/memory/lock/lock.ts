@@ -1,8 +1,7 @@
 import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/target.ts";
 import type { LeaseMode } from "../../../core/values.ts";
-import { openTable, type Step } from "../database/database.ts";
+import type { Step } from "../database/database.ts";
 import { kindMismatch, names } from "../database/names.ts";
-import type { Table } from "../database/table.ts";
 
 // The state of a lock. All kinds are one state machine: a name has a capacity, each holder takes its weight of it, and
 // the others wait in a queue. A mutex has a capacity of 1, a semaphore its permits, and a writer weighs as much as all
@@ -101,7 +100,7 @@ export function openLock(step: Step, { name, kind, capacity }: Target): Lock {
   if (lock.kind === "unused") {
     Object.assign(lock, { kind, capacity });
     names(step).set(name, lock);
-    latestLocks(step).set(name, { lock, keptUntil: Number.POSITIVE_INFINITY });
+    step.database.keepFence(step, name, lock);
   }
   if (lock.kind !== kind) throw kindMismatch(name, lock);
   return lock;
@@ -116,22 +115,17 @@ export function hasEnded(lock: Lock, attempt: string, now: number): boolean {
   return lock.outcomes.has(attempt) || (lock.cancelled.get(attempt) ?? 0) > now;
 }
 
-/** The latest lock of each name, even if it is forgotten. */
-function latestLocks(step: Step): Table<{ lock: Lock; keptUntil: number }> {
-  return openTable(step, "latest locks");
-}
-
 /**
  * The last fencing token of a forgotten name, if the clock is behind it; otherwise 0. The clock goes back after every test
  * that has advanced fake timers, and tokens must increase all the same.
  */
 function fenceAhead(step: Step, name: string): number {
-  const fence = latestLocks(step).get(name)?.lock.fence ?? 0;
+  const fence = step.database.lastFence(step, name);
   return fence >= step.now * 1000 ? fence : 0;
 }
 
 function unusedLock(now: number, fence: number): Lock {
-  return {
+  return withLifetime({
     kind: "unused",
     capacity: 1,
     isResized: false,
@@ -143,6 +137,13 @@ function unusedLock(now: number, fence: number): Lock {
     outcomes: new Map(),
     cancelled: new Map(),
     usedAt: now,
+  });
+}
+
+/** Adds `keptUntil`, which follows from the rest of a lock. */
+export function withLifetime(state: Omit<Lock, "keptUntil">): Lock {
+  return {
+    ...state,
     get keptUntil() {
       let latest = Math.max(this.usedAt, this.closedUntil);
       for (const { expiresAt, terms } of this.holders)

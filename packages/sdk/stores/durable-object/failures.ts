@@ -1,0 +1,55 @@
+import { HoldfastError, invalid } from "../../core/errors.ts";
+import type { TryFailure } from "../../core/store/retry.ts";
+import type { HoldfastBinding } from "./platform.ts";
+
+const HOW_TO_BIND =
+  'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker, and these to wrangler.jsonc: ' +
+  '"durable_objects": { "bindings": [{ "name": "HOLDFAST", "class_name": "HoldfastObject" }] }, ' +
+  '"migrations": [{ "tag": "holdfast", "new_sqlite_classes": ["HoldfastObject"] }].';
+
+/** @throws HoldfastError `invalid-argument` unless it is the binding of a Durable Object. */
+export function checkBinding(binding: HoldfastBinding | undefined): asserts binding {
+  // A stub or the binding of a service seems to have every method. Unlike the binding of a class, it has `fetch`.
+  if (typeof binding?.idFromName === "function" && !("fetch" in binding)) return;
+  const given = binding === undefined ? "undefined" : "something else";
+  throw invalid(
+    `durableObjectStore needs the binding of a Durable Object, such as env.HOLDFAST, but got ${given}. ${HOW_TO_BIND}`,
+  );
+}
+
+export function wrongClass(options?: ErrorOptions): HoldfastError {
+  const problem =
+    "the binding of durableObjectStore must name the class HoldfastObject, with SQLite storage.";
+  return new HoldfastError("invalid-argument", `${problem} ${HOW_TO_BIND}`, options);
+}
+
+/** What the runtime adds to the error of a call to an object. */
+interface ObjectError extends Error {
+  readonly retryable?: boolean;
+  readonly overloaded?: boolean;
+  readonly durableObjectReset?: boolean;
+}
+
+/**
+ * Returns the failure of a call that may be repeated.
+ *
+ * @throws HoldfastError for any other.
+ */
+export function readFailure(cause: unknown): TryFailure {
+  const { message = String(cause), retryable, overloaded, durableObjectReset } = Object(cause) as ObjectError;
+  if (overloaded)
+    throw new HoldfastError(
+      "unavailable",
+      "the Durable Object is overloaded, so the request was not repeated. One object serves one namespace: spread " +
+        "your names over several namespaces.",
+      { cause },
+    );
+  // The runtime tells these only by their texts.
+  if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))
+    throw wrongClass({ cause });
+  const text = `the Durable Object failed: ${message.replace(/\.$/, "")}`;
+  if (/SQLITE_FULL/.test(message))
+    throw new HoldfastError("refused", `${text}.`, { cause, reason: "out-of-memory" });
+  if (retryable || durableObjectReset) return { retry: "network", text, cause };
+  throw new HoldfastError("unavailable", `${text}.`, { cause });
+}

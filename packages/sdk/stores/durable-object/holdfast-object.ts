@@ -1,0 +1,107 @@
+import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
+import { type Call, COMMANDS, execute } from "../memory/commands.ts";
+import { decode } from "./json.ts";
+import type { ObjectState, Socket } from "./platform.ts";
+import { type Answer, encodeAnswer, PROTOCOL_VERSION, versionOf, versionsDiffer } from "./protocol.ts";
+import { acceptSubscriber, commandChannels } from "./sockets.ts";
+import { createTable } from "./storage/rows.ts";
+import { StoredDatabase } from "./storage/stored-database.ts";
+import { ensureSweep, sweep } from "./storage/sweep.ts";
+
+/**
+ * The Durable Object behind {@link durableObjectStore}. Export it from your Worker's main module, and declare it in the
+ * Worker's configuration with SQLite storage. Only Cloudflare's runtime calls its methods.
+ *
+ * One object holds one namespace. It answers only when a change is stored, so a restart or a deployment loses no lease.
+ * It hibernates while it is idle and while waiters wait, and deletes what has expired within a day.
+ *
+ * The class imports nothing from `cloudflare:workers`, so tests under Node can still import your Worker.
+ *
+ * @example
+ * ```ts
+ * export { HoldfastObject } from "holdfast/durable-object";
+ * ```
+ *
+ * In `wrangler.jsonc`:
+ *
+ * ```jsonc
+ * {
+ *   "durable_objects": { "bindings": [{ "name": "HOLDFAST", "class_name": "HoldfastObject" }] },
+ *   "migrations": [{ "tag": "holdfast", "new_sqlite_classes": ["HoldfastObject"] }]
+ * }
+ * ```
+ */
+export class HoldfastObject {
+  readonly #state: ObjectState;
+  #hasTable = false;
+
+  /** @param state - The `DurableObjectState` that the runtime passes. */
+  constructor(state: object, _env?: unknown) {
+    this.#state = state as ObjectState;
+  }
+
+  /** Runs a command of {@link durableObjectStore}, or opens its subscription. */
+  async fetch(request: Request): Promise<Response> {
+    try {
+      const body = await request.text();
+      checkCaller(request);
+      const channel = new URL(request.url).searchParams.get("channel");
+      if (channel !== null) return acceptSubscriber(this.#state, channel);
+      return encodeAnswer(await this.#run(decode(body) as Call));
+    } catch (error) {
+      // The runtime logs any other error, and tells the caller whether to try again.
+      if (!(error instanceof HoldfastError)) throw error;
+      return encodeAnswer(describe(error));
+    }
+  }
+
+  /** Deletes what has expired. */
+  async alarm(): Promise<void> {
+    this.#ensureTable();
+    await sweep(this.#state.storage, Date.now());
+  }
+
+  /** Confirms that a subscriber has left. */
+  webSocketClose(socket: object): void {
+    (socket as Socket).close();
+  }
+
+  /** Nothing is awaited from the first read to the last message, so no other command runs meanwhile. */
+  async #run(call: Call): Promise<Answer> {
+    if (!Object.hasOwn(COMMANDS, call.command)) throw versionsDiffer("the Worker", "its Durable Object");
+    this.#ensureTable();
+    const { storage } = this.#state;
+    const now = Date.now();
+    const channels = commandChannels(this.#state);
+    const database = new StoredDatabase(storage, channels);
+    let answer: Answer;
+    try {
+      answer = { reply: execute(database, now, call) };
+    } catch (error) {
+      // This one is the result of a whole command, which may have served waiters. Any other error leaves no trace.
+      if (!hasCode(error, "kind-mismatch")) throw error;
+      answer = describe(error);
+    }
+    const hasWritten = database.save();
+    // The runtime holds messages and the answer back until the writes are durable.
+    channels.flush();
+    if (hasWritten) await ensureSweep(storage, now);
+    return answer;
+  }
+
+  /** Not in the constructor, whose errors look like a crash to the caller. */
+  #ensureTable(): void {
+    if (!this.#hasTable) createTable(this.#state.storage);
+    this.#hasTable = true;
+  }
+}
+
+function checkCaller(request: Request): void {
+  const version = versionOf(request);
+  if (version === 0) throw invalid("HoldfastObject takes only the requests of durableObjectStore(binding).");
+  if (version > PROTOCOL_VERSION) throw versionsDiffer("the Worker", "its Durable Object");
+}
+
+function describe({ code, message }: HoldfastError): Answer {
+  return { error: { code, message } };
+}

@@ -1,0 +1,34 @@
+// JSON for rows and calls, with what plain JSON would lose: maps, `Infinity`, and `undefined` in an array. Each becomes
+// an object with the key `$`. So does an object of a user that has this key, which is thus never taken for one of them.
+
+type Tagged =
+  | { readonly $: "Map" | "Object"; readonly entries: [string, unknown][] }
+  | { readonly $: "Infinity" | "undefined" };
+
+export function encode(value: unknown): string {
+  return JSON.stringify(value, tag);
+}
+
+export function decode(text: string): unknown {
+  return JSON.parse(text, untag);
+}
+
+function tag(this: unknown, _key: string, value: unknown): unknown {
+  if (value instanceof Map) return { $: "Map", entries: [...value] };
+  if (value === Number.POSITIVE_INFINITY) return { $: "Infinity" };
+  if (value === undefined && Array.isArray(this)) return { $: "undefined" };
+  return isTagged(value) ? { $: "Object", entries: Object.entries(value) } : value;
+}
+
+function untag(_key: string, value: unknown): unknown {
+  // `JSON.parse` leaves a hole for `undefined`, which `map` would skip.
+  if (Array.isArray(value)) return [...value];
+  if (!isTagged(value)) return value;
+  if (value.$ === "Map") return new Map(value.entries);
+  if (value.$ === "Object") return Object.fromEntries(value.entries);
+  return value.$ === "Infinity" ? Number.POSITIVE_INFINITY : undefined;
+}
+
+function isTagged(value: unknown): value is Tagged {
+  return typeof value === "object" && value !== null && Object.hasOwn(value, "$");
+}

@@ -1,0 +1,34 @@
+// The parts of Cloudflare's API that this store uses. They are declared here, so that users need no particular version
+// of Cloudflare's types.
+
+/** The binding of the class {@link HoldfastObject} in a Worker's `env`: any `DurableObjectNamespace`. */
+export interface HoldfastBinding {
+  idFromName(name: string): unknown;
+  get(id: never): unknown;
+}
+
+export interface Stub {
+  fetch(url: string, init: RequestInit): Promise<Response & { readonly webSocket?: Socket | null }>;
+}
+
+export interface Socket {
+  readonly readyState: number;
+  accept(): void;
+  send(message: string): void;
+  close(code?: number): void;
+  addEventListener(type: string, listener: (event: { readonly data?: unknown }) => void): void;
+}
+
+export interface Storage {
+  readonly sql: { exec<Row>(query: string, ...values: (string | number | null)[]): { toArray(): Row[] } };
+  transactionSync<T>(work: () => T): T;
+  sync(): Promise<void>;
+  getAlarm(): Promise<number | null>;
+  setAlarm(time: number): Promise<void>;
+}
+
+export interface ObjectState {
+  readonly storage: Storage;
+  acceptWebSocket(socket: Socket, tags: string[]): void;
+  getWebSockets(tag: string): Socket[];
+}

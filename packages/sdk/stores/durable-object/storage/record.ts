@@ -1,0 +1,98 @@
+import { writtenByNewerVersion } from "../../../core/commands/script-caller.ts";
+import { HOUR_MS } from "../../../runs/check.ts";
+import type { TableName } from "../../memory/database/database.ts";
+import type { Expiring } from "../../memory/database/table.ts";
+import { type Lock, withLifetime } from "../../memory/lock/lock.ts";
+import { decode, encode } from "../json.ts";
+import type { Storage } from "../platform.ts";
+import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./rows.ts";
+
+/**
+ * A record stays this long after the time in its last fencing token. An object may restart on a machine whose clock is
+ * behind, and the next token must still be greater.
+ */
+const FENCE_KEPT_MS = HOUR_MS;
+
+export interface Entry {
+  readonly table: TableName;
+  readonly key: string;
+  readonly value: Expiring;
+}
+
+interface Contents {
+  /** The greatest fencing token of its locks, including those that are forgotten. */
+  fence: number;
+  entries: Entry[];
+}
+
+/** The values at one address, as one command sees and changes them. */
+export class OpenRecord {
+  readonly #storage: Storage;
+  readonly #address: number;
+  readonly #now: number;
+  readonly #stored: StoredRecord | undefined;
+  readonly #contents: Contents;
+
+  /** @throws HoldfastError `refused` if a newer version has written it. `subject` then names it. */
+  constructor(storage: Storage, address: number, now: number, subject: string) {
+    const stored = readRecord(storage, address);
+    if (stored && stored.version > FORMAT_VERSION) throw writtenByNewerVersion(subject);
+    const { fence, entries } = stored ? (decode(stored.text) as Contents) : emptyContents();
+    this.#storage = storage;
+    this.#address = address;
+    this.#now = now;
+    this.#stored = stored;
+    this.#contents = {
+      fence,
+      entries: entries.map((entry) =>
+        isLock(entry) ? { ...entry, value: withLifetime(entry.value) } : entry,
+      ),
+    };
+  }
+
+  get fence(): number {
+    return this.#contents.fence;
+  }
+
+  /** Those that have not expired. */
+  entries(): Entry[] {
+    return this.#contents.entries.filter(({ value }) => value.keptUntil >= this.#now);
+  }
+
+  get(table: TableName, key: string): Expiring | undefined {
+    return this.entries().find((entry) => entry.table === table && entry.key === key)?.value;
+  }
+
+  /** `undefined` deletes the value. */
+  set(table: TableName, key: string, value: Expiring | undefined): void {
+    const { entries } = this.#contents;
+    const found = entries.findIndex((entry) => entry.table === table && entry.key === key);
+    // In its old place, so that a value which is set again as it was is no change.
+    entries.splice(found < 0 ? entries.length : found, 1, ...(value ? [{ table, key, value }] : []));
+  }
+
+  /** Writes the record if it has changed, and returns whether it has. Commands change values in place, so it compares. */
+  save(): boolean {
+    if (encode(this.#contents) === (this.#stored?.text ?? encode(emptyContents()))) return false;
+    const entries = this.entries();
+    const fence = Math.max(this.fence, ...entries.filter(isLock).map(({ value }) => value.fence));
+    const fenceUntil = Math.floor(fence / 1000) + FENCE_KEPT_MS;
+    const keptUntil = Math.max(fenceUntil, ...entries.map(({ value }) => value.keptUntil));
+    writeRecord(
+      this.#storage,
+      this.#address,
+      encode({ fence, entries }),
+      keptUntil,
+      this.#stored?.parts ?? 0,
+    );
+    return true;
+  }
+}
+
+function emptyContents(): Contents {
+  return { fence: 0, entries: [] };
+}
+
+function isLock(entry: Entry): entry is Entry & { readonly value: Lock } {
+  return entry.table === "names" && "holders" in entry.value;
+}

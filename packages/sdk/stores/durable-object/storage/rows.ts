@@ -1,0 +1,101 @@
+import type { Storage } from "../platform.ts";
+import { MAX_PARTS } from "./addresses.ts";
+
+// The one SQL table of an object. A record is a text at an address, in as many rows as it needs.
+
+/**
+ * The version of the records, which includes the fields of the memory store's values. Increase it if the earlier
+ * version would misread a record, and go on reading the earlier ones. The addresses and the columns never change: every
+ * version must find a newer record to refuse it, and deletes it once it has expired.
+ */
+export const FORMAT_VERSION = 1;
+
+/** A row holds 2 MB, and a UTF-16 unit takes up to 3 bytes. */
+const PART_LENGTH = 600_000;
+
+export interface StoredRecord {
+  readonly version: number;
+  readonly text: string;
+  /** How many rows it has. */
+  readonly parts: number;
+}
+
+export function createTable({ sql }: Storage): void {
+  sql.exec(
+    "CREATE TABLE IF NOT EXISTS holdfast " +
+      "(id INTEGER PRIMARY KEY, version INTEGER NOT NULL, kept_until INTEGER, text TEXT NOT NULL)",
+  );
+}
+
+export function readRecord({ sql }: Storage, address: number): StoredRecord | undefined {
+  const rows = sql
+    .exec<{ version: number; text: string }>(
+      "SELECT version, text FROM holdfast WHERE id >= ? AND id < ? ORDER BY id",
+      address,
+      address + MAX_PARTS,
+    )
+    .toArray();
+  const [first] = rows;
+  return first && { version: first.version, text: rows.map(({ text }) => text).join(""), parts: rows.length };
+}
+
+/** `oldParts`: how many rows the record had before. */
+export function writeRecord(
+  { sql }: Storage,
+  address: number,
+  text: string,
+  keptUntil: number,
+  oldParts: number,
+): void {
+  const parts = split(text);
+  const until = Number.isFinite(keptUntil) ? keptUntil : null;
+  for (const [index, part] of parts.entries())
+    sql.exec("REPLACE INTO holdfast VALUES (?, ?, ?, ?)", address + index, FORMAT_VERSION, until, part);
+  if (oldParts > parts.length)
+    sql.exec("DELETE FROM holdfast WHERE id >= ? AND id < ?", address + parts.length, address + MAX_PARTS);
+}
+
+/** The addresses of the records in the first `count` rows from `start` to before `end`. `next` is set if more may follow. */
+export function listAddresses(
+  { sql }: Storage,
+  start: number,
+  end: number,
+  count: number,
+): { readonly addresses: readonly number[]; readonly next: number | undefined } {
+  const rows = sql
+    .exec<{ id: number }>(
+      "SELECT id FROM holdfast WHERE id >= ? AND id < ? ORDER BY id LIMIT ?",
+      start,
+      end,
+      count,
+    )
+    .toArray();
+  const addresses = rows.map(({ id }) => id).filter((id) => id % MAX_PARTS === 0);
+  const last = addresses.at(-1);
+  return { addresses, next: rows.length < count || last === undefined ? undefined : last + MAX_PARTS };
+}
+
+/** Deletes the expired records from `start` to before `end`. Returns when the next of the others expires. */
+export function deleteExpired({ sql }: Storage, start: number, end: number, now: number): number {
+  sql.exec("DELETE FROM holdfast WHERE id >= ? AND id < ? AND kept_until < ?", start, end, now);
+  const [row] = sql
+    .exec<{ first: number | null }>(
+      "SELECT min(kept_until) AS first FROM holdfast WHERE id >= ? AND id < ?",
+      start,
+      end,
+    )
+    .toArray();
+  return row?.first ?? Number.POSITIVE_INFINITY;
+}
+
+/** Never splits a surrogate pair, since SQLite stores UTF-8. */
+function split(text: string): string[] {
+  const parts: string[] = [];
+  for (let start = 0; start < text.length; ) {
+    const endsInPair = (text.codePointAt(start + PART_LENGTH - 1) ?? 0) > 0xffff;
+    const end = start + PART_LENGTH - Number(endsInPair);
+    parts.push(text.slice(start, end));
+    start = end;
+  }
+  return parts;
+}

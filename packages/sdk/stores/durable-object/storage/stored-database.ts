@@ -1,0 +1,72 @@
+import { noLock } from "../../../core/commands/lock-scripts.ts";
+import type { Database, Step, TableName } from "../../memory/database/database.ts";
+import type { Expiring, KeyPage, Table } from "../../memory/database/table.ts";
+import type { Storage } from "../platform.ts";
+import { addressOf, sectionOf } from "./addresses.ts";
+import { OpenRecord } from "./record.ts";
+import { listAddresses } from "./rows.ts";
+
+/**
+ * The database of one command. It reads the records that the command asks for, and writes nothing before `save`. An
+ * object has one namespace, so the namespace of a step is no part of an address.
+ */
+export class StoredDatabase implements Database {
+  readonly channels: Database["channels"];
+  readonly #storage: Storage;
+  readonly #records = new Map<number, OpenRecord>();
+
+  constructor(storage: Storage, channels: Database["channels"]) {
+    this.#storage = storage;
+    this.channels = channels;
+  }
+
+  table(step: Step, name: TableName): Table<Expiring> {
+    return {
+      get: (key) => this.#open(step, name, key).get(name, key),
+      set: (key, value) => this.#open(step, name, key).set(name, key, value),
+      delete: (key) => this.#open(step, name, key).set(name, key, undefined),
+      scan: (cursor, count) => this.#scan(step, name, cursor, count),
+    };
+  }
+
+  /** A record notes the tokens of its locks when it is saved. */
+  keepFence(): void {}
+
+  lastFence(step: Step, name: string): number {
+    return this.#open(step, "names", name).fence;
+  }
+
+  /** Writes all changes or none. Returns whether there were any. */
+  save(): boolean {
+    const records = [...this.#records.values()];
+    return this.#storage.transactionSync(() => records.map((record) => record.save()).includes(true));
+  }
+
+  #open({ now }: Step, table: TableName, key: string): OpenRecord {
+    const address = addressOf(table, key);
+    const record =
+      this.#records.get(address) ?? new OpenRecord(this.#storage, address, now, JSON.stringify(key));
+    this.#records.set(address, record);
+    return record;
+  }
+
+  #scan({ now }: Step, table: TableName, cursor: string, count: number): KeyPage {
+    const { start, end } = sectionOf(table);
+    const { addresses, next } = listAddresses(
+      this.#storage,
+      Math.max(start, Number(cursor) || 0),
+      end,
+      count,
+    );
+    const keys = addresses.flatMap((address) => {
+      try {
+        // Not kept open: a page of records with large results would not fit into memory.
+        const entries = new OpenRecord(this.#storage, address, now, "a record").entries();
+        return entries.filter((entry) => entry.table === table).map(({ key }) => key);
+      } catch (error) {
+        return noLock(error) ?? [];
+      }
+    });
+    return { keys: keys.sort(), cursor: String(next ?? 0) };
+  }
+}

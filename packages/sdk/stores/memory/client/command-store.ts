@@ -1,0 +1,48 @@
+import type { CommandStore } from "../../../core/commands/command-store.ts";
+import type { GuardStore } from "../../../core/commands/guard-command.ts";
+import { invalid } from "../../../core/errors.ts";
+import type { Reply, RunOptions, Store } from "../../../core/store/store.ts";
+import type { OnceStore } from "../../../once/commands/once-commands.ts";
+import type { CronStore } from "../../../runs/commands/cron-store.ts";
+import type { Call } from "../commands.ts";
+import { cronCommands, onceCommands } from "./cron-commands.ts";
+import { lockCommands } from "./lock-commands.ts";
+import { type CallScript, sender } from "./send.ts";
+
+/**
+ * A store that turns each command into a call. `deliver` has it executed, here or elsewhere.
+ *
+ * @param maker - The call that has created the store, for messages.
+ */
+export function commandStore(
+  maker: string,
+  deliver: (call: Call, options: RunOptions) => Promise<unknown>,
+): Store {
+  const store: CommandStore & GuardStore & CronStore & OnceStore = {
+    run(script, _keys, _args, options = {}) {
+      const { call } = script as Partial<CallScript>;
+      return call ? (deliver(call, options) as Promise<Reply>) : Promise.reject(noLua(maker, script.name));
+    },
+    scan(cursor, pattern, count, options = {}) {
+      // A pattern of `keyPattern`: an escaped prefix, then `*}`.
+      const namespace = pattern.slice(0, pattern.indexOf(":{"));
+      const prefix = pattern.slice(0, -"*}".length).replace(/\\(.)/g, "$1");
+      return sender(store, namespace)("list-keys", [cursor, prefix, count], options);
+    },
+    lockCommands,
+    cronCommands,
+    onceCommands,
+    surveyNames: (outer, namespace, names, options) =>
+      sender(outer, namespace)("list-locks", [names], options),
+    guardCommand: (outer) => (request, options) => sender(outer, "")("guard", [request], options),
+  };
+  return store;
+}
+
+function noLua(maker: string, script: string): Error {
+  return invalid(
+    `${maker} has no Lua, so it cannot run the script "${script}". Your own scripts, the nodes of a quorum and the ` +
+      "lock service need Redis; holdfast/gateway has one for tests. A wrapper must keep all properties of the store: " +
+      "{ ...store, run }.",
+  );
+}

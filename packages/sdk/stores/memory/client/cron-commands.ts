@@ -1,0 +1,58 @@
+import { subscribeTo } from "../../../core/commands/connection.ts";
+import type { RunOptions, Store } from "../../../core/store/store.ts";
+import type { OnceCommands } from "../../../once/commands/once-commands.ts";
+import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
+import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";
+import type { Reading, RunningAttempt } from "../jobs/running.ts";
+import { KEEP_MS } from "../lock/lock.ts";
+import { sender } from "./send.ts";
+
+/** The commands of jobs and `once` in one namespace. `locks`: those of the runs, if they are not this store's. */
+export function cronCommands(
+  store: Store,
+  namespace: string,
+  locks: InspectsLocks | undefined,
+): CronStoreCommands {
+  const send = sender(store, namespace);
+
+  async function hasLostLease({ lock, fence, ageMs }: RunningAttempt, options: RunOptions): Promise<boolean> {
+    const { kind = "unused", holders } = await (locks?.inspect(lock) ?? send("inspect", [lock, 1], options));
+    // Within a minute, a lock would be remembered. So an unknown one may be in another store.
+    if (kind === "unused" && ageMs <= KEEP_MS) return false;
+    return holders.every((holder) => holder.fence !== fence);
+  }
+
+  /** Sends a command that must know which of the running attempts have lost their lease. */
+  async function read<T>(options: RunOptions, ask: (lost: string[]) => Promise<Reading<T>>): Promise<T> {
+    const { answer, running } = await ask([]);
+    const isLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));
+    const lost = running.filter((_, i) => isLost[i]).map(({ id }) => id);
+    return lost.length === 0 ? answer : (await ask(lost)).answer;
+  }
+
+  return {
+    begin: (ask, options) => send("begin", [ask], options),
+    finish: (ask, options) => send("finish", [ask], options),
+    forget: (ask, options) => send("forget", [ask], options),
+    removeJob: ({ job }, options) => send("remove-job", [job], options),
+    reopen: ({ force, ...task }, options) =>
+      read(options, (lost) => send("reopen", [task, force, lost], options)),
+    look: ({ tasks, results }, options) =>
+      read(options, (lost) => send("look", [tasks, results, lost], options)),
+    history: ({ job, limit }, options) =>
+      read(options, (lost) => send("history", [job, limit, lost], options)),
+    jobs: (query, options) => read(options, (lost) => send("jobs", [query, lost], options)),
+    subscribe: subscribeTo(store, namespace),
+  };
+}
+
+export function onceCommands(store: Store, namespace: string): OnceCommands {
+  const send = sender(store, namespace);
+  return {
+    acquireAndBegin: (ask, target, claim, terms, mode, maxWaiters, options) =>
+      send("acquire-and-begin", [ask, { target, claim, terms }, mode, maxWaiters], options),
+    finishAndRelease: (ask, lease, claim, options) =>
+      send("finish-and-release", [ask, { ...lease, ...claim }], options),
+    withdrawStart: (call, options) => send("withdraw-start", [call], options),
+  };
+}

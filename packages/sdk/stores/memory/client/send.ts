@@ -1,0 +1,27 @@
+import type { RunOptions, Script, Store } from "../../../core/store/store.ts";
+import type { Call, Commands } from "../commands.ts";
+import type { Step } from "../database/database.ts";
+
+// Every command passes through the store's `run`, as a script with a call in place of Lua. So a wrapper
+// (`{ ...store, run }`) can count, delay, repeat or fail requests, as with any other store.
+
+export interface CallScript extends Script {
+  readonly call: Call;
+}
+
+type Arguments<Command> = Command extends (step: Step, ...args: infer Args) => unknown ? Args : never;
+
+export type Send = <Name extends keyof Commands>(
+  command: Name,
+  args: Arguments<Commands[Name]>,
+  options: RunOptions,
+) => Promise<ReturnType<Commands[Name]>>;
+
+/** Sends the commands of a namespace to a store of `commandStore`, or to a wrapper of one. */
+export function sender(store: Pick<Store, "run">, namespace: string): Send {
+  return async (command, args, options) => {
+    const call = { namespace, command, args };
+    const script: CallScript = { name: command, source: "", digest: "", keyLockingDigest: "", call };
+    return (await store.run(script, [], [], options)) as ReturnType<Commands[typeof command]>;
+  };
+}

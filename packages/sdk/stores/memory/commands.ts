@@ -1,0 +1,99 @@
+import { noLock } from "../../core/commands/lock-scripts.ts";
+import type { Claim, Target } from "../../core/commands/target.ts";
+import { buildKeys } from "../../core/names.ts";
+import type { Task } from "../../runs/commands/task-commands.ts";
+import type { Database, Step } from "./database/database.ts";
+import { names } from "./database/names.ts";
+import { guard } from "./guard.ts";
+import { begin } from "./jobs/begin.ts";
+import { finish } from "./jobs/finish.ts";
+import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once.ts";
+import { look, readHistory, readJobs } from "./jobs/read.ts";
+import { removeJob } from "./jobs/remove.ts";
+import { forget, reopen } from "./jobs/reset.ts";
+import { readRunning } from "./jobs/running.ts";
+import { latch } from "./latch.ts";
+import { acquire } from "./lock/acquire.ts";
+import { acquireAll } from "./lock/acquire-all.ts";
+import { inspect, summarize } from "./lock/inspect.ts";
+import { cancel, convert, type Extension, extend, release } from "./lock/leases.ts";
+import { forceRelease, resize } from "./lock/operate.ts";
+import { acquireAndRead, writeAndRelease } from "./update.ts";
+
+/**
+ * Every command by its name. Arguments and replies are plain data, since they also travel between a Worker and its
+ * Durable Object: a change of them is a change of that protocol (`durable-object/protocol.ts`).
+ */
+export const COMMANDS = {
+  acquire,
+  "acquire-all": acquireAll,
+  extend: (step: Step, leases: readonly Extension[]) => leases.map((lease) => extend(step, lease)),
+  release: (step: Step, leases: readonly { readonly name: string }[], claim: Claim) =>
+    leases.map(({ name }) => release(step, name, claim)).every(Boolean),
+  cancel(step: Step, targets: readonly Target[], claim: Claim) {
+    for (const target of targets) cancel(step, target, claim);
+  },
+  convert,
+  resize,
+  "force-release": forceRelease,
+  inspect,
+  "inspect-all": (step: Step, asked: readonly string[], limit: number) =>
+    asked.map((name) => inspectIfLock(step, name, limit)),
+  "list-keys": listKeys,
+  "list-locks": (step: Step, asked: readonly string[]) =>
+    asked.flatMap((name) => summarize(step, name) ?? []),
+  latch,
+
+  "acquire-and-read": acquireAndRead,
+  "write-and-release": writeAndRelease,
+  guard,
+
+  "acquire-and-begin": acquireAndBegin,
+  "finish-and-release": finishAndRelease,
+  "withdraw-start": withdrawStart,
+  forget,
+
+  begin,
+  finish,
+  "remove-job": removeJob,
+  reopen: (step: Step, task: Task, force: boolean, lost: readonly string[]) =>
+    readRunning(step, lost, (hasEnded) => reopen(step, task, force, hasEnded)),
+  look: (step: Step, tasks: readonly Task[], results: boolean, lost: readonly string[]) =>
+    readRunning(step, lost, (hasEnded) => ({
+      now: step.now,
+      records: tasks.map((task) => look(step, task, results, hasEnded)),
+    })),
+  history: (step: Step, job: string, limit: number, lost: readonly string[]) =>
+    readRunning(step, lost, (hasEnded) => readHistory(step, job, limit, hasEnded)),
+  jobs: (step: Step, query: Parameters<typeof readJobs>[1], lost: readonly string[]) =>
+    readRunning(step, lost, (hasEnded) => readJobs(step, query, hasEnded)),
+};
+
+export type Commands = typeof COMMANDS;
+
+/** A command, with the arguments that follow its step. */
+export interface Call {
+  readonly namespace: string;
+  readonly command: keyof Commands;
+  readonly args: readonly unknown[];
+}
+
+export function execute(database: Database, now: number, { namespace, command, args }: Call): unknown {
+  const run = COMMANDS[command] as (step: Step, ...args: readonly unknown[]) => unknown;
+  return run({ database, namespace, now }, ...args);
+}
+
+function inspectIfLock(step: Step, name: string, limit: number) {
+  try {
+    return inspect(step, name, limit);
+  } catch (error) {
+    return noLock(error);
+  }
+}
+
+/** The next cursor, and those keys that a page of names would have in Redis which begin with `prefix`. */
+function listKeys(step: Step, cursor: string, prefix: string, count: number): [string, ...string[]] {
+  const page = names(step).scan(cursor, count);
+  const keys = page.keys.map((name) => buildKeys(step.namespace, name)[0] as string);
+  return [page.cursor, ...keys.filter((key) => key.startsWith(prefix))];
+}
