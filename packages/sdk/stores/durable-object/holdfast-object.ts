@@ -35,7 +35,7 @@ export class HoldfastObject {
   readonly #state: ObjectState;
   #hasTable = false;
 
-  /** @param state - The `DurableObjectState` that the runtime passes. */
+  /** The runtime creates each object with its `DurableObjectState`. */
   constructor(state: object, _env?: unknown) {
     this.#state = state as ObjectState;
   }

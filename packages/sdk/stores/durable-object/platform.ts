@@ -3,7 +3,9 @@
 
 /** The binding of the class {@link HoldfastObject} in a Worker's `env`: any `DurableObjectNamespace`. */
 export interface HoldfastBinding {
+  /** Returns the id of the object for a namespace. */
   idFromName(name: string): unknown;
+  /** Returns a stub of that object. */
   get(id: never): unknown;
 }
 
