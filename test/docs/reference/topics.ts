@@ -48,7 +48,16 @@ export const TOPICS: readonly Topic[] = [
     file: "stores",
     title: "Stores",
     sources: ["sdk/stores/", "sdk/core/store/", "sdk/core/quorum/"],
-    first: ["restStore", "RestStoreOptions", "memoryStore", "durableObjectStore", "HoldfastObject", "upstashStore", "ioredisStore", "nodeRedisStore"],
+    first: [
+      "restStore",
+      "RestStoreOptions",
+      "memoryStore",
+      "durableObjectStore",
+      "HoldfastObject",
+      "upstashStore",
+      "ioredisStore",
+      "nodeRedisStore",
+    ],
   },
   {
     file: "client",

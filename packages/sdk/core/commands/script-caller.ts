@@ -40,7 +40,12 @@ export function scriptCaller(store: Store, namespace: string, emit: Emit): Scrip
 }
 
 /** The options, which also report retries and notices as events. */
-export function reporting(options: RunOptions, emit: Emit, names: readonly string[], during: Verb): RunOptions {
+export function reporting(
+  options: RunOptions,
+  emit: Emit,
+  names: readonly string[],
+  during: Verb,
+): RunOptions {
   if (!emit) return options;
   return {
     ...options,

@@ -40,7 +40,9 @@ const TIMEOUT_MS = 5000;
  * ```ts
  * const locks = createLocks({ store: durableObjectStore(env.HOLDFAST) });
  * ```
- * @example At module scope, take `env` from `cloudflare:workers`.
+ *
+ * At module scope, take `env` from `cloudflare:workers`:
+ *
  * ```ts
  * import { env } from "cloudflare:workers";
  *

@@ -20,14 +20,17 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
     slotOf: () => 0,
     acquire: (target, claim, terms, mode, maxWaiters, options) =>
       sendAs("acquire", [target])("acquire", [{ target, claim, terms }, mode, maxWaiters], options),
-    acquireAll: (names, claim, terms, options) => sendAs("acquire", names)("acquire-all", [names, claim, terms], options),
+    acquireAll: (names, claim, terms, options) =>
+      sendAs("acquire", names)("acquire-all", [names, claim, terms], options),
     extend: (leases, options) => sendAs("extend", leases)("extend", [leases], options),
     release: (leases, claim, options) => sendAs("release", leases)("release", [leases, claim], options),
-    takeBack: (targets, claim, _terms, options) => sendAs("release", targets)("cancel", [targets, claim], options),
+    takeBack: (targets, claim, _terms, options) =>
+      sendAs("release", targets)("cancel", [targets, claim], options),
     convert: (name, claim, fence, mode, weight, options) =>
       sendAs("extend", [name])("convert", [name, claim, { fence, mode, weight }], options),
     resize: (target, call, options) => sendAs("extend", [target])("resize", [target, call], options),
-    forceRelease: (name, call, options, only) => sendAs("release", [name])("force-release", [name, call, only], options),
+    forceRelease: (name, call, options, only) =>
+      sendAs("release", [name])("force-release", [name, call, only], options),
     inspect: (name, limit, options) => sendAs("inspect", [name])("inspect", [name, limit], options),
     inspectAll: (names, limit, options) => sendAs("inspect", names)("inspect-all", [names, limit], options),
     latch: (name, ask, options) => sendAs("latch", [name])("latch", [name, ask], options),
