@@ -60,6 +60,8 @@ async function serve({ connection, namespace, ...options }: ServeOptions, end: A
   // Keeps the heap for new objects small, which saves a third of the memory. It matters in small containers.
   setFlagsFromString("--semi-space-growth-factor=1");
   setFlagsFromString("--optimize-for-size");
+  // `fetch` parses HTTP in WebAssembly. Optimizing that parser would take another 20 MB during the first requests.
+  setFlagsFromString("--no-wasm-tier-up --no-wasm-dynamic-tiering");
   // Load the service and its libraries only here, since no other command needs them.
   const { LOOPBACK_ORIGINS, openDatabase, SITE, startServer } = await import("../serve/index.ts");
   const database = rest
