@@ -26,15 +26,18 @@ export function finish(step: Step, ask: FinishAsk): FinishReply {
     withdraw(step, task, ask);
     return { state: "recorded", now };
   }
+  const ending = { ...ask, state: ask.state };
   if (verdict === "new") {
     const attemptsBefore = task.attempts - Number(compareAttempts(ask, task.latest) === 0);
-    recordEnding(step, task, { ...ask, state: ask.state }, now);
+    recordEnding(step, task, ending, now);
     // A refusal does not count.
     if ("job" in ask.task && ask.state === "failed" && !ask.remembered) task.attempts = attemptsBefore;
-    recordInJob(step, { ...ask, state: ask.state }, task.countsFor ?? now);
   }
+  const endedAt = task.endedAt ?? now;
+  const run = { ...ending, endedAt, countsFor: task.countsFor ?? endedAt };
+  if (verdict === "new" || isMissingInJob(step, run)) recordInJob(step, run);
   notifyWaiters(step, ask.task);
-  return { state: "recorded", now: task.endedAt ?? now };
+  return { state: "recorded", now: endedAt };
 }
 
 /** Says what to do with a report of how an attempt ended. */
@@ -78,17 +81,27 @@ export function recordEnding(step: Step, task: TaskState, ending: Ending, endedA
   saveTask(step, task, isShared ? SHARED_FOR_MS : ending.keepForMs);
 }
 
-function recordInJob(step: Step, ask: FinishAsk & Ending, countsFor: number): void {
-  const { task, state, host, metadata, error } = ask;
+type EndedRun = FinishAsk & Ending & { readonly endedAt: number; readonly countsFor: number };
+
+/** A repetition records the end again if the job was removed since. In Redis, that looks like a script that was stopped. */
+function isMissingInJob(step: Step, { task, state, endedAt, countsFor }: EndedRun): boolean {
+  if ("once" in task) return false;
+  const job = jobs(step).get(task.job);
+  if (state !== "succeeded") return (job?.lastFailedAt ?? 0) < endedAt;
+  return (job?.lastSucceededAt ?? 0) < endedAt || (job?.succeededUntil ?? 0) < countsFor;
+}
+
+function recordInJob(step: Step, run: EndedRun): void {
+  const { task, state, endedAt, host, metadata, error } = run;
   if ("once" in task) return;
-  const job = keepJob(step, task.job, ask.keepForMs);
+  const job = keepJob(step, task.job, run.keepForMs);
   if (state === "succeeded") {
-    job.lastSucceededAt = step.now;
-    job.succeededUntil = Math.max(job.succeededUntil ?? 0, countsFor);
+    job.lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, endedAt);
+    job.succeededUntil = Math.max(job.succeededUntil ?? 0, run.countsFor);
   } else {
-    Object.assign(job, { lastFailedAt: step.now, lastError: error });
+    Object.assign(job, { lastFailedAt: endedAt, lastError: error });
   }
-  endRun(step, task, runId(ask), { state, endedAt: step.now, host, metadata, error });
+  endRun(step, task, runId(run), { state, endedAt, host, metadata, error });
 }
 
 /** The attempt never ran. If its `begin` is still on the way, that will be stale. */
