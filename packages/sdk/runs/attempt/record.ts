@@ -15,7 +15,7 @@ export type EndRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" | "re
 /** Sends one request that records the end of an attempt. */
 export type Finish = (record: EndRecord, options: RunOptions) => Promise<FinishReply["state"]>;
 
-export const NO_RESULT: Omit<EndRecord, "state"> = { result: null, remembered: true, error: null };
+const NO_RESULT: Omit<EndRecord, "state"> = { result: null, remembered: true, error: null };
 export const WITHDRAWN: EndRecord = { ...NO_RESULT, state: "withdrawn" };
 
 /** Returns the `finish` command for one attempt. */
