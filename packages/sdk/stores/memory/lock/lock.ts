@@ -87,7 +87,9 @@ export function findLock(step: Step, name: string): Lock | undefined {
 export function readLock(step: Step, name: string): Lock {
   const found = names(step).get(name);
   if (found?.kind === "latch") throw kindMismatch(name, found);
-  return (found as Lock | undefined) ?? unusedLock(step.now, fenceAhead(step, name));
+  const lock = (found as Lock | undefined) ?? unusedLock(step.now);
+  lock.fence ||= fenceAhead(step, name);
+  return lock;
 }
 
 /**
@@ -124,14 +126,14 @@ function fenceAhead(step: Step, name: string): number {
   return fence >= step.now * 1000 ? fence : 0;
 }
 
-function unusedLock(now: number, fence: number): Lock {
+function unusedLock(now: number): Lock {
   return withLifetime({
     kind: "unused",
     capacity: 1,
     isResized: false,
     holders: [],
     waiters: [],
-    fence,
+    fence: 0,
     firstFence: 0,
     closedUntil: 0,
     outcomes: new Map(),
