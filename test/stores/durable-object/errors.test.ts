@@ -1,0 +1,117 @@
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { createLocks, type LockEvent, quorumStore } from "../../../packages/sdk/core/index.ts";
+import {
+  durableObjectStore,
+  type HoldfastBinding,
+} from "../../../packages/sdk/stores/durable-object/index.ts";
+import type { Stub } from "../../../packages/sdk/stores/durable-object/platform.ts";
+import { lockService } from "../../../packages/service/server/index.ts";
+import { startWorkerd, type Workerd } from "./fixture/workerd.ts";
+
+let workerd: Workerd;
+beforeAll(async () => {
+  workerd = await startWorkerd();
+}, 60_000);
+afterAll(() => workerd.stop());
+
+const invalid = (text: string) => ({ code: "invalid-argument", message: expect.stringContaining(text) });
+
+/** Local workerd is never overloaded. So the first stubs reject with these errors, as Cloudflare's do, and stay broken. */
+function failingAtFirst(...errors: object[]) {
+  const real = workerd.binding();
+  const counts = { stubs: 0, calls: 0 };
+  const get = (id: never): Stub => {
+    const error = errors[counts.stubs++];
+    return {
+      fetch(url, init) {
+        counts.calls++;
+        return error ? Promise.reject(error) : (real.get(id) as Stub).fetch(url, init);
+      },
+    };
+  };
+  return { counts, store: durableObjectStore({ idFromName: real.idFromName, get }) };
+}
+
+const objectError = (message: string, flags = {}) => Object.assign(new Error(message), flags);
+
+describe("a call that fails", () => {
+  it("is repeated on a new stub if the error is retryable or the object was reset, and each retry is an event", async () => {
+    const { counts, store } = failingAtFirst(
+      objectError("Network connection lost.", { retryable: true }),
+      objectError("Durable Object reset because its code was updated.", { durableObjectReset: true }),
+    );
+    const events: LockEvent[] = [];
+    const lease = await createLocks({ store, onEvent: (event) => events.push(event) }).acquire("retried");
+    expect(counts).toEqual({ stubs: 3, calls: 3 });
+    const retried = { names: ["retried"], during: "acquire", reason: "network" };
+    expect(events.filter(({ type }) => type === "retried")).toMatchObject([retried, retried]);
+    await lease.release();
+  });
+
+  it("is never repeated if the object is overloaded, even if it is retryable and its caller would wait", async () => {
+    const cause = objectError("Durable Object is overloaded.", { overloaded: true, retryable: true });
+    const { store } = failingAtFirst(cause);
+    const sent: string[] = [];
+    const run: typeof store.run = (script, keys, args, options) =>
+      store.run(script, keys, args, { ...options, onSend: () => sent.push(script.name) });
+    await expect(
+      createLocks({ store: { ...store, run } }).acquire("busy", { waitMs: 30_000 }),
+    ).rejects.toMatchObject({
+      code: "unavailable",
+      message: expect.stringContaining("overloaded"),
+      cause,
+    });
+    expect(sent.filter((name) => name === "acquire")).toHaveLength(1);
+  });
+
+  it.each([
+    ["Too many subrequests.", { code: "unavailable" }],
+    ["database or disk is full: SQLITE_FULL", { code: "refused", reason: "out-of-memory" }],
+  ])("is not repeated after %s", async (message, expected) => {
+    const { counts, store } = failingAtFirst(objectError(message));
+    await expect(createLocks({ store }).inspect("name")).rejects.toMatchObject({
+      ...expected,
+      message: expect.stringContaining(message),
+    });
+    expect(counts.calls).toBe(1);
+  });
+});
+
+describe("a binding", () => {
+  it("of the class works", async () => {
+    expect(await workerd.inspectWith("WithSql")).toMatchObject({ name: "name", held: false });
+  });
+
+  it.each([
+    ["Missing", "such as env.HOLDFAST, but got undefined"],
+    ["stub", "such as env.HOLDFAST, but got something else"],
+    ["Counter", "must name the class HoldfastObject"],
+    ["WithoutFetch", "must name the class HoldfastObject"],
+    ["WithoutSqlite", "with SQLite storage"],
+  ])("%s is refused with the configuration that it needs", async (binding, problem) => {
+    const error = await workerd.inspectWith(binding);
+    expect(error).toMatchObject(invalid(problem));
+    expect(error).toMatchObject(invalid('"new_sqlite_classes": ["HoldfastObject"]'));
+  });
+
+  it("may be missing while a build imports the module, but anything else is refused at once", () => {
+    const create = (binding: unknown) => () => durableObjectStore(binding as HoldfastBinding);
+    expect(create(undefined)).not.toThrow();
+    for (const wrong of [null, "HOLDFAST", { HOLDFAST: workerd.binding() }])
+      expect(create(wrong)).toThrow(expect.objectContaining(invalid("such as env.HOLDFAST")));
+  });
+});
+
+it("what needs Redis says so, and sends nothing", async () => {
+  const { counts, store } = failingAtFirst();
+  await expect(createLocks({ store }).transaction("name", [], () => [])).rejects.toMatchObject(
+    invalid("needs the store of one Redis database"),
+  );
+  const script = { name: "mine", source: "return 1", digest: "", keyLockingDigest: "" };
+  await expect(store.run(script, [], [])).rejects.toMatchObject(invalid("need Redis"));
+  const nodes = [store, failingAtFirst().store, failingAtFirst().store];
+  await expect(createLocks({ store: quorumStore(nodes) }).tryAcquire("name")).rejects.toThrow("need Redis");
+  // @ts-expect-error The service takes no store.
+  expect(() => lockService({ store, operatorKey: "k".repeat(32) })).toThrow("redis.url");
+  expect(counts.calls).toBe(0);
+});

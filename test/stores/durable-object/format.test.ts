@@ -1,0 +1,179 @@
+import { readFileSync } from "node:fs";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
+import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
+import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
+import { decode, encode } from "../../../packages/sdk/stores/durable-object/json.ts";
+import {
+  OBJECT_URL,
+  PROTOCOL_VERSION,
+  VERSION_HEADER,
+} from "../../../packages/sdk/stores/durable-object/protocol.ts";
+import { addressOf } from "../../../packages/sdk/stores/durable-object/storage/addresses.ts";
+import { FORMAT_VERSION } from "../../../packages/sdk/stores/durable-object/storage/rows.ts";
+import { COMMANDS } from "../../../packages/sdk/stores/memory/commands.ts";
+import { START_MS, startWorkerd, type Workerd } from "./fixture/workerd.ts";
+
+// The fixture is a recording of version 1: calls a millisecond apart with their answers, and the rows that they left.
+// Never change it. If a test of it fails, deployed Workers and objects would too: read the earlier form as well.
+
+const linesOf = (file: string) =>
+  readFileSync(new URL(`fixture/${file}`, import.meta.url), "utf8")
+    .trim()
+    .split("\n");
+const CALLS = linesOf("calls-1.jsonl").map((line) => JSON.parse(line));
+
+let workerd: Workerd;
+beforeAll(async () => {
+  workerd = await startWorkerd();
+}, 60_000);
+afterAll(() => workerd.stop());
+
+let namespaces = 0;
+function newNamespace(namespace = `format-${++namespaces}`) {
+  const store = durableObjectStore(workerd.binding(() => START_MS + CALLS.length));
+  const options = { store, namespace };
+  return {
+    namespace,
+    store,
+    locks: createLocks(options),
+    once: createOnce(options),
+    cron: createCron(options),
+    rows: () => workerd.sql<{ id: number }>(namespace, "SELECT * FROM holdfast"),
+  };
+}
+
+async function post(object: string, call: unknown, version = 1, now = START_MS): Promise<unknown> {
+  const init = { method: "POST", headers: { [VERSION_HEADER]: String(version) }, body: JSON.stringify(call) };
+  return (await workerd.forward({ object, now, url: OBJECT_URL, init })).json();
+}
+
+async function loadRecordedRows(namespace: string): Promise<void> {
+  for (const statement of linesOf("rows-1.sql")) await workerd.sql(namespace, statement);
+}
+
+describe("version 1", () => {
+  it("its calls get the answers that they got, and leave the same rows", async () => {
+    expect(new Set(CALLS.map(({ call }) => call.command))).toEqual(new Set(Object.keys(COMMANDS)));
+    const [replayed, recorded] = [newNamespace(), newNamespace()];
+    for (const [i, { call, answer }] of CALLS.entries())
+      expect(await post(replayed.namespace, call, 1, START_MS + i), call.command).toEqual(answer);
+    await loadRecordedRows(recorded.namespace);
+    expect(await replayed.rows()).toEqual(await recorded.rows());
+  });
+
+  it("its rows open whole", async () => {
+    const { namespace, store, locks, once, cron } = newNamespace("holdfast");
+    await loadRecordedRows(namespace);
+
+    expect(await locks.inspect("held")).toMatchObject({ holders: [{ metadata: { by: "ada" } }], waiting: 1 });
+    expect(await locks.inspect("pool")).toMatchObject({ kind: "semaphore", capacity: 3 });
+    expect(await locks.readWrite("doc").write.tryAcquire()).toBeFalsy();
+    expect(await locks.latch("gate", { count: 3 }).countDown()).toBe(1);
+    expect(await locks.update("counter", (count) => String(Number(count) + 1))).toBe("42");
+    const guard = createGuard({ store });
+    expect(await guard.set("guarded", "old", { fence: 6 })).toEqual({ outcome: "stale", fence: 7 });
+    expect(await guard.get("guarded", { fence: 7 })).toMatchObject({ value: "new" });
+    expect(await once("charge", () => "again")).toEqual({
+      outcome: "remembered",
+      result: { at: new Date(0), euro: "€" },
+    });
+    expect(await cron.history("report")).toMatchObject([{ state: "succeeded", metadata: { $: "Map" } }]);
+    expect((await cron.status()).jobs).toMatchObject([{ job: "report", schedule: "0 0 * * *" }]);
+  });
+});
+
+describe("a newer version", () => {
+  it("of a record is refused, the command writes nothing, and lists go on without it", async () => {
+    const { namespace, locks, rows } = newNamespace();
+    await locks.acquire("a", { ttlMs: 1000 }).then((lease) => lease.release());
+    await locks.acquire("z");
+    await locks.update("key", () => "1");
+    const markNewer = (address: number) =>
+      workerd.sql(
+        namespace,
+        "UPDATE holdfast SET version = ?, text = 'other' WHERE id = ?",
+        FORMAT_VERSION + 1,
+        address,
+      );
+    await markNewer(addressOf("names", "a"));
+    await markNewer(addressOf("values", "key"));
+    const before = await rows();
+
+    const refusal = { code: "refused", message: expect.stringContaining("newer version of Holdfast") };
+    await expect(locks.inspect("a")).rejects.toMatchObject(refusal);
+    // This command grants the lock before it meets the value.
+    const [, request, ...rest] = CALLS.find(({ call }) => call.command === "acquire-and-read").call.args;
+    const call = { namespace, command: "acquire-and-read", args: ["key", request, ...rest] };
+    expect(await post(namespace, call)).toEqual({ error: refusal });
+    expect(await rows()).toEqual(before);
+    expect((await locks.list()).locks.map(({ name }) => name)).toContain("z");
+  });
+
+  it("of a Worker is refused, and so is a command that the object does not know", async () => {
+    const error = { code: "refused", message: expect.stringContaining("the Worker runs a newer version") };
+    const { call } = CALLS[0];
+    expect(await post("older", call, PROTOCOL_VERSION + 1)).toEqual({ error });
+    expect(await post("older", { ...call, command: "toString" })).toEqual({ error });
+    expect(await newNamespace("older").locks.inspect("held")).toMatchObject({ held: false });
+  });
+
+  it("of an object is refused", async () => {
+    const fetch = async () =>
+      new Response("other", { headers: { [VERSION_HEADER]: String(PROTOCOL_VERSION + 1) } });
+    const locks = createLocks({ store: durableObjectStore({ idFromName: String, get: () => ({ fetch }) }) });
+    await expect(locks.inspect("name")).rejects.toMatchObject({
+      code: "refused",
+      message: expect.stringContaining("the Durable Object runs a newer version"),
+    });
+  });
+});
+
+describe("what is larger than a row", () => {
+  it("a result of the greatest length is remembered", async () => {
+    const { once } = newNamespace();
+    const result = "€".repeat(999_998);
+    await once("key", () => result, { maxResultLength: 1_000_000 });
+    expect((await once("key", () => "again")).result === result).toBe(true);
+  });
+
+  it("a value keeps its surrogate pairs wherever it is split, and leaves no rows behind when it shrinks", async () => {
+    const { locks, rows } = newNamespace();
+    await locks.update("key", () => "small");
+    for (const start of ["", "x"]) {
+      const value = start + "😀".repeat(700_000);
+      await locks.update("key", () => value);
+      expect((await locks.update("key", (read) => read)) === value).toBe(true);
+    }
+    const laterParts = async () => (await rows()).filter(({ id }) => id % 1000 > 0).length;
+    expect(await laterParts()).toBe(2);
+    await locks.update("key", () => "small");
+    expect(await laterParts()).toBe(0);
+    expect(await locks.update("key", (read) => read)).toBe("small");
+  });
+});
+
+it("the JSON of rows and calls keeps maps, Infinity, undefined, and objects that look like its tags", () => {
+  const value = [
+    new Map([["a", Number.POSITIVE_INFINITY]]),
+    undefined,
+    null,
+    { $: { $: "Infinity" } },
+    "\ud800",
+  ];
+  expect(decode(encode(value))).toStrictEqual(value);
+});
+
+it("tokens increase when a name is forgotten and the clock then goes back", async () => {
+  let now = START_MS;
+  const locks = createLocks({ store: durableObjectStore(workerd.binding(() => now)), namespace: "clock" });
+  const first = await locks.acquire("name");
+  await first.release();
+  // A latch replaces the lock, and expires too.
+  now += 120_000;
+  await locks.latch("name", { count: 1, keepMs: 1000 }).countDown();
+  now += 120_000;
+  await locks.forceRelease("name");
+  now = START_MS - 86_400_000;
+  expect((await locks.acquire("name")).fence).toBeGreaterThan(first.fence);
+});
