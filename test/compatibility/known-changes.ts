@@ -9,7 +9,7 @@ export const EXCEPTIONS: Exceptions = {
   opaque: ["Acks", "Holding", "Scheduler"],
 };
 
-/** The differences from a release that are meant, each with its reason. Those that users notice are in docs/upgrading.md. */
+/** The differences from a release that are meant, each with its reason. Those that users must act on are in docs/upgrading.md. */
 const KNOWN_CHANGES: readonly (readonly [difference: RegExp, reason: string])[] = [
   [
     /^(AcquireReply\.open|(Lease|Lock)Commands\.(acquire\(\)\.open|release\(open\))): is gone$/,
