@@ -1,6 +1,7 @@
 import { watch } from "node:fs";
 import { join } from "node:path";
-import { argv, exit } from "node:process";
+import { exit } from "node:process";
+import { parseArgs } from "node:util";
 import { build, createServer } from "vitepress";
 import { ROOT, SITE } from "./pages/folders.ts";
 import { writeManual } from "./pages/manual.ts";
@@ -8,19 +9,35 @@ import { writeReference } from "./pages/reference.ts";
 
 // `npm run docs` serves the site, and shows each change of a page. `npm run docs -- build` writes it to `site/dist`.
 
-const [command = "serve", ...rest] = argv.slice(2);
-if (!["serve", "build"].includes(command) || rest.length > 0) {
-  console.error("Run `npm run docs` to serve the site, or `npm run docs -- build` to write it to site/dist.");
-  exit(2);
-}
+const USAGE = `Run \`npm run docs\` or \`npm run docs -- --port 4000\` to serve the site,
+or \`npm run docs -- build\` to write it to site/dist.`;
 
+const { command, port } = readArguments();
 const reference = await writeReference();
 writeManual(reference);
 if (command === "build") await build(SITE);
 else await serve();
 
+function readArguments(): { command: string; port?: number } {
+  try {
+    const { positionals, values } = parseArgs({ allowPositionals: true, options: { port: { type: "string" } } });
+    const command = positionals.join(" ") || "serve";
+    if (!["serve", "build"].includes(command)) throw new Error(`There is no command "${command}".`);
+    if (values.port === undefined) return { command };
+    if (command === "build") throw new Error("A build has no port.");
+    const port = Number(values.port);
+    if (!Number.isInteger(port) || port < 1 || port > 65_535)
+      throw new Error("The port must be a number from 1 to 65535.");
+    return { command, port };
+  } catch (error) {
+    console.error(`${(error as Error).message}\n${USAGE}`);
+    return exit(2);
+  }
+}
+
 async function serve(): Promise<void> {
-  const server = await createServer(SITE);
+  // If the port that was asked for is in use, Vite would take the next one.
+  const server = await createServer(SITE, port === undefined ? {} : { port, strictPort: true });
   await server.listen();
   server.printUrls();
   watch(join(ROOT, "docs"), { recursive: true }, () => {

@@ -1,5 +1,8 @@
+import { spawn } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { freePort } from "holdfast/testing/node";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { startChromium } from "../support/chromium.ts";
@@ -42,6 +45,29 @@ it("llms.txt links the guides as Markdown, and not what only maintainers need", 
   expect(links.filter((path) => !fileAt(path) || /maintainers\/|holdfast\/commands/.test(path))).toEqual([]);
 });
 
+describe("npm run docs", () => {
+  it("serves the site on the port that it is given", { timeout: 300_000 }, async () => {
+    const port = await freePort();
+    const server = spawn(process.execPath, ["run.ts", "--port", String(port)], {
+      cwd: SITE,
+      env: { ...process.env, NO_COLOR: "1" },
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    onTestFinished(() => void server.kill("SIGKILL"));
+    let address = "";
+    for await (const line of createInterface(server.stdout)) {
+      address = /Local: +(\S+)/.exec(line)?.[1] ?? "";
+      if (address) break;
+    }
+    expect(address).toBe(`http://localhost:${port}/`);
+    expect(await (await fetch(address)).text()).toContain('<div id="app">');
+  });
+
+  it("refuses a port that is no number", { timeout: 60_000 }, async () => {
+    await expect(runInSite("run.ts", "--port", "http")).rejects.toThrow("a number from 1 to 65535");
+  });
+});
+
 describe("in Chromium", () => {
   let browser: Browser;
   let url: string;
@@ -78,6 +104,35 @@ describe("in Chromium", () => {
   const logged = (page: Page, text: RegExp) =>
     page.locator(".log li", { hasText: text }).first().textContent(SOON);
 
+  it("the front page has the README's install line, the six calls in colour, and the browser", async () => {
+    const page = await open("");
+    const install = /^npm install .*$/m.exec(readFileSync(join(SITE, "../README.md"), "utf8"))?.[0];
+    expect(await page.locator(".language-sh code").textContent()).toBe(install);
+    const code = (await page.locator(".calls pre").allTextContents()).join();
+    for (const call of ["request", "update", "once", "idempotent", "cloudflareCron", "withVercelCron"])
+      expect(code).toContain(`${call}(`);
+    const colours = await page.locator("pre").evaluateAll((blocks) =>
+      blocks.map(
+        (block) => new Set([...block.querySelectorAll("span")].map((word) => getComputedStyle(word).color)).size,
+      ),
+    );
+    expect(Math.min(...colours)).toBeGreaterThan(2);
+    expect(await page.getByRole("link", { name: "one user edits at a time" }).getAttribute("href")).toContain(
+      "guides/one-editor",
+    );
+  });
+
+  it.each([360, 1280])("none of its code is cut off at a width of %i px", async (width) => {
+    const page = await open("", { viewport: { width, height: 740 } });
+    await page.locator(".demo pre").waitFor(SOON);
+    const cutOff = await page.locator("pre").evaluateAll((blocks) =>
+      blocks
+        .filter((block) => block.scrollWidth > block.clientWidth || block.getBoundingClientRect().right > innerWidth)
+        .map((block) => block.textContent),
+    );
+    expect(cutOff).toEqual([]);
+  });
+
   it("the lock on the front page refuses the late write of a paused holder", async () => {
     const page = await open("");
     await press(page, "Pause the holder");
@@ -107,6 +162,8 @@ describe("in Chromium", () => {
       );
     await page.locator("#localsearch-input").fill("cron job");
     await expect.poll(results, SOON).toContain("guides/cron");
+    await page.locator("#localsearch-input").fill("take over");
+    await expect.poll(results, SOON).toContain("guides/one-editor");
     await page.locator("#localsearch-input").fill("createLockManager");
     await expect.poll(results, SOON).toContain("api/compat.html#createlockmanager");
   });

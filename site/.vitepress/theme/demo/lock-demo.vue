@@ -2,13 +2,6 @@
 import { computed, onMounted, onUnmounted } from "vue";
 import { createScene, TTL_MS } from "./scene.ts";
 
-const EACH_CLIENT = `// What each client does:
-await locks.request("invoice:42", async ({ fence }) => {
-  const invoice = await guard.get("invoice:42", { fence });
-  const changed = await slowWork(invoice);
-  await guard.set("invoice:42", changed, { fence });
-});`;
-
 const { view, start, addClient, pauseHolder, killHolder } = createScene();
 const holderState = computed(() => view.holder && (view.stopped[view.holder.name] ?? "working"));
 const paused = computed(() =>
@@ -66,7 +59,7 @@ onUnmounted(() => stop());
       <ol class="log" aria-label="What has happened, latest first">
         <li v-for="line in view.log" :key="line.id" :class="line.tone">{{ line.text }}</li>
       </ol>
-      <pre tabindex="0"><code>{{ EACH_CLIENT }}</code></pre>
+      <div class="vp-doc"><slot /></div>
     </div>
   </section>
 </template>
