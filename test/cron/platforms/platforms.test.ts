@@ -138,10 +138,14 @@ describe("a cron job", { timeout: 60_000 }, () => {
       expect(reports).toEqual([]);
       const answers = await Promise.all(Array.from({ length: 5 }, () => get(`Bearer ${CRON_SECRET}`)));
       const bodies = await Promise.all(answers.map((answer) => answer.json()));
-      expect(bodies.filter(({ outcome }) => outcome === "ran")).toHaveLength(1);
+      expect(bodies.filter(({ sent }) => sent)).toHaveLength(1);
       const again = await get(`Bearer ${CRON_SECRET}`);
-      expect(await again.json()).toMatchObject({ outcome: "skipped", why: "succeeded" });
-      expect(reports).toEqual([expect.stringContaining(`T${String(hour).padStart(2, "0")}:00:00.000Z`)]);
+      expect(await again.json()).toMatchObject({
+        outcome: "skipped",
+        why: "succeeded",
+        occurrence: expect.stringContaining(`T${String(hour).padStart(2, "0")}:00:00.000Z`),
+      });
+      expect(reports).toEqual(["the daily report"]);
     } finally {
       await app.stop();
     }

@@ -1,9 +1,8 @@
-import { vercelCron } from "holdfast/cron/platforms";
+import { withVercelCron } from "holdfast/cron/platforms";
 
-export const GET = vercelCron("report", async ({ occurrence, signal }) => {
-  // The work. `signal` aborts if the lease is lost or the run takes too long, since another run may then begin.
-  const answer = await fetch(`${process.env.REPORTS_URL}`, { method: "POST", body: occurrence, signal });
-  if (!answer.ok) throw new Error(`the report was refused: ${answer.status}`);
+export const GET = withVercelCron("report", async () => {
+  const answer = await fetch(`${process.env.REPORTS_URL}`, { method: "POST", body: "the daily report" });
+  return Response.json({ sent: answer.ok }, { status: answer.ok ? 200 : 500 });
 });
 
 // Vercel Schedules send a POST, the older cron jobs a GET.
