@@ -20,7 +20,10 @@ else await serve();
 
 function readArguments(): { command: string; port?: number } {
   try {
-    const { positionals, values } = parseArgs({ allowPositionals: true, options: { port: { type: "string" } } });
+    const { positionals, values } = parseArgs({
+      allowPositionals: true,
+      options: { port: { type: "string" } },
+    });
     const command = positionals.join(" ") || "serve";
     if (!["serve", "build"].includes(command)) throw new Error(`There is no command "${command}".`);
     if (values.port === undefined) return { command };

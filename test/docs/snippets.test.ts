@@ -16,12 +16,14 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const reader = useReader();
 
 const documents = await Promise.all(
-  ["README.md", "site/front-page.md", ...globSync("docs/**/*.md", { cwd: ROOT }).sort()].map(async (document) => {
-    const text = await readFile(`${ROOT}/${document}`, "utf8");
-    const files = new Map(blocksOf("app", document, text).map(({ note, code }) => [note, code]));
-    for (const path of examplesOf(text)) files.set(path, await readFile(`${ROOT}/${path}`, "utf8"));
-    return { document, snippets: blocksOf("test", document, text), files, libraries: librariesOf(text) };
-  }),
+  ["README.md", "site/front-page.md", ...globSync("docs/**/*.md", { cwd: ROOT }).sort()].map(
+    async (document) => {
+      const text = await readFile(`${ROOT}/${document}`, "utf8");
+      const files = new Map(blocksOf("app", document, text).map(({ note, code }) => [note, code]));
+      for (const path of examplesOf(text)) files.set(path, await readFile(`${ROOT}/${path}`, "utf8"));
+      return { document, snippets: blocksOf("test", document, text), files, libraries: librariesOf(text) };
+    },
+  ),
 );
 const marked = documents.filter(({ snippets, files }) => snippets.length + files.size > 0);
 

@@ -2,9 +2,9 @@ import { spawn } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { freePort } from "holdfast/testing/node";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startChromium } from "../support/chromium.ts";
 import { BASE, DIST, fileAt, runInSite, SITE, serveSite } from "./built-site.ts";
 
@@ -111,11 +111,14 @@ describe("in Chromium", () => {
     const code = (await page.locator(".calls pre").allTextContents()).join();
     for (const call of ["request", "update", "once", "idempotent", "cloudflareCron", "withVercelCron"])
       expect(code).toContain(`${call}(`);
-    const colours = await page.locator("pre").evaluateAll((blocks) =>
-      blocks.map(
-        (block) => new Set([...block.querySelectorAll("span")].map((word) => getComputedStyle(word).color)).size,
-      ),
-    );
+    const colours = await page
+      .locator("pre")
+      .evaluateAll((blocks) =>
+        blocks.map(
+          (block) =>
+            new Set([...block.querySelectorAll("span")].map((word) => getComputedStyle(word).color)).size,
+        ),
+      );
     expect(Math.min(...colours)).toBeGreaterThan(2);
     expect(await page.getByRole("link", { name: "one user edits at a time" }).getAttribute("href")).toContain(
       "guides/one-editor",
@@ -125,11 +128,16 @@ describe("in Chromium", () => {
   it.each([360, 1280])("none of its code is cut off at a width of %i px", async (width) => {
     const page = await open("", { viewport: { width, height: 740 } });
     await page.locator(".demo pre").waitFor(SOON);
-    const cutOff = await page.locator("pre").evaluateAll((blocks) =>
-      blocks
-        .filter((block) => block.scrollWidth > block.clientWidth || block.getBoundingClientRect().right > innerWidth)
-        .map((block) => block.textContent),
-    );
+    const cutOff = await page
+      .locator("pre")
+      .evaluateAll((blocks) =>
+        blocks
+          .filter(
+            (block) =>
+              block.scrollWidth > block.clientWidth || block.getBoundingClientRect().right > innerWidth,
+          )
+          .map((block) => block.textContent),
+      );
     expect(cutOff).toEqual([]);
   });
 
