@@ -9,7 +9,7 @@ import {
   readFile,
 } from "../../../../scripts/lua/sources.ts";
 import { Disagreement } from "./judge.ts";
-import { type Sides, startSides } from "./sides.ts";
+import { type RedisSides, startSides } from "./sides.ts";
 
 // Runs each script on two servers: with its fast path, and without. Both must send the same commands with the same
 // arguments in the same order, and give the same reply. So they also leave the same bytes and TTLs, wherever they are stopped.
@@ -65,7 +65,7 @@ function buildScripts(read: ReadFile): Map<string, Script> {
 
 export interface BothWays {
   /** For the judge. Its server is both servers, and fails if they differ. */
-  emptySides(): Sides;
+  emptySides(): RedisSides;
   /** How often the fast path has answered, for each script that has one. */
   readonly answered: ReadonlyMap<string, number>;
 }
@@ -81,7 +81,7 @@ export async function startBothWays(): Promise<(read?: ReadFile) => BothWays> {
     const fastScripts = buildScripts(read);
     const answered = new Map([...fastScripts.keys()].map((name) => [name, 0]));
 
-    function emptySides(): Sides {
+    function emptySides(): RedisSides {
       const [sides, general] = [emptyFast(), emptyGeneral()];
       const fast = { ...sides };
 
@@ -92,7 +92,8 @@ export async function startBothWays(): Promise<(read?: ReadFile) => BothWays> {
         const got = await fast.server.store.run(fastScripts.get(name) ?? script, keys, args);
         if (!fastScripts.has(name)) return got;
         const [reply = null, commands, isGeneral] = got as Reply[];
-        const record = ({ call }: Sides) => ["DUMP", "PEXPIRETIME"].map((what) => call(what, keys[0] ?? ""));
+        const record = ({ call }: RedisSides) =>
+          ["DUMP", "PEXPIRETIME"].map((what) => call(what, keys[0] ?? ""));
         const ways = {
           fast: [reply, commands, record(fast)],
           general: [...(expected as Reply[]).slice(0, 2), record(general)],
@@ -106,7 +107,7 @@ export async function startBothWays(): Promise<(read?: ReadFile) => BothWays> {
         return reply;
       }
 
-      const both: Pick<Sides, "server" | "call"> = {
+      const both: Pick<RedisSides, "server" | "call"> = {
         server: {
           store: { run },
           async listen(channel, isOpen) {

@@ -21,7 +21,7 @@ import { NAMESPACE, type Sides } from "./sides.ts";
 
 /** Deletes the keys of what the memory store has forgotten. @throws Disagreement if one of them would never expire. */
 export function forgetOnServer({ call }: Sides, keys: readonly string[]): void {
-  if (keys.length === 0 || call("EXISTS", ...keys) === 0) return;
+  if (!call || keys.length === 0 || call("EXISTS", ...keys) === 0) return;
   for (const key of keys) {
     if (call("PTTL", key) === -1) throw new Disagreement(`The key ${key} has no TTL.`);
     call("DEL", key);

@@ -61,7 +61,8 @@ function send(request: GuardRequest): Move<Sides> {
     text: `${key}: ${JSON.stringify(action)} with token ${fence}, number ${number} of ${writer}, keepMs ${keepMs}`,
     async play(sides) {
       agree("the replies", ...(await askBoth(sides, ({ store }) => guardCommand(store)(request, {}))));
-      agree("the values", values(sides.step()).get(key)?.text ?? null, sides.call("GET", key));
+      if (sides.call)
+        agree("the values", values(sides.step()).get(key)?.text ?? null, sides.call("GET", key));
     },
   };
 }

@@ -34,9 +34,13 @@ export function agree(what: string, memory: unknown, server: unknown): void {
   );
 }
 
-/** Sends a request to both sides, and returns their answers. An error of the library is an answer. */
+/**
+ * Sends a request to both sides, and returns their answers. An error of the library is an answer.
+ *
+ * @throws Disagreement if the server is no Redis, and its answer differs.
+ */
 export async function askBoth<T>(
-  { memory, server }: Sides,
+  { memory, server, call }: Sides,
   request: (side: Side) => Promise<T>,
 ): Promise<[memory: T | string, server: T | string]> {
   const ask = (side: Side) =>
@@ -44,7 +48,19 @@ export async function askBoth<T>(
       if (error instanceof HoldfastError && error.code !== "unavailable") return error.message;
       throw new Disagreement(`the ${side === memory ? "memory store" : "server"} failed: ${inspect(error)}`);
     });
-  return [await ask(memory), await ask(server)];
+  const answers: [T | string, T | string] = [await ask(memory), await ask(server)];
+  if (call) return answers;
+  const plain = withoutUndefined(answers) as typeof answers;
+  agree("the answers", ...plain);
+  return plain;
+}
+
+/** Leaves out the properties that are `undefined`, as the JSON of a Durable Object does. */
+function withoutUndefined(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutUndefined);
+  if (value?.constructor !== Object) return value;
+  const defined = Object.entries(value).filter(([, field]) => field !== undefined);
+  return Object.fromEntries(defined.map(([key, field]) => [key, withoutUndefined(field)]));
 }
 
 /** Plays the sequence of a seed. Returns `undefined` if the sides agree, otherwise the shortest sequence that shows it. */

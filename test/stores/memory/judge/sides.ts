@@ -23,12 +23,14 @@ export interface Sides {
   /** What the memory store has. Tests read it to draw moves that matter, and never change it. */
   step(): Step;
   readonly server: Side;
-  /** Sends a plain command to the server. */
-  readonly call: ValkeyConnection["call"];
+  /** Sends a plain command to the server. A server without it is no Redis: it runs the memory store's own code. */
+  readonly call?: ValkeyConnection["call"];
 }
 
+export type RedisSides = Required<Sides>;
+
 /** Starts a real Valkey in this process. Each call of the result empties it, and sets its clock back. */
-export async function startSides(): Promise<() => Sides> {
+export async function startSides(): Promise<() => RedisSides> {
   let current: Pick<Sides, "now"> = { now: START_MS };
   const valkey = await bootValkey(() => current.now);
   const commands = valkey.connect();
@@ -38,9 +40,9 @@ export async function startSides(): Promise<() => Sides> {
     stream.pushed();
     stream.call("RESET");
     const database = createDatabase();
-    const sides: Sides = {
+    const sides: RedisSides = {
       now: START_MS,
-      memory: memorySide(storeOver(database, () => sides.now)),
+      memory: subscribingSide(storeOver(database, () => sides.now)),
       step: () => ({ database, namespace: NAMESPACE, now: sides.now }),
       server: serverSide(commands, stream),
       call: commands.call,
@@ -50,7 +52,8 @@ export async function startSides(): Promise<() => Sides> {
   };
 }
 
-function memorySide(store: Store): Side {
+/** The side of a store that can subscribe. */
+export function subscribingSide(store: Store): Side {
   const streams = new Map<string, AbortController>();
   const messages: string[] = [];
   return {

@@ -83,15 +83,19 @@ export class LockTrial {
 
   /** Compares the lists of locks, which change nothing. */
   async compareLocks(): Promise<void> {
-    for (const name of NAMES) {
-      const key = `${NAMESPACE}:{${name}}`;
-      const found = names(this.sides.step()).get(name);
-      agree(`whether ${name} is a latch`, found?.kind === "latch", this.sides.call("TYPE", key) === "hash");
-      if (!found) forgetOnServer(this.sides, this.sides.call("KEYS", `${key}*`) as string[]);
-    }
+    for (const name of NAMES) this.#compareKeys(name);
     const summarize = async ({ store }: Side) =>
       (await listNamedLocks(store, NAMESPACE, NAMES, {})).map(comparableSummary);
     agree("the locks", ...(await askBoth(this.sides, summarize)));
+  }
+
+  #compareKeys(name: string): void {
+    const { call } = this.sides;
+    if (!call) return;
+    const key = `${NAMESPACE}:{${name}}`;
+    const found = names(this.sides.step()).get(name);
+    agree(`whether ${name} is a latch`, found?.kind === "latch", call("TYPE", key) === "hash");
+    if (!found) forgetOnServer(this.sides, call("KEYS", `${key}*`) as string[]);
   }
 
   async #compareNotifications(inAnyOrder: boolean): Promise<void> {

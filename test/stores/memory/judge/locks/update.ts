@@ -46,6 +46,7 @@ export function writeAndRelease({ target: { name }, claim }: Attempt, drawn: Dra
     await trial.send(async (commands) =>
       commands.values?.writeAndRelease(name, write, { name, fence }, claim, {}),
     );
+    if (!sides.call) return;
     const { text = null, keptUntil = Number.POSITIVE_INFINITY } = values(sides.step()).get(name) ?? {};
     const expiresAt = Number(sides.call("PEXPIRETIME", name));
     agree(

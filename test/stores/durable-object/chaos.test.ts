@@ -1,0 +1,125 @@
+import { expect, it, vi } from "vitest";
+import { checkHistory, type HistoryEvent } from "../../../packages/dev/testing/history/index.ts";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { createOnce } from "../../../packages/sdk/once/index.ts";
+import { type Hold, hold } from "./support/hold.ts";
+import { callInWorker, objectStore, PATIENCE, watch } from "./support/object.ts";
+import { withRuntime } from "./support/runtime.ts";
+
+const ROUNDS = 3;
+const PERMITS = { mutex: 1, pool: 3 };
+
+const runtime = withRuntime();
+
+/** Where the clients run, and what happens to them. */
+interface Scene {
+  fault(namespace: string): Promise<unknown>;
+  hold(namespace: string, name: string, permits: number): Promise<Hold>;
+  /** Returns the id of the call whose function has run. */
+  once(namespace: string, key: string, id: string): Promise<string>;
+}
+
+const clientOf = (namespace: string) => ({ store: objectStore(runtime), namespace });
+const crash = (namespace: string) => watch(runtime, namespace).crash();
+
+const IN_NODE: Omit<Scene, "fault"> = {
+  hold: (namespace, name, permits) => hold(createLocks(clientOf(namespace)), name, permits),
+  once: async (namespace, key, id) =>
+    (await createOnce(clientOf(namespace))(key, () => id, { waitMs: 50_000 })).result,
+};
+
+const SCENES: Readonly<Record<string, Scene>> = {
+  "the object is aborted under the requests of a Worker": {
+    fault: crash,
+    hold: (...args) => callInWorker(runtime, "hold", ...args),
+    once: (...args) => callInWorker(runtime, "once", ...args),
+  },
+  "workerd is killed and restarted under clients that live on": { ...IN_NODE, fault: runtime.killAndRestart },
+};
+
+/** 16 clients, each of which repeats its step until it is stopped. */
+function startClients(scene: Scene, namespace: string) {
+  const holds: Hold[] = [];
+  /** For each key, the ids that its calls have returned. */
+  const results: Set<string>[] = [];
+  const errors: unknown[] = [];
+  let isRunning = true;
+
+  const holding = (name: keyof typeof PERMITS) => async () =>
+    void holds.push(await scene.hold(namespace, name, PERMITS[name]));
+  async function calling(step: number): Promise<void> {
+    const id = await scene.once(namespace, `key-${step}`, crypto.randomUUID());
+    results[step] = (results[step] ?? new Set<string>()).add(id);
+  }
+  const steps = [
+    ...Array(6).fill(holding("mutex")),
+    ...Array(6).fill(holding("pool")),
+    ...Array(4).fill(calling),
+  ];
+  const clients = steps.map(async (step: typeof calling) => {
+    try {
+      for (let i = 0; isRunning; i++) await step(i);
+    } catch (error) {
+      errors.push(error);
+    }
+  });
+  const count = () => [
+    ...Object.keys(PERMITS).map((name) => holds.filter((one) => one.name === name).length),
+    results.length,
+  ];
+
+  return {
+    holds,
+    results,
+    errors,
+    /** Resolves when each kind of client has made progress. */
+    async more(): Promise<void> {
+      const before = count();
+      await vi.waitUntil(
+        () => errors.length > 0 || count().every((now, i) => now >= (before[i] ?? 0) + 6),
+        PATIENCE,
+      );
+      expect(errors).toEqual([]);
+    },
+    async [Symbol.asyncDispose]() {
+      isRunning = false;
+      await Promise.all(clients);
+    },
+  };
+}
+
+/** The faults are not in the history, so they excuse nothing. */
+function violationsIn(holds: readonly Hold[]): string[] {
+  const events = holds.flatMap(({ name, permits, fence, askedAt, from, until }, i): HistoryEvent[] => [
+    { type: "invoked", at: askedAt, op: `${i}`, client: `${i}`, names: [name], capacity: permits, weight: 1 },
+    { type: "granted", at: from, op: `${i}`, fences: [fence], until },
+  ]);
+  events.sort((a, b) => a.at - b.at);
+  return checkHistory(events, { checks: ["well-formed", "exclusion", "fences"] }).map(({ text }) => text);
+}
+
+it.each(Object.entries(SCENES))(
+  "P1 P2 P3 leases exclude, tokens increase and keys run once while %s",
+  { timeout: 180_000 },
+  async (_, scene) => {
+    const namespace = crypto.randomUUID();
+    await using clients = startClients(scene, namespace);
+    const locks = createLocks(clientOf(namespace));
+    await clients.more();
+    for (let round = 0; round < ROUNDS; round++) {
+      // One permit is held through the fault and beyond it, so an object that forgets it admits too many.
+      const through = () => scene.fault(namespace).then(clients.more);
+      const held = await hold(locks, "pool", PERMITS.pool, through);
+      expect(held.outcome).toBe("released");
+      clients.holds.push(held);
+    }
+    await clients[Symbol.asyncDispose]();
+
+    expect(clients.errors).toEqual([]);
+    expect(violationsIn(clients.holds)).toEqual([]);
+    expect(clients.holds.filter(({ outcome }) => outcome === "lost")).toEqual([]);
+    // A key that ran again would have given another id to a later call, or gives one now.
+    for (const [step, ids] of clients.results.entries())
+      expect([await IN_NODE.once(namespace, `key-${step}`, "again")]).toEqual([...ids]);
+  },
+);

@@ -1,0 +1,48 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, it } from "vitest";
+import { manualClock } from "../../../packages/dev/testing/index.ts";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { objectStore, watch } from "./support/object.ts";
+import { withRuntime } from "./support/runtime.ts";
+
+/** workerd lets an object hibernate after 10 seconds, unless a timer, a request or an ordinary socket keeps it. */
+const IDLE_MS = 10_500;
+const LONG = { ttlMs: 600_000, waitMs: 600_000 };
+
+const runtime = withRuntime();
+
+/** No event reports hibernation, and each look wakes the object. So it looks only after the whole time, a few times. */
+async function hibernates(namespace: string): Promise<boolean> {
+  const { look } = watch(runtime, namespace);
+  const { instances } = await look();
+  for (let tries = 1; tries <= 3; tries++) {
+    await sleep(IDLE_MS + 2000 * (tries - 1));
+    if ((await look()).instances > instances) return true;
+  }
+  return false;
+}
+
+describe.concurrent("an object hibernates", () => {
+  it("while a lease is held, and still has that lease", async ({ expect }) => {
+    const namespace = crypto.randomUUID();
+    const locks = createLocks({ store: objectStore(runtime), namespace });
+    const lease = await locks.acquire("name", LONG);
+    expect(await hibernates(namespace)).toBe(true);
+    expect(await locks.tryAcquire("name")).toBeNull();
+    expect(await lease.release()).toBe("released");
+  });
+
+  it("while a waiter listens, and wakes that waiter afterwards", async ({ expect }) => {
+    const namespace = crypto.randomUUID();
+    const held = await createLocks({ store: objectStore(runtime), namespace }).acquire("name", LONG);
+    // Its clock stands, so it does not poll: only a notification can wake it.
+    const waiter = createLocks({ store: objectStore(runtime), namespace, clock: manualClock() });
+    const waiting = waiter.acquire("name", LONG);
+    await watch(runtime, namespace).untilSockets(1);
+    expect(await hibernates(namespace)).toBe(true);
+    expect(await held.release()).toBe("released");
+    const lease = await waiting;
+    expect(lease.fence).toBeGreaterThan(held.fence);
+    expect(await lease.release()).toBe("released");
+  });
+});

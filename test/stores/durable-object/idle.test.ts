@@ -1,0 +1,105 @@
+import { expect, it, vi } from "vitest";
+import { manualClock } from "../../../packages/dev/testing/index.ts";
+import { createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
+import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
+import { objectStore, PATIENCE, START_MS, watch } from "./support/object.ts";
+import { withRuntime } from "./support/runtime.ts";
+
+const MINUTE_MS = 60_000;
+const DAY_MS = 86_400_000;
+
+const runtime = withRuntime();
+let namespaces = 0;
+
+/** A new namespace, whose time passes only from one alarm to the next. */
+function newNamespace() {
+  const namespace = `idle-${++namespaces}`;
+  let time = START_MS;
+  const now = () => time;
+  const object = watch(runtime, namespace, { now });
+  const options = { store: objectStore(runtime, { now }), namespace, clock: { ...systemClock, wall: now } };
+
+  /** Rings each alarm that is due within `ms`, and returns what is left then. */
+  async function idleFor(ms: number) {
+    const end = time + ms;
+    for (let rings = 0; rings < 50; rings++) {
+      const { rows, alarmAt } = await object.look();
+      if (alarmAt === null || alarmAt > end) {
+        time = end;
+        return { rows, alarmAt };
+      }
+      // Alarms may be late. Daily ones would take too long over years.
+      time = Math.max(alarmAt, Math.min(time + ms / 8, end));
+      await object.ring();
+    }
+    throw new Error("the alarm rings again and again");
+  }
+  return {
+    object,
+    options,
+    idleFor,
+    locks: createLocks(options),
+    cron: createCron(options),
+    once: createOnce(options),
+  };
+}
+
+const EMPTY = { rows: 0, alarmAt: null };
+
+it("P9 locks leave no row and no alarm, even if their holders and waiters have died", async () => {
+  const { object, options, locks, idleFor } = newNamespace();
+  await locks.request("released", () => {});
+  // This client's clock stands, so it sends nothing more.
+  const dead = createLocks({ ...options, clock: manualClock() });
+  await dead.acquire("held", { ttlMs: MINUTE_MS, lockDelayMs: MINUTE_MS });
+  await dead.acquireAll(["first", "second"]);
+  await dead.semaphore("pool", { permits: 2 }).acquire();
+  void dead.acquire("held");
+  await vi.waitFor(async () => expect((await locks.inspect("held")).waiting).toBe(1), PATIENCE);
+
+  expect((await object.look()).rows).toBeGreaterThan(0);
+  expect(await idleFor(DAY_MS)).toEqual(EMPTY);
+});
+
+it("P9 results, jobs, latches and values are kept for their time, and then leave no row and no alarm", async () => {
+  const { locks, cron, once, idleFor } = newNamespace();
+  const large = "€".repeat(900_000);
+  await once("small", () => "first", { keepForMs: DAY_MS });
+  await once("large", () => large, { keepForMs: DAY_MS, maxResultLength: 1_000_000 });
+  await expect(once("failed", () => Promise.reject(new Error("no luck")))).rejects.toThrow("no luck");
+  await cron.run({ job: "report", schedule: "0 0 * * *" }, () => 1);
+  await locks.latch("gate", { count: 2 }).countDown();
+  await locks.update("value", () => "1", { valueTtlMs: DAY_MS });
+
+  expect((await idleFor(DAY_MS - MINUTE_MS)).rows).toBeGreaterThan(0);
+  expect(await once("small", () => "second")).toMatchObject({ result: "first" });
+  expect((await once("large", () => "second")).result === large).toBe(true);
+  expect(await cron.history("report")).toMatchObject([{ state: "succeeded" }]);
+  expect(await idleFor(1000 * DAY_MS)).toEqual(EMPTY);
+});
+
+it("P9 more rows than a sweep takes at once are all deleted", async () => {
+  const { object, idleFor } = newNamespace();
+  await object.fill(0, 1100);
+  expect(await idleFor(1000 * DAY_MS)).toEqual(EMPTY);
+});
+
+it("P9 a namespace that has become empty works again, with greater tokens, and becomes empty again", async () => {
+  const { locks, idleFor } = newNamespace();
+  const first = await locks.request("name", ({ fence }) => fence);
+  expect(await idleFor(DAY_MS)).toEqual(EMPTY);
+  expect(await locks.request("name", ({ fence }) => fence)).toBeGreaterThan(first);
+  expect(await idleFor(DAY_MS)).toEqual(EMPTY);
+});
+
+it("reading an unused namespace leaves no row and no alarm", async () => {
+  const { locks, cron, once, idleFor } = newNamespace();
+  await Promise.all([
+    locks.inspect("name"),
+    locks.list(),
+    once.peek("key"),
+    cron.history("job"),
+    cron.status(),
+  ]);
+  expect(await idleFor(0)).toEqual(EMPTY);
+});

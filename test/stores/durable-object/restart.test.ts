@@ -1,0 +1,59 @@
+import { describe, expect, it } from "vitest";
+import { faultyFetch } from "../../../packages/dev/testing/index.ts";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { objectStore, START_MS, watch } from "./support/object.ts";
+import { withRuntime } from "./support/runtime.ts";
+
+const LONG = { ttlMs: 600_000 };
+
+const runtime = withRuntime();
+
+describe.each([
+  { fault: "the object is aborted", restart: (namespace: string) => watch(runtime, namespace).crash() },
+  { fault: "workerd is killed", restart: runtime.killAndRestart },
+])("after $fault", ({ restart }) => {
+  it("P1 a lease still holds", async () => {
+    const namespace = crypto.randomUUID();
+    const locks = createLocks({ store: objectStore(runtime), namespace });
+    const lease = await locks.acquire("name", LONG);
+    await restart(namespace);
+    expect(await locks.tryAcquire("name")).toBeNull();
+    expect(await lease.release()).toBe("released");
+  });
+
+  it("P2 tokens increase, even if the clock is behind then", async () => {
+    const namespace = crypto.randomUUID();
+    let time = START_MS;
+    const now = () => time;
+    const locks = createLocks({ store: objectStore(runtime, { now }), namespace });
+    const first = await locks.request("name", ({ fence }) => fence);
+    // By now the lock is forgotten, and a sweep must leave its token.
+    time += 30 * 60_000;
+    await watch(runtime, namespace, { now }).ring();
+    await restart(namespace);
+    time = START_MS - 60_000;
+    expect(await locks.request("name", ({ fence }) => fence)).toBeGreaterThan(first);
+  });
+});
+
+it("P3 requests whose replies are lost in a crash are repeated, and take effect once", async () => {
+  const namespace = crypto.randomUUID();
+  const network = faultyFetch(async (...request) => {
+    const response = await fetch(...request);
+    const text = await response.text();
+    await watch(runtime, namespace).crash();
+    return new Response(text, response);
+  });
+  const locks = createLocks({ store: objectStore(runtime, { fetch: network.fetch }), namespace });
+  const others = createLocks({ store: objectStore(runtime), namespace });
+
+  network.fail({ action: "drop-reply" });
+  const lease = await locks.acquire("name", LONG);
+  const [first, second] = network.requests;
+  expect(second?.body).toBe(first?.body);
+  expect(await others.inspect("name")).toMatchObject({ holders: [{ fence: lease.fence }], waiting: 0 });
+
+  network.fail({ action: "drop-reply" });
+  expect(await lease.release()).toBe("released");
+  expect(await others.inspect("name")).toMatchObject({ holders: [], lastFence: lease.fence });
+});

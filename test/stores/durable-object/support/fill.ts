@@ -1,0 +1,48 @@
+import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
+import { mutex, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
+import type { Store } from "../../../../packages/sdk/core/index.ts";
+import { storeCommands } from "../../../../packages/sdk/cron/commands/store-commands.ts";
+import { onceCommands } from "../../../../packages/sdk/once/commands/once-commands.ts";
+import { jobLock, taskLock } from "../../../../packages/sdk/runs/commands/keys.ts";
+
+const HOUR_MS = 3_600_000;
+const TERMS = { ...UNQUEUED, ttlMs: HOUR_MS };
+const TIMES = { lockAtMostForMs: HOUR_MS, keepForMs: 24 * HOUR_MS };
+const UNSCHEDULED = { scheduledAt: null, schedule: null, timeZone: null, host: null, metadata: null };
+
+/** Numbers of one length, so that later ones do not change the first page of a list. */
+export const numbered = (number: number) => `filled-${String(number).padStart(5, "0")}`;
+
+/** Begins a run of a key and of a job for each number. Each holds a name, and stays running. */
+export async function fill(store: Store, namespace: string, from: number, to: number): Promise<void> {
+  const locks = lockCommands(store, namespace, undefined);
+  const once = onceCommands(store, namespace, undefined);
+  const cron = storeCommands(store, namespace);
+  for (let number = from; number < to; number++) {
+    const id = numbered(number);
+    const claim = { attempt: id, owner: id };
+    const task = { once: id };
+    const ask = { task, id, ...TIMES, fingerprint: "", awaitedAttempt: 0, shareFailure: false };
+    await once.acquireAndBegin(ask, mutex(taskLock(task)), claim, TERMS, "try", 0, {});
+
+    const grant = await locks.acquire(mutex(jobLock(id)), claim, TERMS, "try", 0, {});
+    if (grant.status !== "granted") throw new Error(`the lock of ${id} is ${grant.status}`);
+    await cron.begin(
+      {
+        task: { job: id, occurrence: "first" },
+        id,
+        fence: grant.fence,
+        round: 1,
+        lock: "job",
+        attempts: 1,
+        ...TIMES,
+        lockAtLeastForMs: 0,
+        ...UNSCHEDULED,
+        fingerprint: "",
+        held: false,
+        ends: { running: false, busy: false },
+      },
+      {},
+    );
+  }
+}

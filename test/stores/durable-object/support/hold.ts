@@ -1,0 +1,33 @@
+import type { Locks } from "../../../../packages/sdk/core/index.ts";
+
+/** One lease as its holder saw it. Times are by the machine's clock, which Node and workerd share. */
+export interface Hold {
+  readonly name: string;
+  readonly permits: number;
+  readonly fence: number;
+  readonly askedAt: number;
+  readonly from: number;
+  readonly until: number;
+  readonly outcome: string;
+}
+
+/** A short pause, so that others find the lock busy. */
+const pause = () => new Promise((resolve) => setTimeout(resolve, 3));
+
+/** Waits for a mutex or a permit, works, and releases. */
+export async function hold(
+  locks: Locks,
+  name: string,
+  permits: number,
+  work: () => Promise<unknown> = pause,
+): Promise<Hold> {
+  const askedAt = Date.now();
+  const options = { waitMs: 50_000, ttlMs: 50_000 };
+  const lease = await (permits === 1
+    ? locks.acquire(name, options)
+    : locks.semaphore(name, { permits }).acquire(options));
+  const from = Date.now();
+  await work();
+  const until = Math.min(Date.now(), lease.expiresAt);
+  return { name, permits, fence: lease.fence, askedAt, from, until, outcome: await lease.release() };
+}

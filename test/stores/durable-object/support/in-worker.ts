@@ -1,0 +1,26 @@
+import { createLocks, type Store } from "../../../../packages/sdk/core/index.ts";
+import { createOnce } from "../../../../packages/sdk/cron/index.ts";
+import {
+  durableObjectStore,
+  type HoldfastBinding,
+} from "../../../../packages/sdk/stores/durable-object/index.ts";
+import { type Hold, hold } from "./hold.ts";
+
+export type InWorker = ReturnType<typeof inWorker>;
+
+/** As in an app, one store serves all requests. */
+let kept: Store | undefined;
+
+/** What a request does with clients that run in the Worker, on the real binding. */
+export function inWorker(binding: HoldfastBinding, waitUntil: (work: Promise<unknown>) => void) {
+  kept ??= durableObjectStore(binding);
+  const store = kept;
+  return {
+    hold: (namespace: string, name: string, permits: number): Promise<Hold> =>
+      hold(createLocks({ store, namespace, waitUntil }), name, permits),
+
+    /** Returns the id of the call whose function has run. */
+    once: async (namespace: string, key: string, id: string) =>
+      (await createOnce({ store, namespace, waitUntil })(key, () => id, { waitMs: 50_000 })).result,
+  };
+}

@@ -1,0 +1,58 @@
+import { expect, vi } from "vitest";
+import type { Store } from "../../../../packages/sdk/core/index.ts";
+import { durableObjectStore } from "../../../../packages/sdk/stores/durable-object/index.ts";
+import { callObject, type Forwarding, forwardingBinding } from "./binding.ts";
+import type { InWorker } from "./in-worker.ts";
+import type { Runtime } from "./runtime.ts";
+import type { WatchedObject, WatchMethod } from "./watched-object.ts";
+
+/** A time for stopped clocks, so far ahead that no alarm rings by itself. */
+export const START_MS = Date.UTC(2100, 0, 1);
+
+/** These end what hangs. Nothing fails for being slow. */
+export const PATIENCE = { timeout: 50_000, interval: 10 };
+
+/** `durableObjectStore` in Node, over the objects in workerd. */
+export function objectStore(runtime: Runtime, forwarding?: Forwarding): Store {
+  return durableObjectStore(forwardingBinding(runtime, forwarding));
+}
+
+/** Calls a method of `in-worker.ts`, in a request of its own. */
+export function callInWorker<Method extends keyof InWorker>(
+  runtime: Runtime,
+  method: Method,
+  ...args: Parameters<InWorker[Method]>
+) {
+  return callObject<Awaited<ReturnType<InWorker[Method]>>>(runtime, { method, args });
+}
+
+/** The methods of `WatchedObject`, for the object of this name. */
+export function watch(
+  runtime: Runtime,
+  object: string,
+  { now, evicts }: Pick<Forwarding, "now" | "evicts"> = {},
+) {
+  const call = <Method extends WatchMethod>(method: Method, ...args: Parameters<WatchedObject[Method]>) =>
+    callObject<Awaited<ReturnType<WatchedObject[Method]>>>(runtime, {
+      object,
+      method,
+      args,
+      now: now?.(),
+      evicts,
+    });
+  return {
+    look: () => call("look"),
+    takeRows: () => call("takeRows"),
+    fill: (from: number, to: number) => call("fill", object, from, to),
+    mark: () => call("mark"),
+    crash: () => expect(call("crash")).rejects.toMatchObject({ durableObjectReset: true }),
+    /** Resolves when the object has handled its alarm. */
+    async ring() {
+      const { alarms } = await call("look");
+      await call("ring");
+      await vi.waitFor(async () => expect((await call("look")).alarms).toBeGreaterThan(alarms), PATIENCE);
+    },
+    untilSockets: (count: number) =>
+      vi.waitFor(async () => expect((await call("look")).sockets).toBe(count), PATIENCE),
+  };
+}

@@ -1,0 +1,106 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import type { Readable } from "node:stream";
+import { fileURLToPath } from "node:url";
+import { afterAll, beforeAll } from "vitest";
+import { startReaper } from "../../../../packages/dev/testing/node/redis-process.ts";
+import { bundleApp } from "../../../support/bundle.ts";
+
+// Miniflare hides its process and restarts it by itself, so these tests start its workerd directly.
+
+/** workerd with `worker.ts`, whose objects have their SQLite files in a folder. */
+export interface Runtime {
+  /** Changes with each restart. @throws Error while workerd is down. */
+  url(): string;
+  /** Ends workerd with SIGKILL, and starts it again on the same files. */
+  killAndRestart(): Promise<void>;
+}
+
+const CONFIG = `
+using Workerd = import "/workerd/workerd.capnp";
+const config :Workerd.Config = (
+  sockets = [(name = "http", address = "127.0.0.1:0", http = (), service = "worker")],
+  services = [
+    (name = "disk", disk = (path = "storage", writable = true)),
+    (name = "worker", worker = (
+      modules = [(name = "worker.js", esModule = embed "worker.js")],
+      compatibilityDate = "2026-01-01",
+      compatibilityFlags = ["unsafe_module"],
+      durableObjectNamespaces = [(className = "WatchedObject", uniqueKey = "holdfast", enableSql = true)],
+      durableObjectStorage = (localDisk = "disk"),
+      bindings = [(name = "HOLDFAST", durableObjectNamespace = "WatchedObject")],
+    )),
+  ],
+);`;
+
+/** Runs workerd for all tests of this file. */
+export function withRuntime(): Runtime {
+  let started: (Runtime & AsyncDisposable) | undefined;
+  beforeAll(async () => {
+    started = await startRuntime();
+  });
+  afterAll(() => started?.[Symbol.asyncDispose]());
+  const running = () => {
+    if (!started) throw new Error("workerd exists only while tests run");
+    return started;
+  };
+  return { url: () => running().url(), killAndRestart: () => running().killAndRestart() };
+}
+
+async function startRuntime(): Promise<Runtime & AsyncDisposable> {
+  const folder = await mkdtemp(join(tmpdir(), "holdfast-object-"));
+  const reaper = startReaper(folder);
+  const worker = await bundleApp(fileURLToPath(new URL("worker.ts", import.meta.url)));
+  await writeFile(join(folder, "worker.js"), worker);
+  await writeFile(join(folder, "config.capnp"), CONFIG);
+  await mkdir(join(folder, "storage"));
+  let child: ChildProcess;
+  let ended: Promise<unknown>;
+  let url: string | undefined;
+
+  async function start(): Promise<void> {
+    const args = ["serve", "config.capnp", "--experimental", "--control-fd=3"];
+    child = spawn(findWorkerd(), args, { cwd: folder, stdio: ["ignore", "ignore", "pipe", "pipe"] });
+    reaper.watch(child.pid);
+    ended = once(child, "close");
+    let log = "";
+    child.stderr?.on("data", (text) => {
+      log += text;
+    });
+    const listening = once(createInterface(child.stdio[3] as Readable), "line");
+    const line = await Promise.race([listening, ended.then(() => undefined)]);
+    if (!line) throw new Error(`workerd did not start: ${log}`);
+    url = `http://127.0.0.1:${JSON.parse(line[0]).port}`;
+  }
+
+  async function kill(): Promise<void> {
+    url = undefined;
+    child.kill("SIGKILL");
+    await ended;
+    reaper.watch(undefined);
+  }
+
+  await start();
+  return {
+    url() {
+      if (!url) throw new Error("workerd is down");
+      return url;
+    },
+    killAndRestart: () => kill().then(start),
+    async [Symbol.asyncDispose]() {
+      await kill();
+      reaper.dismiss();
+      await rm(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+function findWorkerd(): string {
+  const miniflare = createRequire(import.meta.url).resolve("miniflare");
+  return createRequire(miniflare)("workerd").default;
+}

@@ -1,0 +1,133 @@
+import { HoldfastObject } from "../../../../packages/sdk/stores/durable-object/index.ts";
+import type { ObjectState, Socket } from "../../../../packages/sdk/stores/durable-object/platform.ts";
+import { commandChannels } from "../../../../packages/sdk/stores/durable-object/sockets.ts";
+import { createTable } from "../../../../packages/sdk/stores/durable-object/storage/rows.ts";
+import { StoredDatabase } from "../../../../packages/sdk/stores/durable-object/storage/stored-database.ts";
+import { ensureSweep } from "../../../../packages/sdk/stores/durable-object/storage/sweep.ts";
+import { commandStore } from "../../../../packages/sdk/stores/memory/client/command-store.ts";
+import { execute } from "../../../../packages/sdk/stores/memory/commands.ts";
+import { fill } from "./fill.ts";
+import { type Call, MARK, WATCH_URL } from "./wire.ts";
+
+interface Cursor {
+  readonly rowsRead: number;
+  readonly rowsWritten: number;
+  toArray(): Record<string, unknown>[];
+}
+
+interface Sql {
+  exec(query: string, ...values: unknown[]): Cursor;
+}
+
+/** What this class uses of a `DurableObjectState`. */
+type State = ObjectState & {
+  readonly id: { toString(): string };
+  readonly storage: { readonly sql: Sql };
+  getWebSockets(): Socket[];
+  abort(): void;
+};
+
+/** What has happened to an object, over all its instances. */
+interface Tally {
+  instances: number;
+  alarms: number;
+  /** Kept from the first `takeRows` on. */
+  cursors?: Cursor[];
+}
+
+export type WatchMethod = Exclude<keyof WatchedObject, keyof HoldfastObject>;
+
+const tallies = new Map<string, Tally>();
+const realNow = Date.now;
+
+/** `HoldfastObject` as it is, with methods by which tests look at it. */
+export class WatchedObject extends HoldfastObject {
+  readonly #state: State;
+  readonly #tally: Tally;
+  readonly #exec: Sql["exec"];
+
+  constructor(state: State) {
+    const tally = tallies.get(String(state.id)) ?? { instances: 0, alarms: 0 };
+    tallies.set(String(state.id), tally);
+    tally.instances++;
+    const sql: Sql = state.storage.sql;
+    const exec = sql.exec.bind(sql);
+    sql.exec = (...request) => {
+      const cursor = exec(...request);
+      tally.cursors?.push(cursor);
+      return cursor;
+    };
+    super(state);
+    [this.#state, this.#tally, this.#exec] = [state, tally, exec];
+  }
+
+  override async fetch(request: Request): Promise<Response> {
+    if (request.url !== WATCH_URL) return super.fetch(request);
+    const { method, args }: Call = await request.json();
+    const run = this[method as WatchMethod] as (...args: readonly unknown[]) => unknown;
+    return Response.json((await run.call(this, ...args)) ?? null);
+  }
+
+  override async alarm(): Promise<void> {
+    await super.alarm();
+    this.#tally.alarms++;
+  }
+
+  async look() {
+    const { instances, alarms } = this.#tally;
+    const tables = this.#exec(
+      "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB '_cf_*'",
+    ).toArray();
+    const counts = tables.map(
+      ({ name }) => this.#exec(`SELECT count(*) AS n FROM "${name}"`).toArray()[0]?.n,
+    );
+    const rows = counts.reduce((sum: number, count) => sum + Number(count), 0);
+    return {
+      instances,
+      alarms,
+      rows,
+      sockets: this.#openSockets().length,
+      alarmAt: await this.#state.storage.getAlarm(),
+    };
+  }
+
+  /** The rows since the last call, as Cloudflare bills them. */
+  takeRows() {
+    const { cursors = [] } = this.#tally;
+    this.#tally.cursors = [];
+    const sum = (key: "rowsRead" | "rowsWritten") => cursors.reduce((rows, cursor) => rows + cursor[key], 0);
+    return { read: sum("rowsRead"), written: sum("rowsWritten") };
+  }
+
+  /** Runs the commands on this object's storage and saves once, since so many requests would take a minute. */
+  async fill(namespace: string, from: number, to: number): Promise<void> {
+    const { storage } = this.#state;
+    createTable(storage);
+    const database = new StoredDatabase(storage, commandChannels(this.#state));
+    const store = commandStore("fill()", async (call) => execute(database, Date.now(), call));
+    await fill(store, namespace, from, to);
+    database.save();
+    await ensureSweep(storage, Date.now());
+  }
+
+  /** Has workerd ring the alarm at once, since its own clock does not follow that of a test. */
+  ring(): Promise<void> {
+    return this.#state.storage.setAlarm(realNow());
+  }
+
+  /** Sends a mark after all that each socket has been sent, and returns how many. */
+  mark(): number {
+    const sockets = this.#openSockets();
+    for (const socket of sockets) socket.send(MARK);
+    return sockets.length;
+  }
+
+  /** Ends this instance in the middle of its work, as a deployment does. */
+  crash(): void {
+    this.#state.abort();
+  }
+
+  #openSockets(): Socket[] {
+    return this.#state.getWebSockets().filter(({ readyState }) => readyState === WebSocket.OPEN);
+  }
+}

@@ -1,0 +1,58 @@
+// The Worker of these tests. It passes the calls and sockets of `binding.ts` on, and runs `in-worker.ts`.
+// @ts-expect-error Only workerd has this module, with the flag `unsafe_module`.
+import unsafe from "workerd:unsafe";
+import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";
+import { type InWorker, inWorker } from "./in-worker.ts";
+import { type Answer, type Call, type Fetched, WATCH_URL } from "./wire.ts";
+
+export { WatchedObject } from "./watched-object.ts";
+
+type Method = (...args: readonly unknown[]) => Promise<unknown>;
+
+interface Env {
+  readonly HOLDFAST: HoldfastBinding & { getByName(name: string): { fetch: typeof fetch } };
+}
+
+interface Context {
+  waitUntil(work: Promise<unknown>): void;
+}
+
+// The objects share this isolate, and so its clock.
+const realNow = Date.now;
+let stoppedAt: number | undefined;
+Date.now = () => stoppedAt ?? realNow();
+
+export default {
+  async fetch(request: Request, env: Env, context: Context): Promise<Response> {
+    const { pathname, searchParams } = new URL(request.url);
+    if (pathname === "/socket") {
+      const { object = "", url = "", headers = "" } = Object.fromEntries(searchParams);
+      return env.HOLDFAST.getByName(object).fetch(url, { headers: JSON.parse(headers) });
+    }
+    const answer: Answer = await execute(await request.json(), env, context).then(
+      (result) => ({ result }),
+      (error) => ({ error: { ...error, name: error.name, message: error.message } }),
+    );
+    return Response.json(answer);
+  },
+};
+
+async function execute(call: Call, env: Env, context: Context): Promise<unknown> {
+  const { object, method, args } = call;
+  stoppedAt = call.now;
+  if (object === undefined) {
+    const methods = inWorker(env.HOLDFAST, (work) => context.waitUntil(work));
+    return (methods[method as keyof InWorker] as Method)(...args);
+  }
+  const stub = env.HOLDFAST.getByName(object);
+  const result =
+    method === "fetch"
+      ? await read(await stub.fetch(...(args as [string, RequestInit])))
+      : await (await stub.fetch(WATCH_URL, { method: "POST", body: JSON.stringify(call) })).json();
+  if (call.evicts) await unsafe.evict(stub, { webSockets: "hibernate" });
+  return result;
+}
+
+async function read(response: Response): Promise<Fetched> {
+  return { status: response.status, headers: [...response.headers], text: await response.text() };
+}
