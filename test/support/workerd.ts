@@ -23,6 +23,8 @@ export interface WorkerdOptions {
   readonly queue?: string;
   /** A Workflow that it exports. */
   readonly workflow?: { readonly binding: string; readonly exportName: string };
+  /** A class of Durable Objects with SQLite storage that it exports. */
+  readonly durableObject?: { readonly binding: string; readonly exportName: string };
   /** Its static files, available through its binding. */
   readonly assets?: {
     readonly binding: string;
@@ -43,7 +45,7 @@ export interface Compatibility {
 /** Starts a Worker on a free port. */
 export async function startWorkerd(options: WorkerdOptions): Promise<RunningWorker> {
   const { name, modules, compatibility, env = {}, assets, inspectorPort, schedulable = false } = options;
-  const { queue, workflow } = options;
+  const { queue, workflow, durableObject } = options;
   const [mainModule = ""] = modules.keys();
   const miniflare = new Miniflare({
     host: "127.0.0.1",
@@ -78,9 +80,21 @@ export async function startWorkerd(options: WorkerdOptions): Promise<RunningWork
                 exportName: workflow.exportName,
               },
             }),
+            ...(durableObject && {
+              [durableObject.binding]: {
+                type: "durable-object" as const,
+                worker: name,
+                exportName: durableObject.exportName,
+              },
+            }),
           },
           ...(queue && { triggers: [{ type: "queue" as const, name, maxBatchTimeout: 0 }] }),
-          ...(workflow && { exports: { [workflow.exportName]: { type: "workflow" as const, name } } }),
+          exports: {
+            ...(workflow && { [workflow.exportName]: { type: "workflow" as const, name } }),
+            ...(durableObject && {
+              [durableObject.exportName]: { type: "durable-object" as const, storage: "sqlite" as const },
+            }),
+          },
           ...(assets && { assets: { ...assets.files, hasUserWorker: true } }),
         },
       },

@@ -3,6 +3,8 @@ import { workerCpu } from "./edge/cpu.ts";
 import { roundTrips } from "./edge/round-trips.ts";
 import { costPerItem, WORKS } from "./growth.ts";
 import { CROWDS, marketplace } from "./marketplace/marketplace.ts";
+import { objectCounts } from "./object/counts.ts";
+import { objectGrants, objectHandover } from "./object/times.ts";
 import { holdfast, holdfastPolling, holdfastShort, type Peer } from "./peers/peer.ts";
 import { redisSemaphore, redlock, redlockUniversal, upstashLock, verrou } from "./peers/rivals.ts";
 import { overNodes } from "./quorum/conditions.ts";
@@ -45,6 +47,11 @@ export const DEFAULT_PARTS: Parts = {
     for (const fault of [lostReply, silentServer]) await fault(once(bench), 20, mutexes);
   },
   cost: (bench) => costPerItem(bench, "for each grant", [20], [...FREE, ...CONTENDED], "bill"),
+  object: objectCounts,
+  async "object-times"(bench) {
+    await objectHandover(bench, 20, 20);
+    await objectGrants(bench, [1, 8, 64], 1000);
+  },
 };
 
 /** All parts, which `--only` selects. The others are for looking into one thing, and only print their tables. */

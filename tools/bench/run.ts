@@ -8,6 +8,7 @@ import { withResults } from "../support/markdown.ts";
 import { type Bench, createMeasurements, type Row } from "./bench.ts";
 import { roundTripTables } from "./edge/round-trips.ts";
 import { type EngineName, startNetwork } from "./network.ts";
+import { objectCountTable } from "./object/counts.ts";
 import { DEFAULT_PARTS, PARTS } from "./plan.ts";
 import { quorumTables } from "./quorum/workload.ts";
 import { tables, tablesWithSpread } from "./table.ts";
@@ -22,6 +23,8 @@ const LAYOUTS: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
   cpu: tablesWithSpread,
   marketplace: tablesWithSpread,
   "marketplace-loopback": tablesWithSpread,
+  object: objectCountTable,
+  "object-times": tablesWithSpread,
   quorum: quorumTables,
 };
 const BY_DEFAULT = Object.keys(DEFAULT_PARTS);

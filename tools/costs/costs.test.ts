@@ -6,6 +6,7 @@ import { holdfast } from "../bench/peers/peer.ts";
 import { redlock, upstashLock } from "../bench/peers/rivals.ts";
 import { type Cost, measureCosts } from "./costs.ts";
 import { measureMonths } from "./months.ts";
+import { upstashPrice } from "./prices.ts";
 
 /** A wait that is held open may take a command more or less, depending on timers. */
 const TOLERANCE = 0.1;
@@ -47,8 +48,6 @@ async function readTable(heading: string): Promise<Cost[]> {
   });
 }
 
-const USD_PER_COMMAND = 0.2 / 100_000;
-
 describe("the costs of one lock in docs/concepts/costs.md", () => {
   let network: Network;
   beforeAll(async () => {
@@ -71,7 +70,7 @@ describe("the costs of one lock in docs/concepts/costs.md", () => {
     await network.call("resetMeter");
     await lockOnce();
     const { billedCommands: billed } = await network.call("meter");
-    const row = `| ${billed} | $${(billed * USD_PER_COMMAND * 1_000_000).toFixed(2)} |`;
+    const row = `| ${billed} | $${upstashPrice(billed * 1_000_000).toFixed(2)} |`;
     const page = await readFile(new URL("../../docs/concepts/costs.md", import.meta.url), "utf8");
     expect(page.split("\n").find((line) => line.startsWith(`| ${name} `))).toContain(row);
   });

@@ -5,6 +5,7 @@ import { type LockServiceOptions, lockService } from "../../packages/service/ser
 import { markdownTable } from "../support/markdown.ts";
 import type { Month } from "./month.ts";
 import { measureMonths } from "./months.ts";
+import { upstashPrice } from "./prices.ts";
 
 // `npm run tool -- costs`: prints the tables of docs/guides/service/costs.md.
 
@@ -168,16 +169,13 @@ const SCENARIOS: readonly Scenario[] = [
   { what: "… with history", options: {}, once: handOver },
 ];
 
-/** USD per 100,000 commands, pay as you go (upstash.com/pricing, August 2026). */
-const USD_PER_100_000 = 0.2;
-
 /** A Markdown table of the costs per 1,000. */
 function costTable(costs: readonly Cost[]): string {
   const rows = costs.map(({ what, requests, billed }) => [
     what,
     requests.toLocaleString("en"),
     billed.toLocaleString("en"),
-    `$${((billed / 100_000) * USD_PER_100_000).toFixed(3)}`,
+    `$${upstashPrice(billed).toFixed(3)}`,
   ]);
   return markdownTable(["1,000 times", "requests", "billed commands", "Upstash"], rows);
 }
@@ -187,7 +185,7 @@ function monthTable(months: readonly Month[]): string {
     what,
     String(maxRequests),
     billed.toLocaleString("en"),
-    `$${((billed / 100_000) * USD_PER_100_000).toFixed(2)}`,
+    `$${upstashPrice(billed).toFixed(2)}`,
   ]);
   return markdownTable(["30 days", "most requests at once", "billed commands", "Upstash"], rows);
 }

@@ -1,0 +1,44 @@
+import { type Bench, begin, newName, type Row } from "../bench.ts";
+import { grid, section } from "../table.ts";
+import { addBill, type Side, startSides } from "./sides.ts";
+
+const SAMPLES = 10;
+const MINUTE_MS = 60_000;
+
+/** Each prepares a series of calls. A call returns the round trips until its function began. */
+const SCENARIOS: Readonly<Record<string, (side: Side) => () => Promise<number>>> = {
+  "a free lock": (side) => () => side.call("lock", newName()),
+  "once, the first call": (side) => () => side.call("once", newName()),
+  "a cron run"(side) {
+    const job = newName();
+    let scheduledTime = Date.now() - (SAMPLES + 1) * MINUTE_MS;
+    return () => {
+      scheduledTime += MINUTE_MS;
+      return side.call("cron", job, scheduledTime);
+    };
+  },
+};
+
+/** What the same calls take in Redis and in a Durable Object. These are counts, so a busy machine does not change them. */
+export async function objectCounts(bench: Bench): Promise<void> {
+  await using started = await startSides(bench.network, 0);
+  for (const [title, prepare] of Object.entries(SCENARIOS))
+    for (const side of started.sides) {
+      const add = begin(bench, title, side.name);
+      const call = prepare(side);
+      // Warm-up, to load the scripts, to create the table and the job, and to set the alarm.
+      await call();
+      await side.takeBill();
+      for (let sample = 0; sample < SAMPLES; sample++) add("round trips", "×", await call());
+      addBill(add, await side.takeBill(), SAMPLES);
+    }
+}
+
+/** One table, with a line for each scenario and store. */
+export function objectCountTable(rows: readonly Row[]): string {
+  const lineOf = ({ scenario, peer }: Row) => `${scenario}: ${peer}`;
+  return section(
+    "for each call",
+    grid(rows, lineOf, ({ metric }) => metric),
+  );
+}

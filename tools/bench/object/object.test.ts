@@ -1,0 +1,45 @@
+import { readFile } from "node:fs/promises";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
+import { type Bench, createMeasurements } from "../bench.ts";
+import { type Network, startNetwork } from "../network.ts";
+import { objectCounts, objectCountTable } from "./counts.ts";
+import { objectGrants, objectHandover } from "./times.ts";
+
+let network: Network;
+beforeAll(async () => {
+  network = await startNetwork(redisServerPath() === null ? "embedded" : "redis-server");
+});
+afterAll(() => network[Symbol.asyncDispose]());
+
+const newBench = (): Bench => ({ network, measurements: createMeasurements(), runs: 1, progress: () => {} });
+const read = (page: string) => readFile(new URL(`../../../docs/${page}`, import.meta.url), "utf8");
+
+it("the object takes two requests and a quarter of Upstash's price, as the manual says", async () => {
+  const bench = newBench();
+  await objectCounts(bench);
+  const rows = bench.measurements.rows();
+  const valueIn = (scenario: string, metric: string, peer = "Durable Object") =>
+    rows.find((row) => row.scenario === scenario && row.metric === metric && row.peer === peer)?.median ??
+    Number.NaN;
+  for (const scenario of ["a free lock", "once, the first call"])
+    expect([valueIn(scenario, "round trips"), valueIn(scenario, "requests")]).toEqual([1, 2]);
+
+  const costs = (await read("concepts/costs.md")).replaceAll("`", "").toLowerCase();
+  for (const scenario of new Set(rows.map((row) => row.scenario))) {
+    const [ours, upstash] = [valueIn(scenario, "$ per million"), valueIn(scenario, "$ per million", "Redis")];
+    expect(ours, scenario).toBeLessThanOrEqual(upstash / 4);
+    const counts = `${valueIn(scenario, "requests")} | ${valueIn(scenario, "rows written")}`;
+    expect(costs).toContain(`| ${scenario} | ${counts} | $${ours.toFixed(2)} | $${upstash.toFixed(2)} |`);
+  }
+  expect(await read("maintainers/benchmarks.md")).toContain(objectCountTable(rows));
+});
+
+it("measures the handover and the grants in a second of both stores", async () => {
+  const bench = newBench();
+  await objectHandover(bench, 4, 3);
+  await objectGrants(bench, [2], 100);
+  const timed = bench.measurements.rows().filter(({ unit }) => unit === "×" || unit === "per second");
+  expect(timed.map(({ peer }) => peer)).toEqual(["Redis", "Durable Object", "Redis", "Durable Object"]);
+  for (const row of timed) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
+});

@@ -1,0 +1,75 @@
+import { createLocks } from "holdfast";
+import { cloudflareCron } from "holdfast/cron/platforms";
+import { createOnce } from "holdfast/once";
+import { sleep, type WaitUntil } from "../../edge/workers/worker.ts";
+import { METER_URL } from "./metered-object.ts";
+import { type Connection, connect, type Env, type StoreName } from "./stores.ts";
+
+// One Worker that does the same with either store. Each request creates its own client.
+
+export { MeteredObject } from "./metered-object.ts";
+
+export type Uses = ReturnType<typeof usesOf>;
+
+export interface Order {
+  readonly store: StoreName;
+  readonly rttMs: number;
+  readonly use: keyof Uses;
+  readonly args: readonly unknown[];
+}
+
+function usesOf({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil: WaitUntil) {
+  const locks = createLocks({ store, waitUntil });
+  return {
+    // These three return the round trips until the caller's function begins.
+    lock: (name: string) => locks.request(name, roundTrips),
+    once: async (key: string) => (await createOnce({ store, waitUntil })(key, roundTrips)).result,
+    async cron(job: string, scheduledTime: number) {
+      let untilWork: number | undefined;
+      const work = () => {
+        untilWork = roundTrips();
+      };
+      await cloudflareCron(job, work, { store })({ cron: "* * * * *", scheduledTime }, {}, { waitUntil });
+      if (untilWork === undefined) throw new Error("the job has not run");
+      return untilWork;
+    },
+
+    /** The milliseconds of one request that only reads. */
+    async ping(name: string) {
+      const startedAt = Date.now();
+      await locks.inspect(name);
+      return Date.now() - startedAt;
+    },
+
+    /** Waits for the lock, and returns when it had it. */
+    hold: (name: string, holdMs: number) =>
+      locks.request(name, { waitMs: 60_000 }, async () => {
+        const from = Date.now();
+        await sleep(holdMs);
+        return { from, until: Date.now() };
+      }),
+
+    /** Takes and releases a lock until this time, and returns how often. */
+    async repeat(name: string, until: number) {
+      let grants = 0;
+      do {
+        await locks.request(name, () => grants++);
+      } while (Date.now() < until);
+      return grants;
+    },
+
+    takeUsage: async () => (await HOLDFAST.get(HOLDFAST.idFromName("holdfast")).fetch(METER_URL)).json(),
+  };
+}
+
+export default {
+  /** Answers when the work in the background has ended too, so that the meters are complete. */
+  async fetch(request: Request, env: Env): Promise<Response> {
+    const { store, rttMs, use, args } = (await request.json()) as Order;
+    const background: Promise<unknown>[] = [];
+    const uses = usesOf(connect(store, env, rttMs), env, (work) => void background.push(work));
+    const result = await (uses[use] as (...args: readonly unknown[]) => Promise<unknown>)(...args);
+    for (const work of background) await work;
+    return Response.json(result);
+  },
+};

@@ -1,0 +1,58 @@
+import { restStore, type Store } from "holdfast";
+import { durableObjectStore } from "holdfast/durable-object";
+import { type Database, sleep } from "../../edge/workers/worker.ts";
+
+export type StoreName = "Redis" | "Durable Object";
+
+type Send = (url: string, init?: RequestInit) => Promise<Response>;
+type Listener = (event: unknown) => void;
+
+interface Socket {
+  accept(): void;
+  close(code?: number): void;
+  addEventListener(type: string, listener: Listener): void;
+}
+
+export interface Env extends Database {
+  readonly HOLDFAST: { idFromName(name: string): unknown; get(id: unknown): { fetch: Send } };
+}
+
+export interface Connection {
+  readonly store: Store;
+  /** The longest chain of answered requests in which each was sent after the answer to the one before. */
+  roundTrips(): number;
+}
+
+/** A store for one request. `rttMs` delays the way to the object; the gateway delays that to Redis. */
+export function connect(name: StoreName, { url, token, HOLDFAST }: Env, rttMs: number): Connection {
+  let roundTrips = 0;
+  async function counted(send: () => Promise<Response>): Promise<Response> {
+    const before = roundTrips;
+    const response = await send();
+    roundTrips = Math.max(roundTrips, before + 1);
+    return response;
+  }
+  const stubOf = (id: unknown): { fetch: Send } => ({
+    fetch: (...request) => counted(() => delayed(() => HOLDFAST.get(id).fetch(...request), rttMs / 2)),
+  });
+  const store =
+    name === "Redis"
+      ? restStore({ url, token, fetch: (...request) => counted(() => fetch(...request)) })
+      : durableObjectStore({ idFromName: (namespace) => HOLDFAST.idFromName(namespace), get: stubOf });
+  return { store, roundTrips: () => roundTrips };
+}
+
+/** Delays the request, its answer, and the events of its socket. */
+async function delayed(send: () => Promise<Response>, oneWayMs: number): Promise<Response> {
+  if (oneWayMs === 0) return send();
+  await sleep(oneWayMs);
+  const response: Response & { readonly webSocket?: Socket | null } = await send();
+  await sleep(oneWayMs);
+  const socket = response.webSocket;
+  if (socket) {
+    const listen = socket.addEventListener.bind(socket);
+    socket.addEventListener = (type, listener) =>
+      listen(type, (event) => void setTimeout(() => listener(event), oneWayMs));
+  }
+  return response;
+}
