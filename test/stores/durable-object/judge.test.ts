@@ -1,0 +1,26 @@
+import { describe, expect, it } from "vitest";
+import { judge } from "../memory/judge/judge.ts";
+import { SUBJECTS } from "../memory/judge/subjects.ts";
+import { withRuntime } from "./support/runtime.ts";
+import { emptySides } from "./support/sides.ts";
+
+const MOVES = 100;
+/** `HOLDFAST_PROPERTY_SEED=7` draws other sequences. */
+const SEED = Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
+
+const runtime = withRuntime();
+
+describe.each([
+  { state: "that stays in memory", evicts: false, seed: 2 * SEED - 1 },
+  { state: "that is evicted before each command", evicts: true, seed: 2 * SEED },
+])("an object $state", ({ evicts, seed }) => {
+  it.each(Object.entries(SUBJECTS))(
+    `%s: agrees with the memory store in ${MOVES} moves`,
+    // It takes long to find the shortest sequence of a disagreement.
+    { timeout: 600_000 },
+    async (_, subject) => {
+      const report = await judge(subject, () => emptySides(runtime, evicts), seed, MOVES);
+      if (report) expect.fail(report);
+    },
+  );
+});
