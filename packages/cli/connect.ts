@@ -36,7 +36,8 @@ type Backend = Omit<Connection, "keep"> & { readonly end: () => unknown };
 /** The longest time that background work may delay the end of a command, in milliseconds. */
 const SETTLE_MS = 2000;
 
-const SOURCES = `Set the connection in the environment or in a file (--connection):
+const SOURCES = `The command line needs Redis, directly or through the lock service.
+Set the connection in the environment or in a file (--connection):
   UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   a database over REST
   HOLDFAST_URL and HOLDFAST_API_KEY                     the lock service
   HOLDFAST_REDIS_URL                                    redis:// or rediss://, with the package ioredis installed

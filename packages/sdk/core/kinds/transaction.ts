@@ -65,9 +65,9 @@ export async function transaction<Replies>(
   const { transactions } = context.commands as StoreCommands;
   if (!transactions)
     throw invalid(
-      "transaction needs the store of one Redis database. A quorum and the lock service run no commands of yours: use " +
-        "request or acquireAll, and send the fencing token with your writes. Nor does memoryStore(): test a transaction " +
-        "on a local Redis, as docs/guides/transactions.md shows.",
+      "transaction needs the store of one Redis database. Other stores and the lock service run no commands of yours: " +
+        "use request or acquireAll, and send the fencing token with your writes. Test a transaction on a local Redis, " +
+        "as docs/guides/transactions.md shows.",
     );
   const reads = transactions.prepare("read", givenReads, names);
   return runToEnd(context, async () => {
