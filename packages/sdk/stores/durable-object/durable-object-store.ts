@@ -31,7 +31,10 @@ const TIMEOUT_MS = 5000;
  * values of `update` are in the object of their lock, and those of a guard in that of the default namespace.
  *
  * It does what `memoryStore()` does. `transaction`, your own scripts, a quorum, the lock service and the command line
- * need Redis. A request is repeated if the object restarts or does not answer, but never if it is overloaded.
+ * need Redis.
+ *
+ * A request is repeated if the object restarts or does not answer. If the object is overloaded, the call rejects with
+ * `unavailable` at once. Only renewals, releases and the results of finished runs are sent again later, with pauses.
  *
  * @param binding - The binding of the class in the Worker's `env`.
  * @throws HoldfastError `invalid-argument` for something else than a binding. If it is `undefined`, each call rejects

@@ -32,6 +32,12 @@ import { ensureSweep, sweep } from "./storage/sweep.ts";
  * ```
  */
 export class HoldfastObject {
+  /**
+   * Only a type, which Cloudflare's `DurableObjectNamespace<T>` requires of a class.
+   *
+   * @internal
+   */
+  declare readonly __DURABLE_OBJECT_BRAND: never;
   readonly #state: ObjectState;
   #hasTable = false;
 
