@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createLocks, type LockEvent, quorumStore } from "../../../packages/sdk/core/index.ts";
+import { createOnce } from "../../../packages/sdk/once/index.ts";
 import {
   durableObjectStore,
   type HoldfastBinding,
@@ -17,7 +18,7 @@ afterAll(() => workerd.stop());
 const invalid = (text: string) => ({ code: "invalid-argument", message: expect.stringContaining(text) });
 
 /** Local workerd is never overloaded. So the first stubs reject with these errors, as Cloudflare's do, and stay broken. */
-function failingAtFirst(...errors: object[]) {
+function failingAtFirst(...errors: (object | undefined)[]) {
   const real = workerd.binding();
   const counts = { stubs: 0, calls: 0 };
   const get = (id: never): Stub => {
@@ -64,6 +65,14 @@ describe("a call that fails", () => {
     expect(sent.filter((name) => name === "acquire")).toHaveLength(1);
   });
 
+  it("does not lose the result of a function that has run while the object became overloaded", async () => {
+    const cause = objectError("Durable Object is overloaded.", { overloaded: true });
+    const once = createOnce({ store: failingAtFirst(undefined, cause).store });
+    expect(await once("overloaded", () => "first")).toMatchObject({ result: "first" });
+    const again = await once("overloaded", () => "second", { waitMs: 30_000 });
+    expect(again).toMatchObject({ result: "first" });
+  });
+
   it.each([
     ["Too many subrequests.", { code: "unavailable" }],
     ["database or disk is full: SQLITE_FULL", { code: "refused", reason: "out-of-memory" }],
@@ -80,6 +89,12 @@ describe("a call that fails", () => {
 describe("a binding", () => {
   it("of the class works", async () => {
     expect(await workerd.inspectWith("WithSql")).toMatchObject({ name: "name", held: false });
+  });
+
+  it("at module scope serves locks, once, idempotent and cloudflareCron in each request", async () => {
+    const first = ["lock", "once", "idempotent", "cron"];
+    expect(await workerd.callEach()).toEqual(first);
+    expect(await workerd.callEach()).toEqual([...first, "lock"]);
   });
 
   it.each([

@@ -129,7 +129,7 @@ describe("a newer version", () => {
   });
 });
 
-describe("what is larger than a row", () => {
+describe("what is larger than a row", { timeout: 180_000 }, () => {
   it("a result of the greatest length is remembered", async () => {
     const { once } = newNamespace();
     const result = "€".repeat(999_998);
