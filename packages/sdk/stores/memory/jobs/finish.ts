@@ -8,6 +8,7 @@ import {
   discountAttempt,
   findTask,
   hasSharedResult,
+  keepTask,
   newTask,
   runId,
   runningKeepMs,
@@ -120,7 +121,7 @@ function withdraw(step: Step, task: TaskState, ask: FinishAsk): void {
     task.state = "abandoned";
   }
   task.latest = { fence: ask.fence, round: ask.round };
-  saveTask(step, task, Math.max(task.keptUntil - step.now, runningKeepMs(ask)));
+  keepTask(step, task, runningKeepMs(ask));
 }
 
 export function notifyWaiters(step: Step, task: Task): void {

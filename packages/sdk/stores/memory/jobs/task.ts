@@ -60,6 +60,12 @@ export function saveTask(step: Step, task: TaskState, keepMs: number): void {
   tasks(step).set(taskKey(task.id), task);
 }
 
+/** Keeps a task for at least `keepMs`. Nothing has run, so its `longestKeepMs` does not start again. */
+export function keepTask(step: Step, task: TaskState, keepMs: number): void {
+  task.keptUntil = Math.max(task.keptUntil, step.now + keepMs);
+  tasks(step).set(taskKey(task.id), task);
+}
+
 function tasks(step: Step): Table<TaskState> {
   return openTable(step, "tasks");
 }
