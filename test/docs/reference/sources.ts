@@ -6,7 +6,7 @@ import { ENTRIES } from "../../../scripts/package/entries.ts";
 export const ROOT = join(import.meta.dirname, "../../..");
 const PACKAGES = join(ROOT, "packages");
 
-const program = ts.createProgram(
+export const program = ts.createProgram(
   Object.values(ENTRIES).map((source) => join(PACKAGES, source)),
   {
     strict: true,

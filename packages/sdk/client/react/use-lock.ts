@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useSyncExternalStore } from "react";
-import type { AcquireOptions, Lease } from "../../core/index.ts";
+import type { AcquireOptions, Lease, Renewal } from "../../core/index.ts";
 import { MAX_WAIT_MS } from "../../core/limits.ts";
 import { checkIdleOptions, type IdleOptions } from "../page/idle.ts";
 import type { LockState } from "./lock-state.ts";
@@ -10,16 +10,18 @@ import { useProvidedLocks } from "./provider.ts";
 const TTL_MS = 15_000;
 
 /**
- * The options of `useLock`. `ttlMs` is 15,000 by default, `waitMs` has no limit, and the lease is renewed. They are
- * compared by content: a change, except of `onIdle`, releases the lock and queues again. With `idleMs`, a waiter in a
- * hidden tab leaves the queue after that time.
+ * The options of `useLock`. They are compared by content: a change, except of `onIdle`, releases the lock and queues
+ * again. With `idleMs`, a waiter in a hidden tab leaves the queue after that time.
  */
 export interface UseLockOptions
-  extends Pick<
-      AcquireOptions,
-      "ttlMs" | "waitMs" | "renew" | "metadata" | "lockDelayMs" | "maxWaiters" | "claimMs"
-    >,
+  extends Pick<AcquireOptions, "metadata" | "lockDelayMs" | "maxWaiters" | "claimMs">,
     IdleOptions {
+  /** How long a page that crashes or is frozen blocks the lock. 10 to 86,400,000 ms (24 h); default 15,000. */
+  readonly ttlMs?: number;
+  /** How long to wait for the lock. 0 or less tries once. At most 2,147,483,647 ms; default no limit. */
+  readonly waitMs?: number;
+  /** Extends the lease in the background; `true` does so for at most 2,147,483,647 ms (25 days). Default true. */
+  readonly renew?: Renewal;
   /** Whether to hold the lock. `false` releases it. Default true. */
   readonly enabled?: boolean;
 }
@@ -75,7 +77,7 @@ export function useLock(
   return { ...useSyncExternalStore(subscribe, getSnapshot, getSnapshot), release, retry, takeOver };
 }
 
-function withDefaults({ ttlMs = TTL_MS, renew = true, waitMs, ...others }: AcquireOptions): AcquireOptions {
+function withDefaults({ ttlMs = TTL_MS, renew = true, waitMs, ...others }: UseLockOptions): AcquireOptions {
   return {
     ...others,
     ttlMs,

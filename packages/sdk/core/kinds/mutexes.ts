@@ -40,6 +40,8 @@ export interface Mutexes extends AsyncDisposable {
    * Acquires the lock, runs `fn`, and releases the lock when `fn` settles. The lease is renewed meanwhile. Returns the
    * result of `fn` even if the lease was lost: `lease.signal` notifies `fn`, and the fencing token protects its writes.
    *
+   * @throws The error of `fn`, after the release. Before `fn` has run: LockTimeoutError when the lock was busy for
+   * `waitMs`; HoldfastError `unavailable` when the store did not answer in time; the signal's reason when it aborts.
    * @example
    * ```ts
    * const total = await locks.request("invoice:42", async (lease) => charge(lease.fence));
@@ -79,8 +81,8 @@ export interface Mutexes extends AsyncDisposable {
 }
 
 /**
- * Creates exclusive locks only, for a smaller bundle: `acquire`, `tryAcquire` and `request` of `createLocks`. Both
- * share names within a namespace. Does no I/O.
+ * Creates exclusive locks only, for a smaller bundle: `acquire`, `tryAcquire`, `request` and `update` of
+ * `createLocks`. Both share names within a namespace. Does no I/O.
  *
  * @throws HoldfastError `invalid-argument` for options that cannot work.
  * @example

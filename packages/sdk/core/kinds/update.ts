@@ -21,7 +21,7 @@ export type UpdateFunction = (
   // biome-ignore lint/suspicious/noConfusingVoidType: a function without a return value leaves the string.
 ) => string | null | undefined | void | Promise<string | null | undefined | void>;
 
-/** `release: "background"` applies only if nothing is written: a write is always awaited. */
+/** The options of `update`. `release: "background"` applies only if nothing is written: a write is always awaited. */
 export interface UpdateOptions extends Omit<RequestOptions, "attemptId" | "within"> {
   /**
    * Gives the key this TTL with every write, as for a cart that ends some time after its last change. It is 1 to

@@ -25,8 +25,8 @@ export interface TryAcquireOptions {
    */
   readonly ttlMs?: number;
   /**
-   * Extends the lease in the background; `true` does so for at most 24 hours. Default: `request` renews until its
-   * function settles, `acquire` and `tryAcquire` do not.
+   * Extends the lease in the background; `true` does so for at most 24 hours. Default: `request`, `update` and
+   * `transaction` renew until their function settles; `acquire` and `tryAcquire` do not.
    */
   readonly renew?: Renewal;
   /** Cancels the wait; the call rejects with the signal's reason. No effect once the lease is granted. */

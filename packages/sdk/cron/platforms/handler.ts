@@ -2,6 +2,7 @@ import { abortedBy } from "../../core/abort.ts";
 import { checkKnown, checkSignal } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { COMMON } from "../../runs/attempt/options.ts";
+import type { Backoff } from "../../runs/attempt/plan.ts";
 import { checkFunction, checkJob, MINUTE_MS } from "../../runs/check.ts";
 import type { Context, CronEvent } from "../../runs/context.ts";
 import { type CronOptions, storeContext } from "../job/context.ts";
@@ -17,17 +18,55 @@ const CLIENT_OPTIONS = ["store", "env", "namespace", "host", "onEvent"] as const
 /** The platform or the handler decides these. */
 const NOT_OFFERED = ["job", "occurrence", "firedBy", "dialect", "force", "throwOnFailure"] as const;
 
-/**
- * The options of `createCron` and of `cron.run` that a handler takes. Three have other defaults: a delivery waits for
- * another run of its job (`overlap: "queue"`, `whenRunning: "wait"`) until the next time of its schedule (`waitMs`).
- * That wait lasts at most half of the platform's time limit, or a minute if you set `lockAtMostForMs`. If you set either
- * option, keep their sum below that limit.
- *
- * The function is tried once for each delivery. With `attempts` or `backoff`, a delivery tries again after a failure,
- * by default after a second.
- */
-export type CronHandlerOptions = Pick<CronOptions, (typeof CLIENT_OPTIONS)[number]> &
-  Omit<CronRunOptions, (typeof NOT_OFFERED)[number]>;
+/** The options of `cloudflareCron`, `withVercelCron` and `vercelCron`. */
+export type CronHandlerOptions = Omit<
+  Pick<CronOptions, (typeof CLIENT_OPTIONS)[number]> & CronRunOptions,
+  (typeof NOT_OFFERED)[number] | keyof PlatformOptions
+> &
+  PlatformOptions;
+
+/** The options of `createCron` and of `cron.run` whose defaults are different in a handler. */
+interface PlatformOptions {
+  /** While another occurrence of the job runs: skip this one, queue it, or allow both. Default `queue`. */
+  readonly overlap?: "skip" | "queue" | "allow";
+  /** While this occurrence runs elsewhere: skip, or wait for its result. Default `wait`. */
+  readonly whenRunning?: "skip" | "wait";
+  /**
+   * How long `queue` and `wait` wait. 0 to 2,147,483,647 ms. Default: until the next time of the schedule, and at most
+   * half of the platform's time limit, or a minute if you set `lockAtMostForMs`. If you set either option, keep their
+   * sum below that limit.
+   */
+  readonly waitMs?: number;
+  /**
+   * The longest that a delivery may hold the lock, retries included. Then `run.signal` aborts, and others may run. 1,000
+   * to 86,400,000 ms (24 h); default 900,000 (15 min) on Cloudflare, and 1,800,000 (30 min) on Vercel.
+   */
+  readonly lockAtMostForMs?: number;
+  /**
+   * How long a crashed run blocks others. The lease is renewed while the function runs. 100 ms to `lockAtMostForMs`;
+   * default 30,000 on Vercel. On Cloudflare, without `maxRequests`, it is one and a half times the time until the trigger
+   * fires again: at most 5 minutes and a third of `lockAtMostForMs`, but at least 30 seconds.
+   */
+  readonly ttlMs?: number;
+  /**
+   * Retries within a delivery after a failure. Default: the function is tried once for each delivery, or with
+   * `attempts` again after a second.
+   */
+  readonly backoff?: Backoff;
+  /**
+   * How long after a scheduled time the job counts as missed. 1,000 to 86,400,000 ms. Default on Cloudflare: a minute,
+   * or twice the delay of its recent runs if they start later. On Vercel it is 16 minutes for a schedule, 61 for a daily
+   * job under `crons`, and 2 for the others there.
+   */
+  readonly missedAfterMs?: number;
+  /**
+   * The object in which to look for the database's variables and for `HOLDFAST_NAMESPACE`. It cannot be combined with
+   * `store`. Default: the Worker's `env` on Cloudflare, and the variables of the process on Vercel.
+   */
+  readonly env?: object;
+  /** This client's name in the history: 1 to 128 UTF-16 units. Default: the platform, `cloudflare` or `vercel`. */
+  readonly host?: string;
+}
 
 /** The argument of a handler's function. */
 export interface ScheduledRun extends Run {

@@ -1,0 +1,93 @@
+import ts from "typescript-api";
+import { checker, original, program, sourceOf } from "./sources.ts";
+
+// Finds the defaults that the code gives to options, without running it.
+
+export type Value = number | boolean | string;
+
+/** The constant values that the code fills in, by the declaration of the option. */
+export function readDefaults(): Map<ts.Node, Set<Value>> {
+  const defaults = new Map<ts.Node, Set<Value>>();
+  function visit(node: ts.Node): void {
+    const { options = [], fallback } = fallbackIn(node) ?? {};
+    const value = fallback && evaluate(fallback);
+    if (value !== undefined)
+      for (const option of options) defaults.set(option, new Set(defaults.get(option)).add(value));
+    ts.forEachChild(node, visit);
+  }
+  for (const file of program.getSourceFiles()) if (sourceOf(file)) visit(file);
+  return defaults;
+}
+
+function fallbackIn(
+  node: ts.Node,
+): { options: readonly ts.Node[]; fallback: ts.Expression | undefined } | undefined {
+  // const { ttlMs = 30_000 } = options
+  if (ts.isBindingElement(node) && node.initializer)
+    return { options: optionOf(node), fallback: node.initializer };
+  // options.ttlMs ?? 30_000
+  if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.QuestionQuestionToken)
+    return {
+      options: checker.getSymbolAtLocation(node.left)?.declarations?.flatMap(optionOf) ?? [],
+      fallback: node.right,
+    };
+  // checkRelease(options.release), with checkRelease(given = "await")
+  if (ts.isPropertyAccessExpression(node) && ts.isCallExpression(node.parent)) {
+    const call = node.parent;
+    const callee = checker.getSymbolAtLocation(call.expression);
+    const declared = callee && original(callee).valueDeclaration;
+    const parameters = declared && ts.isFunctionDeclaration(declared) ? declared.parameters : [];
+    const fallback = parameters[call.arguments.indexOf(node)]?.initializer;
+    return fallback && { options: checker.getSymbolAtLocation(node)?.declarations ?? [], fallback };
+  }
+  // A schema beside the type: keyCacheMs = z.int().default(30_000)
+  if (ts.isCallExpression(node) && node.expression.getText().endsWith(".default")) {
+    const name = ts.getNameOfDeclaration(node.parent as ts.Declaration)?.getText() ?? "";
+    return { options: fieldsNamed(name, node.getSourceFile()), fallback: node.arguments[0] };
+  }
+  // A table beside the type: DEFAULTS = { ttlMs: 30_000 }, or OPTIONS = { ttlMs: (given = 30_000) => … }
+  const entry = ts.isPropertyAssignment(node) || ts.isMethodDeclaration(node) ? node : undefined;
+  const table = entry && ts.findAncestor(entry, ts.isVariableDeclaration)?.name.getText();
+  if (!entry || !/^(OPTIONS|DEFAULTS|defaults)$/.test(table ?? "")) return undefined;
+  const value = ts.isPropertyAssignment(entry) ? entry.initializer : entry;
+  return {
+    options: fieldsNamed(entry.name.getText(), entry.getSourceFile()),
+    fallback: ts.isFunctionLike(value) ? value.parameters[0]?.initializer : value,
+  };
+}
+
+/** Follows a variable that was taken out of an object to the field that it came from. */
+function optionOf(node: ts.Node): readonly ts.Node[] {
+  if (!ts.isBindingElement(node) || !ts.isObjectBindingPattern(node.parent)) return [node];
+  const name = (node.propertyName ?? node.name).getText();
+  return checker.getTypeAtLocation(node.parent).getProperty(name)?.declarations ?? [];
+}
+
+function fieldsNamed(name: string, node: ts.Node): ts.Node[] {
+  const found = ts.isPropertySignature(node) && node.name.getText() === name ? [node as ts.Node] : [];
+  ts.forEachChild(node, (child) => void found.push(...fieldsNamed(name, child)));
+  return found;
+}
+
+/** The value of a literal, a constant or a product of those. */
+function evaluate(node: ts.Expression): Value | undefined {
+  if (ts.isNumericLiteral(node)) return Number(node.text);
+  if (ts.isStringLiteral(node)) return node.text;
+  if (node.kind === ts.SyntaxKind.TrueKeyword) return true;
+  if (node.kind === ts.SyntaxKind.FalseKeyword) return false;
+  if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.AsteriskToken)
+    return Number(evaluate(node.left)) * Number(evaluate(node.right)) || undefined;
+  if (ts.isPropertyAccessExpression(node)) {
+    const table = initializerOf(node.expression);
+    const field = table && checker.getTypeAtLocation(table).getProperty(node.name.text)?.valueDeclaration;
+    return field && ts.isPropertyAssignment(field) ? evaluate(field.initializer) : undefined;
+  }
+  const constant = initializerOf(node);
+  return constant && evaluate(constant);
+}
+
+function initializerOf(name: ts.Expression): ts.Expression | undefined {
+  const symbol = checker.getSymbolAtLocation(name);
+  const source = symbol && original(symbol).valueDeclaration;
+  return source && ts.isVariableDeclaration(source) ? source.initializer : undefined;
+}
