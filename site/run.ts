@@ -1,11 +1,10 @@
-import { watch } from "node:fs";
+import { rmSync, watch } from "node:fs";
 import { join } from "node:path";
 import { exit } from "node:process";
 import { parseArgs } from "node:util";
 import { build, createServer } from "vitepress";
-import { ROOT, SITE } from "./pages/folders.ts";
+import { PAGES, ROOT, SITE } from "./pages/folders.ts";
 import { writeManual } from "./pages/manual.ts";
-import { writeReference } from "./pages/reference.ts";
 
 // `npm run docs` serves the site, and shows each change of a page. `npm run docs -- build` writes it to `site/dist`.
 
@@ -13,8 +12,8 @@ const USAGE = `Run \`npm run docs\` or \`npm run docs -- --port 4000\` to serve 
 or \`npm run docs -- build\` to write it to site/dist.`;
 
 const { command, port } = readArguments();
-const reference = await writeReference();
-writeManual(reference);
+rmSync(PAGES, { recursive: true, force: true });
+writeManual();
 if (command === "build") await build(SITE);
 else await serve();
 
@@ -45,7 +44,7 @@ async function serve(): Promise<void> {
   server.printUrls();
   watch(join(ROOT, "docs"), { recursive: true }, () => {
     try {
-      writeManual(reference);
+      writeManual();
     } catch (error) {
       // A page that is being written may have a dead link for a while.
       console.error((error as Error).message);

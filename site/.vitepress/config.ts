@@ -1,11 +1,11 @@
+import { join } from "node:path";
 import { env } from "node:process";
 import { type DefaultTheme, defineConfig, type MarkdownRenderer } from "vitepress";
 import llms from "vitepress-plugin-llms";
 import manifest from "../../package.json" with { type: "json" };
-import { entries } from "../pages/entries.ts";
+import { ENTRIES } from "../../scripts/package/entries.ts";
 import { API, PAGES, ROOT } from "../pages/folders.ts";
-import { UNEXPORTED } from "../pages/reference.ts";
-import { readSidebar } from "../pages/sidebar.ts";
+import { readSidebar, withOwnReference } from "../pages/sidebar.ts";
 
 // The workflow `site` sets both variables. Without them the site is at the root of its host, and links no repository.
 const base = `${env.SITE_PATH ?? ""}/`.replace(/\/+$/, "/");
@@ -16,8 +16,7 @@ const sidebar = readSidebar();
 const RARELY_NEEDED = [
   "source/",
   "maintainers/",
-  `${API}/deprecated`,
-  ...entries.map(({ name, isForExtending }) => `${API}/${name}/${isForExtending ? "" : UNEXPORTED}`),
+  ...["deprecated", "extending", "simulation"].map((page) => `${API}/${page}`),
 ];
 
 export default defineConfig({
@@ -49,7 +48,7 @@ export default defineConfig({
       { text: "Reference", link: "/reference/overview", activeMatch: "^/reference/" },
       { text: manifest.version, link: "/changelog" },
     ],
-    sidebar,
+    sidebar: withOwnReference(sidebar),
     outline: [2, 3],
     ...(repository && { socialLinks: [{ icon: "github", link: repository }] }),
     footer: {
@@ -76,7 +75,10 @@ export default defineConfig({
     ],
     // The lock on the front page runs the sources.
     resolve: {
-      alias: entries.map(({ name, source }) => ({ find: new RegExp(`^${name}$`), replacement: source })),
+      alias: Object.entries(ENTRIES).map(([subpath, source]) => ({
+        find: new RegExp(`^holdfast${subpath.slice(1)}$`),
+        replacement: join(ROOT, "packages", source),
+      })),
     },
     esbuild: { target: "es2022" },
     server: { fs: { allow: [ROOT] } },
@@ -95,13 +97,10 @@ function flattened(section: DefaultTheme.SidebarItem): DefaultTheme.SidebarItem 
   return { ...section, items: pagesOf(section) };
 }
 
-/** `llms.txt` lists the manual and the entries. The page of an entry links its names. */
+/** The pages that `llms.txt` and `llms-full.txt` leave out. */
 function outOfTheWay() {
   const rare = RARELY_NEEDED.flatMap((path) => [`${path}*`, `${path.replace(/\/$/, "")}/**`]);
-  return {
-    llmsFullTxt: rare,
-    llmsTxt: [...rare, `${API}/**/{functions,classes,variables,interfaces,type-aliases}/*`],
-  };
+  return { llmsFullTxt: rare, llmsTxt: rare };
 }
 
 /** Hands each block of Mermaid to the component that draws it. */

@@ -18,7 +18,7 @@ export function manualFiles(): string[] {
 }
 
 /** @throws Error for a link to a file that does not exist. */
-export function writeManual(_emptied?: unknown): void {
+export function writeManual(): void {
   // The loop also visits what is added on the way.
   const files = new Set([...manualFiles(), "CHANGELOG.md"]);
   for (const file of files) {

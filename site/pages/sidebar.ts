@@ -45,12 +45,23 @@ export function readSidebar(): Item[] {
   return sidebar;
 }
 
-/** The pages that the reference's own page lists. */
+/** Gives the pages of the reference a sidebar without the guides. Their next page then is one of the reference too. */
+export function withOwnReference(sidebar: Item[]): DefaultTheme.SidebarMulti {
+  const link = `/${pageOf(REFERENCE)}`;
+  const reference = sidebar.filter(({ items = [] }) => items.some((item) => item.link === link));
+  return { [`${posix.dirname(link)}/`]: reference, "/": sidebar };
+}
+
+/** The pages that the reference's own page lists. Those below its heading "Advanced" are folded away. */
 function generatedPages(unlisted: Set<string>): Item[] {
-  const lines = readFileSync(join(ROOT, REFERENCE), "utf8").matchAll(/^- \[(.+?)\]\((.+?)\)/gm);
-  return [...lines].map(([, text = "", path = ""]) => {
-    const file = posix.join(posix.dirname(REFERENCE), path);
-    unlisted.delete(file);
-    return { text, link: `/${pageOf(file)}` };
-  });
+  const [usual = [], advanced = []] = readFileSync(join(ROOT, REFERENCE), "utf8")
+    .split(/^## Advanced$/m)
+    .map((part) =>
+      [...part.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)].map(([, text = "", path = ""]) => {
+        const file = posix.join(posix.dirname(REFERENCE), path);
+        unlisted.delete(file);
+        return { text, link: `/${pageOf(file)}` };
+      }),
+    );
+  return [...usual, { text: "Advanced", collapsed: true, items: advanced }];
 }

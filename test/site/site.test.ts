@@ -42,7 +42,7 @@ it("every link and image leads to a file of the site, and to an anchor that it h
 it("llms.txt links the guides as Markdown, and not what only maintainers need", () => {
   const links = [...read("llms.txt").matchAll(/\]\((\/[^)]+)\)/g)].map(([, path = ""]) => path);
   expect(links).toContain(`${BASE}guides/locks.md`);
-  expect(links.filter((path) => !fileAt(path) || /maintainers\/|holdfast\/commands/.test(path))).toEqual([]);
+  expect(links.filter((path) => !fileAt(path) || /maintainers\/|api\/extending/.test(path))).toEqual([]);
 });
 
 describe("npm run docs", () => {
@@ -181,6 +181,18 @@ describe("in Chromium", () => {
     await page.locator("main").getByRole("link", { name: "RequestOptions", exact: true }).click();
     await page.waitForURL(/api\/locks\.html#requestoptions$/, SOON);
     expect(await page.locator("#requestoptions ~ ul li").first().textContent(SOON)).toMatch(/^ttlMs.*30,000/);
+  });
+
+  it("the reference has its own sidebar, and its next page is one of its own", async () => {
+    const page = await open("reference/api/locks.html");
+    const links = await page
+      .locator(".VPSidebar a, .pager-link")
+      .evaluateAll((all) => all.map((link) => link.getAttribute("href")));
+    expect(links.filter((link) => !link?.startsWith(`${BASE}reference/`))).toEqual([]);
+    expect(await page.locator(".pager-link.next").getAttribute("href")).toContain("api/once");
+    const sidebar = page.locator(".VPSidebar");
+    expect(await sidebar.getByText("Cron jobs").isVisible()).toBe(true);
+    expect(await sidebar.getByText("Deprecated names").isVisible()).toBe(false);
   });
 
   it("follows the reader's choice of dark or light", async () => {
