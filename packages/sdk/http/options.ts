@@ -83,7 +83,10 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
 export interface IdempotentOptions<Args extends readonly unknown[], KeyArgs extends readonly unknown[] = Args>
   extends RequestRules<Args, KeyArgs>,
     ConnectionOptions<Args> {
-  /** Returns an existing `once` to use instead of a store, such as that of the lock service. */
+  /**
+   * Returns an existing `once` to use instead of a store, such as that of the lock service. Its API key also needs
+   * `locks:read`, or a corrected request cannot use the key of one that was answered with 400, 422, 307 or 308.
+   */
   readonly once?: (...args: Args) => OnceCall;
 }
 

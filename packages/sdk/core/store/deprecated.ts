@@ -51,7 +51,7 @@ export interface TryFailure<T = never> extends Failure<T> {
 /** @deprecated Import it from `holdfast/store`. */
 export type TryOutcome<T> = { readonly answer: T } | TryFailure<T>;
 
-/** @deprecated `behind` is the reply to the command that was sent right after the first. */
+/** @deprecated Use that of `holdfast/store`. `behind` is the reply to the command sent right after the first. */
 export type CommandReply = AnyReply & { readonly behind?: CommandReply | undefined };
 
 /** @deprecated Use `createStore` of `holdfast/store`. */

@@ -14,9 +14,9 @@ import { watchNext } from "./watch-next.ts";
  * option in the variables of the process; for `CRON_SECRET` it looks in both.
  * A request that names no schedule is a start by hand, and runs. A preview's job is `<job>@preview/<branch>`.
  *
- * A `Response` that the function returns or writes is the answer, and a failure if its status is 401, 403, or 500 or
- * more. Otherwise the route answers as `answerFor` does. If the database cannot be used, the answer is a 503 or a 500
- * that says why.
+ * A `Response` that the function returns or writes is the answer. The run has failed if that is a refusal, such as a
+ * 401 or a 429, or has any 5xx status. Without a response, the route answers as `answerFor` does. If the database cannot
+ * be used, the answer is a 503 or a 500 that says why.
  *
  * `run.signal` aborts 5 seconds before Vercel's usual limit of 5 minutes, unless you set `lockAtMostForMs` (default 30
  * minutes) or `waitMs`. The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
