@@ -68,7 +68,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
   tools: {
     files: [
       "test/{e2e,public-surface}/**/*.test.ts",
-      "test/docs/{durable-object-guide,first-mistakes,reference,snippets}.test.ts",
+      "test/docs/{defaults,durable-object-guide,first-mistakes,reference,snippets}.test.ts",
       "tools/{bench,costs,load,verify}/**/*.test.ts",
     ],
   },
