@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
@@ -15,9 +15,9 @@ import { bundleApp } from "../../../support/bundle.ts";
 
 /** workerd with `worker.ts`, whose objects have their SQLite files in a folder. */
 export interface Runtime {
-  /** Changes with each restart. @throws Error while workerd is down. */
+  /** Changes with each restart. */
   url(): string;
-  /** Ends workerd with SIGKILL, and starts it again on the same files. */
+  /** Ends workerd with SIGKILL, and goes on with a new process on the same files. */
   killAndRestart(): Promise<void>;
 }
 
@@ -54,48 +54,46 @@ export function withRuntime(): Runtime {
 
 async function startRuntime(): Promise<Runtime & AsyncDisposable> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-object-"));
-  const reaper = startReaper(folder);
   const worker = await bundleApp(fileURLToPath(new URL("worker.ts", import.meta.url)));
   await writeFile(join(folder, "worker.js"), worker);
   await writeFile(join(folder, "config.capnp"), CONFIG);
   await mkdir(join(folder, "storage"));
-  let child: ChildProcess;
-  let ended: Promise<unknown>;
-  let url: string | undefined;
-
-  async function start(): Promise<void> {
-    const args = ["serve", "config.capnp", "--experimental", "--control-fd=3"];
-    child = spawn(findWorkerd(), args, { cwd: folder, stdio: ["ignore", "ignore", "pipe", "pipe"] });
-    reaper.watch(child.pid);
-    ended = once(child, "close");
-    let log = "";
-    child.stderr?.on("data", (text) => {
-      log += text;
-    });
-    const listening = once(createInterface(child.stdio[3] as Readable), "line");
-    const line = await Promise.race([listening, ended.then(() => undefined)]);
-    if (!line) throw new Error(`workerd did not start: ${log}`);
-    url = `http://127.0.0.1:${JSON.parse(line[0]).port}`;
-  }
-
-  async function kill(): Promise<void> {
-    url = undefined;
-    child.kill("SIGKILL");
-    await ended;
-    reaper.watch(undefined);
-  }
-
-  await start();
+  let current = await startWorkerd(folder);
   return {
-    url() {
-      if (!url) throw new Error("workerd is down");
-      return url;
+    url: () => current.url,
+    async killAndRestart() {
+      // On a busy machine, a start outlasts the clients' retries. The new process opens no file before its first request.
+      const next = await startWorkerd(folder);
+      await current.kill();
+      current = next;
     },
-    killAndRestart: () => kill().then(start),
     async [Symbol.asyncDispose]() {
-      await kill();
-      reaper.dismiss();
+      await current.kill();
       await rm(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+async function startWorkerd(folder: string) {
+  const reaper = startReaper(folder);
+  const args = ["serve", "config.capnp", "--experimental", "--control-fd=3"];
+  const child = spawn(findWorkerd(), args, { cwd: folder, stdio: ["ignore", "ignore", "pipe", "pipe"] });
+  reaper.watch(child.pid);
+  const ended = once(child, "close");
+  let log = "";
+  child.stderr?.on("data", (text) => {
+    log += text;
+  });
+  const listening = once(createInterface(child.stdio[3] as Readable), "line");
+  const line = await Promise.race([listening, ended.then(() => undefined)]);
+  if (!line) throw new Error(`workerd did not start: ${log}`);
+  return {
+    url: `http://127.0.0.1:${JSON.parse(line[0]).port}`,
+    async kill(): Promise<void> {
+      child.kill("SIGKILL");
+      await ended;
+      reaper.watch(undefined);
+      reaper.dismiss();
     },
   };
 }

@@ -31,7 +31,7 @@ type State = ObjectState & {
 interface Tally {
   instances: number;
   alarms: number;
-  /** Kept from the first `takeRows` on. */
+  /** Kept from `takeRows` until the next `fill`. */
   cursors?: Cursor[];
 }
 
@@ -102,6 +102,8 @@ export class WatchedObject extends HoldfastObject {
   /** Runs the commands on this object's storage and saves once, since so many requests would take a minute. */
   async fill(namespace: string, from: number, to: number): Promise<void> {
     const { storage } = this.#state;
+    // So many cursors would make workerd pause for its garbage.
+    delete this.#tally.cursors;
     createTable(storage);
     const database = new StoredDatabase(storage, commandChannels(this.#state));
     const store = commandStore("fill()", async (call) => execute(database, Date.now(), call));
