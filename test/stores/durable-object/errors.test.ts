@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { createLocks, type LockEvent, quorumStore } from "../../../packages/sdk/core/index.ts";
+import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import {
   durableObjectStore,
@@ -47,6 +48,14 @@ describe("a call that fails", () => {
     const retried = { names: ["retried"], during: "acquire", reason: "network" };
     expect(events.filter(({ type }) => type === "retried")).toMatchObject([retried, retried]);
     await lease.release();
+  });
+
+  it("is repeated after an internal error that is not marked as retryable, so that a trigger is not lost", async () => {
+    const { store } = failingAtFirst(objectError("internal error; reference = 7r2kq"));
+    const report = vi.fn();
+    const trigger = { cron: "0 3 * * *", scheduledTime: Date.UTC(2026, 0, 1, 3), noRetry() {} };
+    await cloudflareCron("report", report, { store })(trigger, {}, { waitUntil() {} });
+    expect(report).toHaveBeenCalledOnce();
   });
 
   it("is never repeated if the object is overloaded, even if it is retryable and its caller would wait", async () => {

@@ -62,7 +62,8 @@ function findCode(error: unknown): string {
   return typeof code === "string" ? code : "";
 }
 
-function isNetworkError(error: Error): boolean {
+/** Whether the error comes from the network or the platform, so that another try may succeed. */
+export function isNetworkError(error: Error): boolean {
   const { name, message, cause } = error;
   // React and Next.js mark the errors that they use as signals with this property.
   if ("digest" in error) return false;

@@ -1,4 +1,5 @@
 import { HoldfastError, invalid } from "../../core/errors.ts";
+import { isNetworkError } from "../../core/store/fetch-failure.ts";
 import type { TryFailure } from "../../core/store/retry.ts";
 import type { HoldfastBinding } from "./platform.ts";
 
@@ -50,6 +51,8 @@ export function readFailure(cause: unknown): TryFailure {
   const text = `the Durable Object failed: ${message.replace(/\.$/, "")}`;
   if (/SQLITE_FULL/.test(message))
     throw new HoldfastError("refused", `${text}.`, { cause, reason: "out-of-memory" });
-  if (retryable || durableObjectReset) return { retry: "network", text, cause };
+  // Each command is safe to repeat, so what would be repeated over Redis needs no mark, such as an "internal error".
+  if (retryable || durableObjectReset || isNetworkError(Object(cause)))
+    return { retry: "network", text, cause };
   throw new HoldfastError("unavailable", `${text}.`, { cause });
 }
