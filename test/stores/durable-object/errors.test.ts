@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { createLocks, type LockEvent, quorumStore } from "../../../packages/sdk/core/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
@@ -8,19 +8,17 @@ import {
 } from "../../../packages/sdk/stores/durable-object/index.ts";
 import type { Stub } from "../../../packages/sdk/stores/durable-object/platform.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
-import { startWorkerd, type Workerd } from "./fixture/workerd.ts";
+import { callObject, forwardingBinding } from "./support/binding.ts";
+import { callInWorker, START_MS } from "./support/object.ts";
+import { withRuntime } from "./support/runtime.ts";
 
-let workerd: Workerd;
-beforeAll(async () => {
-  workerd = await startWorkerd();
-}, 60_000);
-afterAll(() => workerd.stop());
+const runtime = withRuntime();
+const real = forwardingBinding(runtime, { now: () => START_MS });
 
 const invalid = (text: string) => ({ code: "invalid-argument", message: expect.stringContaining(text) });
 
 /** Local workerd is never overloaded. So the first stubs reject with these errors, as Cloudflare's do, and stay broken. */
 function failingAtFirst(...errors: (object | undefined)[]) {
-  const real = workerd.binding();
   const counts = { stubs: 0, calls: 0 };
   const get = (id: never): Stub => {
     const error = errors[counts.stubs++];
@@ -97,13 +95,17 @@ describe("a call that fails", () => {
 
 describe("a binding", () => {
   it("of the class works", async () => {
-    expect(await workerd.inspectWith("WithSql")).toMatchObject({ name: "name", held: false });
+    expect(await callInWorker(runtime, "inspectWith", "HOLDFAST")).toMatchObject({
+      name: "name",
+      held: false,
+    });
   });
 
   it("at module scope serves locks, once, idempotent and cloudflareCron in each request", async () => {
+    const callEach = () => callObject(runtime, { method: "callEach", args: [], now: START_MS });
     const first = ["lock", "once", "idempotent", "cron"];
-    expect(await workerd.callEach()).toEqual(first);
-    expect(await workerd.callEach()).toEqual([...first, "lock"]);
+    expect(await callEach()).toEqual(first);
+    expect(await callEach()).toEqual([...first, "lock"]);
   });
 
   it.each([
@@ -113,7 +115,7 @@ describe("a binding", () => {
     ["WithoutFetch", "must name the class HoldfastObject"],
     ["WithoutSqlite", "with SQLite storage"],
   ])("%s is refused with the configuration that it needs", async (binding, problem) => {
-    const error = await workerd.inspectWith(binding);
+    const error = await callInWorker(runtime, "inspectWith", binding).catch((error: unknown) => error);
     expect(error).toMatchObject(invalid(problem));
     expect(error).toMatchObject(invalid('"new_sqlite_classes": ["HoldfastObject"]'));
   });
@@ -121,7 +123,7 @@ describe("a binding", () => {
   it("may be missing while a build imports the module, but anything else is refused at once", () => {
     const create = (binding: unknown) => () => durableObjectStore(binding as HoldfastBinding);
     expect(create(undefined)).not.toThrow();
-    for (const wrong of [null, "HOLDFAST", { HOLDFAST: workerd.binding() }])
+    for (const wrong of [null, "HOLDFAST", { HOLDFAST: real }])
       expect(create(wrong)).toThrow(expect.objectContaining(invalid("such as env.HOLDFAST")));
   });
 });

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
@@ -12,7 +12,10 @@ import {
 import { addressOf } from "../../../packages/sdk/stores/durable-object/storage/addresses.ts";
 import { FORMAT_VERSION } from "../../../packages/sdk/stores/durable-object/storage/rows.ts";
 import { COMMANDS } from "../../../packages/sdk/stores/memory/commands.ts";
-import { START_MS, startWorkerd, type Workerd } from "./fixture/workerd.ts";
+import { callObject } from "./support/binding.ts";
+import { objectStore, START_MS, watch } from "./support/object.ts";
+import { withRuntime } from "./support/runtime.ts";
+import type { Fetched } from "./support/wire.ts";
 
 // The fixture is a recording of version 1: calls a millisecond apart with their answers, and the rows that they left.
 // Never change it. If a test of it fails, deployed Workers and objects would too: read the earlier form as well.
@@ -23,15 +26,13 @@ const linesOf = (file: string) =>
     .split("\n");
 const CALLS = linesOf("calls-1.jsonl").map((line) => JSON.parse(line));
 
-let workerd: Workerd;
-beforeAll(async () => {
-  workerd = await startWorkerd();
-}, 60_000);
-afterAll(() => workerd.stop());
+const runtime = withRuntime();
 
 let namespaces = 0;
 function newNamespace(namespace = `format-${++namespaces}`) {
-  const store = durableObjectStore(workerd.binding(() => START_MS + CALLS.length));
+  const now = () => START_MS + CALLS.length;
+  const store = objectStore(runtime, { now });
+  const { sql } = watch(runtime, namespace, { now });
   const options = { store, namespace };
   return {
     namespace,
@@ -39,17 +40,24 @@ function newNamespace(namespace = `format-${++namespaces}`) {
     locks: createLocks(options),
     once: createOnce(options),
     cron: createCron(options),
-    rows: () => workerd.sql<{ id: number }>(namespace, "SELECT * FROM holdfast"),
+    sql,
+    rows: () => sql("SELECT * FROM holdfast"),
   };
 }
 
 async function post(object: string, call: unknown, version = 1, now = START_MS): Promise<unknown> {
   const init = { method: "POST", headers: { [VERSION_HEADER]: String(version) }, body: JSON.stringify(call) };
-  return (await workerd.forward({ object, now, url: OBJECT_URL, init })).json();
+  const { text } = await callObject<Fetched>(runtime, {
+    object,
+    method: "fetch",
+    args: [OBJECT_URL, init],
+    now,
+  });
+  return JSON.parse(text);
 }
 
 async function loadRecordedRows(namespace: string): Promise<void> {
-  for (const statement of linesOf("rows-1.sql")) await workerd.sql(namespace, statement);
+  for (const statement of linesOf("rows-1.sql")) await watch(runtime, namespace).sql(statement);
 }
 
 describe("version 1", () => {
@@ -85,17 +93,12 @@ describe("version 1", () => {
 
 describe("a newer version", () => {
   it("of a record is refused, the command writes nothing, and lists go on without it", async () => {
-    const { namespace, locks, rows } = newNamespace();
+    const { namespace, locks, sql, rows } = newNamespace();
     await locks.acquire("a", { ttlMs: 1000 }).then((lease) => lease.release());
     await locks.acquire("z");
     await locks.update("key", () => "1");
     const markNewer = (address: number) =>
-      workerd.sql(
-        namespace,
-        "UPDATE holdfast SET version = ?, text = 'other' WHERE id = ?",
-        FORMAT_VERSION + 1,
-        address,
-      );
+      sql("UPDATE holdfast SET version = ?, text = 'other' WHERE id = ?", FORMAT_VERSION + 1, address);
     await markNewer(addressOf("names", "a"));
     await markNewer(addressOf("values", "key"));
     const before = await rows();
@@ -138,18 +141,18 @@ describe("what is larger than a row", { timeout: 180_000 }, () => {
   });
 
   it("a value keeps its surrogate pairs wherever it is split, and leaves no rows behind when it shrinks", async () => {
-    const { locks, rows } = newNamespace();
+    const { locks, sql } = newNamespace();
+    const laterParts = () => sql("SELECT id FROM holdfast WHERE id % 1000 > 0");
     await locks.update("key", () => "small");
+    // Just over one row. The split falls into a pair in one of the two.
     for (const start of ["", "x"]) {
-      const value = start + "😀".repeat(700_000);
+      const value = start + "😀".repeat(300_000);
       await locks.update("key", () => value);
-      expect((await locks.update("key", (read) => read)) === value).toBe(true);
+      expect(await laterParts()).toHaveLength(1);
+      expect(await locks.update("key", (read) => (read === value ? "same" : "other"))).toBe("same");
+      expect(await laterParts()).toEqual([]);
     }
-    const laterParts = async () => (await rows()).filter(({ id }) => id % 1000 > 0).length;
-    expect(await laterParts()).toBe(2);
-    await locks.update("key", () => "small");
-    expect(await laterParts()).toBe(0);
-    expect(await locks.update("key", (read) => read)).toBe("small");
+    expect(await locks.update("key", (read) => read)).toBe("same");
   });
 });
 
@@ -166,7 +169,7 @@ it("the JSON of rows and calls keeps maps, Infinity, undefined, and objects that
 
 it("tokens increase when a name is forgotten and the clock then goes back", async () => {
   let now = START_MS;
-  const locks = createLocks({ store: durableObjectStore(workerd.binding(() => now)), namespace: "clock" });
+  const locks = createLocks({ store: objectStore(runtime, { now: () => now }), namespace: "clock" });
   const first = await locks.acquire("name");
   await first.release();
   // A latch replaces the lock, and expires too.

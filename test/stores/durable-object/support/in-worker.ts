@@ -5,6 +5,7 @@ import {
   type HoldfastBinding,
 } from "../../../../packages/sdk/stores/durable-object/index.ts";
 import { type Hold, hold } from "./hold.ts";
+import { callEach } from "./module-scope.ts";
 
 export type InWorker = ReturnType<typeof inWorker>;
 
@@ -12,8 +13,11 @@ export type InWorker = ReturnType<typeof inWorker>;
 let kept: Store | undefined;
 
 /** What a request does with clients that run in the Worker, on the real binding. */
-export function inWorker(binding: HoldfastBinding, waitUntil: (work: Promise<unknown>) => void) {
-  kept ??= durableObjectStore(binding);
+export function inWorker(
+  env: { readonly HOLDFAST: HoldfastBinding },
+  waitUntil: (work: Promise<unknown>) => void,
+) {
+  kept ??= durableObjectStore(env.HOLDFAST);
   const store = kept;
   return {
     hold: (namespace: string, name: string, permits: number): Promise<Hold> =>
@@ -22,5 +26,14 @@ export function inWorker(binding: HoldfastBinding, waitUntil: (work: Promise<unk
     /** Returns the id of the call whose function has run. */
     once: async (namespace: string, key: string, id: string) =>
       (await createOnce({ store, namespace, waitUntil })(key, () => id, { waitMs: 50_000 })).result,
+
+    callEach,
+
+    /** Inspects a lock over the binding of this name, or over a `stub` in its place. */
+    async inspectWith(name: string) {
+      const stub = env.HOLDFAST.get(env.HOLDFAST.idFromName("any") as never);
+      const binding = name === "stub" ? stub : Reflect.get(env, name);
+      return createLocks({ store: durableObjectStore(binding), waitUntil }).inspect("name");
+    },
   };
 }

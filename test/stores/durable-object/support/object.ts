@@ -42,6 +42,7 @@ export function watch(
     });
   return {
     look: () => call("look"),
+    sql: (query: string, ...values: unknown[]) => call("sql", query, ...values),
     takeRows: () => call("takeRows"),
     fill: (from: number, to: number) => call("fill", object, from, to),
     mark: () => call("mark"),

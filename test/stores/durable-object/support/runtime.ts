@@ -31,9 +31,19 @@ const config :Workerd.Config = (
       modules = [(name = "worker.js", esModule = embed "worker.js")],
       compatibilityDate = "2026-01-01",
       compatibilityFlags = ["unsafe_module"],
-      durableObjectNamespaces = [(className = "WatchedObject", uniqueKey = "holdfast", enableSql = true)],
+      durableObjectNamespaces = [
+        (className = "WatchedObject", uniqueKey = "holdfast", enableSql = true),
+        (className = "WithoutSqlite", uniqueKey = "without-sqlite"),
+        (className = "WithoutFetch", uniqueKey = "without-fetch", enableSql = true),
+        (className = "Counter", uniqueKey = "counter", enableSql = true),
+      ],
       durableObjectStorage = (localDisk = "disk"),
-      bindings = [(name = "HOLDFAST", durableObjectNamespace = "WatchedObject")],
+      bindings = [
+        (name = "HOLDFAST", durableObjectNamespace = "WatchedObject"),
+        (name = "WithoutSqlite", durableObjectNamespace = "WithoutSqlite"),
+        (name = "WithoutFetch", durableObjectNamespace = "WithoutFetch"),
+        (name = "Counter", durableObjectNamespace = "Counter"),
+      ],
     )),
   ],
 );`;

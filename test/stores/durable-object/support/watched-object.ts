@@ -91,6 +91,10 @@ export class WatchedObject extends HoldfastObject {
     };
   }
 
+  sql(query: string, ...values: unknown[]) {
+    return this.#exec(query, ...values).toArray();
+  }
+
   /** The rows since the last call, as Cloudflare bills them. */
   takeRows() {
     const { cursors = [] } = this.#tally;

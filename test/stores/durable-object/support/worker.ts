@@ -6,6 +6,7 @@ import { type InWorker, inWorker } from "./in-worker.ts";
 import { type Answer, type Call, type Fetched, WATCH_URL } from "./wire.ts";
 
 export { WatchedObject } from "./watched-object.ts";
+export { Counter, WithoutFetch, WithoutSqlite } from "./wrong-classes.ts";
 
 type Method = (...args: readonly unknown[]) => Promise<unknown>;
 
@@ -41,7 +42,7 @@ async function execute(call: Call, env: Env, context: Context): Promise<unknown>
   const { object, method, args } = call;
   stoppedAt = call.now;
   if (object === undefined) {
-    const methods = inWorker(env.HOLDFAST, (work) => context.waitUntil(work));
+    const methods = inWorker(env, (work) => context.waitUntil(work));
     return (methods[method as keyof InWorker] as Method)(...args);
   }
   const stub = env.HOLDFAST.getByName(object);
