@@ -36,6 +36,12 @@ it("has every public name, method and option", () => {
   expect(missing.map(({ name }) => name)).toEqual([]);
 });
 
+it("no heading stands empty, and no type hides its values behind a table of the source", () => {
+  const pages = globSync("docs/reference/api/*.md", { cwd: ROOT }).map(read).join("\n");
+  expect(pages.match(/^### .*(?=\n\n(?:#|Types: ))/gm)).toBeNull();
+  expect(pages.match(/.*(?:keyof typeof [A-Z_]+|\(typeof [A-Z_]+\)\[number\]).*/g)).toBeNull();
+});
+
 it("a link whose text is a name leads to the heading of that name, or of the type that has it", () => {
   const links = globSync(["README.md", "docs/**/*.md"], { cwd: ROOT }).flatMap((page) =>
     [...read(page).matchAll(/\[`([\w.]+)(?:\(\))?`\]\(([^)#]+)#?([^)]*)\)/g)]

@@ -58,7 +58,10 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
   readonly maxRequestBytes?: number;
   /** The largest response to store. 0 to 524,288 bytes; default 65,536. A larger one reaches only the first caller. */
   readonly maxAnswerBytes?: number;
-  /** How long to wait for the first request with the key. Default 0: 409 at once, with Retry-After. */
+  /**
+   * How long to wait for the first request with the key. At most 2,147,483,647 ms. Default 0: 409 at once, with
+   * Retry-After.
+   */
   readonly waitMs?: number;
   /** How long to store a response. 1,000 to 31,622,400,000 ms (366 days); default 86,400,000 (24 h). */
   readonly keepForMs?: number;
@@ -73,8 +76,8 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    */
   readonly timeoutMs?: number;
   /**
-   * The longest time for a handler. Then the `signal` of its run aborts, and the request counts as cut off. Default
-   * 300,000 ms.
+   * The longest time for a handler. Then the `signal` of its run aborts, and the request counts as cut off. 1,000 to
+   * 86,400,000 ms (24 h); default 300,000 (5 min).
    */
   readonly lockAtMostForMs?: number;
 }

@@ -19,8 +19,19 @@ function tidy(code: string): string {
     .replace(/(?<=\[) | (?=\])/g, "");
 }
 
+/** The values of a type such as `keyof typeof TABLE`, whose table the reader cannot see. */
+function wordsOf(type: ts.Node): string[] | undefined {
+  if (!/\btypeof /.test(type.getText())) return undefined;
+  const resolved = checker.getTypeAtLocation(type);
+  const cases = resolved.isUnion() ? resolved.types : [resolved];
+  if (!cases.every((one) => one.isStringLiteral())) return undefined;
+  // The compiler's order depends on what it has read before.
+  return cases.map((one) => checker.typeToString(one)).sort();
+}
+
 export function typeOf(node: ts.Declaration): string {
-  if ("type" in node && node.type) return oneLine(node.type as ts.Node);
+  if ("type" in node && node.type)
+    return wordsOf(node.type as ts.Node)?.join(" | ") ?? oneLine(node.type as ts.Node);
   return tidy(checker.typeToString(checker.getTypeAtLocation(node), node, ts.TypeFormatFlags.NoTruncation));
 }
 
@@ -50,7 +61,9 @@ export function constant(name: string, node: ts.Declaration): string | undefined
 }
 
 /** An alias keeps its lines and its inner comments, which describe the cases of a union. */
-export function alias(node: ts.TypeAliasDeclaration): string {
+export function alias(node: ts.TypeAliasDeclaration | ts.InterfaceDeclaration): string {
+  const words = ts.isTypeAliasDeclaration(node) && wordsOf(node.type);
+  if (words) return `type ${node.name.text} =${words.map((word) => `\n  | ${word}`).join("")};`;
   return node
     .getText()
     .replace(/^export /, "")

@@ -34,12 +34,19 @@ function ofTag(tag: ts.JSDocTag): string[] {
     case "returns":
       return split(`**Returns** ${text}`);
     case "throws":
-      return split(`**Throws** ${text}`);
+      return split(`**Throws** ${withLinkedErrors(text)}`);
     case "deprecated":
       return split(text);
     default:
       throw new Error(`${tag.getSourceFile().fileName}: the reference does not know @${tag.tagName.text}.`);
   }
+}
+
+/** Comments name the classes of errors as plain words. */
+function withLinkedErrors(text: string): string {
+  return text.replace(/`[^`]*`|\{@link[^}]*\}|\b([A-Z]\w+Error)\b/g, (whole, name) =>
+    name ? `{@link ${name}}` : whole,
+  );
 }
 
 /** A paragraph becomes one line, so that a search for a name finds all that is said about it. */

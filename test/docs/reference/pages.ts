@@ -28,7 +28,8 @@ function topicPage(topic: Topic): string {
     some.length > 0 ? [`## ${title}`, ...intro, ...some.flatMap(describe)] : [];
   const rest = own.filter((section) => !isFirst(section));
   return page(topic.title, [
-    "This page is part of [the reference](../README.md). Times are in milliseconds, and `?` marks what is optional.",
+    "This page is part of [the reference](../README.md). Times are in milliseconds, and `?` marks what is optional.\n" +
+      "[Errors](../errors.md) says what to do about each code of a `HoldfastError`.",
     ...part("Start here", [], own.filter(isFirst)),
     ...part(
       "Advanced",
@@ -94,6 +95,8 @@ function formsOf(section: Section): string[] {
   const declared = others.flatMap((node) => {
     if (ts.isVariableDeclaration(node)) return constant(name, node) ?? [];
     if (ts.isTypeAliasDeclaration(node)) return members.length > 0 ? [] : alias(node);
+    if (ts.isInterfaceDeclaration(node))
+      return members.length + callsOf(section).length > 0 ? [] : alias(node);
     const parent = ts.isClassDeclaration(node) && node.heritageClauses?.[0];
     return parent ? `class ${name} ${parent.getText()}` : [];
   });

@@ -15,7 +15,10 @@ import { acquire, tryAcquire } from "../queue/acquire.ts";
 import type { ClientContext } from "./context.ts";
 import { parseRelease, runToEnd, runUnder } from "./run-under.ts";
 
-/** The three ways to take a lock. Arguments are checked before any request is sent. */
+/**
+ * The three ways to take a lock. Arguments are checked before any request is sent. `Wait` stands for
+ * {@link AcquireOptions}, and `Try` for {@link TryAcquireOptions}.
+ */
 export interface LockVerbs<
   Wait extends AcquireOptions = AcquireOptions,
   Try extends TryAcquireOptions = TryAcquireOptions,

@@ -11,7 +11,10 @@ export interface Weight {
   readonly weight?: number;
 }
 
-/** A lock with several permits. The server never grants more than `permits` of weight at once. */
+/**
+ * A lock with several permits. The server never grants more than `permits` of weight at once. Its calls also take the
+ * option of {@link Weight}.
+ */
 export interface Semaphore extends LockVerbs<AcquireOptions & Weight, TryAcquireOptions & Weight> {
   /**
    * Changes the number of permits for everyone: 1 to 1,000,000. Current leases stay; if they take more than the new

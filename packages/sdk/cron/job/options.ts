@@ -67,7 +67,7 @@ export interface CronRunOptions extends CommonOptions {
   /**
    * The maximum number of attempts for an occurrence, over all deliveries and including crashes. Then it is given up.
    * A refusal, such as a returned 429, counts only within its own call. 1 to 1,000. Default: no limit, since the
-   * scheduler decides how often it delivers; 3 within one call.
+   * scheduler decides how often it delivers. A call then tries once, or three times if you set `backoff`.
    */
   readonly attempts?: number;
   /** Retries within this call after a failure. Default: one attempt per call; the next delivery is the next attempt. */

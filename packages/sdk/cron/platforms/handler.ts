@@ -27,6 +27,8 @@ export type CronHandlerOptions = Omit<
 
 /** The options of `createCron` and of `cron.run` whose defaults are different in a handler. */
 interface PlatformOptions {
+  /** The job's cron expression, written as for the platform. Default: the expression that fired, if it is known. */
+  readonly schedule?: string;
   /** While another occurrence of the job runs: skip this one, queue it, or allow both. Default `queue`. */
   readonly overlap?: "skip" | "queue" | "allow";
   /** While this occurrence runs elsewhere: skip, or wait for its result. Default `wait`. */
@@ -48,6 +50,12 @@ interface PlatformOptions {
    * fires again: at most 5 minutes and a third of `lockAtMostForMs`, but at least 30 seconds.
    */
   readonly ttlMs?: number;
+  /**
+   * The maximum number of attempts for an occurrence, over all deliveries and including crashes. Then it is given up.
+   * A refusal, such as a returned 429, counts only within its own delivery. 1 to 1,000. Default: no limit, and each
+   * delivery tries once, or three times if you set `backoff`.
+   */
+  readonly attempts?: number;
   /**
    * Retries within a delivery after a failure. Default: the function is tried once for each delivery, or with
    * `attempts` again after a second.

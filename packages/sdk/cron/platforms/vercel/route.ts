@@ -15,8 +15,8 @@ import { watchNext } from "./watch-next.ts";
  * A request that names no schedule is a start by hand, and runs. A preview's job is `<job>@preview/<branch>`.
  *
  * A `Response` that the function returns or writes is the answer. The run has failed if that is a refusal, such as a
- * 401 or a 429, or has any 5xx status. Without a response, the route answers as `answerFor` does. If the database cannot
- * be used, the answer is a 503 or a 500 that says why.
+ * 401 or a 429, or has any 5xx status. Without a response, the route answers as {@link answerFor} does. If the database
+ * cannot be used, the answer is a 503 or a 500 that says why.
  *
  * `run.signal` aborts 5 seconds before Vercel's usual limit of 5 minutes, unless you set `lockAtMostForMs` (default 30
  * minutes) or `waitMs`. The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
@@ -51,7 +51,8 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
  * `(req, res)` handler is done when it has returned and has ended its response, even if its caller has left. Does no I/O.
  *
  * Holdfast answers only the requests for which the handler is not called: those without `CRON_SECRET`, duplicates, and
- * those during an outage of the database. These answers, the frameworks and the options are those of `vercelCron`.
+ * those during an outage of the database. These answers, the frameworks and the options are those of
+ * {@link vercelCron}.
  *
  * @throws HoldfastError `invalid-argument` for an invalid name or handler, or an unknown option.
  * @example
