@@ -67,6 +67,17 @@ describe("time", () => {
     expect(await token()).toBeGreaterThan(earlier);
   });
 
+  it("P2 tokens increase when it goes back after a forgotten name was used without a grant", async () => {
+    const pool = client().semaphore("pool", { permits: 2 });
+    const token = () => pool.request(({ fence }) => fence);
+    await vi.advanceTimersByTimeAsync(3_600_000);
+    const earlier = await token();
+    await vi.advanceTimersByTimeAsync(120_000);
+    await pool.resize(3);
+    vi.useRealTimers();
+    expect(await token()).toBeGreaterThan(earlier);
+  });
+
   it("P9 no timer and no name is left a minute after the last lease", async () => {
     const locks = client();
     await Promise.all([locks.request("order", () => {}), locks.request("order", () => {})]);

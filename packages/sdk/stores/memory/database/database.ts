@@ -25,7 +25,12 @@ export interface MemoryDatabase extends Database {
 
 export function createDatabase(): MemoryDatabase {
   const tables: MemoryDatabase["tables"] = new Map();
-  const latestLocks = new Map<string, { readonly fence: number }>();
+  /** The latest lock of each name, which may never grant, and the greatest token of those before it. */
+  const fences = new Map<string, { readonly lock: { readonly fence: number }; readonly earlier: number }>();
+  const lastFence: Database["lastFence"] = ({ namespace }, name) => {
+    const kept = fences.get(`${namespace} ${name}`);
+    return kept ? Math.max(kept.lock.fence, kept.earlier) : 0;
+  };
   return {
     tables,
     channels: createChannels(),
@@ -34,8 +39,10 @@ export function createDatabase(): MemoryDatabase {
       tables.set(`${namespace} ${name}`, values);
       return new MapTable(values, now);
     },
-    keepFence: ({ namespace }, name, lock) => void latestLocks.set(`${namespace} ${name}`, lock),
-    lastFence: ({ namespace }, name) => latestLocks.get(`${namespace} ${name}`)?.fence ?? 0,
+    keepFence(step, name, lock) {
+      fences.set(`${step.namespace} ${name}`, { lock, earlier: lastFence(step, name) });
+    },
+    lastFence,
   };
 }
 
