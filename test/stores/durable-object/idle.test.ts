@@ -1,5 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
+import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
+import { mutex, UNQUEUED } from "../../../packages/sdk/core/commands/target.ts";
 import { createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { objectStore, PATIENCE, START_MS, watch } from "./support/object.ts";
@@ -59,6 +61,27 @@ it("P9 locks leave no row and no alarm, even if their holders and waiters have d
 
   expect((await object.look()).rows).toBeGreaterThan(0);
   expect(await idleFor(DAY_MS)).toEqual(EMPTY);
+});
+
+it("P9 a lock that stays in use keeps nothing of waiters that have died or given up", async () => {
+  const { object, options, idleFor } = newNamespace();
+  const commands = lockCommands(options.store, options.namespace, undefined);
+  const target = mutex("busy");
+  const claim = (attempt: string) => ({ attempt, owner: attempt });
+  const terms = { ...UNQUEUED, ttlMs: DAY_MS, claimMs: 2000 };
+  const ask = (attempt: string) => commands.acquire(target, claim(attempt), terms, "wait", 0, {});
+  const stored = async () => JSON.stringify(await object.sql("SELECT text FROM holdfast"));
+
+  for (const attempt of ["holder", "reserved", "skipped", "next"]) await ask(attempt);
+  await commands.takeBack([target], claim("gave-up"), terms, {});
+  await commands.release([target], claim("holder"), {});
+  await idleFor(3000);
+  expect(await ask("next")).toMatchObject({ status: "granted" });
+  for (const attempt of ["skipped", "gave-up"]) expect(await stored()).toContain(attempt);
+
+  await idleFor(5 * MINUTE_MS);
+  await ask("next");
+  for (const attempt of ["skipped", "gave-up"]) expect.soft(await stored()).not.toContain(attempt);
 });
 
 it("P9 results, jobs, latches and values are kept for their time, and then leave no row and no alarm", async () => {

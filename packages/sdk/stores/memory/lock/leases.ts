@@ -53,7 +53,6 @@ export function cancel(step: Step, target: Target, claim: Claim): void {
   const holder = findOwnLease(lock, claim);
   if (holder) endLease(lock, holder, "released", step.now);
   leaveQueue(lock, claim.attempt);
-  lock.cancelled = new Map([...lock.cancelled].filter(([, until]) => until > step.now));
   lock.cancelled.set(claim.attempt, step.now + KEEP_MS);
   lock.usedAt = step.now;
   advance(step, lock);

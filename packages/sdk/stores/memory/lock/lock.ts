@@ -57,7 +57,7 @@ export interface Waiter extends Request {
   capacity: number;
   /** When its latest request arrived. */
   askedAt: number;
-  /** It seems to be gone. It is not served or counted, but gets its place back when it asks again. */
+  /** It seems to be gone. It is not served or counted, but gets its place back if it asks again soon. */
   isSkipped: boolean;
   /** When the lock may become free, as this waiter was told, so that it polls then. */
   pollsAt: number | undefined;

@@ -5,11 +5,15 @@ import type { Lock, Request, Waiter } from "./lock.ts";
 // The queue, and the handover. A store has no timers: a lease expires when the next command finds it over, and that
 // command also serves the waiters.
 
+/** How long a skipped waiter keeps its place after its latest request. A live one asks more often. */
+const SKIPPED_MS = 120_000;
+
 /**
  * Brings a lock up to date. Commands call it before they look at a lock, and after they have changed it. `caller` is the
  * waiter whose request this is: it learns from its reply what others learn from a notification.
  */
 export function advance(step: Step, lock: Lock, caller?: Waiter): void {
+  forgetDeparted(lock, step.now);
   const expired = expireLeases(lock, step.now);
   if (expired.some((holder) => holder.isReserved)) skipAbsentWaiters(step, lock, caller);
   serveWaiters(step, lock, caller);
@@ -47,6 +51,12 @@ export function isAbsent(step: Step, waiter: Waiter): boolean {
 
 function isListening(step: Step, { terms }: Waiter): boolean {
   return terms.channel !== undefined && hasSubscriber(step, terms.channel);
+}
+
+/** A lock that is always in use never expires, and would grow with each waiter that has died or given up. */
+function forgetDeparted(lock: Lock, now: number): void {
+  lock.waiters = lock.waiters.filter(({ isSkipped, askedAt }) => !isSkipped || now - askedAt <= SKIPPED_MS);
+  lock.cancelled = new Map([...lock.cancelled].filter(([, until]) => until > now));
 }
 
 /** First come, first served, while there is room. A waiter that does not fit blocks those behind it. */
