@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createLocks, type LockEvent, quorumStore } from "../../../packages/sdk/core/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
@@ -70,6 +70,28 @@ describe("a call that fails", () => {
       cause,
     });
     expect(sent.filter((name) => name === "acquire")).toHaveLength(1);
+  });
+
+  it("leaves an overloaded object about a call a second, however many callers have something to cancel", async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const fetch = vi.fn(() => Promise.reject(objectError("Too many requests queued.", { overloaded: true })));
+    const binding = { idFromName: String, get: () => ({ fetch }) };
+    for (let second = 0; second < 60; second++) {
+      // As in a Worker that creates its store in each request.
+      const store = durableObjectStore(binding);
+      const calls = [createOnce({ store })("key", () => {}), createLocks({ store }).acquire("name")];
+      await Promise.all(calls.map((call) => expect(call).rejects.toThrow("overloaded")));
+      await vi.advanceTimersByTimeAsync(1000);
+    }
+    expect(fetch.mock.calls.length).toBeGreaterThan(30);
+    expect(fetch.mock.calls.length).toBeLessThan(200);
+  });
+
+  it("does not keep calls from other objects than the one that is overloaded", async () => {
+    const { store } = failingAtFirst(objectError("Too many requests queued.", { overloaded: true }));
+    await expect(createLocks({ store }).inspect("name")).rejects.toThrow("overloaded");
+    expect(await createLocks({ store, namespace: "calm" }).inspect("name")).toMatchObject({ held: false });
   });
 
   it("does not lose the result of a function that has run while the object became overloaded", async () => {

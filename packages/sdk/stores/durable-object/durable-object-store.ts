@@ -10,6 +10,7 @@ import { commandStore } from "../memory/client/command-store.ts";
 import type { Call } from "../memory/commands.ts";
 import { checkBinding, readFailure, wrongClass } from "./failures.ts";
 import { encode } from "./json.ts";
+import { checkLoad, noteAnswer, noteOverload } from "./overload.ts";
 import type { HoldfastBinding, Stub } from "./platform.ts";
 import {
   decodeAnswer,
@@ -34,7 +35,8 @@ const TIMEOUT_MS = 5000;
  * need Redis.
  *
  * A request is repeated if the object restarts or does not answer. If the object is overloaded, the call rejects with
- * `unavailable` at once. Only renewals, releases and the results of finished runs are sent again later, with pauses.
+ * `unavailable` at once, unless it is already waiting for its turn. For the next second, or until the object answers,
+ * the Worker sends it only renewals, releases and the results of finished runs.
  *
  * @param binding - The binding of the class in the Worker's `env`.
  * @throws HoldfastError `invalid-argument` for something else than a binding. If it is `undefined`, each call rejects
@@ -77,6 +79,7 @@ async function send(binding: HoldfastBinding, call: Call, options: RunOptions): 
     options,
     async (limitMs) => {
       options.signal?.throwIfAborted();
+      checkLoad(binding, call);
       options.onSend?.();
       return withTimeLimit(systemClock, limitMs, options, async (signal) => {
         try {
@@ -84,8 +87,10 @@ async function send(binding: HoldfastBinding, call: Call, options: RunOptions): 
             ...request,
             signal: signal(),
           });
+          noteAnswer(binding, call.namespace);
           return { answer: { version: versionOf(response), text: await response.text() } };
         } catch (error) {
+          if (Object(error).overloaded) noteOverload(binding, call.namespace);
           return readFailure(error);
         }
       });

@@ -1,6 +1,7 @@
 import { HoldfastError, invalid } from "../../core/errors.ts";
 import { isNetworkError } from "../../core/store/fetch-failure.ts";
 import type { TryFailure } from "../../core/store/retry.ts";
+import { overloadError } from "./overload.ts";
 import type { HoldfastBinding } from "./platform.ts";
 
 const HOW_TO_BIND =
@@ -38,13 +39,7 @@ interface ObjectError extends Error {
  */
 export function readFailure(cause: unknown): TryFailure {
   const { message = String(cause), retryable, overloaded, durableObjectReset } = Object(cause) as ObjectError;
-  if (overloaded)
-    throw new HoldfastError(
-      "unavailable",
-      "the Durable Object is overloaded, so the request was not repeated. One object serves one namespace: spread " +
-        "your names over several namespaces.",
-      { cause },
-    );
+  if (overloaded) throw overloadError({ cause });
   // The runtime tells these only by their texts.
   if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))
     throw wrongClass({ cause });

@@ -1,0 +1,46 @@
+import { systemClock } from "../../core/clock.ts";
+import { HoldfastError } from "../../core/errors.ts";
+import type { Call } from "../memory/commands.ts";
+import type { HoldfastBinding } from "./platform.ts";
+
+// A call that fails causes more calls: its waiter polls again, and its attempt is cancelled until the store answers.
+// They would keep an object overloaded. So such an object is left alone for a moment, unless it answers another call.
+
+const REST_MS = 1000;
+
+/** These are sent all the same. Without them a lease would be lost or stay, or finished work would run again. */
+const HOLDERS_COMMANDS: readonly Call["command"][] = [
+  "extend",
+  "release",
+  "write-and-release",
+  "finish",
+  "finish-and-release",
+];
+
+/** When each namespace's object was overloaded. By binding, since a Worker may create a store in each request. */
+const overloads = new WeakMap<HoldfastBinding, Map<string, number>>();
+
+export function noteOverload(binding: HoldfastBinding, namespace: string): void {
+  overloads.set(binding, (overloads.get(binding) ?? new Map()).set(namespace, systemClock.now()));
+}
+
+export function noteAnswer(binding: HoldfastBinding, namespace: string): void {
+  overloads.get(binding)?.delete(namespace);
+}
+
+/** @throws HoldfastError `unavailable` if the call must not be sent now. */
+export function checkLoad(binding: HoldfastBinding, { namespace, command }: Call): void {
+  const overloadedAt = overloads.get(binding)?.get(namespace);
+  if (overloadedAt === undefined || HOLDERS_COMMANDS.includes(command)) return;
+  // A Worker's clock may go back.
+  if (Math.abs(systemClock.now() - overloadedAt) < REST_MS) throw overloadError();
+}
+
+/** It does not say that nothing has happened, since an earlier try may have taken effect. */
+export function overloadError(options?: ErrorOptions): HoldfastError {
+  return new HoldfastError(
+    "unavailable",
+    "the Durable Object is overloaded. One object serves one namespace: spread your names over several namespaces.",
+    options,
+  );
+}
