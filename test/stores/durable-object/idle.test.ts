@@ -74,7 +74,7 @@ it("P9 a lock that stays in use keeps nothing of waiters that have died or given
 
   for (const attempt of ["holder", "reserved", "skipped", "next"]) await ask(attempt);
   await commands.takeBack([target], claim("gave-up"), terms, {});
-  await commands.release([target], claim("holder"), {});
+  await commands.release([{ name: "busy", fence: START_MS * 1000 }], claim("holder"), {});
   await idleFor(3000);
   expect(await ask("next")).toMatchObject({ status: "granted" });
   for (const attempt of ["skipped", "gave-up"]) expect(await stored()).toContain(attempt);
