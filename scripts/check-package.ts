@@ -38,9 +38,8 @@ function sizeOf(files: readonly PackedFile[]): number {
   return files.reduce((sum, { size }) => sum + size, 0);
 }
 
-/** The pages for maintainers may link the sources, since their readers have the repository. */
 function deadLinks(packed: readonly string[]): string[] {
-  const pages = packed.filter((path) => path.endsWith(".md") && !/^(dist|docs\/maintainers)\//.test(path));
+  const pages = packed.filter((path) => path.endsWith(".md"));
   return pages.flatMap((page) => {
     const text = readFileSync(join(ROOT, page), "utf8").replace(/^ *(`{3,})[\s\S]*?^ *\1$|`[^`\n]*`/gm, "");
     return [...text.matchAll(/\]\((?!\w+:)([^)\s#]+)/g)]

@@ -49,11 +49,19 @@ it("no page installs the package from a registry that does not have it, or from 
   expect(pages.filter((page) => wrong.test(read(page)))).toEqual([]);
 });
 
-it.each(["CONTRIBUTING.md", "ARCHITECTURE.md"])("every path that %s names exists", (page) => {
-  const paths = read(page).match(/(?<=`)(?:packages|test|tools|docs|apps)\/[\w./-]+(?=`)/g) ?? [];
-  expect(paths).not.toEqual([]);
-  expect(paths.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
-});
+/** These pages are installed without the sources, so they name them instead of linking them. */
+const namingSources = ["benchmarks", "checking", "quorum-tokens"].map(
+  (page) => `docs/maintainers/${page}.md`,
+);
+
+it.each(["CONTRIBUTING.md", "ARCHITECTURE.md", ...namingSources])(
+  "every path that %s names exists",
+  (page) => {
+    const paths = read(page).match(/(?<=`)(?:packages|test|tools|docs|apps|scripts)\/[\w./-]+(?=`)/g) ?? [];
+    expect(paths).not.toEqual([]);
+    expect(paths.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
+  },
+);
 
 it("the changelog describes the version in package.json", () => {
   expect(read("CHANGELOG.md")).toContain(`\n## ${JSON.parse(read("package.json")).version}\n`);
