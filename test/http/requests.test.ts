@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type { Context } from "hono";
 import { streamSSE } from "hono/streaming";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
@@ -330,6 +330,20 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     for (const documentation of ["see the wiki", "javascript:alert(1)", 'https://x.example/">', "https://"])
       expect(bad({ once: () => {}, documentation })).toThrow("documentation must be a URL");
   });
+
+  it.each([{ keepForMs: 60 }, { ttlMs: 5 }, { waitMs: -1 }, { lockAtMostForMs: 60 }])(
+    "refuses the time %o when the app starts",
+    (time) => {
+      expect(() => idempotency({ once: vi.fn(), ...time })).toThrow(`${Object.keys(time)[0]} must be`);
+    },
+  );
+
+  it.each([{ keepForMs: 0 }, { lockAtMostForMs: 1000 }, { ttlMs: 600_000 }])(
+    "accepts the time %o",
+    (time) => {
+      expect(() => idempotency({ once: vi.fn(), ...time })).not.toThrow();
+    },
+  );
 });
 
 it("says how to pass a `once` that was given in place of a function that returns it", async () => {

@@ -1,6 +1,6 @@
 import { checkFlag, checkKnown, checkWhole } from "../core/check.ts";
 import { invalid } from "../core/errors.ts";
-import type { OnceCall, OnceOptions } from "../once/options.ts";
+import { type OnceCall, type OnceOptions, parseOnce } from "../once/options.ts";
 import { checkFunction } from "../runs/check.ts";
 import type { ConnectionOptions } from "./connection.ts";
 import { isFinal, type StoreRules } from "./remember.ts";
@@ -66,8 +66,8 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
   /** How long to store a response. 1,000 to 31,622,400,000 ms (366 days); default 86,400,000 (24 h). */
   readonly keepForMs?: number;
   /**
-   * How long a crashed request still counts as running. Renewed while the handler runs. 100 ms to `lockAtMostForMs`;
-   * default 30,000.
+   * How long a crashed request still counts as running. Renewed while the handler runs. At least 100 ms; default
+   * 30,000. A time above `lockAtMostForMs` is shortened to that.
    */
   readonly ttlMs?: number;
   /**
@@ -118,7 +118,7 @@ const MAX_ANSWER_BYTES = 524_288;
 /** How long a handler has to stop after its time limit. Its caller waits meanwhile. */
 const GRACE_MS = 1000;
 
-/** @throws HoldfastError `invalid-argument`. Durations are checked where they are used. */
+/** @throws HoldfastError `invalid-argument`. */
 export function checkOptions(maker: string, options: IdempotentOptions<never>): CheckedOptions {
   checkKnown(options, KNOWN, `${maker} option`);
   const { required = true, remember = isFinal, documentation } = options;
@@ -133,6 +133,15 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
     throw invalid("documentation must be a URL, such as https://example.com/api#retries, or a path.");
   if (keepHeaders.some((name) => /^set-cookie2?$/i.test(name)))
     throw invalid("keepHeaders: cookies are never stored.");
+  const times = {
+    waitMs,
+    keepForMs,
+    ttlMs: Math.min(ttlMs, lockAtMostForMs),
+    lockAtMostForMs,
+    graceMs: GRACE_MS,
+  };
+  // `once` would refuse these times only at the first request with a key.
+  parseOnce(maker, times);
   return {
     required,
     compareBody: checkFlag("compareBody", compareBody),
@@ -142,7 +151,7 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
     maxAnswerBytes,
     timeoutMs: checkTimeout(options.timeoutMs),
     fingerprintHeaders: fingerprintHeaders.map((name) => name.toLowerCase()).sort(),
-    times: { waitMs, keepForMs, ttlMs: Math.min(ttlMs, lockAtMostForMs), lockAtMostForMs, graceMs: GRACE_MS },
+    times,
   };
 }
 
