@@ -1,7 +1,12 @@
 import { expect, it } from "vitest";
+import { createLocks } from "../../packages/sdk/core/index.ts";
 import { parseDefaults } from "../../packages/sdk/core/lease/options.ts";
 import { TRIGGER_LIMIT_MS } from "../../packages/sdk/cron/platforms/cloudflare/lease.ts";
+import { LOCK_AT_MOST_FOR_MS } from "../../packages/sdk/cron/platforms/vercel/delivery.ts";
+import { vercelCron } from "../../packages/sdk/cron/platforms/vercel/route.ts";
+import { checkOptions } from "../../packages/sdk/http/options.ts";
 import { parseOnce } from "../../packages/sdk/once/options.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { paragraphsOf } from "./reference/comments.ts";
 import { readDefaults, type Value } from "./reference/defaults.ts";
 import { outline } from "./reference/outline.ts";
@@ -64,13 +69,44 @@ it("an option to which the code gives a value says that it has a default", () =>
 });
 
 const { usual, renewed } = parseDefaults();
+const oncePlan = parseOnce("key", {});
+const documentedFor = (name: string) => options.find((option) => option.name === name)?.documented ?? [];
 
 it.each<[string, Value]>([
-  ["OnceOptions.ttlMs", parseOnce("key", {}).ttlMs],
-  ["CronHandlerOptions.lockAtMostForMs", TRIGGER_LIMIT_MS],
+  ["OnceOptions.ttlMs", oncePlan.ttlMs],
+  ["IdempotentOptions.fingerprintHeaders", checkOptions("idempotent", {}).fingerprintHeaders.join()],
   ["CampaignOptions.ttlMs", renewed.ttlMs],
   ["CampaignOptions.maxHoldMs", renewed.maxHoldMs],
   ["LatchWaitOptions.waitMs", usual.waitMs],
 ])("%s has the default that the code computes", (name, value) => {
-  expect(options.find((option) => option.name === name)?.documented[0]).toBe(String(value));
+  expect(documentedFor(name)[0]).toBe(String(value));
+});
+
+it("an option with two defaults names each for the right call", () => {
+  const commentOf = (name: string) => options.find((option) => option.name === name)?.comment;
+  const written = (value: number) => value.toLocaleString("en");
+  expect(commentOf("CronHandlerOptions.lockAtMostForMs")).toContain(
+    `${written(TRIGGER_LIMIT_MS)} (${TRIGGER_LIMIT_MS / 60_000} min) on Cloudflare, and ` +
+      `${written(LOCK_AT_MOST_FOR_MS)} (${LOCK_AT_MOST_FOR_MS / 60_000} min) on Vercel`,
+  );
+  expect(commentOf("OnceOptions.maxResultLength")).toContain(
+    `, ${written(oncePlan.maxResultLength)} for \`once\``,
+  );
+});
+
+it("a semaphore's call takes the documented weight", async () => {
+  const locks = createLocks({ store: memoryStore() });
+  const { holders } = await locks.semaphore("pool", { permits: 9 }).request(() => locks.inspect("pool"));
+  expect(holders.map(({ weight }) => String(weight))).toEqual(documentedFor("Weight.weight"));
+});
+
+it("a job on Vercel has the documented ttlMs", async () => {
+  const ttlsMs: number[] = [];
+  const route = vercelCron("report", () => {}, {
+    store: memoryStore(),
+    env: { CRON_SECRET: "secret" },
+    onEvent: (event) => event.type === "acquired" && ttlsMs.push(event.ttlMs),
+  });
+  await route(new Request("https://app.example/report", { headers: { authorization: "Bearer secret" } }));
+  expect(ttlsMs.map(String)).toEqual([documentedFor("CronHandlerOptions.ttlMs")[0]]);
 });

@@ -48,7 +48,10 @@ export interface CronClientOptions {
   readonly host?: string;
   /** Receives events about runs, and about their locks if this client creates them. */
   readonly onEvent?: CronEventListener;
-  /** Keeps background work alive after the response, like `ctx.waitUntil` of a Worker. */
+  /**
+   * Keeps background work alive after the response, like `ctx.waitUntil` of a Worker. Default on Vercel: that of the
+   * current request.
+   */
   readonly waitUntil?: (work: Promise<unknown>) => void;
   /** Replaces the platform's clock and random numbers, for tests. */
   readonly clock?: Clock;

@@ -29,6 +29,11 @@ export type CronHandlerOptions = Omit<
 interface PlatformOptions {
   /** The job's cron expression, written as for the platform. Default: the expression that fired, if it is known. */
   readonly schedule?: string;
+  /**
+   * The IANA time zone in which the platform fires `schedule`. Cloudflare always fires in UTC, so with another zone
+   * each delivery fails with `invalid-argument`. Default UTC.
+   */
+  readonly timeZone?: string;
   /** While another occurrence of the job runs: skip this one, queue it, or allow both. Default `queue`. */
   readonly overlap?: "skip" | "queue" | "allow";
   /** While this occurrence runs elsewhere: skip, or wait for its result. Default `wait`. */
@@ -45,9 +50,16 @@ interface PlatformOptions {
    */
   readonly lockAtMostForMs?: number;
   /**
+   * The minimum time between the starts of two occurrences of the job, by the server's clock. With `overlap: "queue"`, an
+   * occurrence that arrives within this time of another is skipped. For more than 15 minutes on Cloudflare, or 30 on
+   * Vercel, raise `lockAtMostForMs` too. 0 to `lockAtMostForMs`; default 0.
+   */
+  readonly lockAtLeastForMs?: number;
+  /**
    * How long a crashed run blocks others. The lease is renewed while the function runs. 100 ms to `lockAtMostForMs`;
    * default 30,000 on Vercel. On Cloudflare, without `maxRequests`, it is one and a half times the time until the trigger
-   * fires again: at most 5 minutes and a third of `lockAtMostForMs`, but at least 30 seconds.
+   * fires again: at most 5 minutes and a third of `lockAtMostForMs`, but at least 30 seconds. Neither default is longer
+   * than `lockAtMostForMs`.
    */
   readonly ttlMs?: number;
   /**

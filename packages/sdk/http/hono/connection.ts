@@ -6,8 +6,8 @@ import type { ConnectionOptions, Platform } from "../connection.ts";
 /** The store for the middleware's state. */
 export interface StoreOptions<E extends Env> extends Pick<ConnectionOptions<[]>, "namespace" | "waitUntil"> {
   /**
-   * The database, or a function that returns it for a request. Workers need that, since their bindings come with each
-   * request.
+   * The database, or a function that returns it for a request. A Worker needs the function for a store that uses its
+   * bindings. Default: `restStore()`, which finds the usual variables, in a Worker those of `c.env`.
    */
   readonly store: Store | ((c: Context<E>) => Store);
 }

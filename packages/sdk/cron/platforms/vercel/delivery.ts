@@ -18,7 +18,7 @@ import { describeFiring } from "./firing.ts";
 /** Vercel ends a function after five minutes, unless it sets `maxDuration`. */
 const USUAL_LIMIT_MS = 5 * MINUTE_MS;
 /** A route cannot read its `maxDuration`. Its lock must not end before the function does, whatever that is. */
-const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
+export const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
 
 const ADVICE =
   "the latest time of this schedule has already succeeded, so nothing was run. To run the job again by hand, call " +
