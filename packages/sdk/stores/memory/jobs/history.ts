@@ -6,7 +6,7 @@ import type { Table } from "../database/table.ts";
 // The runs of a job, and its skipped deliveries. A key of `once` has no history, so these functions ignore it.
 
 export interface History {
-  /** Newest first. */
+  /** By the time of their start, newest first. */
   runs: RunRecord[];
   keptUntil: number;
 }
@@ -29,6 +29,8 @@ export function addRun(
   if (history.runs.some(({ id }) => id === line.id)) return;
 
   history.runs.unshift({ ...task, ...line, scheduledAt, host, metadata: copyJson(metadata), error: null });
+  // A repetition may add its run after later ones, if the job was removed in between.
+  history.runs.sort((a, b) => b.startedAt - a.startedAt);
   if (history.runs.length <= TASK_LIMITS.runs.max) return;
   // The latest run that started stays, since it shows the state of the job.
   const isOldestKept = history.runs.find(hasStarted) === history.runs.at(-1);
