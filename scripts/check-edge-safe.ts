@@ -153,15 +153,24 @@ function bundle(
   return bundled(program, import.meta.filename, { ...options, platform: "neutral", plugins: [externals] });
 }
 
+async function entryProblems(
+  entries: readonly (readonly [entry: string, source: string])[],
+): Promise<string[]> {
+  const subpaths = entries.map(([entry]) => entry);
+  const sources = entries.map(([, source]) => join(ROOT, "packages", source));
+  return [...(await packageProblems(ROOT, subpaths)), ...(await codeProblems(sources))];
+}
+
 if (process.argv[1] === import.meta.filename) {
-  for (const [entry, source] of Object.entries(ENTRIES)) {
-    if (FOR_NODE.has(entry) || FOR_NODE_SERVERS.has(entry)) continue;
-    const problems = [
-      ...(await packageProblems(ROOT, [entry])),
-      ...(await codeProblems([join(ROOT, "packages", source)])),
-    ];
+  const entries = Object.entries(ENTRIES).filter(
+    ([entry]) => !FOR_NODE.has(entry) && !FOR_NODE_SERVERS.has(entry),
+  );
+  // The entries share most of their code. So they are checked together, and one by one only to say which has failed.
+  const isSafe = (await entryProblems(entries)).length === 0;
+  if (!isSafe) process.exitCode = 1;
+  for (const [entry, source] of entries) {
+    const problems = isSafe ? [] : await entryProblems([[entry, source]]);
     console.log(`${problems.length === 0 ? "ok" : "FAILED"}: ${entry}`);
     for (const problem of problems) console.log(`  ${problem}`);
-    if (problems.length > 0) process.exitCode = 1;
   }
 }
