@@ -52,7 +52,7 @@ describe("a job", () => {
     await vi.advanceTimersByTimeAsync(1000);
     const cron = createCron({ store, ...locks() });
     expect(await cron.history("report")).toMatchObject([{ state: "running" }]);
-    doomed.die();
+    await doomed.die();
     await vi.advanceTimersByTimeAsync(31_000);
     expect(await cron.history("report")).toMatchObject([{ state: "abandoned" }]);
   });

@@ -98,7 +98,7 @@ it("P7 twenty dead waiters delay a live one by about one claim window", async ()
   const granted = vi.fn();
   void client().acquire("order", { waitMs: 60_000 }).then(granted);
   await vi.advanceTimersByTimeAsync(1000);
-  doomed.die();
+  await doomed.die();
   await holder.release();
   await vi.advanceTimersByTimeAsync(3000);
   expect(granted).toHaveBeenCalled();

@@ -78,16 +78,22 @@ export function enqueueBy(untilWaiting: ContractClients["untilWaiting"]): Contra
   };
 }
 
-/** The same store, which stops answering after `die()`, like that of a killed process. */
-export function killable(store: Store): { readonly store: Store; die(): void } {
+/**
+ * The same store, which stops answering after `die()`, like that of a killed process. `die()` resolves when the requests
+ * that were on their way have arrived, since a last poll could still claim a lock.
+ */
+export function killable(store: Store): { readonly store: Store; die(): Promise<void> } {
   let dead = false;
+  const sent: Promise<unknown>[] = [];
   const cut = new AbortController();
   const never = () => new Promise<never>(() => {});
   return {
     store: {
       ...store,
       run: async (...args) => {
-        const reply = dead ? never() : store.run(...args);
+        if (dead) return never();
+        const reply = store.run(...args);
+        sent.push(reply);
         return reply.then((answer) => (dead ? never() : answer));
       },
       ...(store.subscribe && {
@@ -99,9 +105,10 @@ export function killable(store: Store): { readonly store: Store; die(): void } {
           ) as never,
       }),
     },
-    die() {
+    async die() {
       dead = true;
       cut.abort();
+      await Promise.allSettled(sent);
     },
   };
 }

@@ -57,7 +57,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
   it("P5 a holder notices the loss of its lease even if the server stops answering", async () => {
     const { store: cut, die } = killable(await store());
     const lease = await (await locks({ store: cut })).acquire(name(), { ttlMs: 600, renew: true });
-    die();
+    await die();
     await vi.waitFor(() => expect(lease.signal.aborted).toBe(true), 3000);
     expect(lease.remainingMs()).toBe(0);
   });

@@ -45,7 +45,7 @@ function tests(
       () => dying.acquire(lock, { claimMs: CLAIM_MS, waitMs: 60_000 }),
       () => living.acquire(lock, { claimMs: CLAIM_MS }),
     );
-    die();
+    await die();
     await holder.release();
     const lease = (await next) as Lease;
     const late = await living.inspect(lock);
