@@ -1,6 +1,7 @@
 import { abortedBy } from "../../core/abort.ts";
-import { checkKnown, checkSignal } from "../../core/check.ts";
+import { checkKnown } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
+import { DEFAULT_NAMESPACE } from "../../core/store/variables.ts";
 import { COMMON } from "../../runs/attempt/options.ts";
 import type { Backoff } from "../../runs/attempt/plan.ts";
 import { checkFunction, checkJob, MINUTE_MS } from "../../runs/check.ts";
@@ -10,6 +11,7 @@ import { deliver, type Run } from "../job/deliver.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
 import type { Origin } from "../job/origin.ts";
 import type { Outcome } from "../job/outcome.ts";
+import { parseRun } from "../job/parse-run.ts";
 import { abortBeforeLimit } from "./time-limit.ts";
 
 // What the handlers of Cloudflare and Vercel share.
@@ -30,8 +32,8 @@ interface PlatformOptions {
   /** The job's cron expression, written as for the platform. Default: the expression that fired, if it is known. */
   readonly schedule?: string;
   /**
-   * The IANA time zone in which the platform fires `schedule`. Cloudflare always fires in UTC, so with another zone
-   * each delivery fails with `invalid-argument`. Default UTC.
+   * The IANA time zone in which the platform fires `schedule`. Cloudflare always fires in UTC, so `cloudflareCron`
+   * refuses another zone. Default UTC.
    */
   readonly timeZone?: string;
   /** While another occurrence of the job runs: skip this one, queue it, or allow both. Default `queue`. */
@@ -99,7 +101,12 @@ interface Platform {
   readonly maker: string;
   /** The time after which the platform ends a delivery, unless the app has changed that. */
   readonly limitMs: number;
+  /** What the platform sets for each scheduled delivery, and on which the limits of other options depend. */
+  readonly run: Pick<CronRunOptions, "lockAtMostForMs" | "dialect">;
 }
+
+/** Stands for a scheduled delivery while the options are checked. It is never run. */
+const ANY_FIRING = { schedule: "0 0 * * *", occurrence: "any" };
 
 /** One delivery, as the platform describes it. The user's options take precedence. */
 interface Firing {
@@ -116,10 +123,10 @@ export type Handle = (firing: Firing, work: (run: ScheduledRun) => unknown) => P
 /**
  * Checks a handler's arguments, and returns the function that runs one delivery.
  *
- * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
+ * @throws HoldfastError `invalid-argument` for an invalid name, function or option.
  */
 export function createHandler(
-  { maker, limitMs: usualLimitMs }: Platform,
+  { maker, limitMs: usualLimitMs, run: usualRun }: Platform,
   name: string,
   fn: unknown,
   options: CronHandlerOptions,
@@ -139,6 +146,9 @@ export function createHandler(
     waitMs: limitMs === undefined ? MINUTE_MS : limitMs / 2,
     ...(given.attempts !== undefined && { backoff: { firstMs: 1000 } }),
   } as const;
+  // A delivery makes the same checks, but it may come at night.
+  parseRun({ job, ...defaults, ...ANY_FIRING, ...usualRun, ...given }, 0, {});
+  checkClient(maker, options);
 
   return async ({ client, run, origin, giveUp }, work) => {
     const context = createContext(maker, client, options);
@@ -169,12 +179,17 @@ function checkOptions(maker: string, options: CronHandlerOptions) {
   const known = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
   const { store: _store, env: _env, namespace: _namespace, host: _host, onEvent, ...named } = known;
   checkFunction("onEvent", onEvent);
-  checkSignal(named.signal);
   // `undefined` would replace the platform's default with that of `cron.run`.
   const given: typeof named = Object.fromEntries(
     Object.entries(named).filter(([, value]) => value !== undefined),
   );
   return given;
+}
+
+/** Leaves out what depends on variables, which a build may lack: the default namespace, and a store that is missing. */
+function checkClient(maker: string, options: CronHandlerOptions): void {
+  const { store, namespace = DEFAULT_NAMESPACE, ...others } = options;
+  createContext(maker, {}, { ...others, namespace, ...(store !== undefined && { store }) });
 }
 
 function createContext(maker: string, platform: CronOptions, options: CronHandlerOptions): Context {

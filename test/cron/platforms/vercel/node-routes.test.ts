@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import express, { type ErrorRequestHandler, type RequestHandler } from "express";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { createCron } from "../../../../packages/sdk/cron/index.ts";
 import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
@@ -146,6 +147,67 @@ it("withVercelCron has failed if its handler begins a response and then passes o
   await expect(call().then((answer) => answer.text())).rejects.toThrow();
   expect(await states()).toEqual(["failed"]);
   expect(next.mock.calls).toEqual([[error]]);
+});
+
+/** Serves the route in Express, with an error handler that answers later, and with a status that says nothing of the error. */
+function startInExpress(route: RequestHandler) {
+  const onError: ErrorRequestHandler = (error, _req, res, next) =>
+    res.headersSent ? next(error) : void setImmediate(() => res.send("sorry"));
+  return start(
+    (req, res) =>
+      new Promise((resolve) => {
+        const app = express().get("/api/cron", (...args) => resolve(route(...args)));
+        app.use((_req, res) => res.send("the next route")).use(onError)(req, res);
+      }),
+  );
+}
+
+const PASSING_ON: Readonly<Record<string, RequestHandler>> = {
+  "before it answers": (_req, _res, next) => next(new Error("no")),
+  "from a callback": (_req, _res, next) => void setImmediate(() => next(new Error("no"))),
+  "as a text, after it has begun to answer": (_req, res, next) => void res.write("begun", () => next("no")),
+  "as an object, after it has answered": (_req, res, next) => {
+    res.end("done");
+    next({ reason: "no" });
+  },
+};
+
+it.each(Object.entries(PASSING_ON))(
+  "withVercelCron has failed if its handler passes on an error %s",
+  async (_, passOn) => {
+    const handler = vi.fn(passOn);
+    const { call, states } = await startInExpress(
+      withVercelCron("job", handler, { ...options, attempts: 3 }),
+    );
+    await Promise.allSettled([call().then((answer) => answer.text())]);
+    expect(await states()).toEqual(["failed"]);
+    expect(handler).toHaveBeenCalledTimes(1);
+  },
+);
+
+it("vercelCron has failed if its function passes on an error, and leaves the answer to the app", async () => {
+  const route = vercelCron("job", (_run, ...[, , next]: Parameters<RequestHandler>) => next("no"), options);
+  const { call, states } = await startInExpress(route);
+  expect(await (await call()).text()).toBe("sorry");
+  expect(await states()).toEqual(["failed"]);
+});
+
+it.each([undefined, null, "route"])("next(%s) passes on no error", async (value) => {
+  const handler: RequestHandler = (_req, _res, next) => next(value);
+  const { call, states } = await startInExpress(withVercelCron("job", handler, options));
+  expect(await (await call()).text()).toBe("the next route");
+  expect(await states()).toEqual(["succeeded"]);
+});
+
+it("withVercelCron has failed if its handler returns an error, as those of Nuxt may", async () => {
+  const error = new Error("no");
+  const route = withVercelCron("job", (_event: { node: { req: IncomingMessage } }) => error, options);
+  const { call, states } = await start(async (req, res) => {
+    const event = { node: { req, res } };
+    res.end(String((await route(event)) === error));
+  });
+  expect(await (await call()).text()).toBe("true");
+  expect(await states()).toEqual(["failed"]);
 });
 
 it.each(["its caller leaves", "its time is up"])(

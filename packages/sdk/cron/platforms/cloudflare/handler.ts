@@ -7,7 +7,11 @@ import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./occurrence.ts";
 import { type CloudflareContext, finishAllWork } from "./work.ts";
 
-const CLOUDFLARE = { maker: "cloudflareCron", limitMs: TRIGGER_LIMIT_MS };
+const CLOUDFLARE = {
+  maker: "cloudflareCron",
+  limitMs: TRIGGER_LIMIT_MS,
+  run: { lockAtMostForMs: TRIGGER_LIMIT_MS, dialect: "cloudflare" },
+} as const;
 
 /**
  * The run is also the controller, so that an existing `scheduled` handler fits as it is. `Given` is the type that such
@@ -33,7 +37,7 @@ export interface CloudflareJob<Env = unknown, Context = CloudflareContext, Given
  *
  * @param jobs - The jobs by their names.
  * @param options - Options for all jobs.
- * @throws HoldfastError `invalid-argument` for an invalid name, schedule or function, or an unknown option.
+ * @throws HoldfastError `invalid-argument` for an invalid name, schedule, function or option.
  * @example
  * ```ts
  * export default {
@@ -64,7 +68,7 @@ export function cloudflareCron<
  * half times the time until the trigger fires again, and at most 5 minutes. A short run takes about 6 subrequests, and
  * a run of 15 minutes about 13, or 34 if its trigger fires every minute. Waiting for another run takes about 10 more.
  *
- * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
+ * @throws HoldfastError `invalid-argument` for an invalid name, function or option.
  * @example
  * ```ts
  * export default {

@@ -30,7 +30,7 @@ type Deliver = (exchange: Exchange, work: (run: ScheduledRun) => unknown) => Pro
 /**
  * What `vercelCron` and `withVercelCron` share.
  *
- * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
+ * @throws HoldfastError `invalid-argument` for an invalid name, function or option.
  */
 export function createDelivery(
   maker: string,
@@ -38,7 +38,8 @@ export function createDelivery(
   fn: unknown,
   options: CronHandlerOptions,
 ): Deliver {
-  const handle = createHandler({ maker, limitMs: USUAL_LIMIT_MS }, job, fn, options);
+  const platform = { maker, limitMs: USUAL_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
+  const handle = createHandler(platform, job, fn, options);
   // An `env` may have only some variables. Without Vercel's own, a preview would be taken for production.
   const read = (name: string) =>
     readVariable(options.env ?? {}, name) || readVariable(processVariables(), name);
@@ -51,7 +52,7 @@ export function createDelivery(
     const giveUp = new AbortController();
     const firing = {
       client: { host: "vercel" },
-      run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS, ...run },
+      run: { ...platform.run, ...run },
       origin,
       giveUp: giveUp.signal,
     };

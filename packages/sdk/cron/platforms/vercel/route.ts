@@ -22,7 +22,7 @@ import { watchNext } from "./watch-next.ts";
  * minutes) or `waitMs`. The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
  * daily job under `crons`, and 2 for the others there.
  *
- * @throws HoldfastError `invalid-argument` for an invalid name or function, or an unknown option.
+ * @throws HoldfastError `invalid-argument` for an invalid name, function or option.
  * @example
  * ```ts
  * export const GET = vercelCron("report", async ({ signal }) => {
@@ -37,9 +37,13 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
   options: CronHandlerOptions = {},
 ): (input: Input, ...rest: Rest) => Promise<RouteAnswer<Input>> {
   const deliver = createDelivery("vercelCron", job, fn, options);
-  return async (...args) => {
-    const exchange = readExchange("vercelCron", args);
-    const answer = await deliver(exchange, (run) => fn(run, ...args));
+  return async (...given) => {
+    const { args, exchange, throwIfPassedOn } = watchNext(given, readExchange("vercelCron", given));
+    const answer = await deliver(exchange, async (run) => {
+      const result = await fn(run, ...args);
+      throwIfPassedOn();
+      return result;
+    });
     return (exchange.hasAnswered() ? undefined : await exchange.answer(answer)) as RouteAnswer<Input>;
   };
 }
@@ -47,14 +51,15 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
 /**
  * Wraps the handler of a cron route that you have, so that it runs once for each time of each schedule that calls it.
  * The handler gets the arguments that it got before, and what it returns, writes or throws reaches the framework
- * unchanged. Its run has failed if it throws, or answers with a refusal, such as a 401 or a 429, or with any 5xx. A
- * `(req, res)` handler is done when it has returned and has ended its response, even if its caller has left. Does no I/O.
+ * unchanged. Its run has failed if it throws an error, returns one or passes one to `next`, and if it answers with a
+ * refusal, such as a 401 or a 429, or with any 5xx. A `(req, res)` handler is done when it has returned and has ended its
+ * response, even if its caller has left. Does no I/O.
  *
  * Holdfast answers only the requests for which the handler is not called: those without `CRON_SECRET`, duplicates, and
  * those during an outage of the database. These answers, the frameworks and the options are those of
  * {@link vercelCron}.
  *
- * @throws HoldfastError `invalid-argument` for an invalid name or handler, or an unknown option.
+ * @throws HoldfastError `invalid-argument` for an invalid name, handler or option.
  * @example
  * ```ts
  * export const GET = withVercelCron("reminders", async (request: Request) => {
@@ -72,17 +77,22 @@ export function withVercelCron<
   options: CronHandlerOptions = {},
 ): (input: Input, ...rest: Rest) => Promise<Awaited<Result> | RouteAnswer<Input>> {
   const deliver = createDelivery("withVercelCron", job, handler, options);
-  return async (...args): Promise<Awaited<Result> | RouteAnswer<Input>> => {
-    const exchange = readExchange("withVercelCron", args);
+  return async (...given): Promise<Awaited<Result> | RouteAnswer<Input>> => {
+    const { args, exchange, passedOn, throwIfPassedOn } = watchNext(
+      given,
+      readExchange("withVercelCron", given),
+    );
     let latestCall: Promise<Result> | undefined;
     const answer = await deliver(exchange, async (run) => {
       const ended = exchange.ended();
       // The handler's own error comes first.
       ended.catch(() => {});
-      const watched = watchNext(args, exchange);
-      latestCall = (async () => handler(...watched.args))();
+      latestCall = (async () => handler(...args))();
       const result = await latestCall;
-      await awaitEnd(Promise.race([ended, watched.cutOff]), exchange, run);
+      await awaitEnd(Promise.race([ended, passedOn]), exchange, run);
+      throwIfPassedOn();
+      // h3, and so Nuxt, treats a returned error like a thrown one.
+      if (result instanceof Error) throw result;
       return result;
     });
     if (latestCall) return await latestCall;
