@@ -70,6 +70,18 @@ describe("version 1", () => {
     expect(await replayed.rows()).toEqual(await recorded.rows());
   });
 
+  it.each([
+    ["*/5 * * * *", 90],
+    ["0 0 1 1 *", 365 + 90],
+  ])("its call keeps a job with the schedule %s listed for at least %i days", async (schedule, days) => {
+    const { namespace } = newNamespace();
+    const { call } = CALLS.find(({ call, answer }) => call.command === "begin" && answer.reply.attempt === 1);
+    await post(namespace, { ...call, namespace, args: [{ ...call.args[0], schedule }] });
+    const store = objectStore(runtime, { now: () => START_MS + days * 86_400_000 });
+    const { jobs } = await createCron({ store, namespace }).status();
+    expect(jobs).toMatchObject([{ job: "report", schedule }]);
+  });
+
   it("its rows open whole", async () => {
     const { namespace, store, locks, once, cron } = newNamespace("holdfast");
     await loadRecordedRows(namespace);

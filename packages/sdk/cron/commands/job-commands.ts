@@ -30,7 +30,10 @@ import { beginScript, finishScript, removeJobScript, reopenScript } from "./scri
 
 /** Creates the commands for jobs. They take no keys of `once`, whose scripts so stay out of a bundle. Does no I/O. */
 export function jobCommands(store: Store, namespace: string, locks?: InspectsLocks): CronCommands {
-  if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
+  if (isCronStore(store)) {
+    const own = store.cronCommands(store, namespace, locks);
+    return { ...own, begin: (ask, options) => own.begin({ ...ask, listedMs: listedForMs(ask) }, options) };
+  }
 
   const reader = createReader(store, namespace, locks);
   const list = createJobList(store, namespace);

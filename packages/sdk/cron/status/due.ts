@@ -1,4 +1,4 @@
-import { HOUR_MS, MINUTE_MS } from "../../runs/check.ts";
+import { MINUTE_MS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import { MAX_USUAL_DELAY_MS } from "../schedule/derive-time.ts";
 import { parseStored } from "../schedule/schedule.ts";
@@ -10,9 +10,6 @@ export const RECENT_RUNS = 12;
 
 /** How far the scheduler's clock may be ahead of the server's. */
 const SKEW_MS = 5000;
-
-/** Schedulers start a run at most this early. A later time comes from a machine with a wrong date. */
-export const MAX_EARLY_MS = HOUR_MS;
 
 export function hasStarted(run: RunRecord): boolean {
   return run.state !== "skipped";

@@ -1,7 +1,7 @@
-import { DAY_MS } from "../../runs/check.ts";
+import { DAY_MS, MAX_EARLY_MS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import { parseStored, type Schedule } from "../schedule/schedule.ts";
-import { allowedDelayMs, hasStarted, MAX_EARLY_MS, runTime, showsSuccess } from "./due.ts";
+import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
 
 /** The status of a job. Times are the server's. */
 export interface JobStatus {

@@ -1,8 +1,9 @@
-import { listedForMs } from "../../../cron/schedule/retention.ts";
-import type { BeginAsk, BeginReply } from "../../../runs/commands/task-commands.ts";
+import type { StoreBeginAsk } from "../../../runs/commands/cron-store.ts";
+import type { BeginReply } from "../../../runs/commands/task-commands.ts";
 import type { Step } from "../database/database.ts";
 import { addRun, endRun } from "./history.ts";
 import { credibleTime, findPreviousTime, jobs, keepJob, noteStart, type Reservation } from "./job.ts";
+import { legacyListedMs } from "./legacy.ts";
 import {
   type Delivery,
   refuseAsBusy,
@@ -23,7 +24,7 @@ import {
 } from "./task.ts";
 
 /** Starts an attempt under a lease of the task's lock, or says why it cannot. Without a lease, it only says why. */
-export function begin(step: Step, ask: BeginAsk): BeginReply {
+export function begin(step: Step, ask: StoreBeginAsk): BeginReply {
   const { now } = step;
   const known = findTask(step, ask.task);
   const task = known ?? newTask(ask.task);
@@ -86,7 +87,7 @@ function reportStart({ step, ask, task }: Delivery): BeginReply {
   const { now } = step;
   const { attempts: attempt, previousAt = null } = task;
   if ("job" in ask.task) {
-    const keepMs = Math.max(runningKeepMs(ask), listedForMs(ask));
+    const keepMs = Math.max(runningKeepMs(ask), ask.listedMs ?? legacyListedMs(ask));
     const startedAt = task.startedAt ?? now;
     noteStart(step, ask.task.job, ask, startedAt, keepMs);
     addRun(

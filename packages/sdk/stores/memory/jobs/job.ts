@@ -1,4 +1,4 @@
-import { MAX_EARLY_MS } from "../../../cron/status/due.ts";
+import { MAX_EARLY_MS } from "../../../runs/check.ts";
 import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
 import { openTable, type Step } from "../database/database.ts";
 import type { Table } from "../database/table.ts";

@@ -1,4 +1,5 @@
-import type { BeginAsk, BeginReply, SkipReason } from "../../../runs/commands/task-commands.ts";
+import type { StoreBeginAsk } from "../../../runs/commands/cron-store.ts";
+import type { BeginReply, SkipReason } from "../../../runs/commands/task-commands.ts";
 import type { Step } from "../database/database.ts";
 import { addRun, countRefusedOccurrences } from "./history.ts";
 import type { Job, Reservation } from "./job.ts";
@@ -9,7 +10,7 @@ import type { TaskState } from "./task.ts";
 /** A request, and what it is about. A key of `once` has no job. */
 export interface Delivery {
   readonly step: Step;
-  readonly ask: BeginAsk;
+  readonly ask: StoreBeginAsk;
   readonly task: TaskState;
   readonly job: Job | undefined;
 }
