@@ -8,6 +8,7 @@ import { objectStore, PATIENCE, START_MS, watch } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 const MINUTE_MS = 60_000;
+const HOUR_MS = 3_600_000;
 const DAY_MS = 86_400_000;
 
 const runtime = withRuntime();
@@ -105,6 +106,27 @@ it("P9 more rows than a sweep takes at once are all deleted", async () => {
   const { object, idleFor } = newNamespace();
   await object.fill(0, 1100);
   expect(await idleFor(1000 * DAY_MS)).toEqual(EMPTY);
+});
+
+it("a day's sweeps read each row at most five times, also while rows expire one after another", async () => {
+  const { object, once, idleFor } = newNamespace();
+  const keys = 48;
+  for (let key = 1; key <= keys; key++) await once(`event:${key}`, () => 1, { keepForMs: key * HOUR_MS });
+  await object.takeRows();
+  // In steps of an hour, so that no alarm is late.
+  for (let hour = 0; hour < 24; hour++) await idleFor(HOUR_MS);
+  const { read, written } = await object.takeRows();
+  expect(written).toBeGreaterThan(keys / 4);
+  expect(read).toBeLessThanOrEqual(5 * keys);
+});
+
+it("P9 a job stays listed until 90 days after the next time of its schedule, and no longer", async () => {
+  const { cron, idleFor } = newNamespace();
+  await cron.run({ job: "invoices", schedule: "0 0 1 * *", keepForMs: DAY_MS }, () => 1);
+  await idleFor((31 + 90) * DAY_MS - MINUTE_MS);
+  expect((await cron.status()).jobs).toMatchObject([{ job: "invoices", schedule: "0 0 1 * *" }]);
+  await idleFor(2 * MINUTE_MS);
+  expect((await cron.status()).jobs).toEqual([]);
 });
 
 it("P9 a namespace that has become empty works again, with greater tokens, and becomes empty again", async () => {

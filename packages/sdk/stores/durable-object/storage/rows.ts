@@ -41,18 +41,18 @@ export function readRecord({ sql }: Storage, address: number): StoredRecord | un
 
 /** `oldParts`: how many rows the record had before. */
 export function writeRecord(
-  { sql }: Storage,
+  storage: Storage,
   address: number,
   text: string,
   keptUntil: number,
   oldParts: number,
 ): void {
+  const { sql } = storage;
   const parts = split(text);
   const until = Number.isFinite(keptUntil) ? keptUntil : null;
   for (const [index, part] of parts.entries())
     sql.exec("REPLACE INTO holdfast VALUES (?, ?, ?, ?)", address + index, FORMAT_VERSION, until, part);
-  if (oldParts > parts.length)
-    sql.exec("DELETE FROM holdfast WHERE id >= ? AND id < ?", address + parts.length, address + MAX_PARTS);
+  if (oldParts > parts.length) deleteRecord(storage, address, parts.length);
 }
 
 /** The addresses of the records in the first `count` rows from `start` to before `end`. `next` is set if more may follow. */
@@ -75,17 +75,21 @@ export function listAddresses(
   return { addresses, next: rows.length < count || last === undefined ? undefined : last + MAX_PARTS };
 }
 
-/** Deletes the expired records from `start` to before `end`. Returns when the next of the others expires. */
-export function deleteExpired({ sql }: Storage, start: number, end: number, now: number): number {
-  sql.exec("DELETE FROM holdfast WHERE id >= ? AND id < ? AND kept_until < ?", start, end, now);
-  const [row] = sql
-    .exec<{ first: number | null }>(
-      "SELECT min(kept_until) AS first FROM holdfast WHERE id >= ? AND id < ?",
+/** The first `count` records from `start` on. `keptUntil` is `null` for one that never expires. */
+export function listExpiries({ sql }: Storage, start: number, count: number) {
+  return sql
+    .exec<{ address: number; keptUntil: number | null }>(
+      "SELECT id AS address, kept_until AS keptUntil FROM holdfast WHERE id >= ? AND id % ? = 0 ORDER BY id LIMIT ?",
       start,
-      end,
+      MAX_PARTS,
+      count,
     )
     .toArray();
-  return row?.first ?? Number.POSITIVE_INFINITY;
+}
+
+/** Deletes the rows of a record, except for its first `keptParts`. */
+export function deleteRecord({ sql }: Storage, address: number, keptParts = 0): void {
+  sql.exec("DELETE FROM holdfast WHERE id >= ? AND id < ?", address + keptParts, address + MAX_PARTS);
 }
 
 /** Never splits a surrogate pair, since SQLite stores UTF-8. */
