@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createLocks, type LockEvent, quorumStore } from "../../../packages/sdk/core/index.ts";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import {
@@ -9,7 +10,7 @@ import {
 import type { Stub } from "../../../packages/sdk/stores/durable-object/platform.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
 import { callObject, forwardingBinding } from "./support/binding.ts";
-import { callInWorker, START_MS } from "./support/object.ts";
+import { callInWorker, START_MS, watch } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 const runtime = withRuntime();
@@ -112,6 +113,47 @@ describe("a call that fails", () => {
       message: expect.stringContaining(message),
     });
     expect(counts.calls).toBe(1);
+  });
+});
+
+describe("a used-up allowance of the free plan", () => {
+  const usedUp = (what: string, flags = {}) =>
+    objectError(`Exceeded allowed ${what} in Durable Objects free tier.`, flags);
+
+  it.each([
+    usedUp("rows written"),
+    usedUp("rows read", { retryable: true, durableObjectReset: true }),
+    usedUp("volume of requests", { overloaded: true }),
+  ])("is refused with the reason quota, and is not repeated: $message", async (cause) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const fetch = vi.fn(() => Promise.reject(cause));
+    const store = durableObjectStore({ idFromName: String, get: () => ({ fetch }) });
+    const work = vi.fn();
+    const calls = [
+      () => createOnce({ store })("key", work),
+      () => createLocks({ store }).request("name", work),
+      () => createCron({ store }).run({ job: "report", occurrence: "first" }, work),
+    ];
+    for (const call of calls) {
+      fetch.mockClear();
+      const failure = call().catch((error: unknown) => error);
+      await vi.advanceTimersByTimeAsync(120_000);
+      expect(await failure).toMatchObject({ code: "refused", reason: "quota", cause });
+      // The second one would withdraw a start.
+      expect(fetch.mock.calls.length).toBeLessThanOrEqual(2);
+    }
+    expect(work).not.toHaveBeenCalled();
+  });
+
+  it("does not turn a grant that is stored into a refusal, if only the alarm cannot be set", async () => {
+    const object = watch(runtime, "last-row", { now: () => START_MS });
+    const locks = createLocks({ store: durableObjectStore(real), namespace: "last-row" });
+    await object.refuseNextAlarm(usedUp("rows written").message);
+    const lease = await locks.acquire("name");
+    expect(await object.look()).toMatchObject({ rows: 1, alarmAt: null });
+    await lease.release();
+    expect((await object.look()).alarmAt).toBeGreaterThan(START_MS);
   });
 });
 

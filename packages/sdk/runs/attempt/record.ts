@@ -1,5 +1,5 @@
 import { atMost } from "../../core/clock.ts";
-import { hasCode } from "../../core/errors.ts";
+import { hasCode, UnacknowledgedError } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
 import { leaveAfter } from "../../core/lease/held-lease.ts";
 import { trueLoss } from "../../core/lease/true-loss.ts";
@@ -82,5 +82,14 @@ export function withdraw(
   { clock, background }: TaskContext,
   send: (options: RunOptions) => Promise<unknown>,
 ): void {
-  background(keepTrying(clock, WITHDRAW_FOR_MS, send, { background: true }));
+  const sendWithinQuota = (options: RunOptions) =>
+    send(options).catch((error: unknown) => {
+      if (!isPlanUsedUp(error)) throw error;
+    });
+  background(keepTrying(clock, WITHDRAW_FOR_MS, sendWithinQuota, { background: true }));
+}
+
+/** That lasts for the rest of the day or month. A full database, which may stop a script halfway, can pass sooner. */
+function isPlanUsedUp(error: unknown): boolean {
+  return hasCode(error, "refused") && error.reason === "quota" && !(error instanceof UnacknowledgedError);
 }

@@ -32,6 +32,11 @@ interface ObjectError extends Error {
   readonly durableObjectReset?: boolean;
 }
 
+/** Whether one of the free plan's daily allowances is used up: of requests, of rows or of active time. */
+export function isQuotaFailure(error: unknown): boolean {
+  return /Exceeded allowed .* free tier/i.test(String(Object(error).message ?? error));
+}
+
 /**
  * Returns the failure of a call that may be repeated.
  *
@@ -39,11 +44,17 @@ interface ObjectError extends Error {
  */
 export function readFailure(cause: unknown): TryFailure {
   const { message = String(cause), retryable, overloaded, durableObjectReset } = Object(cause) as ObjectError;
+  const text = `the Durable Object failed: ${message.replace(/\.$/, "")}`;
+  // Before the marks: it lasts for the rest of the day, even if the runtime has also reset the object.
+  if (isQuotaFailure(cause))
+    throw new HoldfastError("refused", `${text}. Change the plan, or wait for its next day at 00:00 UTC.`, {
+      cause,
+      reason: "quota",
+    });
   if (overloaded) throw overloadError({ cause });
   // The runtime tells these only by their texts.
   if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))
     throw wrongClass({ cause });
-  const text = `the Durable Object failed: ${message.replace(/\.$/, "")}`;
   if (/SQLITE_FULL/.test(message))
     throw new HoldfastError("refused", `${text}.`, { cause, reason: "out-of-memory" });
   // Each command is safe to repeat, so what would be repeated over Redis needs no mark, such as an "internal error".

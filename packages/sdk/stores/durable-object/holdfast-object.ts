@@ -1,5 +1,6 @@
 import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
 import { type Call, COMMANDS, execute } from "../memory/commands.ts";
+import { isQuotaFailure } from "./failures.ts";
 import { decode } from "./json.ts";
 import type { ObjectState, Socket } from "./platform.ts";
 import { type Answer, encodeAnswer, PROTOCOL_VERSION, versionOf, versionsDiffer } from "./protocol.ts";
@@ -91,7 +92,11 @@ export class HoldfastObject {
     const hasWritten = database.save();
     // The runtime holds messages and the answer back until the writes are durable.
     channels.flush();
-    if (hasWritten) await ensureSweep(storage, now);
+    if (!hasWritten) return answer;
+    // The command is stored, so its caller must not hear that it was refused. A later write sets the alarm.
+    await ensureSweep(storage, now).catch((error) => {
+      if (!isQuotaFailure(error)) throw error;
+    });
     return answer;
   }
 

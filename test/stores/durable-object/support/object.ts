@@ -45,6 +45,7 @@ export function watch(
     sql: (query: string, ...values: unknown[]) => call("sql", query, ...values),
     takeRows: () => call("takeRows"),
     fill: (from: number, to: number) => call("fill", object, from, to),
+    refuseNextAlarm: (message: string) => call("refuseNextAlarm", message),
     mark: () => call("mark"),
     crash: () => expect(call("crash")).rejects.toMatchObject({ durableObjectReset: true }),
     /** Resolves when the object has handled its alarm. */

@@ -121,6 +121,16 @@ export class WatchedObject extends HoldfastObject {
     return this.#state.storage.setAlarm(realNow());
   }
 
+  /** Local workerd has no allowances. So the next setting of the alarm fails with this message instead. */
+  refuseNextAlarm(message: string): void {
+    const { storage } = this.#state;
+    const { setAlarm } = storage;
+    storage.setAlarm = () => {
+      storage.setAlarm = setAlarm;
+      return Promise.reject(new Error(message));
+    };
+  }
+
   /** Sends a mark after all that each socket has been sent, and returns how many. */
   mark(): number {
     const sockets = this.#openSockets();
