@@ -14,6 +14,7 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "test/core/{commands,election,fenced-writes,latch,sharing,waiting}/**/*.test.ts",
       "test/{http,promises,web-locks}/**/*.test.ts",
       "test/{core,cron,lua,once,stores}/*.test.ts",
+      "test/first/first.test.ts",
     ],
     // Nothing in them depends on time, or they use a real server in `quick` as well.
     but: [

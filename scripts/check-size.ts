@@ -6,6 +6,8 @@ import { bundledSize } from "./bundle.ts";
 
 /** About 3 % above what each takes today, so that an import which pulls in too much is noticed. */
 const IMPORTS = {
+  // A promise of the manual, so this limit does not follow what it takes.
+  '{ isFirst } from "holdfast/first"': 16_000,
   '{ createMutexes } from "holdfast/mutex"': 46_600,
   '{ createLocks } from "holdfast"': 59_100,
   '{ createLocks, quorumStore, restStore } from "holdfast"': 69_800,

@@ -38,7 +38,8 @@ export function generate(read: ReadFile = readFile): Map<string, string> {
     const constants = [...sharedPieces(prefix, scripts)].map(
       ([name, text]) => `export const ${name}: string = ${JSON.stringify(text)};\n`,
     );
-    files.set(`${folder}commands/modules.generated.ts`, HEADER + constants.join("\n"));
+    if (constants.length > 0)
+      files.set(`${folder}commands/modules.generated.ts`, HEADER + constants.join("\n"));
   }
   return files;
 }

@@ -14,6 +14,7 @@ export const FOLDERS: Readonly<Record<string, string>> = {
   runs: "runs/",
   once: "once/",
   jobs: "cron/",
+  first: "first/",
 };
 
 /** Returns the text of a file. Tests pass their own, to see what a change of a script does. */
@@ -35,13 +36,19 @@ export function listLuaFiles(): string[] {
 
 /** The paths of a folder's scripts, without its modules. */
 export function listScripts(folder: string): string[] {
-  return luaFilesIn(`${folder}lua/`).filter((path) => !path.includes("/lib/"));
+  return luaFilesIn(`${folder}lua/`).filter((path) => !isModule(path));
+}
+
+function isModule(path: string): boolean {
+  return path.includes("/lib/");
 }
 
 /** The names of all modules, those of `locks` first. */
 export function listModules(): string[] {
   return Object.entries(FOLDERS).flatMap(([prefix, folder]) =>
-    luaFilesIn(`${folder}lua/lib/`).map((path) => `${prefix}.${posix.basename(path, ".lua")}`),
+    luaFilesIn(`${folder}lua/`)
+      .filter(isModule)
+      .map((path) => `${prefix}.${posix.basename(path, ".lua")}`),
   );
 }
 

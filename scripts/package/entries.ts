@@ -14,6 +14,7 @@ export const ENTRIES: Readonly<Record<string, string>> = {
   "./redis/ioredis": "sdk/stores/redis/ioredis/index.ts",
   "./redis/node-redis": "sdk/stores/redis/node-redis/index.ts",
   "./web-locks": "sdk/web-locks/index.ts",
+  "./first": "sdk/first/index.ts",
   "./once": "sdk/once/index.ts",
   "./idempotency": "sdk/http/index.ts",
   "./idempotency/express": "sdk/http/express/index.ts",

@@ -34,6 +34,7 @@ export const HOUSE: Readonly<Record<string, Room>> = {
   "sdk/web-locks": { uses: ["sdk/core"], floors: ["."] },
   "sdk/runs": { uses: ["sdk/core"], floors: [".", "commands results", "context.ts", "attempt"] },
   "sdk/once": { uses: ["sdk/core", "sdk/runs"], floors: ["commands", "."] },
+  "sdk/first": { uses: ["sdk/core", "sdk/runs", "sdk/once/missing-value.ts"], floors: ["commands", "."] },
   "sdk/http": {
     uses: ["sdk/core", "sdk/runs", "sdk/once"],
     floors: [".", "fetch node hono/follow", "index.ts express fastify hono"],
@@ -51,7 +52,7 @@ export const HOUSE: Readonly<Record<string, Room>> = {
     ],
   },
   "sdk/stores/memory": {
-    uses: ["sdk/core", "sdk/runs", "sdk/once", "sdk/cron"],
+    uses: ["sdk/core", "sdk/runs", "sdk/once", "sdk/first", "sdk/cron"],
     floors: ["database", "lock", "jobs", ".", "client", "memory-store.ts", "index.ts"],
   },
   "sdk/stores/durable-object": {

@@ -9,6 +9,7 @@ import {
   restStore,
   type Store,
 } from "../../packages/sdk/core/index.ts";
+import { isFirst } from "../../packages/sdk/first/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { cronClient } from "../cron/client.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
@@ -91,6 +92,14 @@ onRealEngine("a token with the documented rights", (f) => {
       await subscribe?.("holdfast:wake:x", () => {}, AbortSignal.timeout(1000));
     });
 
+    it("isFirst works with four of those rights", async () => {
+      const rights = ["+eval", "+evalsha", "+get", "+set"];
+      expect(documented).toEqual(expect.arrayContaining(rights));
+      await restrict(...documented.filter((rule) => !rule.startsWith("+") || rights.includes(rule)));
+      const [key, options] = [f.name(), { forMs: 600_000, store: storeOf(f.gateway) }];
+      expect([await isFirst(key, options), await isFirst(key, options)]).toEqual([true, false]);
+    });
+
     it.each(["+eval", "+evalsha", "+time", "+set", "~holdfast:*"])(
       "without %s, acquire rejects with unauthorized, without a retry and without a secret in the error",
       async (rule) => {
@@ -156,7 +165,7 @@ onRealEngine("a token with the documented rights", (f) => {
 });
 
 it("the documentation lists exactly the commands that the scripts call", () => {
-  const scripts = globSync("packages/sdk/core/lua/**/*.lua", {
+  const scripts = globSync("packages/sdk/{core,first}/lua/**/*.lua", {
     cwd: new URL("../..", import.meta.url),
   });
   const calls = scripts.flatMap((script) => read(script).match(/redis\.p?call\([^,)]+/g) ?? []);

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import * as generated from "../../packages/sdk/core/commands/scripts.generated.ts";
 import { KEY_LOCKING, type Reply, type Script } from "../../packages/sdk/core/store/index.ts";
 import * as ofCron from "../../packages/sdk/cron/commands/scripts.generated.ts";
+import * as ofFirst from "../../packages/sdk/first/commands/scripts.generated.ts";
 import * as ofOnce from "../../packages/sdk/once/commands/scripts.generated.ts";
 import * as ofRuns from "../../packages/sdk/runs/commands/scripts.generated.ts";
 import { generate } from "../../scripts/lua/generate.ts";
@@ -10,7 +11,7 @@ import { locate } from "../../scripts/lua/locate.ts";
 import { readFile } from "../../scripts/lua/sources.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
-const scripts: Script[] = [generated, ofRuns, ofOnce, ofCron].flatMap((file) => Object.values(file));
+const scripts: Script[] = [generated, ofRuns, ofOnce, ofCron, ofFirst].flatMap((file) => Object.values(file));
 
 describe("scripts", () => {
   it.each([...generate()])("in %s are those of the Lua files", (path, text) => {
@@ -137,6 +138,7 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
     ],
     not: [[0, "stale"]],
   },
+  { name: "first", last: [1], not: [0] },
   { name: "forget", last: [["forgotten", 1]], not: [["running", 1]] },
   { name: "begin", last: [["began", 1, 1, ""]], not: [["running", 1, 1]] },
   { name: "begin-once", last: [["began", 1, 1, ""]], not: [["running", 1, 1]] },

@@ -29,8 +29,11 @@ export const TOPICS: readonly Topic[] = [
   {
     file: "once",
     title: "Work that runs once",
-    sources: ["sdk/once/"],
-    first: ["createOnce", "Once", "OnceOptions", "OnceOutcome", "OnceRun", "CreateOnceOptions"],
+    sources: ["sdk/once/", "sdk/first/"],
+    first: [
+      ...["createOnce", "Once", "OnceOptions", "OnceOutcome", "OnceRun", "CreateOnceOptions"],
+      ...["isFirst", "IsFirstOptions"],
+    ],
   },
   {
     file: "idempotency",

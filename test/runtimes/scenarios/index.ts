@@ -1,5 +1,6 @@
 import { abort, acquire, errors, fences, mutexEntry, upstash } from "./acquire.ts";
 import { client } from "./client.ts";
+import { first } from "./first.ts";
 import { contend, wakeUp } from "./hand-over.ts";
 import { expire, renew, taken } from "./lease-life.ts";
 import { memory } from "./memory.ts";
@@ -21,6 +22,7 @@ export const scenarios: readonly Scenario[] = [
   lazy(AWAIT_USING, async () => (await import("./await-using.ts")).awaitUsing),
   errors,
   mutexEntry,
+  first,
   upstash,
   webLocks,
   memory,

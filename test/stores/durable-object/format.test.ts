@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
+import { isFirst } from "../../../packages/sdk/first/index.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
 import { decode, encode } from "../../../packages/sdk/stores/durable-object/json.ts";
 import {
@@ -19,12 +20,14 @@ import type { Fetched } from "./support/wire.ts";
 
 // The fixture is a recording of version 1: calls a millisecond apart with their answers, and the rows that they left.
 // Never change it. If a test of it fails, deployed Workers and objects would too: read the earlier form as well.
+// A command that was added later continues the recording, in files of its own.
 
 const linesOf = (file: string) =>
   readFileSync(new URL(`fixture/${file}`, import.meta.url), "utf8")
     .trim()
     .split("\n");
-const CALLS = linesOf("calls-1.jsonl").map((line) => JSON.parse(line));
+const RECORDINGS = ["1", "1-first"];
+const CALLS = RECORDINGS.flatMap((name) => linesOf(`calls-${name}.jsonl`)).map((line) => JSON.parse(line));
 
 const runtime = withRuntime();
 
@@ -57,7 +60,8 @@ async function post(object: string, call: unknown, version = 1, now = START_MS):
 }
 
 async function loadRecordedRows(namespace: string): Promise<void> {
-  for (const statement of linesOf("rows-1.sql")) await watch(runtime, namespace).sql(statement);
+  for (const statement of RECORDINGS.flatMap((name) => linesOf(`rows-${name}.sql`)))
+    await watch(runtime, namespace).sql(statement);
 }
 
 describe("version 1", () => {
@@ -98,6 +102,7 @@ describe("version 1", () => {
       outcome: "remembered",
       result: { at: new Date(0), euro: "€" },
     });
+    expect(await isFirst("poll", { forMs: 1000, store })).toBe(false);
     expect(await cron.history("report")).toMatchObject([{ state: "succeeded", metadata: { $: "Map" } }]);
     expect((await cron.status()).jobs).toMatchObject([{ job: "report", schedule: "0 0 * * *" }]);
   });

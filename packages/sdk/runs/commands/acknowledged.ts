@@ -10,6 +10,9 @@ export const began: Rule = (reply) => Array.isArray(reply) && reply[0] === "bega
 export const recorded: Rule = (reply, [, , state]) =>
   Array.isArray(reply) && reply[0] === "recorded" && state !== "withdrawn";
 
+/** Also for a repetition, whose first execution may not have reached the replicas. */
+export const wasFirst: Rule = (reply) => reply === 1;
+
 export const forgotten: Rule = (reply) => Array.isArray(reply) && reply[0] === "forgotten";
 
 /** The replies of scripts that also work on the lock are pairs: see `work.ts` in holdfast. */

@@ -4,6 +4,7 @@ import { buildKeys } from "../../core/names.ts";
 import type { Task } from "../../runs/commands/task-commands.ts";
 import type { Database, Step } from "./database/database.ts";
 import { names } from "./database/names.ts";
+import { first } from "./first.ts";
 import { guard } from "./guard.ts";
 import { begin } from "./jobs/begin.ts";
 import { finish } from "./jobs/finish.ts";
@@ -47,6 +48,8 @@ export const COMMANDS = {
   "acquire-and-read": acquireAndRead,
   "write-and-release": writeAndRelease,
   guard,
+
+  first,
 
   "acquire-and-begin": acquireAndBegin,
   "finish-and-release": finishAndRelease,

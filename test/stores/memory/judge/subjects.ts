@@ -1,3 +1,4 @@
+import { first } from "./first.ts";
 import { guard } from "./guard.ts";
 import { jobs, once } from "./jobs/draw.ts";
 import type { Subject } from "./judge.ts";
@@ -9,6 +10,7 @@ export const SUBJECTS: Readonly<Record<string, Subject<unknown>>> = {
   semaphores: locks("semaphore"),
   latches: locks("latch"),
   "guarded keys": guard,
+  isFirst: first,
   jobs,
   once,
 };

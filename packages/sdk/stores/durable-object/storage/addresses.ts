@@ -25,6 +25,7 @@ const SECTIONS: Readonly<Record<TableName, number>> = {
   values: 3,
   fences: 3,
   receipts: 4,
+  firsts: 5,
 };
 
 export function addressOf(table: TableName, key: string): number {

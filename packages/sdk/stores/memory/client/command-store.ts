@@ -2,6 +2,7 @@ import type { CommandStore } from "../../../core/commands/command-store.ts";
 import type { GuardStore } from "../../../core/commands/guard-command.ts";
 import { invalid } from "../../../core/errors.ts";
 import type { Reply, RunOptions, Store } from "../../../core/store/store.ts";
+import type { FirstStore } from "../../../first/commands/first-command.ts";
 import type { OnceStore } from "../../../once/commands/once-commands.ts";
 import type { CronStore } from "../../../runs/commands/cron-store.ts";
 import type { Call } from "../commands.ts";
@@ -18,7 +19,7 @@ export function commandStore(
   maker: string,
   deliver: (call: Call, options: RunOptions) => Promise<unknown>,
 ): Store {
-  const store: CommandStore & GuardStore & CronStore & OnceStore = {
+  const store: CommandStore & GuardStore & CronStore & OnceStore & FirstStore = {
     run(script, _keys, _args, options = {}) {
       const { call } = script as Partial<CallScript>;
       return call ? (deliver(call, options) as Promise<Reply>) : Promise.reject(noLua(maker, script.name));
@@ -35,6 +36,8 @@ export function commandStore(
     surveyNames: (outer, namespace, names, options) =>
       sender(outer, namespace)("list-locks", [names], options),
     guardCommand: (outer) => (request, options) => sender(outer, "")("guard", [request], options),
+    firstCommand: (outer, namespace) => (request, options) =>
+      sender(outer, namespace)("first", [request], options),
   };
   return store;
 }

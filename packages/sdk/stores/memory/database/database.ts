@@ -2,7 +2,15 @@ import { storedChannel } from "../../../core/commands/channels.ts";
 import { type Channels, createChannels } from "./channels.ts";
 import { type Expiring, MapTable, type Table } from "./table.ts";
 
-export type TableName = "names" | "tasks" | "jobs" | "histories" | "values" | "fences" | "receipts";
+export type TableName =
+  | "names"
+  | "tasks"
+  | "jobs"
+  | "histories"
+  | "values"
+  | "fences"
+  | "receipts"
+  | "firsts";
 
 /**
  * What commands work on: maps in memory, or the storage of a Durable Object. The object stores the values of the tables

@@ -1,0 +1,34 @@
+import { garbage } from "../../core/commands/replies.ts";
+import { encodeName } from "../../core/names.ts";
+import type { RunOptions, Store } from "../../core/store/store.ts";
+import { firstScript } from "./scripts.generated.ts";
+
+export interface FirstRequest {
+  readonly key: string;
+  /** The same in each repetition of a request, and in no other call. */
+  readonly callId: string;
+  readonly forMs: number;
+}
+
+/** Resolves to whether the key belongs to this call. */
+export type FirstCommand = (request: FirstRequest, options: RunOptions) => Promise<boolean>;
+
+/** A store that implements the command itself, as a `CommandStore` does for locks. */
+export interface FirstStore extends Store {
+  firstCommand(store: Store, namespace: string): FirstCommand;
+}
+
+export function firstCommand(store: Store, namespace: string): FirstCommand {
+  if ("firstCommand" in store) return (store as FirstStore).firstCommand(store, namespace);
+  return async ({ key, callId, forMs }, options) => {
+    const reply = await store.run(firstScript, [firstKey(namespace, key)], [callId, String(forMs)], options);
+    // Any other reply must not pass for a duplicate, whose work is skipped.
+    if (reply !== 0 && reply !== 1) throw garbage();
+    return reply === 1;
+  };
+}
+
+/** No key of a lock, of `once` or of a job has this ending, so one name can be used with all of them. */
+export function firstKey(namespace: string, key: string): string {
+  return `${namespace}:{${encodeName(key)}}:first`;
+}

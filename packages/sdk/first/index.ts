@@ -1,0 +1,1 @@
+export { type IsFirstOptions, isFirst } from "./is-first.ts";

@@ -1,0 +1,45 @@
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import {
+  type RedisCluster,
+  type RedisServer,
+  realRedis,
+  startRedisCluster,
+  startRedisServer,
+} from "../../../dev/testing/node/index.ts";
+import type { Reply, Store } from "../../core/index.ts";
+import { isFirst } from "../../first/index.ts";
+import { clusterStores, singleStores, testClients } from "./test-clients.ts";
+
+const clients = testClients();
+
+/** Two clients ask for the same keys, which lie on all masters of a cluster. */
+async function expectOneFirstForEachKey(stores: readonly Store[]): Promise<void> {
+  const ask = (key: string) => Promise.all(stores.map((store) => isFirst(key, { forMs: 600_000, store })));
+  const answers = await Promise.all(Array.from({ length: 12 }, () => ask(crypto.randomUUID())));
+  for (const pair of answers) expect(pair.sort()).toEqual([false, true]);
+}
+
+describe.runIf(realRedis())("isFirst", () => {
+  let server: RedisServer;
+  let cluster: RedisCluster;
+  beforeAll(async () => {
+    [server, cluster] = await Promise.all([startRedisServer(), startRedisCluster({ masters: 3 })]);
+  });
+  afterAll(() => Promise.all([server?.stop(), cluster?.stop()]));
+
+  test.each(Object.entries(singleStores(clients)))("works over %s", async (_, make) => {
+    await expectOneFirstForEachKey([await make(server), await make(server)]);
+  });
+
+  test.each(Object.entries(clusterStores(clients)))("works over %s on a cluster", async (_, make) => {
+    await expectOneFirstForEachKey([await make(cluster), await make(cluster)]);
+  });
+
+  test("works over a store of one's own, which only runs scripts", async () => {
+    const client = clients.ioredis(server);
+    const store: Store = {
+      run: ({ source }, keys, args) => client.eval(source, keys.length, ...keys, ...args) as Promise<Reply>,
+    };
+    await expectOneFirstForEachKey([store, store]);
+  });
+});

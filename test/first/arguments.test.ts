@@ -1,0 +1,55 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { quorumStore, restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { type IsFirstOptions, isFirst } from "../../packages/sdk/first/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+
+const forMs = 600_000;
+const fetch = vi.fn();
+const nodeAt = (port: number) => restStore({ url: `http://127.0.0.1:${port}`, token: "a-token", fetch });
+const store = nodeAt(1);
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+it.each<[string, unknown, unknown, RegExp]>([
+  ["a missing key", undefined, { forMs, store }, /key must be a string of 1 to 400/],
+  ["an empty key", "", { forMs, store }, /key must be a string/],
+  ["a long key", "k".repeat(401), { forMs, store }, /key must be a string/],
+  ["no options", "key", undefined, /isFirst\(key, \{ forMs: 600_000 \}\)/],
+  ["a time in the place of the options", "key", forMs, /isFirst\(key, \{ forMs: 600_000 \}\)/],
+  ["no time", "key", { store }, /forMs must be a whole number of milliseconds/],
+  ["a time of 0", "key", { forMs: 0, store }, /forMs must be .* from 10 to 31622400000, not 0/],
+  ["an endless time", "key", { forMs: Number.POSITIVE_INFINITY, store }, /not Infinity/],
+  ["an option of locks", "key", { ttlMs: forMs, store }, /unknown isFirst option "ttlMs"; known are forMs/],
+  ["a wrong namespace", "key", { forMs, store, namespace: "a b" }, /namespace must be/],
+  ["a wrong signal", "key", { forMs, store, signal: {} }, /signal must be an AbortSignal/],
+  ["store: undefined", "key", { forMs, store: undefined }, /isFirst needs a store/],
+  ["store and env", "key", { forMs, store, env: {} }, /store or env, not both/],
+  ["an env without a database", "key", { forMs, env: {} }, /UPSTASH_REDIS_REST_URL/],
+  ["a quorum", "key", { forMs, store: quorumStore([1, 2, 3].map(nodeAt)) }, /Pass the store of one database/],
+])("refuses %s before any request", async (_, key, options, message) => {
+  await expect(isFirst(key as string, options as IsFirstOptions)).rejects.toMatchObject({
+    code: "invalid-argument",
+    message: expect.stringMatching(message),
+  });
+  expect(fetch).not.toHaveBeenCalled();
+});
+
+it("warns once of a key that was made from a missing value, without quoting the key", async () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  const options = { forMs, store: memoryStore() };
+  expect(await isFirst("annulled", options)).toBe(true);
+  expect(await isFirst(`secret:${undefined}`, options)).toBe(true);
+  expect(await isFirst(`secret:${undefined}`, options)).toBe(false);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('a key of isFirst contains "undefined"')]]);
+  expect(warn.mock.calls.join()).not.toContain("secret");
+});
+
+it("a wrapper of the memory store sees each request, and may repeat it", async () => {
+  const inner = memoryStore();
+  const run = vi.fn<Store["run"]>((...request) => inner.run(...request).then(() => inner.run(...request)));
+  const options = { forMs, store: { ...inner, run } };
+  expect([await isFirst("key", options), await isFirst("key", options)]).toEqual([true, false]);
+  expect(run).toHaveBeenCalledTimes(2);
+});
