@@ -1,0 +1,99 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { modulesOf } from "./page-modules.ts";
+
+// The polls of the cron guides for Cloudflare and Vercel, as printed, under virtual time.
+
+const { path } = modulesOf(["docs/guides/cron/cloudflare.md", "docs/guides/cron/vercel.md"]);
+const worker = (await import(path("poll.ts"))).default;
+const { GET } = await import(path("poll-route.ts"));
+
+const MINUTE_MS = 60_000;
+const POLL_URL = "https://feeds.test/poll";
+const SECRET = "0123456789abcdef";
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+onEveryEngine("a frequent poll", (f) => {
+  let polls: number;
+  /** The start of the current minute, which is 58 seconds old when a test begins. */
+  let minute: number;
+  /** What the database answers instead of its reply. */
+  let outage: (() => Response) | undefined;
+
+  beforeEach(async () => {
+    [polls, outage] = [0, undefined];
+    minute = Math.ceil(Date.now() / MINUTE_MS) * MINUTE_MS;
+    await sleep(minute + 58_000 - Date.now());
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
+    vi.stubEnv("POLL_URL", POLL_URL);
+    vi.stubEnv("CRON_SECRET", SECRET);
+    vi.spyOn(console, "error").mockImplementation(() => {});
+    const toDatabase = fetch;
+    vi.stubGlobal("fetch", async (url: string, init?: RequestInit) => {
+      if (url !== POLL_URL) return outage?.() ?? toDatabase(url, init);
+      polls++;
+      return new Response();
+    });
+  });
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.unstubAllGlobals();
+    vi.restoreAllMocks();
+  });
+
+  const trigger = (scheduledTime: number, cron = "* * * * *") =>
+    worker.scheduled({ cron, scheduledTime }, { ...process.env });
+  const request = (authorization: string): Promise<Response> =>
+    GET(new Request("https://app.example/cron/poll", { headers: { authorization } }));
+
+  describe.each([
+    { platform: "Cloudflare", deliver: trigger },
+    { platform: "Vercel", deliver: () => request(`Bearer ${SECRET}`) },
+  ])("on $platform", ({ deliver }) => {
+    it("runs each minute once, also if the duplicate comes in the next minute", async () => {
+      for (const count of [1, 2, 3]) {
+        await deliver(minute);
+        await sleep(5000);
+        // Cloudflare's time may lie some seconds into its minute.
+        await deliver(minute + 2000);
+        expect(polls).toBe(count);
+        minute += MINUTE_MS;
+        await sleep(MINUTE_MS - 5000);
+      }
+    });
+
+    it.each([
+      { cause: "an outage", status: 503, error: "Service Unavailable" },
+      { cause: "a used-up quota", status: 400, error: "ERR max requests limit exceeded. Limit: 500000" },
+    ])("runs despite $cause, and logs it", async ({ status, error }) => {
+      outage = () => Response.json({ error }, { status });
+      await deliver(minute);
+      expect(polls).toBe(1);
+      expect(console.error).toHaveBeenCalledOnce();
+    });
+
+    it("does not hide a wrong token", async () => {
+      vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", "another-token");
+      await expect(deliver(minute)).rejects.toMatchObject({ code: "unauthorized" });
+      expect(polls).toBe(0);
+    });
+  });
+
+  it("on Cloudflare, two triggers of one minute both run", async () => {
+    await trigger(minute);
+    await trigger(minute, "*/1 * * * *");
+    expect(polls).toBe(2);
+  });
+
+  it("on Vercel, a request without the secret takes no run, also while the secret is not set", async () => {
+    expect((await request("Bearer another")).status).toBe(401);
+    vi.stubEnv("CRON_SECRET", undefined);
+    for (const header of ["Bearer undefined", "Bearer ", ""])
+      expect((await request(header)).status).toBe(401);
+    vi.stubEnv("CRON_SECRET", SECRET);
+    expect(polls).toBe(0);
+    expect(await (await request(`Bearer ${SECRET}`)).json()).toEqual({ ran: true });
+  });
+});
