@@ -1,5 +1,11 @@
-import { expect, it, vi } from "vitest";
-import { createLocks, LockLostError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { describe, expect, it, vi } from "vitest";
+import {
+  createLocks,
+  type Lease,
+  LockLostError,
+  type Locks,
+  restStore,
+} from "../../packages/sdk/core/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
@@ -44,7 +50,7 @@ onEveryEngine("close() while a function runs", (f) => {
   }
 
   it.each(Object.entries(RUNNING))(
-    "aborts the signal of %s, and keeps its lock to its end",
+    "keeps the lock of %s to its end, and aborts its signal unless its result is written",
     async (kind, call) => {
       const [name, idle] = [f.name(), f.name()];
       const { locks } = f.client();
@@ -52,9 +58,9 @@ onEveryEngine("close() while a function runs", (f) => {
       const { signal, finish, result } = await start(call, locks, name);
       const started = performance.now();
       const closed = locks.close();
-      expect(signal.aborted).toBe(true);
+      expect(signal.aborted).toBe(!(kind in WRITING));
       await vi.waitFor(async () => expect(await isHeld(idle)).toBe(false));
-      expect(await isHeld(name)).toBe(true);
+      expect([await isHeld(name), signal.aborted]).toEqual([true, !(kind in WRITING)]);
       finish();
       await closed;
       expect(performance.now() - started).toBeLessThan(3500);
@@ -74,7 +80,7 @@ onEveryEngine("close() while a function runs", (f) => {
     const { signal, finish } = await start(call, locks, key);
     const closed = locks.close();
     const repeat = () => createOnce({ store })(key, () => "second", { waitMs: 0 });
-    expect(signal.aborted).toBe(true);
+    expect(signal.aborted).toBe(false);
     await vi.waitFor(async () => expect(await isHeld(idle)).toBe(false));
     await expect(repeat()).rejects.toMatchObject({ code: "timeout" });
     finish();
@@ -142,7 +148,62 @@ onEveryEngine("close() while a function runs", (f) => {
     expect([await f.gateway.command("GET", key), await result]).toEqual(["mine", "mine"]);
   });
 
-  it("renews the lease for four seconds, and then releases it and writes nothing", async () => {
+  it.each(Object.entries(WRITING))(
+    "aborts %s after four seconds, lets it clean up under its lock, and writes nothing",
+    async (_, call) => {
+      const name = f.name();
+      const { locks } = f.client();
+      const { signal, finish, result } = await start(call, locks, name);
+      const started = performance.now();
+      const closed = locks.close();
+      await new Promise((resolve) => signal.addEventListener("abort", resolve));
+      expect(performance.now() - started).toBeGreaterThan(3900);
+      expect(await isHeld(name)).toBe(true);
+      finish();
+      await expect(result).rejects.toBe(signal.reason);
+      await closed;
+      expect([await f.gateway.command("GET", name), await isHeld(name)]).toEqual([null, false]);
+    },
+  );
+
+  describe("that has logged its lease", () => {
+    const logging = (work: Work) => (lease: Lease) => {
+      JSON.stringify({ lease });
+      return work(lease.signal).then(() => "rotated");
+    };
+    const update: Call = (locks, name, work) => locks.update(name, (_, lease) => logging(work)(lease));
+    const request: Call = (locks, name, work) => locks.request(name, logging(work));
+
+    it.each([
+      { kind: "update", call: update, isAborted: false, value: "rotated" },
+      { kind: "request", call: request, isAborted: true, value: null },
+    ])("waits for $kind all the same", async ({ call, isAborted, value }) => {
+      const name = f.name();
+      const { locks } = f.client();
+      const { signal, finish } = await start(call, locks, name);
+      const closed = locks.close();
+      expect(signal.aborted).toBe(isAborted);
+      setTimeout(finish, 200);
+      await closed;
+      expect([await f.gateway.command("GET", name), await isHeld(name)]).toEqual([value, false]);
+    });
+
+    it("ends an update that takes too long, and leaves the lease of a request to a possible adopter", async () => {
+      const [key, name] = [f.name(), f.name()];
+      const { locks } = f.client();
+      const updating = await start(update, locks, key);
+      const requesting = await start(request, locks, name);
+      await locks.close();
+      expect([updating.signal.aborted, await isHeld(key), await isHeld(name)]).toEqual([true, false, true]);
+      updating.finish();
+      requesting.finish();
+      await expect(updating.result).rejects.toBeInstanceOf(LockLostError);
+      await requesting.result;
+      expect(await f.gateway.command("GET", key)).toBeNull();
+    });
+  });
+
+  it("renews the lease of a function that ignores its signal for 4.5 seconds, and then releases it and writes nothing", async () => {
     const key = f.name();
     const { locks } = f.client();
     const short: Call = (locks, name, work) =>
@@ -151,7 +212,7 @@ onEveryEngine("close() while a function runs", (f) => {
     const started = performance.now();
     const closed = locks.close();
     await f.client().locks.acquire(key);
-    expect(performance.now() - started).toBeGreaterThan(3900);
+    expect(performance.now() - started).toBeGreaterThan(4400);
     await closed;
     expect(performance.now() - started).toBeLessThan(5000);
     finish();

@@ -8,6 +8,7 @@ export {
 } from "../once/index.ts";
 export type { Attempt, Backoff } from "../runs/attempt/plan.ts";
 export { TASK_LIMITS } from "../runs/check.ts";
+export type { Closable } from "../runs/closing.ts";
 export { taskLock } from "../runs/commands/keys.ts";
 export type {
   AttemptEnd,

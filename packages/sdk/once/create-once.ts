@@ -1,6 +1,7 @@
 import { carriesWork } from "../core/calls/work.ts";
 import { invalid } from "../core/errors.ts";
-import { withNamedErrors } from "../runs/attempt/name-errors.ts";
+import { runCall } from "../runs/attempt/call.ts";
+import type { Closable } from "../runs/closing.ts";
 import {
   backendContext,
   type CronBackend,
@@ -64,7 +65,7 @@ export interface Once extends OnceCall {
  * const { result } = await once(`charge:${order.id}`, () => charge(order));
  * ```
  */
-export function createOnce(options: CreateOnceOptions = {}): Once {
+export function createOnce(options: CreateOnceOptions = {}): Once & Closable {
   return onceOver(contextWith("createOnce", options, keyCommands));
 }
 
@@ -73,11 +74,11 @@ export function createOnce(options: CreateOnceOptions = {}): Once {
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  */
-export function createOnceOver(backend: CronBackend, options: CronClientOptions = {}): Once {
+export function createOnceOver(backend: CronBackend, options: CronClientOptions = {}): Once & Closable {
   return onceOver(backendContext("createOnceOver", backend, options));
 }
 
-function onceOver(context: TaskContext): Once {
+function onceOver(context: TaskContext): Once & Closable {
   const { clock, commands } = context;
   const { createTryStart, requestsPerTry } = chooseRequests(context);
   const createWait = createWaits(clock, commands.subscribe, requestsPerTry);
@@ -88,19 +89,19 @@ function onceOver(context: TaskContext): Once {
     options: Partial<SkippingOnceOptions<T>> = {},
   ) {
     if (typeof fn !== "function") throw invalid("once needs a function: once(key, fn).");
-    const plan = parseOnce(key, options);
-    return withNamedErrors(plan, fn, (work) =>
+    return runCall(context, parseOnce(key, options), fn, (plan, work) =>
       callOnce(context, plan, createTryStart(plan), createWait(plan), work),
     );
   }
 
-  const methods: Pick<Once, "peek" | "forget"> = {
+  const methods: Pick<Once, "peek" | "forget"> & Closable = {
     peek: (key) => peek(context, key),
     // `keys.map(once.forget)` passes an index.
     forget: (key, options) => forget(context, key, typeof options === "number" ? {} : (options ?? {})),
+    close: () => context.open.closing.close(),
   };
   // Only a call with `whenRunning` can be skipped.
-  return Object.assign(once, methods) as Once;
+  return Object.assign(once, methods) as Once & Closable;
 }
 
 function chooseRequests(context: TaskContext) {

@@ -1,5 +1,5 @@
 import { hasCode } from "../core/errors.ts";
-import { trueLoss } from "../core/lease/true-loss.ts";
+import { isGivenUp } from "../core/lease/begin-work.ts";
 import { runAttempt, type StartedAttempt } from "../runs/attempt/attempt.ts";
 import type { EndRecord, Finish } from "../runs/attempt/record.ts";
 import type { TaskContext } from "../runs/context.ts";
@@ -38,7 +38,7 @@ export async function runOnce<T>(
       failure = describeError(error);
       throw error;
     }
-    const encoded = await encode(value, plan.maxResultLength, trueLoss(run.lease));
+    const encoded = await encode(value, plan.maxResultLength, run.lease.signal);
     if (isUndoneResponse(value)) {
       failure = describeResponse(value, encoded);
       throw new FailedResponse(value);
@@ -54,9 +54,10 @@ export async function runOnce<T>(
 
   const finish: Finish = async (record, options) => {
     const send = (complete: EndRecord) => started.finish(complete, options);
+    const isCancelled = plan.callerSignal?.aborted || isGivenUp(started.lease);
     const state = await (record.state === "succeeded"
       ? recordSuccess(send, record, returned?.encoded)
-      : recordFailure(send, record, failure, plan.signal));
+      : recordFailure(send, record, failure, isCancelled));
     recorded = state === "recorded";
     return state;
   };
@@ -84,14 +85,10 @@ async function recordSuccess(send: Send, record: EndRecord, encoded: EncodedResu
   return record.keepForMs === 0 ? "recorded" : state;
 }
 
-async function recordFailure(
-  send: Send,
-  record: EndRecord,
-  details: string | null,
-  signal: AbortSignal | undefined,
-) {
-  // The error of a cancelled call concerns its caller alone. With no error to share, a waiting call runs next.
-  if (signal?.aborted) return send({ ...record, error: null });
+async function recordFailure(send: Send, record: EndRecord, details: string | null, isCancelled: boolean) {
+  // The error of a call that was cancelled or closed concerns its caller alone. With no error to share, a waiting call
+  // runs next.
+  if (isCancelled) return send({ ...record, error: null });
   try {
     return await send({ ...record, result: details });
   } catch (error) {

@@ -10,6 +10,7 @@ import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
+import { awaitedOnClose, type Closable, createOpenRuns, type OpenRuns } from "./closing.ts";
 import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands/task-commands.ts";
 import { type InspectsLocks, inspectLocks, type LockState } from "./commands/task-reader.ts";
 
@@ -87,6 +88,7 @@ export interface Context<Commands = CronCommands> {
   readonly host: string | null;
   readonly emit: (event: RunEvent) => void;
   readonly background: (work: Promise<unknown>) => void;
+  readonly open: OpenRuns;
 }
 
 /** The context of `once`. It has no commands on jobs, which would bring the parser of schedules into its bundle. */
@@ -123,7 +125,7 @@ export function contextWith<Commands extends TaskCommands>(
     const [state] = await inspectLocks(store, namespace.current(), [name], {});
     return state as LockState;
   };
-  const context = createContext(maker, { commands, locks: { ...mutexes, inspect } }, rest);
+  const context = createContext(maker, { commands, locks: { ...mutexes, inspect } }, rest, mutexes);
   return { ...context, database: { store, namespace, locks: mutexes, emit: emitter(rest.onEvent) } };
 }
 
@@ -137,6 +139,7 @@ function createContext<Commands>(
   maker: string,
   { commands, locks }: Pick<Context<Commands>, "commands" | "locks">,
   { host, onEvent, waitUntil, clock = systemClock }: CronClientOptions,
+  ownLocks?: Closable,
 ): Context<Commands> {
   checkClock(clock);
   checkFunction("onEvent", onEvent);
@@ -144,12 +147,14 @@ function createContext<Commands>(
   for (const [name, part] of Object.entries({ commands, locks }))
     if (typeof part !== "object" || part === null) throw invalid(`a backend needs ${name}.`);
   if (host !== undefined) checkText("host", host, TASK_LIMITS.hostLength);
+  const open = createOpenRuns(maker, clock, ownLocks);
   return {
     commands,
     locks,
     clock,
     host: host ?? null,
     emit: (event) => notify(onEvent, event),
-    background: createBackground(maker, waitUntil),
+    background: awaitedOnClose(open, createBackground(maker, waitUntil)),
+    open,
   };
 }

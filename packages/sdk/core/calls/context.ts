@@ -19,6 +19,7 @@ import type { Store, Subscribe } from "../store/store.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
 import { BackgroundReleases } from "./background-releases.ts";
 import { Closing } from "./closing.ts";
+import { windDown } from "./wind-down.ts";
 
 /** Options of a client of locks, over a store or over another connection. */
 export interface ClientOptions {
@@ -94,7 +95,10 @@ export function createContext<Commands extends LeaseCommands>(
       owner,
     };
   });
-  const closing = new Closing(clock, () => current().keeper);
+  const closing = new Closing(
+    () => invalid("these locks are closed. Create new ones to go on."),
+    async () => windDown(current().keeper),
+  );
   return {
     clock,
     subscribe,

@@ -28,6 +28,7 @@ export async function writeOnce<T extends { readonly status: string }>(
 ): Promise<T> {
   lease.checkHeld();
   const { name, names, fence, leaseState: state } = lease;
+  if (state.isGivenUp) throw lease.signal.reason;
   const unknownOutcome = (cause: unknown) => withLock(describeDoubt(doubts, cause), names);
   /** An earlier try may have written. */
   let wasRetried = false;

@@ -66,9 +66,11 @@ export interface Mutexes extends AsyncDisposable {
   update(key: string, fn: UpdateFunction, options?: UpdateOptions): Promise<string | null>;
   /**
    * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`, and
-   * the signals of all leases abort with a `LockLostError` (`taken`). A running function, as of `request` or `update`, keeps
-   * its lock for up to 4 seconds, and its result is written. A lease whose JSON was taken is left to its adopter, and no
-   * longer renewed here. For the end of a process. `await using` does the same. Calling it again has no further effect.
+   * signals abort with a `LockLostError` (`taken`). A running function keeps its lock for up to 4 seconds. The signal of
+   * `update` and `transaction` aborts only then, and their function gets another half second to clean up; what it returns
+   * after that abort is not written. All other signals abort at once. Any other lease whose JSON was taken is left to its
+   * adopter, and no longer renewed here. For the end of a process. `await using` does the same. Calling it again has no
+   * further effect.
    *
    * @throws HoldfastError `unavailable` when a lease could not be released in time, which is less than 5 seconds. The
    * lease then expires.

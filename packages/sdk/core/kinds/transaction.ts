@@ -72,6 +72,7 @@ export async function transaction<Replies>(
   const reads = transactions.prepare("read", givenReads, names);
   return runToEnd(context, async () => {
     const { lease, read } = await takeAndRead(context, transactions, names, reads, options);
+    lease.leaseState.storesResult = true;
     return runUnder(context, lease, release, async () => {
       if (read.status === "failed") throw commandFailed("read", reads, read, names);
       const readReplies = read.replies as Replies;

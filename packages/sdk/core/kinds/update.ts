@@ -62,6 +62,7 @@ export async function update(
       values.acquireAndRead(key, ...request),
     );
     const lease = taken.lease as HeldLease;
+    lease.leaseState.storesResult = true;
     return runUnder(context, lease, release, async () => {
       if (read === "not-text") throw notText(key, name);
       if (typeof read !== "object") throw notAString(key, name);

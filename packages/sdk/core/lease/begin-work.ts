@@ -38,6 +38,22 @@ export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Prom
   }
 }
 
+/** Like `beginWork`, for a function and the storing of its result. */
+export async function beginStoredWork<T>(lease: Lease, work: () => Promise<T>): Promise<T> {
+  if (!isHeldLease(lease)) return work();
+  lease.leaseState.storesResult = true;
+  try {
+    return await beginWork(lease, work);
+  } finally {
+    lease.leaseState.storesResult = false;
+  }
+}
+
+/** Whether the lease's own client has aborted its signal, as `close()` does. */
+export function isGivenUp(lease: Lease): boolean {
+  return isHeldLease(lease) && lease.leaseState.isGivenUp;
+}
+
 /** Whether the lease would be whole but for other work. What a slow network has taken, an extension would lose again. */
 function wasHeldUp({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
   const ttlMs = state.allowedTtlMs(state.terms.ttlMs);

@@ -33,6 +33,8 @@ export class LeaseState {
   lastWrite: Promise<void> | undefined;
   /** Above 0 while a function runs under the lease, or its result is being stored. `close()` waits for that. */
   openWork = 0;
+  /** Set while that function is one whose result is stored. `close()` lets it finish before it aborts the signal. */
+  storesResult = false;
   /** The limit of a renewed lease. `isReached`: the latest extension lasts until the limit. */
   maxHold: { readonly deadline: Deadline; isReached: boolean } | undefined;
 
@@ -114,6 +116,11 @@ export class LeaseState {
   /** Why the holder must stop: the lease is lost, or its client is about to give it up. */
   get stopReason(): LossReason | undefined {
     return this.loss ?? (this.#stopCause === undefined ? undefined : "taken");
+  }
+
+  /** Whether its own client has aborted the signal. A function may have stopped halfway then, so its result does not count. */
+  get isGivenUp(): boolean {
+    return this.#stopCause !== undefined;
   }
 
   lostError(reason: LossReason): LockLostError {

@@ -1,6 +1,6 @@
 import { invalid } from "../../core/errors.ts";
 import { HoldfastError, type RunOptions } from "../../core/index.ts";
-import { withNamedErrors } from "../../runs/attempt/name-errors.ts";
+import { runCall } from "../../runs/attempt/call.ts";
 import { beginWait } from "../../runs/attempt/patience.ts";
 import type { Attempt, Ending, Plan } from "../../runs/attempt/plan.ts";
 import { createStartRequests, mismatchError } from "../../runs/attempt/start.ts";
@@ -37,7 +37,8 @@ export async function deliver<T>(
   let run = parseRun(options, wallMs, origin);
   // The command line explains this itself, in terms of its flags.
   if (run.isGuessed && !origin.isZoneAssumed) warnOfGuess(run);
-  const runNamed = () => withNamedErrors(run.plan, fn, (work) => runOccurrence(context, run, work));
+  const runNamed = () =>
+    runCall(context, run.plan, fn, (plan, work) => runOccurrence(context, { ...run, plan }, work));
   let ending: Ending<T>;
   try {
     ending = await runNamed();

@@ -1,7 +1,7 @@
 import { abortedBy, guardSignal } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError, type Lease } from "../../core/index.ts";
-import { beginWork } from "../../core/lease/begin-work.ts";
+import { beginStoredWork, isGivenUp } from "../../core/lease/begin-work.ts";
 import { keepAlive } from "../../core/lease/held-lease.ts";
 import { TASK_LIMITS } from "../check.ts";
 import type { TaskContext } from "../context.ts";
@@ -46,8 +46,9 @@ export async function runAttempt<T>(
     hasBegun = true;
     return runAndRecord(context, plan, started, fn, storeResult);
   }
+  context.open.addLease(started.lease);
   try {
-    return await beginWork(started.lease, begin);
+    return await beginStoredWork(started.lease, begin);
   } catch (error) {
     if (hasBegun) throw error;
     withdraw(context, (options) => started.finish(WITHDRAWN, options));
@@ -125,7 +126,7 @@ async function callFunction<T>(
   startedAt: Date,
   fn: (run: Attempt) => T | Promise<T>,
 ): Promise<T | ThrownSuccess> {
-  const abort = abortedBy(lease.signal, plan.signal);
+  const abort = abortedBy(lease.signal, plan.callerSignal);
   // If the function blocked the thread past the end of the lease, its first look at `signal` must find it aborted,
   // before any timer has fired.
   guardSignal(abort.signal, () => void lease.signal.aborted);
@@ -140,16 +141,20 @@ async function callFunction<T>(
     remainingMs: () => lease.remainingMs(),
     toJSON: withoutLease,
   };
+  let result: T | ThrownSuccess;
   try {
-    return await unlessOverdue(clock, lease.signal, plan.graceMs, async () => fn(run));
+    result = await unlessOverdue(clock, lease.signal, plan.graceMs, async () => fn(run));
   } catch (error) {
     const success = asThrownSuccess(error);
-    if (success) return success;
-    throw error;
+    if (!success) throw error;
+    result = success;
   } finally {
     abort.stop();
     stopKeepAlive();
   }
+  // A function that obeys its signal returns half of its work.
+  if (isGivenUp(lease)) throw lease.signal.reason;
+  return result;
 }
 
 /** People log their run as JSON, and the JSON of a lease has its secret owner token. Copies of the run keep this. */

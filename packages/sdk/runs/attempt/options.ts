@@ -89,5 +89,6 @@ export function parsePlan(
     backoff: undefined,
     maxResultLength: checkWhole("maxResultLength", maxResultLength, 0, MAX_RESULT_LENGTH),
     signal,
+    callerSignal: signal,
   };
 }

@@ -28,7 +28,10 @@ export interface Plan {
   readonly backoff: Required<Backoff> | undefined;
   readonly maxResultLength: number;
   readonly budget: RequestBudget;
+  /** Ends the call while its function has not begun. `runCall` adds the closing of the client to it. */
   readonly signal: AbortSignal | undefined;
+  /** The option `signal` alone, which also aborts a running function. */
+  readonly callerSignal: AbortSignal | undefined;
   /** Called when a call starts its first attempt, with the latest scheduled time that was started before, if any. */
   readonly onBegan?: (attempt: number, previousAt: number | null) => void;
 }
@@ -43,7 +46,10 @@ export interface Attempt {
   readonly fence: number;
   /** The lease, for guarded writes. The JSON of a run leaves it out, since its owner token is a secret. */
   readonly lease: Lease;
-  /** Aborts when the lease is lost, after `lockAtMostForMs` at the latest, and with the caller's own signal. */
+  /**
+   * Aborts when the lease is lost, after `lockAtMostForMs` at the latest, 4 seconds after `close()`, and with the caller's
+   * own signal.
+   */
   readonly signal: AbortSignal;
   /** When this attempt began, by the local clock. */
   readonly startedAt: Date;
