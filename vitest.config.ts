@@ -23,6 +23,8 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "test/promises/p12-{nothing-sent,set-up}.test.ts",
       "test/core/waiting/timeout-error.test.ts",
       "test/web-locks/set-up.test.ts",
+      // It would wait for the seconds of `close()` again and again. `sigterm-process.test.ts` closes in real time.
+      "test/once/close.test.ts",
     ],
     quickToo: true,
   },

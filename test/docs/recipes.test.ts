@@ -67,6 +67,25 @@ onEveryEngine("recipes", (f) => {
     expect({ refused, fetched }).toEqual({ refused: 6, fetched: 2 });
   });
 
+  it("a server that stops during a refresh still saves both tokens", async () => {
+    const [{ once, accessToken }, successor] = [await load("token.ts"), await load("token.ts")];
+    await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
+    const [{ locks }, key] = [f.client(), f.name()];
+    const refresh = vi.fn(async () => {
+      await sleep(2000);
+      await locks.update(key, () => "new refresh token");
+      return { access_token: "new access token", expires_in: 3600 };
+    });
+    const refreshing = accessToken(refresh);
+    await vi.waitFor(() => expect(refresh).toHaveBeenCalled());
+    for (const client of [once, locks]) await client.close();
+    expect(await f.gateway.command("GET", key)).toBe("new refresh token");
+    expect([await successor.accessToken(refresh), await refreshing]).toEqual(
+      Array(2).fill("new access token"),
+    );
+    expect(refresh).toHaveBeenCalledOnce();
+  });
+
   it("a queue consumer logs why it puts a message back", async () => {
     vi.doMock("cloudflare:workers", () => ({ env: {}, waitUntil() {} }));
     const logged = vi.spyOn(console, "error").mockImplementation(() => {});

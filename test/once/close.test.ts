@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, expectTypeOf, it, vi } from "vitest";
 import { createLocks, LockLostError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { type Attempt, type Cron, createCron } from "../../packages/sdk/cron/index.ts";
+import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { restOptions } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
@@ -162,6 +163,19 @@ onEveryEngine("close()", (f) => {
     await vi.waitFor(() => expect(work).toHaveBeenCalled());
     await cron.close();
     expect([await ended, work.mock.calls.length]).toEqual(["Error: the provider is down", 1]);
+  });
+
+  it("makes idempotent answer 503, and leaves the key to the next server", async () => {
+    const [closed, open] = [createOnce({ store: store() }), createOnce({ store: store() })];
+    const request = { method: "POST", headers: { authorization: "Bearer ann", "idempotency-key": f.name() } };
+    const send = (once: Once) =>
+      idempotent((_: Request) => new Response("done"), { once: () => once })(
+        new Request("https://shop.test/orders", request),
+      );
+    await closed.close();
+    const refused = await send(closed);
+    expect([refused.status, refused.headers.get("retry-after")]).toEqual([503, "1"]);
+    expect(await (await send(open)).text()).toBe("done");
   });
 
   it("is no part of the types Once and Cron, which tests stub", () => {

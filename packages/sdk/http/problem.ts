@@ -1,4 +1,5 @@
 import { HoldfastError, LockTimeoutError } from "../core/errors.ts";
+import { ClosedError } from "../runs/closing.ts";
 
 const PROBLEMS = {
   "key-missing": [400, "Idempotency-Key is missing"],
@@ -100,6 +101,7 @@ export function problemFor(error: unknown, busy: "in-progress" | "held"): unknow
   const again = { retryAfterS: MIN_PAUSE_S, cause: error };
   const lost = "The lock was lost before the request was completed, so it may or may not have taken effect.";
   if (error.code === "lost") return new Problem("lost", lost, again);
+  if (error instanceof ClosedError) return new Problem("unavailable", "This server is stopping.", again);
   if (error.code !== "unavailable") return error;
   return new Problem("unavailable", "The lock store could not be reached in time.", again);
 }

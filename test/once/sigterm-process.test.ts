@@ -1,0 +1,121 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+import fc from "fast-check";
+import { expect, it, onTestFinished } from "vitest";
+import { ENTRIES } from "../../scripts/package/entries.ts";
+import { modulesOf } from "../docs/page-modules.ts";
+import { onRealEngine, TOKEN } from "../support/fixture.ts";
+
+// The server that the guide shows, in processes that get a real SIGTERM. Each one is the successor of the one before.
+
+const ROUNDS = 5;
+const ORDERS = 12;
+const ORDER_EVERY_MS = 25;
+const CART = "1,2,3,4,5,6,7,8,9,10";
+
+const { path, write } = modulesOf(["docs/guides/locks.md"]);
+const toSource = (_: string, subpath: string) =>
+  JSON.stringify(new URL(`../../packages/${ENTRIES[`.${subpath}`]}`, import.meta.url).href);
+write("server.ts", readFileSync(path("stopping-server.ts"), "utf8").replace(/"holdfast([\w/]*)"/g, toSource));
+
+/** Booking ignores its signal, and rotates a refresh token first. The loop over the cart obeys its signal. */
+const PROGRAM = write(
+  "main.ts",
+  `import { setTimeout as sleep } from "node:timers/promises";
+  import { locks, once, serve } from "./server.ts";
+  const [provider, tokenKey, cartKey] = process.argv.slice(2);
+  const ask = async (path) => (await fetch(provider + path)).text();
+  const refresh = () => locks.update(tokenKey, (token) => ask("/token/" + token));
+  const server = serve(0, async (order) => {
+    await once(tokenKey, refresh, { keepForMs: 0 });
+    return ask("/parcel/" + order);
+  });
+  server.on("listening", () => console.log(server.address().port));
+  async function copyCart(cart, { signal }) {
+    const items = [];
+    for (const item of cart.split(",")) if (!signal.aborted) items.push(await sleep(10, item));
+    return items.join();
+  }
+  while (await locks.update(cartKey, copyCart).catch(() => false));`,
+);
+
+/** Books parcels, and accepts each refresh token once. */
+async function startProvider() {
+  const state = { token: 0, refusedTokens: 0, booked: [] as string[] };
+  const server = createServer(async ({ url = "" }, response) => {
+    const [, kind, value = ""] = url.split("/");
+    if (kind === "parcel") state.booked.push(value);
+    else if (value === String(state.token)) state.token++;
+    else state.refusedTokens++;
+    response.end(await sleep(40, kind === "parcel" ? `parcel-${value}` : String(state.token)));
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  onTestFinished(() => void server.close());
+  return { state, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+}
+
+onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
+  async function startServer(...args: string[]) {
+    const env = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
+    const child = spawn(process.execPath, [PROGRAM, ...args], { env, stdio: ["ignore", "pipe", "inherit"] });
+    onTestFinished(() => void child.kill("SIGKILL"));
+    const exited = once(child, "exit");
+    const [port] = await once(child.stdout, "data");
+    return {
+      async ship(order: string) {
+        const response = await fetch(`http://127.0.0.1:${Number(String(port))}/shipments`, {
+          method: "POST",
+          headers: {
+            authorization: "Bearer ann",
+            "content-type": "application/json",
+            "idempotency-key": order,
+          },
+          body: JSON.stringify({ order }),
+        });
+        return { status: response.status, body: await response.json() };
+      },
+      async stop() {
+        child.kill("SIGTERM");
+        expect(await exited).toEqual([0, null]);
+      },
+    };
+  }
+
+  it("does each piece of work once and whole, and leaves its successor nothing to wait for", async () => {
+    const provider = await startProvider();
+    const [tokenKey, cartKey] = [f.name(), f.name()];
+    await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);
+    const start = () => startServer(provider.url, tokenKey, cartKey);
+    const moments = fc.sample(fc.noBias(fc.nat(ORDERS * ORDER_EVERY_MS)), ROUNDS);
+
+    let server = await start();
+    for (const atMs of moments) {
+      const moment = `SIGTERM after ${atMs} ms`;
+      const orders = Array.from({ length: ORDERS }, () => crypto.randomUUID());
+      const { ship, stop } = server;
+      // A server that has stopped refuses the connection.
+      const sending = orders.map((order, i) => sleep(i * ORDER_EVERY_MS, order).then(ship));
+      const [tries] = await Promise.all([Promise.allSettled(sending), sleep(atMs).then(stop)]);
+      for (const first of tries)
+        if (first.status === "fulfilled") expect([201, 503], moment).toContain(first.value.status);
+      expect(await f.gateway.command("MGET", tokenKey, cartKey), moment).toEqual([
+        String(provider.state.token),
+        CART,
+      ]);
+      for (const name of [tokenKey, cartKey])
+        expect(await f.client().locks.inspect(name), moment).toMatchObject({ held: false });
+
+      server = await start();
+      expect(await Promise.all(orders.map(server.ship)), moment).toEqual(
+        orders.map((order) => ({ status: 201, body: { parcel: `parcel-${order}` } })),
+      );
+      expect(provider.state.booked.splice(0).sort(), moment).toEqual(orders.toSorted());
+    }
+    await server.stop();
+    expect(provider.state.refusedTokens).toBe(0);
+  }, 180_000);
+});
