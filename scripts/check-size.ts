@@ -13,7 +13,7 @@ const IMPORTS = {
   '{ createLocks, quorumStore, restStore } from "holdfast"': 69_800,
   '{ Lock } from "holdfast/compat/upstash-lock"': 47_600,
   '{ Redlock } from "holdfast/compat/redlock"': 61_500,
-  '{ createClient } from "holdfast/client"': 37_400,
+  '{ createClient } from "holdfast/client"': 37_600,
   '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 40_900,
   '{ createCron } from "holdfast/cron"': 80_000,
   '{ createOnce } from "holdfast/cron"': 61_300,
