@@ -6,8 +6,8 @@ import { npmNodeFile } from "./npm-node.ts";
 
 // Node 20 and 22 cancel the body of a cloned response when they collect it. Node 24, which runs the tests, does not.
 
-it.each([20, 22])("a copy of a wrapped handler's response keeps its body in Node %i", async (major) => {
+it.each([20, 22])("a copy of a response of idempotent or once keeps its body in Node %i", async (major) => {
   const input = await bundleApp(fileURLToPath(new URL("hosts/copied-response.ts", import.meta.url)), "node");
   const printed = execFileSync(npmNodeFile(major), ["--expose-gc", "--input-type=module"], { input });
-  expect(String(printed)).toBe("paid\n");
+  expect(String(printed)).toBe("paid\nsent\n");
 });

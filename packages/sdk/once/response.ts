@@ -1,3 +1,4 @@
+import { cloneOf } from "../runs/results/clone.ts";
 import { ReadResponse } from "../runs/results/codecs.ts";
 import { headersToStore, readUpTo } from "../runs/results/read-response.ts";
 
@@ -19,7 +20,7 @@ export async function copyResponse(
     throw new Error("it is a stream of events");
   if (response.body !== null && typeof response.body.getReader !== "function")
     throw new Error("it is a Response of a library, not of the platform");
-  const { body } = response.clone();
+  const { body } = cloneOf(response);
   const taken = await readUpTo(body, maxBytes, signal);
   if ("whole" in taken)
     return new ReadResponse({ status, statusText, headers: headersToStore(response) }, body && taken.whole);
