@@ -174,6 +174,17 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, (await send()).status, runs.count]).toEqual([500, 500, 1]);
   });
 
+  it("a provider's error that brings a 400 allows no corrected request", async () => {
+    const { hono, send, runs } = payments(
+      (guard) => [guard],
+      () => Promise.reject(Object.assign(new Error("no receipt"), { status: 400 })),
+    );
+    hono.onError((error, c) => c.text(error.message, 400));
+    expect(await (await send({ body: "10" })).text()).toBe("no receipt");
+    expect(await (await send({ body: "20" })).text()).toContain("Use a new key");
+    expect(runs.count).toBe(1);
+  });
+
   it("a validator's error that onError answers with 400 frees the key", async () => {
     const refuseTen = validator("json", (amount) => {
       if (amount === 10) throw new RangeError("too little");

@@ -2,12 +2,13 @@ import { createBackground } from "../core/background.ts";
 import { invalid } from "../core/errors.ts";
 import { createOnce } from "../once/index.ts";
 import type { OnceCall } from "../once/options.ts";
+import { type Hold, holdOf } from "./claim.ts";
 import { clientFor, type Platform } from "./connection.ts";
 import { digest } from "./digest.ts";
 import { fingerprintsOf } from "./fingerprint.ts";
 import { type Handled, type Handler, handleOnce } from "./handle-once.ts";
 import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } from "./key.ts";
-import { type Claim, claimOf, nameFor, supersede, withOuter } from "./nesting.ts";
+import { join, nameFor, stricterRemember, supersede, withOuter } from "./nesting.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { declaresBody, type RequestBody } from "./request.ts";
@@ -84,15 +85,15 @@ export function createGuard<Args extends readonly unknown[]>(
     throw new Problem("key-missing", detail);
   }
 
-  function findOuter({ request, enclosing }: Exchange<Args>): Claim | undefined {
-    if (enclosing) return claimOf(enclosing);
-    const claim = claimOf(idempotentRun(request));
+  function findOuter({ request, enclosing }: Exchange<Args>): Hold | undefined {
+    if (enclosing) return holdOf(enclosing);
+    const hold = holdOf(idempotentRun(request));
     // A request object that is sent again still has its first run, which does not enclose the second.
-    return withOuter(claim).some(({ wrapper }) => wrapper === guard) ? undefined : claim;
+    return withOuter(hold).some(({ wrapper }) => wrapper === guard) ? undefined : hold;
   }
 
   /** A wrapper that finds no key or no Authorization header takes the key or the caller of the one around it. */
-  async function identify(exchange: Exchange<Args>, outer: Claim | undefined) {
+  async function identify(exchange: Exchange<Args>, outer: Hold | undefined) {
     const { request, args } = exchange;
     const key = outer && !options.key ? outer.key : ((await findKey(exchange)) ?? outer?.key);
     if (key === undefined) return undefined;
@@ -113,11 +114,20 @@ export function createGuard<Args extends readonly unknown[]>(
     });
     if (!found) return "unguarded";
     const { key, scope, caller } = found;
-    if (key === outer?.key && scope === outer.scope && caller === outer.caller) return "unguarded";
+    if (key === outer?.key && scope === outer.scope && caller === outer.caller) {
+      join(outer, settings.remember);
+      return "unguarded";
+    }
     supersede(outer);
     const hash = await digest([caller, key]);
     const name = nameFor(hash, key, outer);
-    const claim = { ...found, wrapper: guard, name, outer, isSuperseded: false };
+    const claim = {
+      ...found,
+      wrapper: guard,
+      name,
+      outer,
+      remember: stricterRemember(settings.remember, outer),
+    };
     const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
     const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);

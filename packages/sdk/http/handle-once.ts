@@ -3,10 +3,11 @@ import type { Background } from "../core/background.ts";
 import { hasCode } from "../core/errors.ts";
 import type { OnceCall } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome.ts";
+import { type Claim, type Hold, setHold } from "./claim.ts";
+import { commit, remembers, settle } from "./commit.ts";
 import type { Fingerprints } from "./fingerprint.ts";
 import { recallOrFree } from "./key-reuse.ts";
 import { isLegacyMismatch } from "./legacy.ts";
-import { type Claim, setClaim } from "./nesting.ts";
 import type { CheckedOptions } from "./options.ts";
 import { Problem, problemFor, responseToDisconnected } from "./problem.ts";
 import { repeatsAfterCutOff, type StoreRules, type Verdict } from "./remember.ts";
@@ -21,10 +22,10 @@ import { withResolvers } from "./with-resolvers.ts";
 /** The handler of one request. */
 export interface Handler {
   readonly request: RequestHead;
-  /** Whether a timeout in front has answered while the request waited for its key. */
+  /** Whether the request has a response. Before the handler has begun, that is one of a timeout in front. */
   isAnswered?(): boolean;
   /** Called at most once, and only if the key is free. */
-  start(run: IdempotentRun, rules: StoreRules): Work;
+  start(run: IdempotentRun, rules: StoreRules, hold: Hold): Work;
 }
 
 /** A handler that has been started. */
@@ -72,19 +73,27 @@ export async function handleOnce(
   // A disconnect cancels a wait, but not a run that has started.
   const waiting = abortedBy(handler.request.signal);
   const started = withResolvers<Work>();
+  let hasReturned = false;
+  const isAnswered = () => hasReturned || Boolean(handler.isAnswered?.());
 
   async function runHandler(run: OnceRun): Promise<StoredResponse> {
     waiting.stop();
-    if (run.interrupted && !repeatsAfterCutOff(settings)) return INTERRUPTED;
+    if (run.interrupted && !repeatsAfterCutOff(claim)) return INTERRUPTED;
     // The caller will try again.
-    if (handler.isAnswered?.()) throw new NothingDone();
-    const keyedRun = { ...run, key: claim.key, scopedKey: hash.slice(0, SCOPED_KEY_LENGTH) };
-    setClaim(keyedRun, claim);
-    const work = handler.start(keyedRun, settings);
+    if (isAnswered()) throw new NothingDone();
+    const hold: Hold = { ...claim, run, isAnswered, joined: [] };
+    const scopedKey = hash.slice(0, SCOPED_KEY_LENGTH);
+    const keyedRun = { ...run, key: claim.key, scopedKey, commit: () => commit(hold) };
+    setHold(keyedRun, hold);
+    const work = handler.start(
+      keyedRun,
+      { ...settings, remember: (response) => remembers(hold, response) },
+      hold,
+    );
     started.resolve(work);
-    const stored = await work.verdict;
-    if (stored === undefined || claim.isSuperseded) throw new NothingDone();
-    return { ...stored, fingerprint: fingerprints.canonical };
+    const stored = settle(hold, await work.verdict, fingerprints.canonical);
+    if (!stored) throw new NothingDone();
+    return stored;
   }
 
   const outcome = callOnce(once, identity, runHandler, settings, waiting.signal).finally(waiting.stop);
@@ -101,7 +110,9 @@ export async function handleOnce(
     throw problemFor(error, "in-progress");
   }
   if (!("verdict" in first)) return replay(first.resultDropped ? TOO_LARGE : first.result, handler.request);
-  await awaitResponse(first, outcome, settings.timeoutMs);
+  await awaitResponse(first, outcome, settings.timeoutMs).finally(() => {
+    hasReturned = true;
+  });
   return "answered";
 }
 

@@ -50,8 +50,9 @@ async function remembered(once: Once, name: string): Promise<Stored> {
   return known.state === "remembered" ? known.result : undefined;
 }
 
-function isCorrectable(stored: Stored): stored is StoredResponse {
-  // Legacy builds did not note whether a redirect was thrown.
+/** Whether a corrected request may use the key of this response. */
+export function isCorrectable(stored: Stored): stored is StoredResponse {
+  // Work may have been done. Legacy builds stored no fingerprint either, nor whether a redirect was thrown.
   if (stored?.fingerprint === undefined) return false;
   if (stored.thrown && stored.status < 400) return false;
   // The handler may still be writing a stream.

@@ -72,13 +72,19 @@ const NO_CALLER: readonly unknown[] = [undefined, null, "", false, Number.NaN];
  *
  * @throws Problem 401 without a caller: all such requests would get each other's responses.
  */
-export function checkCaller(caller: string | null | undefined): string {
-  if (NO_CALLER.includes(caller) || (typeof caller === "string" && isFromMissingValue("scope", caller)))
-    throw new Problem(
-      "caller-unknown",
-      "This request does not say who has sent it. Sign in, and send it again.",
+export function checkCaller(caller: unknown): string | number {
+  if (typeof caller === "bigint") return String(caller);
+  if (typeof caller === "number" && Number.isFinite(caller)) return caller;
+  if (typeof caller === "string" && caller !== "" && !isFromMissingValue("scope", caller)) return caller;
+  if (typeof caller !== "string" && !NO_CALLER.includes(caller))
+    warnOnce(
+      "a request got a 401, since the option scope has returned neither a string nor a number. Such values may look " +
+        "the same for all callers. Return the id of the user, as in String(user.id).",
     );
-  return caller as string;
+  throw new Problem(
+    "caller-unknown",
+    "This request does not say who has sent it. Sign in, and send it again.",
+  );
 }
 
 function isFromMissingValue(option: "key" | "scope", text: string): boolean {
@@ -87,7 +93,8 @@ function isFromMissingValue(option: "key" | "scope", text: string): boolean {
   if (word === undefined) return false;
   warnOnce(
     `a request was refused, since the option ${option} has returned a text with "${word}". It was probably made from a ` +
-      "missing header or field, and unrelated requests would get each other's response.",
+      "missing header or field, and unrelated requests would get each other's response. If a part is optional, give " +
+      'it a word of your own, as in team ?? "none".',
   );
   return true;
 }

@@ -1,54 +1,56 @@
 import { isResponse } from "../runs/results/response-rule.ts";
+import type { Hold } from "./claim.ts";
+import { type Remember, repeatsAfterCutOff } from "./remember.ts";
 import type { RequestHead } from "./request.ts";
-import type { IdempotentRun } from "./run.ts";
+import { interruptedProblem } from "./stored-response.ts";
 
 // An app and its route may both be wrapped. A replay of the outer wrapper would skip the inner one, whose scope may tell
 // more callers apart. So the innermost wrapper decides, and those around it remember nothing of the request. Only if it
-// has the very same scope and key does it leave the request to the wrapper around it.
+// has the very same scope and key does it join the wrapper around it. Either way, the stricter `remember` wins.
 
-/** The hold of one wrapper on one request. */
-export interface Claim {
-  /** Stands for the wrapper. */
-  readonly wrapper: object;
-  /** The function that has named the caller. `undefined`: the Authorization header. */
-  readonly scope: unknown;
-  readonly caller: string;
-  readonly key: string;
-  /** The key of `once`. */
-  readonly name: string;
-  readonly outer: Claim | undefined;
-  /** Set if a wrapper further in has decided. */
-  isSuperseded: boolean;
+/** Returns a hold and all those around it. */
+export function withOuter(hold: Hold | undefined): Hold[] {
+  return hold ? [hold, ...withOuter(hold.outer)] : [];
 }
 
-const claims = /* @__PURE__ */ new WeakMap<IdempotentRun, Claim>();
-
-export function setClaim(run: IdempotentRun, claim: Claim): void {
-  claims.set(run, claim);
+export function supersede(hold: Hold | undefined): void {
+  for (const each of withOuter(hold)) each.isSuperseded = true;
 }
 
-export function claimOf(run: IdempotentRun | undefined): Claim | undefined {
-  return run && claims.get(run);
+/** Returns the rule that remembers a response if this wrapper or one around it does. */
+export function stricterRemember(own: Remember, outer: Hold | undefined): Remember {
+  const rules = outer ? [own, outer.remember, ...outer.joined] : [own];
+  return (response) => rules.some((rule) => rule(response));
 }
 
-/** Returns a claim and all those around it. */
-export function withOuter(claim: Claim | undefined): Claim[] {
-  return claim ? [claim, ...withOuter(claim.outer)] : [];
-}
-
-export function supersede(claim: Claim | undefined): void {
-  for (const each of withOuter(claim)) each.isSuperseded = true;
+/**
+ * Leaves the request to the wrapper around this one.
+ *
+ * @throws Problem 409 if that wrapper repeats a request after a crash, and this one does not.
+ */
+export function join(outer: Hold, remember: Remember): void {
+  outer.joined.push(remember);
+  if (!outer.run.interrupted || repeatsAfterCutOff({ remember })) return;
+  outer.isCommitted = true;
+  throw interruptedProblem();
 }
 
 /** Two scopes may return the same text for different callers, so wrappers that share a key never share a name. */
-export function nameFor(hash: string, key: string, outer: Claim | undefined): string {
+export function nameFor(hash: string, key: string, outer: Hold | undefined): string {
   const depth = withOuter(outer).filter((each) => each.key === key).length;
   return `http:${hash}${":inner".repeat(depth)}`;
 }
 
 // A fetch handler may pass on a copy of its request, which has no run. Then only the answer shows the inner wrapper.
 
-const answers = /* @__PURE__ */ new WeakMap<object, { wrapper: object; header: string | null }>();
+interface Answered {
+  readonly wrapper: object;
+  readonly header: string | null;
+  readonly method: string;
+  readonly url: string;
+}
+
+const answers = /* @__PURE__ */ new WeakMap<object, Answered>();
 
 /** Middleware that adds a header makes a new response with the same body. */
 function coreOf(answer: unknown): object {
@@ -56,12 +58,25 @@ function coreOf(answer: unknown): object {
 }
 
 /** @param answer - What the wrapper returns or throws for a request with a key. */
-export function noteAnswer(answer: unknown, wrapper: object, { headers }: RequestHead): void {
-  answers.set(coreOf(answer), { wrapper, header: headers.get("idempotency-key") });
+export function noteAnswer(answer: unknown, wrapper: object, { headers, method, url }: RequestHead): void {
+  answers.set(coreOf(answer), { wrapper, header: headers.get("idempotency-key"), method, url });
 }
 
-/** Whether another wrapper has given this answer to a request with the same `Idempotency-Key`. */
-export function isInnerAnswer(answer: unknown, wrapper: object, { headers }: RequestHead): boolean {
+/**
+ * Returns whether another wrapper has given this answer for the same `Idempotency-Key`. If that wrapper had this request,
+ * it supersedes the hold. If it had another one, the handler has called a second route, and its own key stays used.
+ */
+export function acceptInnerAnswer(
+  answer: unknown,
+  wrapper: object,
+  request: RequestHead,
+  hold: Hold,
+): boolean {
   const given = answers.get(coreOf(answer));
-  return !!given?.header && given.wrapper !== wrapper && given.header === headers.get("idempotency-key");
+  if (!given?.header || given.wrapper === wrapper) return false;
+  if (given.header !== request.headers.get("idempotency-key")) return false;
+  // A mounted app gets the end of the path.
+  const hasSamePath = new URL(request.url).pathname.endsWith(new URL(given.url).pathname);
+  if (hasSamePath && given.method === request.method) supersede(hold);
+  return true;
 }

@@ -7,7 +7,7 @@ import { isFinal, type StoreRules } from "./remember.ts";
 import { checkTimeout } from "./time-limit.ts";
 
 type OwnKey = string | number | null | undefined;
-type Caller = string | null | undefined;
+type Caller = string | number | null | undefined;
 
 /**
  * How requests are identified, and what is stored for them. `Args` are the arguments of the handler, which the functions
@@ -29,8 +29,8 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
   readonly required?: boolean;
   /**
    * Identifies the caller, who sees only responses to their own keys. Default: the `Authorization` header. If that
-   * changes between two tries, use the user's id instead. A request gets a 401 if it has no caller, or one that was made
-   * from a missing value, such as `user:undefined`. Keys and callers are stored as SHA-256.
+   * changes between two tries, use the user's id instead. A request gets a 401 if it has no caller, one that is neither
+   * a string nor a number, or one that was made from a missing value, such as `user:undefined`. Keys and callers are stored as SHA-256.
    */
   readonly scope?: (...args: Args) => Caller | Promise<Caller>;
   /**
@@ -46,7 +46,8 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    * Whether to store the handler's response. Otherwise the key is free and the next try runs the handler again, so
    * return `false` only if nothing was done. Responses below 400 are always stored. It gets status and headers. A handler
    * that was cut off, or threw anything but a response or its framework's HTTP error, counts as a 500. If the handler
-   * can safely run again, use `({ ok }) => ok`. Default {@link isFinal}.
+   * can safely run again, use `({ ok }) => ok`. If wrappers are nested, a response is stored if one of them says so.
+   * Default {@link isFinal}.
    */
   readonly remember?: (response: Response) => boolean;
   /**

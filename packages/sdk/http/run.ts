@@ -9,13 +9,22 @@ export interface IdempotentRun extends OnceRun {
    * callers. Pass it on to a provider that takes an idempotency key.
    */
   readonly scopedKey: string;
+  /**
+   * Says that the work begins. Call it before the first step that must not be repeated, such as a charge. From then on
+   * no status, error, timeout, inner wrapper or corrected request lets the handler run again for this key. It sends no
+   * request, and may be called several times.
+   *
+   * @throws HoldfastError `lost` if the key is no longer held, as after a timeout has freed it. `invalid-argument` if the
+   * option `remember` lets the handler run again after a crash.
+   */
+  commit(): void;
 }
 
 const runs = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
 
 /**
- * Returns the run that a request belongs to, since a wrapped handler gets no further argument. It has a `scopedKey`, a
- * `signal` that aborts if the lease is lost, and a `fence` for guarded writes.
+ * Returns the run that a request belongs to, since a wrapped handler gets no further argument. It has `commit()`, a
+ * `scopedKey`, a `signal` that aborts if the lease is lost, and a `fence` for guarded writes.
  *
  * @param request - The request that the handler has got.
  * @returns `undefined` for a request without a key.

@@ -13,7 +13,7 @@ export type StoredResponse = {
   readonly status: number;
   /** Set if the handler has thrown it. Frameworks end finished work by throwing a redirect, also a 307. */
   readonly thrown?: true;
-  /** The canonical fingerprint of its request. Legacy builds have stored none. */
+  /** The canonical fingerprint of its request. Without one, no corrected request may use the key. */
   readonly fingerprint?: string;
 } & (
   | {
@@ -21,8 +21,11 @@ export type StoredResponse = {
       readonly text?: string;
       readonly base64?: string;
     }
-  | { readonly notKept: "too-large" | "streamed" | "interrupted" }
+  | { readonly notKept: "too-large" | "streamed" | "interrupted" | "withheld" }
 );
+
+/** With `mayHaveWorked`, no corrected request may use the key, although the status asks for one. */
+export type Kept = StoredResponse & { readonly mayHaveWorked?: true };
 
 const MAX_HEADERS_LENGTH = 32_768;
 const MAX_FIELDS_LENGTH = 1024;
@@ -76,6 +79,19 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
 /** Stored if the handler has begun, but its response is not known. Only legacy builds return the status. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
+export function interruptedProblem(): Problem {
+  return new Problem(
+    "answer-not-kept",
+    "The first request with this key was interrupted, so it may or may not have taken effect. It is not repeated. " +
+      "Check whether it took effect, and use a new key if not.",
+  );
+}
+
+/** Stored in place of an inner wrapper's response, which may be meant for fewer callers than this key has. */
+export function withheld({ status }: { readonly status: number }): Kept {
+  return { status, notKept: "withheld", mayHaveWorked: true };
+}
+
 /** @throws Problem 409 if the response was not stored. */
 export async function replay(kept: StoredResponse, request: RequestHead): Promise<Response> {
   const { version = 1 } = kept as { readonly version?: unknown };
@@ -85,12 +101,7 @@ export async function replay(kept: StoredResponse, request: RequestHead): Promis
       "The request with this key was completed. A newer version of Holdfast stored its response, which this version cannot read.",
     );
   if ("notKept" in kept) {
-    if (kept.notKept === "interrupted")
-      throw new Problem(
-        "answer-not-kept",
-        "The first request with this key was interrupted, so it may or may not have taken effect. It is not repeated. " +
-          "Check whether it took effect, and use a new key if not.",
-      );
+    if (kept.notKept === "interrupted") throw interruptedProblem();
     // This is stored when the stream begins.
     if (kept.notKept === "streamed")
       throw new Problem(
@@ -107,6 +118,8 @@ export async function replay(kept: StoredResponse, request: RequestHead): Promis
   }
   const { status, text, base64 } = kept;
   const headers = new Headers(kept.headers.map(([name, value]) => [name, value]));
+  // Legacy builds have stored the copy that Next.js makes of a cookie.
+  headers.delete("x-middleware-set-cookie");
   headers.set("idempotent-replayed", "true");
   if (status === 204 || status === 205 || status === 304) return new Response(null, { status, headers });
   const bytes = base64 === undefined ? new TextEncoder().encode(text) : fromBase64(base64);

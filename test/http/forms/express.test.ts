@@ -25,6 +25,8 @@ describe("in Express", () => {
     next();
   };
 
+  const askToRetry = (response: express.Response) => response.status(503).set("retry-after", "1").send("no");
+
   async function start(handler: RequestHandler, options: Options = {}, ...inFront: RequestHandler[]) {
     const logged: number[] = [];
     const app = express().use((_request, response, next) => {
@@ -81,6 +83,24 @@ describe("in Express", () => {
       "503 no",
       false,
     ],
+    [
+      "a 503 with Retry-After in a callback",
+      (_, response) => void setTimeout(askToRetry, 5, response),
+      "503 no",
+      false,
+    ],
+    [
+      "a router's 503 with Retry-After",
+      express.Router().use((_, response) => askToRetry(response)),
+      "503 no",
+      false,
+    ],
+    [
+      "a 503 with Retry-After, and then cleans up",
+      (_, response) => Promise.resolve(askToRetry(response)).then(() => nextTurn()),
+      "503 no",
+      false,
+    ],
     ["a router", express.Router().post("/", (_, response) => response.send("paid")), "200 paid", true],
     [
       "a router's 429",
@@ -117,6 +137,20 @@ describe("in Express", () => {
     await using server = await serve(app);
     const send = callerOf(server.url);
     expect([await send(), await send(), refuse.mock.calls.length]).toEqual([`${status} no`, again, runs]);
+  });
+
+  it.each([
+    ["an error of http-errors", httpError(400), "200 paid"],
+    ["an error with the status of another request", otherError(400), "422 key-reused"],
+  ])("after a 400 for %s, only the handler's own allows a corrected request", async (_, error, corrected) => {
+    const { send } = await start((request, response, next) =>
+      request.body.mail ? response.send("paid") : next(error),
+    );
+    expect([await send(), await send({ body: '{"mail":"a"}' }), await send()]).toEqual([
+      "400 no",
+      corrected,
+      "400 no replayed",
+    ]);
   });
 
   it("a response that has ended cannot be changed while it is stored", async () => {

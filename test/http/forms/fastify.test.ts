@@ -1,8 +1,9 @@
+import { once } from "node:events";
 import type { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { fastify, type RouteHandlerMethod } from "fastify";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { gate } from "../../support/order.ts";
 import { byAnn } from "../app.ts";
@@ -54,6 +55,25 @@ describe("in Fastify", () => {
   ])("the handler responds with %s", async (_, handler, seen, isStored) => {
     const send = await start(handler);
     expect([await send(), await send()]).toEqual([seen, isStored ? `${seen} replayed` : seen]);
+  });
+
+  it.each<[string, (signal: AbortSignal) => Promise<unknown>]>([
+    ["throws the reason", (signal) => once(signal, "abort").then(() => signal.throwIfAborted())],
+    [
+      "throws an error of its own",
+      (signal) => once(signal, "abort").then(() => Promise.reject(httpError(429))),
+    ],
+  ])("the 503 of handlerTimeout is neither a refusal nor stored if the handler %s", async (_, obey) => {
+    const pay = vi.fn<RouteHandlerMethod>((request) => obey(request.signal));
+    const app = fastify().setErrorHandler(async (_error, _request, reply) => {
+      await nextTurn();
+      return reply.code(503).send("slow");
+    });
+    app.post("/", { handlerTimeout: 500 }, forFastify.idempotent(pay, optionsWith({})));
+    const headers = byAnn();
+    const send = () => app.inject({ method: "POST", url: "/", headers, body: "{}" });
+    await send();
+    expect([(await send()).json().code, pay.mock.calls.length]).toEqual(["answer-not-kept", 1]);
   });
 
   it("works with inject(), which has no socket", async () => {

@@ -20,6 +20,10 @@ export interface SlowWork {
   work(): Promise<void>;
 }
 
+/** Inside the handler, Retry-After makes a timeout's response a refusal, unless the handler has committed. */
+const headersAt = (place: Timeout["place"]) =>
+  place === "in front" || place === "after next()" ? { "retry-after": "1" } : {};
+
 export function slowExpressApp(
   { place, way, status, style }: Timeout,
   { onTimeUp, work }: SlowWork,
@@ -28,7 +32,7 @@ export function slowExpressApp(
   const setTimer: RequestHandler = (_request, response, next) =>
     onTimeUp(() =>
       way === "answers"
-        ? response.status(status).set("retry-after", "1").send("slow")
+        ? response.status(status).set(headersAt(place)).send("slow")
         : next(httpError(status)),
     );
   const timeout: RequestHandler = (request, response, next) => {
@@ -62,7 +66,10 @@ export async function slowFastifyApp(
   const setTimer = (reply: FastifyReply) =>
     onTimeUp(() =>
       way === "answers"
-        ? reply.code(status).header("retry-after", "1").send("slow")
+        ? reply
+            .code(status)
+            .headers(headersAt(place === "in front" ? place : "in the handler"))
+            .send("slow")
         : reply.send(httpError(status)),
     );
   const app = fastify();

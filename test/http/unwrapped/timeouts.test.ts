@@ -61,8 +61,8 @@ async function play(
   const first = await send(server.url, { id });
   await send(server.url, { id });
   finish.open();
-  await retry(server.url, id);
-  return { first, runs };
+  const last = await retry(server.url, id);
+  return { first, runs, last };
 }
 
 it.each([
@@ -71,10 +71,9 @@ it.each([
 ] as const)("in %s, a timeout answers as without the wrapper, and frees no key", async (_, create, wrap) => {
   const property = fc.asyncProperty(timeouts, async (timeout) => {
     const { first } = await play(timeout, (slow) => create(timeout, slow, same));
-    expect(await play(timeout, (slow) => create(timeout, slow, wrap as typeof same))).toEqual({
-      first,
-      runs: 1,
-    });
+    const { last, ...played } = await play(timeout, (slow) => create(timeout, slow, wrap as typeof same));
+    expect(played).toEqual({ first, runs: 1 });
+    if (timeout.place === "in front") expect(last.body).toContain("answer-not-kept");
   });
   await fc.assert(property, { numRuns: 50, endOnFailure: true });
 });

@@ -1,9 +1,10 @@
-import { idempotent } from "holdfast/idempotency";
+import { idempotent, idempotentRun } from "holdfast/idempotency";
 
 // For a plain HTML form, whose hidden field `key` is new each time the form is rendered.
 export const POST = idempotent(
   async (request: Request) => {
     const body = JSON.stringify({ item: (await request.formData()).get("item") });
+    idempotentRun(request)?.commit();
     const order = await fetch(`${process.env.SHOP_URL}/orders`, { method: "POST", body });
     return Response.redirect(`${process.env.SHOP_URL}/thanks/${await order.text()}`, 303);
   },

@@ -8,6 +8,9 @@ export { idempotentRun } from "../run.ts";
 
 type Request = IncomingMessage & ParsedRequest;
 
+/** With these, `next` skips the rest of a route or a router. They are no errors. */
+const SKIPS: readonly unknown[] = ["route", "router"];
+
 /**
  * Makes a handler or a router of Express 4 or 5 run once for each `Idempotency-Key`, with the rules and the options of
  * `idempotent` in `holdfast/idempotency`. The functions among the options get `request` and `response`.
@@ -20,8 +23,8 @@ type Request = IncomingMessage & ParsedRequest;
  * The handler gets a proxy of the response, by which its own refusal is told from that of a timeout in front. If the
  * client leaves, the response stays open to the handler until it has ended, so that a retry gets it.
  *
- * A 408 or 503 frees the key only if the handler ends with it. One that comes later, from a callback or a router, may be
- * that of a timeout. If the handler calls `next()`, the rest of the request counts as such a callback.
+ * A 408 or 503 frees the key if it has Retry-After, or if the handler ends with it. Any other may be that of a timeout,
+ * and so may all that come after `next()`. After `idempotentRun(request).commit()`, nothing frees the key.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
@@ -49,8 +52,11 @@ export function idempotent<Handler extends NodeHandler>(
       request,
       response,
       headers: response.getHeaders(),
+      hasTimedOut: () => false,
       async callHandler(given, passOn) {
-        await handler(request, given, (error?: unknown) => passOn(error, () => next(error)));
+        await handler(request, given, (error?: unknown) =>
+          passOn(SKIPS.includes(error) ? undefined : error, () => next(error)),
+        );
       },
     }).catch((error: unknown) => next(error || new Error("The handler has rejected without an error.")));
   }

@@ -9,6 +9,8 @@ export { idempotentRun };
 
 interface Request extends ParsedRequest {
   readonly raw: IncomingMessage;
+  readonly routeOptions?: { readonly handlerTimeout?: number };
+  readonly signal?: AbortSignal;
 }
 
 interface Reply {
@@ -29,7 +31,8 @@ interface Reply {
  * The handler gets a proxy of the reply, by which its own refusal is told from that of a timeout in front. If the client
  * leaves, the reply stays open to the handler until it has been sent, so that a retry gets it.
  *
- * A 408 or 503 frees the key only if the handler ends with it. One from a callback may be that of a timeout.
+ * A 408 or 503 frees the key if it has Retry-After, or if the handler ends with it. Any other may be that of a timeout.
+ * That of `handlerTimeout` never frees it. After `idempotentRun(request).commit()`, nothing does.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
@@ -50,6 +53,7 @@ export function idempotent<Handler extends NodeHandler>(
       request: request.raw,
       response: reply.raw,
       headers: reply.getHeaders(),
+      hasTimedOut: () => hasTimedOut(request),
       callHandler: (given) => {
         const result = handler.call(this, request, given);
         // A handler that is not async may send later. Awaiting the reply keeps Fastify from sending an empty one.
@@ -62,4 +66,12 @@ export function idempotent<Handler extends NodeHandler>(
     return payload;
   }
   return wrapped as Handler;
+}
+
+/** Fastify creates the signal of other routes when it is first read, and that is left to the handler. */
+function hasTimedOut(request: Request): boolean {
+  return (
+    Boolean(request.routeOptions?.handlerTimeout) &&
+    request.signal?.reason?.code === "FST_ERR_HANDLER_TIMEOUT"
+  );
 }

@@ -1,22 +1,10 @@
 import { invalid } from "../../core/errors.ts";
+import { cloneOf } from "../../runs/results/clone.ts";
 import { type Bytes, readUpTo } from "../bodies.ts";
 import { bodyTooLarge } from "../request.ts";
 
 // The handler gets the very request that the framework has made, and the framework the handler's very response. So
 // only clones are read.
-
-/**
- * Some versions of Node cancel a body when the original or its clone is garbage-collected, even if a new response has
- * taken that body. So the body keeps both alive.
- */
-const owners = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
-
-export function cloneOf<T extends { clone(): T; readonly body: object | null }>(original: T): T {
-  const clone = original.clone();
-  const all = [...(owners.get(original) ?? []), original, clone];
-  owners.set(original, all).set(original.body ?? original, all);
-  return clone;
-}
 
 /** @throws Problem 413 if the body is longer; HoldfastError `invalid-argument` if it has been read. */
 export async function readBytes(request: Request, maxBytes: number): Promise<Bytes> {

@@ -1,11 +1,11 @@
+import { cloneOf } from "../../runs/results/clone.ts";
 import { isResponse } from "../../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../../runs/results/thrown-success.ts";
 import { discardRest, isStream } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
 import { freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
-import { readResponse } from "../stored-response.ts";
+import { readResponse, withheld } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
-import { cloneOf } from "./copies.ts";
 
 /**
  * Finds what the key remembers of a handler that has been called.
@@ -23,7 +23,8 @@ export function followHandler(
 
   async function chooseWhatToStore(response: Response | undefined): Promise<Verdict> {
     if (!isResponse(response)) return verdictAfterCutOff(rules);
-    if (freesKey(response, rules) || (await result.then(isInner, isInner))) return undefined;
+    if (freesKey(response, rules)) return undefined;
+    if (await result.then(isInner, isInner)) return withheld(response);
     const { stored, unread } = await readResponse(copyUnlessStream(response), rules);
     // Otherwise the clone would buffer all that is read of the original.
     if (unread !== response) unread.body?.cancel().catch(() => {});

@@ -1,5 +1,5 @@
 import { checkHandler, createGuard } from "../guard.ts";
-import { isInnerAnswer, noteAnswer } from "../nesting.ts";
+import { acceptInnerAnswer, noteAnswer } from "../nesting.ts";
 import type { NotInferred } from "../no-infer.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
@@ -17,6 +17,7 @@ import { followHandler } from "./follow-handler.ts";
  * `Idempotent-Replayed: true`. A response that says that nothing was done frees the key: see {@link isFinal}. A handler
  * that was cut off or has thrown an error does not run again, unless `remember` allows it. What it throws reaches the
  * framework unchanged. A redirect or an HTTP error that it throws in its framework's way counts as its response.
+ * After `commit()` of its {@link IdempotentRun}, nothing frees the key.
  *
  * The caller may get a problem (RFC 9457) in place of the response, whose `code` is one of these:
  *
@@ -60,11 +61,11 @@ export function idempotent<
       platform: platformOf(args),
       readBody: async (maxBytes) => describeBody(request, await readBytes(request, maxBytes)),
       argsWithCopy: async (maxBytes) => withRequest(args, await copyRequest(request, maxBytes)),
-      start(run, rules) {
+      start(run, rules, hold) {
         setRun(request, run);
         ownResponse = callHandler();
         return followHandler(ownResponse, rules, run.signal, (answer) =>
-          isInnerAnswer(answer, guard, request),
+          acceptInnerAnswer(answer, guard, request, hold),
         );
       },
     }).catch((error: unknown) => {

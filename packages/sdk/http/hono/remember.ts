@@ -1,8 +1,10 @@
 import type { Context } from "hono";
-import { freesKey, type StoreRules, type Verdict } from "../remember.ts";
+import { cloneOf } from "../../runs/results/clone.ts";
+import { bringsStatus, freesKey, type StoreRules, type Verdict } from "../remember.ts";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "../stored-response.ts";
 import { discardBody, watchEnd } from "./follow/body-end.ts";
 import type { HandlingEnd } from "./follow/handling.ts";
+import { isHttpException } from "./follow/step-run.ts";
 import { isRefusalBeforeHandler, Refusal } from "./refusal.ts";
 
 // Finds the response that a key remembers: `c.res`, unless the caller has got another one than the handler's.
@@ -15,6 +17,19 @@ interface Choice {
 
 /** Never rejects: an error inside `once` would free the key. */
 export async function chooseWhatToStore(
+  c: Context,
+  end: HandlingEnd,
+  rules: StoreRules,
+  lost: AbortSignal,
+): Promise<Choice> {
+  const choice = await chooseResponse(c, end, rules, lost);
+  const isForeignError = bringsStatus(end.error) && !isHttpException(end.error);
+  return choice.stored && isForeignError
+    ? { ...choice, stored: { ...choice.stored, mayHaveWorked: true } }
+    : choice;
+}
+
+async function chooseResponse(
   c: Context,
   end: HandlingEnd,
   rules: StoreRules,
@@ -52,7 +67,7 @@ async function readOwnResponse(
   // If a middleware has thrown, it may have meant to withhold the handler's response.
   if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
-    const { stored, unread } = await readResponse(ownResponse.clone(), parts, watchEnd);
+    const { stored, unread } = await readResponse(cloneOf(ownResponse), parts, watchEnd);
     // Otherwise this copy would buffer all that is read of the original.
     unread.body?.cancel().catch(() => {});
     return await finishUnsent(stored, ownResponse, lost);

@@ -1,10 +1,10 @@
 import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
+import { endingOf, isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
 import { readUpTo } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
-import { freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
-import { readResponse } from "../stored-response.ts";
+import { bringsStatus, freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
+import { type Kept, readResponse } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 import { toHeaders } from "./head.ts";
 import { followLastAct } from "./last-act.ts";
@@ -14,8 +14,9 @@ import { type Recorded, record } from "./recording.ts";
 import type { Output } from "./send.ts";
 
 // The work lasts until the response has ended, whether or not its caller is still there. The key remembers that
-// response, whoever has given it. Only a refusal needs an author: it frees the key if it is the handler's own.
-// A timeout may be hidden inside the handler, so a status that timeouts give must also be the handler's last act.
+// response, unless a timeout may have given it. A refusal frees the key only if it is the handler's own.
+//
+// These rules are frozen: docs/guides/responses.md has them as a table. A handler that they do not fit calls `commit()`.
 
 /** The handler of one request. */
 export interface NodeCall<Given> {
@@ -24,6 +25,8 @@ export interface NodeCall<Given> {
   readonly given: Given;
   /** If the handler leaves the response to later code, as with `next(error)`, it does so through `passOn`. */
   callHandler(given: Given, passOn: (error: unknown, next: () => void) => void): unknown;
+  /** Whether the framework's own timeout has fired. */
+  hasTimedOut(): boolean;
 }
 
 export interface NodeWork extends Work {
@@ -35,12 +38,13 @@ export interface NodeWork extends Work {
 
 /** Calls the handler, and finds what the key remembers of it. */
 export function followHandler<Given extends object>(
-  { response: target, given, callHandler }: NodeCall<Given>,
+  { response: target, given, callHandler, hasTimedOut }: NodeCall<Given>,
   output: Output,
   rules: StoreRules,
   lost: AbortSignal,
 ): NodeWork {
   const recording = record(target, output, rules.maxAnswerBytes);
+  const statusBefore = target.statusCode;
   const ownStatuses = new Set<number>();
   const lastAct = followLastAct<number | "hang up">();
   let passedOn: { readonly error: unknown } | undefined;
@@ -56,7 +60,9 @@ export function followHandler<Given extends object>(
   }
 
   function passOn(error: unknown, next: () => void): void {
-    if (!target.headersSent) passedOn = { error };
+    // A timeout in front may have set its status and stopped the handler, and not have sent its response yet.
+    const isOvertaken = target.statusCode !== statusBefore && !ownStatuses.has(target.statusCode);
+    if (!target.headersSent && !(error && isOvertaken)) passedOn = { error };
     if (error) {
       lastAct.note(meaningOf(error).status);
       recording.fail();
@@ -81,25 +87,45 @@ export function followHandler<Given extends object>(
   }
   const result = run();
   const ended = result.catch(() => {});
+  // A stream that is written by callbacks may have stopped without ending its response.
+  void Promise.all([recording.deserted, ended]).then(recording.stop);
 
   /** Rejects if it is not known what the handler has done. */
   async function judge(recorded: Recorded | undefined): Promise<Verdict> {
     if (!recorded) throw new Error("the response was cut off.");
+    if (hasTimedOut()) throw new Error("the response is that of the framework's timeout.");
     const { status } = recorded;
     const response = toResponse(recorded);
     // A response without a body has not ended with its headers either.
     if (!response.body) await readUpTo(recorded.body, rules.maxAnswerBytes);
     const stored = { ...(await readResponse(response, rules)).stored, status };
-    if (status < 400) return stored;
-    const said = passedOn?.error ? meaningOf(passedOn.error) : response;
-    if (!freesKey(said, rules)) return stored;
-    // After `next()`, the rest of the request is the handler, and has no proxy.
-    if (!passedOn && !ownStatuses.has(status)) throw new Error("the refusal is not the handler's.");
+    const error = passedOn?.error;
+    const kept: Kept =
+      bringsStatus(error) && !isMadeToBeAnswered(error) ? { ...stored, mayHaveWorked: true } : stored;
+    if (status < 400) return kept;
+    const said = error ? meaningOf(error) : response;
+    const isFreeing = freesKey(said, rules);
+    if (mayBeFromTheFront({ status, headers: response.headers }, isFreeing))
+      throw new Error("the response may be that of a timeout in front.");
+    if (!isFreeing) return kept;
     // The handler may be waiting for the events of its response.
     recording.stop();
-    if (mayBeTimeout(said.status) && said.status !== (await lastAct.known))
+    // A timeout may also be hidden inside the handler.
+    if (mayBeTimeout(said.status) && !invitesRetry(said) && said.status !== (await lastAct.known))
       throw new Error("the refusal may be a timeout's.");
     return undefined;
+  }
+
+  function mayBeFromTheFront(head: Pick<Response, "status" | "headers">, isFreeing: boolean): boolean {
+    const { status } = head;
+    if (passedOn?.error) return false;
+    // After `next()`, the rest of the request is the handler. It has no proxy, so only the status is known.
+    if (passedOn) return TIMEOUT_STATUSES.includes(status) || (isFreeing && mayBeTimeout(status));
+    return !ownStatuses.has(status) && (isFreeing || endingOf(head) !== "done");
+  }
+
+  function invitesRetry({ headers }: Pick<Response, "headers">): boolean {
+    return new Headers(headers).has("retry-after") && !rules.inherited?.get("retry-after");
   }
 
   const verdict = recording.begun
@@ -112,6 +138,7 @@ export function followHandler<Given extends object>(
   return { result, release: recording.release, verdict, mustNotWait, abandon() {} };
 }
 
+const TIMEOUT_STATUSES = [408, 503, 504];
 const WITHOUT_BODY = [204, 205, 304];
 
 /** Node allows statuses that `Response` refuses. They count as a 500. */
@@ -121,13 +148,19 @@ function toResponse({ status, headers, body }: Recorded): Response {
 }
 
 /**
- * Only an error that was made to be answered, by http-errors or @fastify/error, is a response of the handler's own. Any
- * other counts as a 500: its status may be that of a request that failed halfway through the work.
+ * Only an error of http-errors or @fastify/error is a response of the handler's own. The status of any other may be that
+ * of a request that failed halfway through the work.
  */
+function isMadeToBeAnswered(error: unknown): boolean {
+  const { name, expose } = Object(error);
+  return typeof expose === "boolean" || name === "FastifyError";
+}
+
 function meaningOf(error: unknown): Pick<Response, "status" | "headers"> {
-  const { name, expose, statusCode = 500, headers } = Object(error);
-  const isMadeToBeAnswered = typeof expose === "boolean" || name === "FastifyError";
-  return isMadeToBeAnswered ? { status: statusCode, headers } : { status: 500, headers: new Headers() };
+  const { statusCode = 500, headers } = Object(error);
+  return isMadeToBeAnswered(error)
+    ? { status: statusCode, headers }
+    : { status: 500, headers: new Headers() };
 }
 
 /** Returns the function that ends this. The stand-ins of tests may have no such socket. */

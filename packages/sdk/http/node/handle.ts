@@ -6,6 +6,7 @@ import { idempotentRun, setRun } from "../run.ts";
 import { withResolvers } from "../with-resolvers.ts";
 import { followHandler, type NodeCall, type NodeWork } from "./follow-handler.ts";
 import { toHeaders } from "./head.ts";
+import { keepBody } from "./keep-body.ts";
 import { describeParsed, headOf, type ParsedRequest } from "./request.ts";
 import { outputOf, readAnswer, send, sendInstead } from "./send.ts";
 
@@ -31,7 +32,7 @@ export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
 /** Settles like the handler. If that does not run, it resolves to `undefined` when the caller has been answered. */
 export async function handleOnNode<Args extends readonly [ParsedRequest, object]>(
   guard: Guard<Args>,
-  { args, request, response, headers, callHandler }: NodeExchange<Args>,
+  { args, request, response, headers, callHandler, hasTimedOut }: NodeExchange<Args>,
 ): Promise<unknown> {
   const [parsed, given] = args;
   const head = headOf(request, parsed.originalUrl ?? request.url ?? "/", response);
@@ -46,13 +47,20 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
       platform: {},
       enclosing: idempotentRun(parsed),
       readBody: (maxBytes) => describeParsed(request, head, parsed, maxBytes),
-      isAnswered: () => response.headersSent,
+      isAnswered: () => response.headersSent || hasTimedOut(),
       start(run, rules) {
         setRun(parsed, run);
+        const stopKeepingBody = keepBody(request);
         const inherited = toHeaders(Object.entries(headers));
-        work = followHandler({ response, given, callHandler }, output, { ...rules, inherited }, run.signal);
+        work = followHandler(
+          { response, given, callHandler, hasTimedOut },
+          output,
+          { ...rules, inherited },
+          run.signal,
+        );
         // The framework has to see the handler's end before there can be a response to store.
         started.resolve(work.result);
+        void work.verdict.then(stopKeepingBody);
         return work;
       },
     }).catch((error: unknown) => {

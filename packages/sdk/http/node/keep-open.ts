@@ -11,6 +11,8 @@ const END_EVENTS = ["finish", "close"];
 export interface KeptOpen {
   /** Whether the connection has closed, and the handler does not know. */
   isCallerGone(): boolean;
+  /** Calls the function as soon as the handler listens for the close or asks about it, which it may have done already. */
+  onInterest(call: () => void): void;
   /** Lets the handler see what has happened to the response. */
   stop(): void;
 }
@@ -22,6 +24,7 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
   const withheld = new Set<string>();
   let showClosed: (() => void) | undefined;
   let isStopped = false;
+  let showInterest = () => {};
 
   function notify(event: string, group: "in front" | "handler"): void {
     for (const listener of target.rawListeners(event))
@@ -30,7 +33,7 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
 
   function hideClose(): void {
     withheld.add("close");
-    showClosed ??= lookOpen(target);
+    showClosed ??= lookOpen(target, () => showInterest());
     // A stream may be waiting for the connection to take more.
     emit("drain");
     onCallerGone();
@@ -49,6 +52,11 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
 
   return {
     isCallerGone: () => showClosed !== undefined,
+    onInterest(call) {
+      showInterest = call;
+      target.on("newListener", (event) => event === "close" && queueMicrotask(call));
+      if (target.rawListeners("close").some((listener) => !inFront.has(listener))) call();
+    },
     stop() {
       if (isStopped) return;
       isStopped = true;
@@ -60,12 +68,24 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
   };
 }
 
-/** Returns the function that ends this. */
-function lookOpen(target: ServerResponse): () => void {
+/**
+ * Returns the function that ends this.
+ *
+ * @param onAsk - Called when somebody asks whether the response is closed.
+ */
+function lookOpen(target: ServerResponse, onAsk: () => void): () => void {
   // Express watches the socket while it sends a file.
   const socket = new Socket();
-  const open = { socket, closed: false, destroyed: false, writableFinished: false };
-  const uncover = overlay(target, { ...open, writableNeedDrain: false });
+  const open = { socket, closed: false, destroyed: false, writableFinished: false, writableNeedDrain: false };
+  const uncover = overlay(target, open);
+  for (const key of ["socket", "closed", "destroyed"] as const)
+    Object.defineProperty(target, key, {
+      get() {
+        onAsk();
+        return open[key];
+      },
+      set: (value) => Reflect.set(open, key, value),
+    });
   return () => {
     uncover();
     socket.destroy();

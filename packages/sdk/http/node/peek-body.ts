@@ -1,6 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import type { Bytes } from "../bodies.ts";
 import { bodyTooLarge } from "../request.ts";
+import { hasAllArrived } from "./keep-body.ts";
 
 /**
  * Reads a body that no parser has read, and puts it back for the handler.
@@ -34,9 +35,4 @@ export function peekBody(request: IncomingMessage, maxBytes: number, signal: Abo
     signal.addEventListener("abort", () => reject(signal.reason));
     if (!take()) request.on("readable", take);
   });
-}
-
-/** `complete` says this only in HTTP/1, and not for the stand-ins of tests. */
-function hasAllArrived(request: IncomingMessage): boolean {
-  return Reflect.get(request, "_readableState").ended;
 }

@@ -53,7 +53,7 @@ export async function describeParsed(
   if (length > maxBytes) throw bodyTooLarge(maxBytes);
   const hasBody = declaresBody(head);
   // Express 4 sets the body to `{}` if no parser takes it, and a parser in Fastify may pass on the stream.
-  const isParsed = parsed !== request && Object.keys(parsed ?? {}).length > 0;
+  const isParsed = parsed !== request && !isEmpty(parsed);
   if (hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead)
     return describeBody(head, await peekBody(request, maxBytes, head.signal));
   const bytes =
@@ -61,6 +61,13 @@ export async function describeParsed(
   if (length === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLarge(maxBytes);
   if (!isMultipart(head)) return { bytes };
   return { bytes: new Uint8Array(), fields: [asText(parsed), ...describeUploads([file, files])] };
+}
+
+/** Listing the keys of a buffer or a string would make a string for each of its bytes. */
+function isEmpty(parsed: unknown): boolean {
+  const contents =
+    parsed instanceof Uint8Array || typeof parsed === "string" ? parsed : Object.keys(parsed ?? {});
+  return contents.length === 0;
 }
 
 /** Finds the files in lists and maps. The path of a file on disk is new with each try, so it is left out. */

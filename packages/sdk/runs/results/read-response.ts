@@ -46,23 +46,29 @@ function resumed(chunks: readonly Bytes[], body: Stream): Stream {
   });
 }
 
-/** A cookie belongs to the first caller. The others describe one transfer, and the next one sets its own. */
-const NOT_STORED = [
-  ...["set-cookie", "set-cookie2"],
-  ...[
-    "connection",
-    "content-length",
-    "keep-alive",
-    "proxy-connection",
-    "trailer",
-    "transfer-encoding",
-    "upgrade",
-  ],
+/** These describe one transfer, and the next one sets its own. */
+const OF_ONE_TRANSFER = [
+  "connection",
+  "content-length",
+  "keep-alive",
+  "proxy-connection",
+  "trailer",
+  "transfer-encoding",
+  "upgrade",
 ];
 
-/** Returns the headers that a later caller gets too. */
+/** Frameworks copy cookies into headers of their own, such as `x-middleware-set-cookie` of Next.js. */
+const COOKIE_HEADER = /(^|-)cookie2?$/;
+
+/** Returns the headers that a later caller gets too. A cookie belongs to the first caller. */
 export function headersToStore({ headers, url }: Pick<Response, "headers" | "url">): [string, string][] {
   // A response with a URL came from `fetch`, which has decompressed its body.
-  const notStored = url === "" ? NOT_STORED : [...NOT_STORED, "content-encoding"];
-  return [...headers].filter(([name]) => !notStored.includes(name));
+  const notStored = url === "" ? OF_ONE_TRANSFER : [...OF_ONE_TRANSFER, "content-encoding"];
+  const all = [...headers];
+  const cookies = all.flatMap(([name, value]) =>
+    COOKIE_HEADER.test(name) ? (/^[^;=]+=[^;]*/.exec(value) ?? []) : [],
+  );
+  const isCookie = (name: string, value: string) =>
+    COOKIE_HEADER.test(name) || cookies.some((cookie) => value.startsWith(cookie));
+  return all.filter(([name, value]) => !notStored.includes(name) && !isCookie(name, value));
 }

@@ -1,0 +1,44 @@
+import type { OnceRun } from "../once/outcome.ts";
+import type { Remember } from "./remember.ts";
+import type { IdempotentRun } from "./run.ts";
+
+/** What one wrapper asks for on behalf of one request. */
+export interface Claim {
+  /** Stands for the wrapper. */
+  readonly wrapper: object;
+  /** The function that has named the caller. `undefined`: the Authorization header. */
+  readonly scope: unknown;
+  readonly caller: string | number;
+  readonly key: string;
+  /** The key of `once`. */
+  readonly name: string;
+  /** The `remember` of this wrapper, combined with those of the wrappers around it. */
+  readonly remember: Remember;
+  /** The hold of the wrapper around this one. */
+  readonly outer: Hold | undefined;
+}
+
+/** A claim that was granted, so that its handler runs. */
+export interface Hold extends Claim {
+  readonly run: OnceRun;
+  /** Whether the wrapper has given a response, so that the code around it may be running again. */
+  readonly isAnswered: () => boolean;
+  /** The `remember` of the wrappers further in that have left the request to this one. */
+  readonly joined: Remember[];
+  /** Set if a wrapper further in has decided. */
+  isSuperseded?: true;
+  /** Set if no response may free the key. */
+  isCommitted?: true;
+  /** Set when the response has been judged. `reusable`: the key is free, or a corrected request may have it. */
+  ending?: "used" | "reusable";
+}
+
+const holds = /* @__PURE__ */ new WeakMap<IdempotentRun, Hold>();
+
+export function setHold(run: IdempotentRun, hold: Hold): void {
+  holds.set(run, hold);
+}
+
+export function holdOf(run: IdempotentRun | undefined): Hold | undefined {
+  return run && holds.get(run);
+}

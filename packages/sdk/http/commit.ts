@@ -1,0 +1,66 @@
+import { HoldfastError, invalid } from "../core/errors.ts";
+import { asksForCorrection } from "../runs/results/response-rule.ts";
+import type { Hold } from "./claim.ts";
+import { isCorrectable } from "./key-reuse.ts";
+import { repeatsAfterCutOff, type Verdict } from "./remember.ts";
+import { INTERRUPTED, type Kept, type StoredResponse, withheld } from "./stored-response.ts";
+
+// `commit` needs no request: the store already knows that the run has begun, and a run that records no end counts as cut
+// off. So only this process could free the key, and `settle` is the one place where it does.
+
+/** The `commit` of a run. */
+export function commit(hold: Hold): void {
+  const { outer } = hold;
+  // A request shows the run of its innermost wrapper, also to the code that goes on after that wrapper.
+  if (outer && !outer.ending && hold.isAnswered()) commit(outer);
+  else checkCommit(hold);
+  hold.isCommitted = true;
+}
+
+function checkCommit(hold: Hold): void {
+  if (repeatsAfterCutOff(hold))
+    throw invalid(
+      "commit() says that the handler must not run again, but the option remember lets it run again after a crash, " +
+        "since it returns false for a 500. Remove one of the two.",
+    );
+  hold.run.signal.throwIfAborted();
+  if (hold.ending === "reusable")
+    throw new HoldfastError(
+      "lost",
+      "commit() came after a response that lets the next request with this key run. Do not begin the work.",
+    );
+}
+
+/** Whether the key remembers this response of the handler. */
+export function remembers({ isCommitted, remember, joined }: Hold, response: Response): boolean {
+  return isCommitted ?? [remember, ...joined].some((rule) => rule(response));
+}
+
+/**
+ * Returns what to store for the key, or `undefined` to free it.
+ *
+ * @param fingerprint - The canonical one of the request.
+ */
+export function settle(hold: Hold, verdict: Verdict, fingerprint: string): StoredResponse | undefined {
+  const kept = keptOf(hold, verdict);
+  const stored = kept && toStored(kept, hold, fingerprint);
+  hold.ending = stored && !isCorrectable(stored) ? "used" : "reusable";
+  return stored;
+}
+
+function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: Verdict): Verdict {
+  if (!isCommitted) return isSuperseded ? undefined : verdict;
+  // Only an inner wrapper commits a run that follows a crash, in order to report that crash.
+  if (!verdict || run.interrupted) return INTERRUPTED;
+  return isSuperseded ? withheld(verdict) : verdict;
+}
+
+/** Every version allows a corrected request only after a response that has a fingerprint. */
+function toStored(
+  { mayHaveWorked, ...response }: Kept,
+  { isCommitted }: Hold,
+  fingerprint: string,
+): StoredResponse {
+  const forbidsCorrection = (isCommitted || mayHaveWorked) && asksForCorrection(response.status);
+  return forbidsCorrection ? response : { ...response, fingerprint };
+}

@@ -1,0 +1,182 @@
+import { expect, it, vi } from "vitest";
+import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { current, storeOf } from "../support/releases.ts";
+import { byAnn } from "./app.ts";
+
+// `commit()` and nested wrappers around fetch handlers. forms/commit.test.ts has the other frameworks.
+
+type Route = (request: Request) => Promise<Response>;
+type Options = IdempotentOptions<[Request]>;
+
+const SAFE_TO_REPEAT: Options = { remember: ({ ok }) => ok };
+
+function commit(request: Request): void {
+  (idempotentRun(request) ?? expect.unreachable("the request has no run")).commit();
+}
+
+/** Returns a function that sends one key again and again, and describes the response. */
+function callerOf(route: Route) {
+  const headers = byAnn();
+  return async (user = "ann") => {
+    const response = await route(
+      new Request("http://app/pay", { method: "POST", headers: { ...headers, user } }),
+    );
+    const isProblem = response.headers.get("content-type") === "application/problem+json";
+    return `${response.status} ${isProblem ? (await response.json()).code : await response.text()}`;
+  };
+}
+
+onEveryEngine("the run of a request", (fixture) => {
+  const wrap = (handler: Route, options: Options = {}): Route =>
+    idempotent(handler, { store: storeOf(current, fixture), ...options });
+  const byUser: Options = { scope: (request) => request.headers.get("user") };
+
+  /** A handler whose first run outlasts its key. */
+  function stuckAtFirst() {
+    const handler = vi.fn<Route>(async () => new Response("paid"));
+    return handler.mockImplementationOnce(() => new Promise(() => {}));
+  }
+
+  it("cannot be committed where remember lets a crash free the key", async () => {
+    const send = callerOf(wrap(async (request) => Response.json(commit(request)), SAFE_TO_REPEAT));
+    await expect(send()).rejects.toMatchObject({
+      code: "invalid-argument",
+      message: expect.stringMatching(/commit\(\).*remember/),
+    });
+  });
+
+  it("keeps a committed response that remember would not store", async () => {
+    const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "declined", { status: 402 }));
+    const send = callerOf(wrap(pay, { remember: ({ status }) => status !== 402 }));
+    expect([await send(), await send(), pay.mock.calls.length]).toEqual(["402 declined", "402 declined", 1]);
+  });
+
+  it("cannot be committed after its time is up", async () => {
+    let refusal: unknown;
+    async function pay(request: Request): Promise<Response> {
+      await new Promise((resolve) => idempotentRun(request)?.signal.addEventListener("abort", resolve));
+      try {
+        commit(request);
+      } catch (error) {
+        refusal = error;
+      }
+      return new Response(null, { status: 500 });
+    }
+    await callerOf(wrap(pay, { lockAtMostForMs: 1000 }))();
+    expect(refusal).toMatchObject({ code: "lost" });
+  });
+
+  it.each([
+    [202, undefined],
+    [400, "lost"],
+    [429, "lost"],
+  ])("can be committed after a %i only if that has used up the key", async (status, code) => {
+    const pay = vi.fn<Route>(async () => new Response(null, { status }));
+    await callerOf(wrap(pay))();
+    const late = Promise.resolve(pay.mock.calls[0]?.[0] as Request).then(commit);
+    expect(await late.catch((error) => error.code)).toBe(code);
+  });
+
+  it.each(["before", "after"])("is not repeated if it commits %s it calls a wrapped route", async (order) => {
+    const receipt = wrap(async () => new Response("receipt"), byUser);
+    const checkout = vi.fn<Route>(async (request) => {
+      if (order === "before") commit(request);
+      const response = await receipt(request);
+      if (order === "after") commit(request);
+      return response;
+    });
+    const send = callerOf(wrap(checkout, { scope: () => "everybody" }));
+    expect([await send(), await send(), await send("bob")]).toEqual([
+      "200 receipt",
+      "409 answer-not-kept",
+      "409 answer-not-kept",
+    ]);
+    expect(checkout).toHaveBeenCalledTimes(1);
+  });
+
+  it("is replayed to each caller if only the inner handler commits", async () => {
+    const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? request.headers.get("user")));
+    const send = callerOf(wrap(wrap(pay, byUser), { scope: () => "everybody" }));
+    expect([await send(), await send("bob"), await send()]).toEqual(["200 ann", "200 bob", "200 ann"]);
+    expect(pay).toHaveBeenCalledTimes(2);
+  });
+
+  it.each([
+    ["another route", "/receipt", "409 answer-not-kept", 1],
+    ["a mounted app", "/pay", "200 receipt", 2],
+  ])("does not replay by its own scope what %s has answered", async (_, path, again, runs) => {
+    const receipt = wrap(async () => new Response("receipt"), byUser);
+    const checkout = vi.fn<Route>(({ method, headers }) =>
+      receipt(new Request(`http://inner${path}`, { method, headers })),
+    );
+    const send = callerOf(wrap(checkout, { scope: () => "everybody" }));
+    expect([await send(), await send(), checkout.mock.calls.length]).toEqual(["200 receipt", again, runs]);
+  });
+
+  const NESTS: [string, Options, Options][] = [
+    ["inner one, with the same scope", SAFE_TO_REPEAT, {}],
+    ["outer one, with the same scope", {}, SAFE_TO_REPEAT],
+    ["inner one, with another scope", SAFE_TO_REPEAT, byUser],
+    ["outer one, with another scope", {}, { ...SAFE_TO_REPEAT, ...byUser }],
+  ];
+
+  it.each(NESTS)("keeps a 500 if the stricter wrapper is the %s", async (_, outer, inner) => {
+    const pay = vi.fn<Route>(async () => new Response("broken", { status: 500 }));
+    const send = callerOf(wrap(wrap(pay, inner), outer));
+    expect([await send(), await send(), pay.mock.calls.length]).toEqual(["500 broken", "500 broken", 1]);
+  });
+
+  it.each(NESTS)(
+    "is not repeated after a cut-off if the stricter wrapper is the %s",
+    async (_, outer, inner) => {
+      const pay = stuckAtFirst();
+      const brief = { lockAtMostForMs: 1000, waitMs: 10_000 };
+      const send = callerOf(wrap(wrap(pay, { ...inner, ...brief }), { ...outer, ...brief }));
+      expect([await send(), await send(), await send()]).toEqual([
+        "503 lost",
+        "409 answer-not-kept",
+        "409 answer-not-kept",
+      ]);
+      expect(pay).toHaveBeenCalledTimes(1);
+    },
+  );
+
+  it("keeps a commit that comes after timeoutMs", async () => {
+    const { opened, open } = gate();
+    const pay = vi.fn<Route>(async (request) => {
+      await opened;
+      commit(request);
+      return new Response("busy", { status: 503 });
+    });
+    const send = callerOf(wrap(pay, { timeoutMs: 50, waitMs: 10_000 }));
+    expect(await send()).toBe("504 timeout");
+    open();
+    expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 busy", "503 busy", 1]);
+  });
+
+  it.each<[string, unknown, string]>([
+    ["a number", 7, "200 paid"],
+    ["a bigint", 7n, "200 paid"],
+    ["true", true, "401 caller-unknown"],
+    ["an object", new Map([["id", 7]]), "401 caller-unknown"],
+    ["Infinity", Number.POSITIVE_INFINITY, "401 caller-unknown"],
+  ])("needs a scope that is text or a number: %s", async (_, caller, answer) => {
+    using _warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    expect(await callerOf(wrap(async () => new Response("paid"), { scope: () => caller as string }))()).toBe(
+      answer,
+    );
+  });
+
+  it("stores no copy of a cookie", async () => {
+    const cookie = "session=s3cret; Path=/";
+    const cookies = { "set-cookie": cookie, "x-middleware-set-cookie": cookie, "x-session": cookie };
+    const others = { "x-cookie-consent": "yes", location: "/orders/1" };
+    const route = wrap(async () => new Response(null, { headers: { ...cookies, ...others } }));
+    const request = new Request("http://app/sign-up", { method: "POST", headers: byAnn() });
+    const [first, again] = [await route(request.clone()), await route(request)];
+    expect(Object.fromEntries(first.headers)).toEqual({ ...cookies, ...others });
+    expect(Object.fromEntries(again.headers)).toEqual({ ...others, "idempotent-replayed": "true" });
+  });
+});

@@ -1,0 +1,95 @@
+import { once } from "node:events";
+import { text } from "node:stream/consumers";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
+import express, { type RequestHandler } from "express";
+import { describe, expect, it } from "vitest";
+import { idempotent } from "../../../packages/sdk/http/express/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { gate } from "../../support/order.ts";
+import { serve } from "../../support/serve.ts";
+import { STALL_MS } from "../../support/stalls.ts";
+import { byAnn } from "../app.ts";
+
+// What a handler on Node's server sees when its client leaves, and what the retry gets.
+
+const options = { store: memoryStore(), waitMs: 10_000 };
+
+const READERS: Record<string, RequestHandler> = {
+  "a parser": express.text({ type: "*/*" }),
+  events(request, _response, next) {
+    request.body = "";
+    request.on("data", (chunk) => (request.body += chunk)).on("end", next);
+  },
+  async "a loop"(request, _response, next) {
+    request.body = await text(request);
+    next();
+  },
+};
+
+describe.each([true, false])("with compareBody %s", (compareBody) => {
+  it.each(Object.entries(READERS))("%s still reads the body of a client that has left", async (_, read) => {
+    const leave = new AbortController();
+    const closed = gate();
+    let orders = 0;
+    const lookUpUser: RequestHandler = async (request, _response, next) => {
+      request.once("close", closed.open);
+      while (!request.complete) await nextTurn();
+      leave.abort();
+      await new Promise((resolve) => request.socket.once("close", resolve));
+      next();
+    };
+    const router = express
+      .Router()
+      .use(lookUpUser, read, (request, response) => response.send(`${request.body} ${++orders}`));
+    await using server = await serve(express().use(idempotent(router, { ...options, compareBody })));
+    const init = { method: "POST", headers: byAnn(), body: "book" };
+    await expect(fetch(server.url, { ...init, signal: leave.signal })).rejects.toThrow();
+    await closed.opened;
+    expect(await (await fetch(server.url, init)).text()).toBe("book 1");
+  });
+});
+
+describe.concurrent("a stream whose client has left", () => {
+  /** Returns the body of the retry, and how long it took from the leaving. */
+  async function leaveAndRetry(stream: RequestHandler) {
+    await using server = await serve(express().use(idempotent(stream, options)));
+    const init = { method: "POST", headers: byAnn() };
+    await (await fetch(server.url, init)).body?.cancel();
+    const leftAt = performance.now();
+    const body = await (await fetch(server.url, init)).text();
+    return { body, afterMs: performance.now() - leftAt };
+  }
+
+  it.each<[string, RequestHandler]>([
+    [
+      "listens for the close",
+      (_, response) => response.write("half") && once(response, "close").then(() => response.end()),
+    ],
+    [
+      "asks whether it is closed",
+      async (_, response) => {
+        while (!response.destroyed) await sleep(20, response.write("."));
+        response.end();
+      },
+    ],
+    [
+      "stops its timer with the socket",
+      ({ socket }, response) => {
+        const timer = setInterval(() => response.write("."), 20);
+        socket.once("close", () => clearInterval(timer));
+      },
+    ],
+  ])("ends within two seconds, and is not replayed, if it %s", async (_, stream) => {
+    const { body, afterMs } = await leaveAndRetry(stream);
+    expect(body).toContain("answer-not-kept");
+    expect(afterMs).toBeLessThan(2000 + STALL_MS);
+  });
+
+  it("is replayed whole if its handler takes longer, but does not care about the client", async () => {
+    const { body } = await leaveAndRetry(async (_request, response) => {
+      for (const part of ["one", "two", "three"]) await sleep(1100, response.write(part));
+      response.end(".");
+    });
+    expect(body).toBe("onetwothree.");
+  });
+});
