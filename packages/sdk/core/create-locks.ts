@@ -9,7 +9,7 @@ import { checkKnown, checkWhole } from "./check.ts";
 import { latchChannel } from "./commands/channels.ts";
 import type { Connection } from "./commands/connection.ts";
 import { lockCommands } from "./commands/lock-scripts.ts";
-import type { RedisCommand, RepliesTo } from "./commands/reply-types.ts";
+import type { ReadCommand, RepliesTo } from "./commands/reply-types.ts";
 import { randomToken } from "./commands/target.ts";
 import { invalid } from "./errors.ts";
 import { acquireAll, checkNames } from "./kinds/acquire-all.ts";
@@ -88,7 +88,7 @@ export interface Locks extends Mutexes {
    * });
    * ```
    */
-  transaction<const Reads extends readonly RedisCommand[]>(
+  transaction<const Reads extends readonly ReadCommand[]>(
     locks: string | readonly string[],
     reads: Reads,
     fn: TransactionFunction<RepliesTo<Reads>>,

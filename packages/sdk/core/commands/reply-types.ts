@@ -3,10 +3,24 @@ import type { Reply } from "../store/store.ts";
 /** A Redis command as its name and its arguments, such as `["HINCRBY", "user:7", "funds", -20]`. */
 export type RedisCommand = readonly (string | number)[];
 
-/** The reply to each of the commands, with the type that its command gives. */
+/** Any command. Its second form makes the compiler keep the name of one that a callback returns, as in `map`. */
+export type ReadCommand = RedisCommand | readonly [name: keyof ReadReplies<[]>, ...args: RedisCommand];
+
+/**
+ * The reply to each of the commands, with the type that its command gives. Code that takes any commands, such as a
+ * test's stub of `transaction`, gives and gets `Reply[]`.
+ */
 export type RepliesTo<Commands extends readonly RedisCommand[]> = {
-  -readonly [At in keyof Commands]: ReplyTo<Commands[At]>;
-};
+  // The compiler lets generic code assign to a type that is looked up by a key, but not to a mapped or conditional one.
+  any: Reply[];
+  known: { -readonly [At in keyof Commands]: ReplyTo<Commands[At]> };
+}[KindOf<Commands>];
+
+type KindOf<Commands> = Commands extends unknown
+  ? RedisCommand[] extends Commands
+    ? "any"
+    : "known"
+  : never;
 
 /** The compiler knows the name of a command that is written in the call, or `as const`. Any other gets `Reply`. */
 type ReplyTo<Command> = Command extends readonly [infer Name extends string, ...infer Args]
@@ -37,13 +51,13 @@ type KeyAndItem = [key: unknown, item: unknown];
 
 /** The replies over RESP2, which scripts get: a score is a string, and a hash is a flat list of fields and values. */
 type ReadReplies<Args extends readonly unknown[]> = Record<NumberRead, number> &
-  Record<"GET" | "HGET" | "LINDEX" | "ZSCORE" | "GEODIST" | "JSON.GET", string | null> &
+  Record<"GET" | "HGET" | "LINDEX" | "ZSCORE" | "GEODIST" | "DIGEST" | "JSON.GET", string | null> &
   Record<"GETRANGE" | "TYPE", string> &
   Record<ListRead, string[]> &
   Record<"HMGET" | "ZMSCORE" | "GEOHASH", OnePer<AfterKey<Args>, string | null>> &
   Record<"HSCAN" | "SSCAN" | "ZSCAN", [cursor: string, items: string[]]> &
   Record<"XRANGE" | "XREVRANGE", [id: string, fieldsAndValues: string[]][]> &
-  Record<"BITFIELD_RO" | "HPTTL" | "HTTL", number[]> &
+  Record<"BITFIELD_RO" | "HEXPIRETIME" | "HPEXPIRETIME" | "HPTTL" | "HTTL", number[]> &
   Record<"HRANDFIELD" | "SRANDMEMBER" | "ZRANDMEMBER", ByLength<Args, Key, string | null, string[]>> &
   Record<"ZRANK" | "ZREVRANK", ByLength<Args, KeyAndItem, number, [rank: number, score: string]> | null> & {
     GEOPOS: OnePer<AfterKey<Args>, [longitude: string, latitude: string] | null>;

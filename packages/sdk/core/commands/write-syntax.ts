@@ -25,6 +25,9 @@ export const WRITE_SYNTAX: Readonly<Record<string, string>> = {
   SETBIT: "text count bit",
   SETRANGE: "text count text",
   "HSET HMSET": "text * text text",
+  HSETEX: "text NX|XX FNX|FXX KEEPTTL|EX:count|PX:count|EXAT:count|PXAT:count FIELDS:countedPairs",
+  HGETEX: "text PERSIST|EX:count|PX:count|EXAT:count|PXAT:count FIELDS:counted",
+  HGETDEL: "text text counted",
   HINCRBY: "text text whole",
   HINCRBYFLOAT: "text text finite",
   "LPOP RPOP SPOP": "text count",
@@ -64,6 +67,10 @@ const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean
     (word) => isWhole(word) && Number(word) > 0,
   ],
   counted: ["the number of fields that follow it", (word) => isWhole(word) && Number(word) > 0],
+  countedPairs: [
+    "the number of fields that follow it with their values",
+    (word) => isWhole(word) && Number(word) > 0,
+  ],
   filled: ["a text that is not empty", (word) => word !== ""],
   bit: ["0 or 1", (word) => /^[01]$/.test(word)],
   score: ["a number", (word) => SCORE.test(word)],
@@ -126,6 +133,8 @@ export function checkSyntax(which: string, words: readonly string[]): void {
     if (fits && !fits(word)) throw invalid(`argument ${at} of ${which} must be ${expected}.`);
     at++;
     if (kind === "counted") for (let left = Number(word); left > 0; left--) take("text", "a field");
+    if (kind === "countedPairs")
+      for (let left = 2 * Number(word); left > 0; left--) take("text", "a field or its value");
   }
 
   function takeOptions(groups: readonly string[]): void {
@@ -145,7 +154,7 @@ export function checkSyntax(which: string, words: readonly string[]): void {
       options.push(name);
       at++;
       // If an expiry is given twice, Redis reads only the last one.
-      if (kinds[0] === "positive" && upper.includes(name, at + 1)) kinds = ["text"];
+      if (/^[EP]X(AT)?$/.test(name) && upper.includes(name, at + 1)) kinds = ["text"];
       for (const kind of kinds) take(kind, `the value of ${name}`);
     }
     const conflict = findConflict(options.join(" "), words.slice(at));

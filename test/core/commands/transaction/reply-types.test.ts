@@ -1,5 +1,11 @@
-import { expect, expectTypeOf, it } from "vitest";
-import type { RedisCommand, Reply, TransactionFunction } from "../../../../packages/sdk/core/index.ts";
+import { expect, expectTypeOf, it, vi } from "vitest";
+import type {
+  Lease,
+  Locks,
+  RedisCommand,
+  Reply,
+  TransactionFunction,
+} from "../../../../packages/sdk/core/index.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
 // The type check of the repository tests the types, and the server the values beside them.
@@ -45,6 +51,31 @@ onRealEngine("the replies of a transaction", (fixture) => {
       ["a"],
       ["0", ["a"]],
     ]);
+  });
+
+  it("have their types if the reads are made with map", async () => {
+    const keys = [fixture.name(), fixture.name()];
+    const { locks } = fixture.client();
+    const { readReplies } = await locks.transaction(
+      keys,
+      keys.map((key) => ["GET", key]),
+      () => {},
+    );
+    expectTypeOf(readReplies).toEqualTypeOf<(string | null)[]>();
+    expect(readReplies).toEqual([null, null]);
+  });
+
+  it("may be made up by a test's stub", async () => {
+    const stub: Pick<Locks, "transaction"> = {
+      async transaction(_locks, reads, fn) {
+        const readReplies = reads.map(() => "7");
+        return { written: (await fn(readReplies, {} as Lease)) !== undefined, readReplies, writeReplies: [] };
+      },
+    };
+    const result = await stub.transaction("a", [["GET", "a"]], ([value]) => [["SET", "b", value ?? ""]]);
+    expectTypeOf(result.readReplies).toEqualTypeOf<[string | null]>();
+    expect(result).toMatchObject({ written: true, readReplies: ["7"] });
+    vi.spyOn(stub, "transaction").mockResolvedValue({ written: false, readReplies: ["8"], writeReplies: [] });
   });
 
   it("include the clock of the server", async () => {

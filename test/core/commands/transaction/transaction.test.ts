@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { createClient } from "../../../../packages/sdk/client/index.ts";
+import { parseBatch } from "../../../../packages/sdk/core/commands/batch.ts";
 import { commandRules } from "../../../../packages/sdk/core/commands/redis-commands.ts";
 import {
   CommandFailedError,
@@ -240,5 +241,18 @@ onEveryEngine("transaction", (fixture) => {
       compared++;
     }
     expect(compared).toBeGreaterThan(120);
+  });
+
+  // The servers of the tests have no JSON, and not all of them have the others.
+  it.each([
+    ["HSETEX k1 EX 5 FIELDS 1 a b", "write"],
+    ["HGETDEL k1 FIELDS 1 a", "write"],
+    ["MSETEX 2 k1 a k2 b EX 5", "write"],
+    ["JSON.MSET k1 $ 1 k2 $ 2", "write"],
+    ["JSON.MGET k1 k2 $", "read"],
+  ] as const)("knows the keys of %s, which is a %s", (command, kind) => {
+    const words = command.split(" ");
+    expect(parseBatch(kind, [words]).keys).toEqual(command.match(/k\d/g));
+    if (kind === "write") expect(() => parseBatch("read", [words])).toThrow("which writes");
   });
 });
