@@ -11,7 +11,7 @@ import { ESM_ONLY, fileOf } from "./entries.ts";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const { version, license, engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
-/** The packages of the first releases. Each has its import paths, with the entry of `holdfast` that they lead to. */
+/** The packages that a release had or could pack. Each has its import paths, with the entry of `holdfast` that they lead to. */
 const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   core: {
     ".": ".",
@@ -22,9 +22,15 @@ const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     "./compat/redlock": "./compat/redlock",
     "./compat/redlock-4": "./compat/redlock-4",
   },
+  memory: { ".": "./memory" },
   upstash: { ".": "./upstash" },
   redis: { ".": "./redis", "./ioredis": "./redis/ioredis", "./node-redis": "./redis/node-redis" },
   "web-locks": { ".": "./web-locks" },
+  idempotency: {
+    ".": "./idempotency",
+    "./express": "./idempotency/express",
+    "./fastify": "./idempotency/fastify",
+  },
   cron: { ".": "./cron", "./platforms": "./cron/platforms", "./once": "./once" },
   client: { ".": "./client", "./cron": "./client/cron", "./react": "./react" },
   protocol: { ".": "./protocol" },

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -30,6 +31,20 @@ async function openApiOf(module: string) {
   const service = lockService({ redis: { url: "http://127.0.0.1", token: "t" }, operatorKey: "t" });
   return (await service.request("/openapi.json")).json();
 }
+
+// No release imported these names itself, but its `npm run tool -- aliases` packed them.
+it.each(["memory", "idempotency", "idempotency/express", "idempotency/fastify"])(
+  "@holdfast/%s still passes on the exports of the package",
+  (path) => {
+    const namesOf = (name: string) =>
+      execFileSync(process.execPath, ["-p", `Object.keys(require("${name}")).join()`], {
+        cwd: project.folder,
+        encoding: "utf8",
+      });
+    expect(namesOf(`@holdfast/${path}`)).toMatch(/memoryStore|idempotent/);
+    expect(namesOf(`@holdfast/${path}`)).toBe(namesOf(`holdfast/${path}`));
+  },
+);
 
 describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit) => {
   describe("imports", () => {
