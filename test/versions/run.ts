@@ -1,65 +1,18 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { delimiter } from "node:path";
+import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { findCondaInstaller, installFromConda } from "../../scripts/programs/conda.ts";
-import { serversHome } from "../../scripts/programs/redis-server.ts";
 
-// `npm test -- versions`: the tests of the scripts on other servers than the one that is installed, from the oldest to
-// the newest that is supported. They are installed from conda-forge into node_modules/.servers.
+// `npm test -- versions` runs both parts of the group, and `npm test -- versions PART [ARGUMENT…]` one of them.
 
-const SERVERS = {
-  "Redis 6.2": "redis-server=6.2.6",
-  "Redis 8.8": "redis-server=8.8.0",
-  // It has a link called redis-server as well.
-  "Valkey 9.1": "valkey-server=9.1.0",
-};
-/** Every script runs in at least one of these. */
-const TESTS = [
-  "test/core/commands",
-  "test/once/once.test.ts",
-  "test/core/fenced-writes/guard.test.ts",
-  "test/core/latch/opening.test.ts",
-  "test/core/sharing/kinds.test.ts",
-  "test/core/sharing/semaphore.test.ts",
-  "test/stores/store-contract.test.ts",
-  "test/core/waiting/order.test.ts",
-];
+const PARTS = ["last-release", "servers"];
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-
-/** The usual exit code of a test that cannot run here. `.ci/run` counts it as skipped, and says so at its end. */
-const SKIPPED = 77;
-
-// Only conda-forge has these versions, and neither npm nor Debian 12 has an installer for it.
-if (findCondaInstaller() === undefined) {
-  console.error(
-    "NOT RUN: micromamba is not installed, which installs the servers. See https://mamba.readthedocs.io",
-  );
-  process.exit(SKIPPED);
+const [named, ...args] = process.argv.slice(2);
+if (named !== undefined && !PARTS.includes(named)) {
+  console.error(`The group versions has no part ${JSON.stringify(named)}. Its parts are: ${PARTS.join(", ")}.`);
+  process.exit(2);
 }
-const installed = Object.entries(SERVERS).map(([name, server]) => ({
-  name,
-  folder: installFromConda(server, serversHome()),
-}));
-// The tests spend most of their time waiting for leases and timeouts, so the servers are tested side by side.
-const results = await Promise.all(installed.map(({ name, folder }) => passes(name, folder)));
-const failed = results.filter((passed) => !passed).length;
-console.log(`\n${results.length - failed} servers passed, ${failed} failed`);
-process.exitCode = failed === 0 ? 0 : 1;
-
-/** Runs the tests on the server in this folder, and prints their output in one piece. */
-async function passes(name: string, folder: string): Promise<boolean> {
-  // Tests look for `redis-server` on the PATH.
-  const PATH = `${folder}${delimiter}${process.env.PATH}`;
-  const child = spawn("npx", ["vitest", "run", "--project", "timed", "-t", "\\[redis-server\\]", ...TESTS], {
-    cwd: ROOT,
-    stdio: ["ignore", "pipe", "pipe"],
-    env: { ...process.env, PATH, HOLDFAST_REDIS_SERVER: "" },
-  });
-  const output: Buffer[] = [];
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => output.push(data));
-  const [status] = await once(child, "close");
-  console.log(`\n${name}\n${Buffer.concat(output)}`);
-  return status === 0;
-}
+const statuses = (named === undefined ? PARTS : [named]).map((part) => {
+  const script = fileURLToPath(new URL(`${part}.ts`, import.meta.url));
+  return spawnSync(process.execPath, [script, ...args], { stdio: "inherit" }).status ?? 1;
+});
+// Only `servers` can be skipped, so a failure comes first.
+process.exitCode = statuses.find((status) => status !== 0) ?? 0;

@@ -1,0 +1,5 @@
+/**
+ * The tests of the last release that fail today, each with the reason why its old result was wrong. A pattern is matched
+ * against "file > suite > test". What users must do about one is in docs/upgrading.md. Each release empties this list.
+ */
+export const KNOWN_FAILURES: readonly (readonly [test: RegExp, reason: string])[] = [];

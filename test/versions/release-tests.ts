@@ -1,0 +1,84 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, globSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { ENTRIES } from "../../scripts/package/entries.ts";
+import { entriesOf, releaseSources } from "../support/released.ts";
+
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+
+/** Folders and files of tests, by the names that they have had in any release. */
+const LEFT_OUT = [
+  // They need a build, a browser or other runtimes, which take many minutes.
+  ...["test/browser/", "test/cli/", "test/platforms/", "/dashboard/", "/forms/forms.", "/workerd.", "/durable-object."],
+  // They test the repository, or inner code through their helpers.
+  ...["test/docs/", "test/support/", "/memory/judge/"],
+];
+
+/** What a relative import names, and its path. Imports of types are left out, since nothing is compiled. */
+const IMPORT = /^import (?!type )([^;]*?) from "(\.[^"]*)";/gm;
+/** The name of a function or a class. Constants such as `MINUTE_MS` have no small letters. */
+const CODE = /(?<!type )\b\w*[a-z]\w*\b(?<!\btype|\bas)/;
+
+/**
+ * Copies a release into a folder, where each module below `packages` only passes on the exports of today's. The tests,
+ * their helpers and their configuration stay as they were. Returns a function that says which tests use the product only
+ * as users can.
+ */
+export async function checkOutTests(commit: string, folder: string): Promise<(test: string) => boolean> {
+  cpSync(releaseSources(commit), folder, { recursive: true });
+  const entries = await findEntries(commit);
+  const moves = new Map([...findRenames(commit), ...entries]);
+  for (const file of globSync("packages/**/*.ts", { cwd: folder })) {
+    const today = join(ROOT, moves.get(file) ?? file);
+    // An inner module that is gone may still serve a helper of the tests.
+    if (existsSync(today)) passOn(join(folder, file), today);
+  }
+  rmSync(join(folder, "node_modules"));
+  for (const owner of globSync(["./", "{packages,test}/", "examples/*/"], { cwd: folder })) {
+    const libraries = join(owner, "node_modules");
+    symlinkSync(join(ROOT, libraries), join(folder, libraries));
+  }
+
+  const isInner = (file: string) =>
+    /^(packages\/(?!dev\/|.*\/test-)|scripts\/)/.test(file) && !entries.has(file);
+  return (test) => {
+    const path = relative(folder, test);
+    if (!path.startsWith("test/") || LEFT_OUT.some((part) => path.includes(part))) return false;
+    const imports = [...readFileSync(test, "utf8").matchAll(IMPORT)];
+    return !imports.some(
+      ([, names = "", from = ""]) => isInner(join(dirname(path), from)) && CODE.test(names),
+    );
+  };
+}
+
+/** The source of each import path of the package, then and now. */
+async function findEntries(commit: string): Promise<Map<string, string>> {
+  const entries = Object.entries(await entriesOf(commit)).map(([path, source]) => {
+    const today = ENTRIES[path.replace("holdfast", ".")];
+    if (today === undefined) throw new Error(`${commit} had the import path ${path}, which is gone.`);
+    return [relative(releaseSources(commit), source), join("packages", today)] as const;
+  });
+  return new Map(entries);
+}
+
+function findRenames(commit: string): (readonly [string, string])[] {
+  const args = [
+    "diff",
+    "--find-renames",
+    "-l0",
+    "--diff-filter=R",
+    "--name-status",
+    commit,
+    "--",
+    "packages",
+  ];
+  const renames = execFileSync("git", args, { cwd: ROOT, encoding: "utf8" }).matchAll(/\t(.+)\t(.+)/g);
+  return [...renames].map(([, then = "", now = ""]) => [then, now]);
+}
+
+function passOn(file: string, today: string): void {
+  const hasDefault = /^export (default|.* as default\b)/m.test(readFileSync(file, "utf8"));
+  const from = `from ${JSON.stringify(today)};\n`;
+  writeFileSync(file, `export * ${from}${hasDefault ? `export { default } ${from}` : ""}`);
+}
