@@ -4,17 +4,18 @@ import { current, locksOf, releases } from "../support/releases.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 
-// This release proves a write by the list of releases in the record, and notes there which writes have failed.
-const withNotes = releases.filter(({ name }) => name === "a89e7559");
+/** This release proves a write by the list of releases in the record, and notes there which writes have failed. */
+const WITH_NOTES = "a89e7559";
+const sinceNotes = releases.slice(releases.findIndex(({ name }) => name === WITH_NOTES));
 
 onEveryEngine("updates beside a release", (f) => {
-  describe.each(withNotes)("$name", (release) => {
-    it("a record with its note of a conflict opens, and both versions lose no change", async () => {
+  describe.each(sinceNotes)("$name", (release) => {
+    it("its record of a conflict opens, and both versions lose no change", async () => {
       const key = f.name();
       const [before, after] = [locksOf(release, f), locksOf(current, f)];
       const overtaken = () => f.gateway.command("SET", key, "0").then(() => "lost");
       await expect(before.update(key, overtaken)).rejects.toMatchObject({ code: "conflict" });
-      expect(await f.gateway.command("GET", `holdfast:{${key}}`)).toContain("+conflict:");
+      if (release.name === WITH_NOTES) expect(await f.gateway.command("GET", `holdfast:{${key}}`)).toContain("+conflict:");
 
       expect(await after.update(key, increment)).toBe("1");
       const callers = Array.from({ length: 10 }, (_, i) => (i % 2 ? before : after));

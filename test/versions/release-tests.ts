@@ -9,8 +9,8 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Folders and files of tests, by the names that they have had in any release. */
 const LEFT_OUT = [
-  // They need a build, a browser or other runtimes, which take many minutes.
-  ...["test/browser/", "test/cli/", "test/platforms/", "/dashboard/", "/forms/forms.", "/workerd.", "/durable-object."],
+  // They need a build, a browser or other runtimes, or take minutes.
+  ...["test/browser/", "test/cli/", "test/platforms/", "/dashboard/", "/forms/forms.", "/service/fuzz.", "/workerd.", "/durable-object."],
   // They test the repository, or inner code through their helpers.
   ...["test/docs/", "test/support/", "/memory/judge/"],
 ];
@@ -35,7 +35,7 @@ export async function checkOutTests(commit: string, folder: string): Promise<(te
     if (existsSync(today)) passOn(join(folder, file), today);
   }
   rmSync(join(folder, "node_modules"));
-  for (const owner of globSync(["./", "{packages,test}/", "examples/*/"], { cwd: folder })) {
+  for (const owner of [".", "packages", "test", ...globSync("examples/*/", { cwd: folder })]) {
     const libraries = join(owner, "node_modules");
     symlinkSync(join(ROOT, libraries), join(folder, libraries));
   }
