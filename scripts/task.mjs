@@ -53,7 +53,7 @@ const TESTS = {
   tools: tests("tools", { needs: ALL, built: "worker" }),
   site: tests("site", { needs: ["chromium"], site: true }),
   compatibility: tests("compatibility", { needs: REDIS, built: "worker" }),
-  versions: { run: ["node", "test/versions/run.ts"] },
+  versions: { run: ["node", "test/versions/run.ts"], needs: REDIS },
   runtimes: tests("runtimes", { needs: ALL, built: "worker" }),
   install: tests("install", { needs: REDIS, built: "package" }),
 };

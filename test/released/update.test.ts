@@ -15,7 +15,8 @@ onEveryEngine("updates beside a release", (f) => {
       const [before, after] = [locksOf(release, f), locksOf(current, f)];
       const overtaken = () => f.gateway.command("SET", key, "0").then(() => "lost");
       await expect(before.update(key, overtaken)).rejects.toMatchObject({ code: "conflict" });
-      if (release.name === WITH_NOTES) expect(await f.gateway.command("GET", `holdfast:{${key}}`)).toContain("+conflict:");
+      if (release.name === WITH_NOTES)
+        expect(await f.gateway.command("GET", `holdfast:{${key}}`)).toContain("+conflict:");
 
       expect(await after.update(key, increment)).toBe("1");
       const callers = Array.from({ length: 10 }, (_, i) => (i % 2 ? before : after));

@@ -10,7 +10,16 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** Folders and files of tests, by the names that they have had in any release. */
 const LEFT_OUT = [
   // They need a build, a browser or other runtimes, or take minutes.
-  ...["test/browser/", "test/cli/", "test/platforms/", "/dashboard/", "/forms/forms.", "/service/fuzz.", "/workerd.", "/durable-object."],
+  ...[
+    "test/browser/",
+    "test/cli/",
+    "test/platforms/",
+    "/dashboard/",
+    "/forms/forms.",
+    "/service/fuzz.",
+    "/workerd.",
+    "/durable-object.",
+  ],
   // They test the repository, or inner code through their helpers.
   ...["test/docs/", "test/support/", "/memory/judge/"],
 ];

@@ -7,7 +7,9 @@ const PARTS = ["last-release", "servers"];
 
 const [named, ...args] = process.argv.slice(2);
 if (named !== undefined && !PARTS.includes(named)) {
-  console.error(`The group versions has no part ${JSON.stringify(named)}. Its parts are: ${PARTS.join(", ")}.`);
+  console.error(
+    `The group versions has no part ${JSON.stringify(named)}. Its parts are: ${PARTS.join(", ")}.`,
+  );
   process.exit(2);
 }
 const statuses = (named === undefined ? PARTS : [named]).map((part) => {
