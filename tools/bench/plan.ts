@@ -1,5 +1,5 @@
 import type { Bench } from "./bench.ts";
-import { workerCpu } from "./edge/cpu.ts";
+import { callCpu, workerCpu } from "./edge/cpu.ts";
 import { roundTrips } from "./edge/round-trips.ts";
 import { costPerItem, WORKS } from "./growth.ts";
 import { CROWDS, marketplace } from "./marketplace/marketplace.ts";
@@ -34,6 +34,7 @@ type Parts = Readonly<Record<string, (bench: Bench) => Promise<void>>>;
 export const DEFAULT_PARTS: Parts = {
   "round-trips": (bench) => roundTrips(bench, [5, 50]),
   cpu: (bench) => workerCpu(often(bench), 100),
+  "call-cpu": (bench) => callCpu(often(bench), 100),
   server: (bench) => serverCpu(often(bench), 40),
   size: sizes,
   async contention(bench) {

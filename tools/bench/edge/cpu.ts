@@ -1,45 +1,93 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Bench, begin, inTurns, newName } from "../bench.ts";
-import { bundleLibraries, startEdgeWorker } from "./edge-worker.ts";
+import type { Network } from "../network.ts";
+import { bundleLibraries, CALLS, type EdgeLibrary, startEdgeWorker, UPSTASH_LOCK } from "./edge-worker.ts";
+
+// The CPU time of workerd for a request: the first one of a new process, and one of `count` after as many others. Only
+// Linux reports the time of another process exactly enough.
 
 /** Time for a release in the background, and for the compiler's threads. */
 const SETTLE_MS = 100;
 
-/**
- * The CPU time of workerd for a request that takes a free lock: the first one of a new process, and one of `count` after
- * as many others. Only Linux reports the time of another process exactly enough.
- */
+/** Which requests are measured. */
+interface Requests {
+  readonly use: "locked" | "call";
+  readonly nextName: () => string;
+  readonly count: number;
+}
+
+/** Milliseconds for each request. */
+interface CpuTimes {
+  readonly first: number;
+  readonly warm: number;
+  readonly idle: number;
+}
+
+/** Measures a request that takes a free lock. */
 export async function workerCpu(bench: Bench, count: number): Promise<void> {
   if (process.platform !== "linux") return;
-  const { network } = bench;
   const libraries = await bundleLibraries();
-  await network.call("setRtt", 0);
-  // The database has the scripts, as it has after the first request of a deployment.
-  for (const library of libraries) {
-    await using worker = await startEdgeWorker(network, library);
-    await worker.call("locked", newName());
-    await sleep(SETTLE_MS);
-  }
-
+  const requests: Requests = { use: "locked", nextName: newName, count };
+  await loadScripts(bench.network, libraries, requests);
   await inTurns(bench.runs, libraries, async (library) => {
     const add = begin(bench, "CPU of a Worker's request with a free lock", library.name);
-    const others = childProcesses();
-    await using worker = await startEdgeWorker(network, library);
-    const workerd = childProcesses().filter((pid) => !others.includes(pid));
-    const cpuMsEach = async (use: "idle" | "locked", requests: number) => {
-      const before = cpuMs(workerd);
-      for (let i = 0; i < requests; i++) await worker.call(use, newName());
-      await sleep(SETTLE_MS);
-      return (cpuMs(workerd) - before) / requests;
-    };
-    // Miniflare has a Worker of its own in front, which must not count as cold.
-    await cpuMsEach("idle", 20);
-    add("first", "ms", await cpuMsEach("locked", 1));
-    await cpuMsEach("locked", count);
-    add("warm", "ms", await cpuMsEach("locked", count));
-    add("without a lock", "ms", await cpuMsEach("idle", count));
+    const { first, warm, idle } = await measure(bench.network, library, requests);
+    add("first", "ms", first);
+    add("warm", "ms", warm);
+    add("without a lock", "ms", idle);
   });
+}
+
+/** Measures `isFirst`, `once` and a job. Each is also divided by `@upstash/lock` of its round, which had the same load. */
+export async function callCpu(bench: Bench, count: number): Promise<void> {
+  if (process.platform !== "linux") return;
+  const libraries = await bundleLibraries(CALLS);
+  // Each name is a minute, since a job needs one. The last one is still in the past.
+  let minute = Math.floor(Date.now() / 60_000) - libraries.length * (bench.runs + 1) * (2 * count + 1);
+  const requests: Requests = { use: "call", nextName: () => String(++minute), count };
+  await loadScripts(bench.network, libraries, requests);
+  for (let round = 0; round < bench.runs; round++) {
+    const times = new Map<string, CpuTimes>();
+    for (const library of libraries)
+      times.set(library.name, await measure(bench.network, library, requests));
+    const theirs = times.get(UPSTASH_LOCK) as CpuTimes;
+    for (const [name, { first, warm }] of times) {
+      const add = begin(bench, "CPU of a Worker's request with one call", name);
+      add("first", "ms", first);
+      add("warm", "ms", warm);
+      add("first, as a ratio", "times", first / theirs.first);
+      add("warm, as a ratio", "times", warm / theirs.warm);
+    }
+  }
+}
+
+/** The database then has the scripts, as it has after the first request of a deployment. */
+async function loadScripts(network: Network, libraries: readonly EdgeLibrary[], { use, nextName }: Requests): Promise<void> {
+  await network.call("setRtt", 0);
+  for (const library of libraries) {
+    await using worker = await startEdgeWorker(network, library);
+    await worker.call(use, nextName());
+    await sleep(SETTLE_MS);
+  }
+}
+
+async function measure(network: Network, library: EdgeLibrary, { use, nextName, count }: Requests): Promise<CpuTimes> {
+  const others = childProcesses();
+  await using worker = await startEdgeWorker(network, library);
+  const workerd = childProcesses().filter((pid) => !others.includes(pid));
+  const cpuMsEach = async (send: () => Promise<unknown>, requests: number) => {
+    const before = cpuMs(workerd);
+    for (let i = 0; i < requests; i++) await send();
+    await sleep(SETTLE_MS);
+    return (cpuMs(workerd) - before) / requests;
+  };
+  const [call, idle] = [() => worker.call(use, nextName()), () => worker.call("idle")];
+  // Miniflare has a Worker of its own in front, which must not count as cold.
+  await cpuMsEach(idle, 20);
+  const first = await cpuMsEach(call, 1);
+  await cpuMsEach(call, count);
+  return { first, warm: await cpuMsEach(call, count), idle: await cpuMsEach(idle, count) };
 }
 
 function threadFiles(pid: string, file: string): string[] {

@@ -5,11 +5,21 @@ import type { Network } from "../network.ts";
 import { withVersion } from "../peers/peer.ts";
 import type { Timing, Use } from "./workers/worker.ts";
 
+export const UPSTASH_LOCK = withVersion("@upstash/lock");
+
 /** The Worker of each library, by its name in the tables. */
 const ENTRIES = {
   holdfast: new URL("./workers/holdfast.ts", import.meta.url),
-  [withVersion("@upstash/lock")]: new URL("./workers/upstash-lock.ts", import.meta.url),
+  [UPSTASH_LOCK]: new URL("./workers/upstash-lock.ts", import.meta.url),
   "by hand": new URL("./workers/by-hand.ts", import.meta.url),
+};
+
+/** Workers that make one kind of call, as the manuals show it. */
+export const CALLS = {
+  isFirst: new URL("./workers/first.ts", import.meta.url),
+  once: new URL("./workers/once.ts", import.meta.url),
+  cloudflareCron: new URL("./workers/job.ts", import.meta.url),
+  [UPSTASH_LOCK]: new URL("./workers/upstash-lock-call.ts", import.meta.url),
 };
 
 /** A library with the code of its Worker. */
@@ -18,9 +28,9 @@ export interface EdgeLibrary {
   readonly code: string;
 }
 
-export function bundleLibraries(): Promise<EdgeLibrary[]> {
+export function bundleLibraries(entries: Readonly<Record<string, URL>> = ENTRIES): Promise<EdgeLibrary[]> {
   return Promise.all(
-    Object.entries(ENTRIES).map(async ([name, entry]) => ({
+    Object.entries(entries).map(async ([name, entry]) => ({
       name,
       code: await bundleApp(fileURLToPath(entry), "neutral", "build"),
     })),
@@ -29,7 +39,7 @@ export function bundleLibraries(): Promise<EdgeLibrary[]> {
 
 export interface EdgeWorker extends AsyncDisposable {
   /** Sends one request to the Worker. `workMs`: how long the function of `once` takes. */
-  call(use: Use, name?: string, workMs?: number): Promise<Timing>;
+  call(use: Use | "call", name?: string, workMs?: number): Promise<Timing>;
 }
 
 /** Starts a new workerd with the library's Worker. */
@@ -38,7 +48,7 @@ export async function startEdgeWorker({ url, token }: Network, { code }: EdgeLib
     name: "bench",
     modules: new Map([["worker.js", code]]),
     compatibility: { compatibilityDate: "2026-11-02", compatibilityFlags: [] },
-    env: { url, token },
+    env: { url, token, UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token },
   });
   return {
     async call(use, name = "", workMs = 0) {

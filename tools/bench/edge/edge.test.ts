@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
 import { type Bench, createMeasurements } from "../bench.ts";
 import { type Network, startNetwork } from "../network.ts";
-import { workerCpu } from "./cpu.ts";
+import { callCpu, workerCpu } from "./cpu.ts";
 import { bundleLibraries } from "./edge-worker.ts";
 import { roundTrips, roundTripTables } from "./round-trips.ts";
 
@@ -37,5 +37,13 @@ it.runIf(process.platform === "linux")("measures the CPU time of workerd", { tim
   await workerCpu(bench, 3);
   const rows = bench.measurements.rows();
   expect(rows).toHaveLength(3 * 3);
+  for (const row of rows) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
+});
+
+it.runIf(process.platform === "linux")("compares three calls with @upstash/lock", { timeout: 120_000 }, async () => {
+  const bench = newBench();
+  await callCpu(bench, 3);
+  const rows = bench.measurements.rows();
+  expect(rows).toHaveLength(4 * 4);
   for (const row of rows) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
 });

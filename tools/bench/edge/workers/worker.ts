@@ -76,3 +76,15 @@ export function worker(connect: (database: Database, waitUntil: WaitUntil) => Li
     },
   };
 }
+
+/** Answers `/call?name=…` after one call, which resolves to whether it has done its work, and `/idle` without one. */
+export function workerOfCall(call: (name: string, env: Database, ctx: { waitUntil: WaitUntil }) => Promise<boolean>) {
+  return {
+    async fetch(request: Request, env: Database, ctx: { waitUntil: WaitUntil }): Promise<Response> {
+      const { pathname, searchParams } = new URL(request.url);
+      const name = searchParams.get("name") ?? "";
+      if (pathname === "/call" && !(await call(name, env, ctx))) throw new Error("the call was skipped");
+      return Response.json({});
+    },
+  };
+}

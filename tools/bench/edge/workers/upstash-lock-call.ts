@@ -1,0 +1,10 @@
+import { Lock, type LockCreateConfig } from "@upstash/lock";
+import { Redis } from "@upstash/redis/cloudflare";
+import { TTL_MS, workerOfCall } from "./worker.ts";
+
+export default workerOfCall(async (id, { url, token }) => {
+  // One class at run time, declared once per entry.
+  const redis = new Redis({ url, token, enableTelemetry: false }) as unknown as LockCreateConfig["redis"];
+  const lock = new Lock({ id, redis, lease: TTL_MS });
+  return (await lock.acquire()) && (await lock.release());
+});
