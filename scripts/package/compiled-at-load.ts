@@ -1,51 +1,107 @@
 import type { Plugin } from "rolldown";
-import { type ESTree, Visitor } from "rolldown/utils";
+import type { ESTree } from "rolldown/utils";
 
 // V8 compiles a function at its first call. For the hundreds that a lock needs, that would use up the 10 ms of CPU that
-// Cloudflare's free plan allows a request. A function in parentheses is compiled when its module is loaded, for which a
-// Worker has a limit of its own. There is no such form for the methods of a class.
+// Cloudflare's free plan allows a request. A function in parentheses is compiled with the code around it, and so when its
+// module is loaded, for which a Worker has a limit of its own. There is no such form for getters and the methods of a class.
 
-/** What every lock runs through. Other code stays as it is, since an import would pay for functions that it never calls. */
-const OF_EVERY_LOCK = /\/packages\/sdk\/core\/((calls|commands|lease|queue|store)\/)?[\w-]+\.ts$/;
+/**
+ * What every lock, `isFirst`, `once` or job runs through, below `packages/sdk`. Other code stays as it is, since an import
+ * would pay for functions that it never calls.
+ */
+const FOLDERS = [
+  "core(/(calls|commands|lease|queue|store))?",
+  "runs(/(attempt|commands|results))?",
+  "(first|once)(/commands)?",
+  "cron(/(commands|job|schedule|platforms|platforms/cloudflare))?",
+];
+const OF_EVERY_CALL = new RegExp(`/packages/sdk/((${FOLDERS.join("|")})/[\\w-]+|core/kinds/mutexes)\\.ts$`);
 
-/** Turns each `function f() {}` at the top of these modules into `const f = (function f() {})`. */
+/** Puts the functions of these modules in parentheses. */
 export const compiledAtLoad: Plugin = {
   name: "compiled-at-load",
   transform(code, id) {
-    if (!OF_EVERY_LOCK.test(id.replaceAll("\\", "/"))) return null;
-    const program = this.parse(code, { lang: "ts" });
-    const statements = program.body.map((statement) => ({
-      statement,
-      node: statement.type === "ExportNamedDeclaration" ? statement.declaration : statement,
-    }));
-    // A constant cannot have the signatures of an overloaded function.
-    const overloaded = statements.flatMap(({ node }) =>
-      node?.type === "TSDeclareFunction" ? [node.id?.name] : [],
-    );
-    const functions: string[] = [];
-    const others: string[] = [];
-    for (const { statement, node } of statements) {
-      if (node?.type === "FunctionDeclaration" && !overloaded.includes(node.id?.name)) {
-        const text = withArrowsInParentheses(code, { ...program, body: [node] }, node);
-        functions.push(`${node === statement ? "" : "export "}const ${node.id?.name} = (${text});`);
-      } else others.push(code.slice(statement.start, statement.end));
-    }
-    // The functions come first, since the other statements could call a declaration that stands below them.
-    return { code: [...functions, ...others].join("\n"), map: null };
+    if (!OF_EVERY_CALL.test(id.replaceAll("\\", "/"))) return null;
+    return { code: rewrite(code, this.parse(code, { lang: "ts" })), map: null };
   },
 };
 
-/** Returns the code of a range. `program` has the syntax of that range only. */
-function withArrowsInParentheses(code: string, program: ESTree.Program, range: ESTree.Span): string {
+/** Returns the code of a node, with its functions in parentheses. */
+function rewrite(code: string, node: ESTree.Node): string {
+  switch (node.type) {
+    case "Program":
+      return rewriteStatements(code, node.body);
+    case "BlockStatement":
+      return `{\n${rewriteStatements(code, node.body)}\n}`;
+    case "FunctionExpression":
+      return `(${rewriteParts(code, node)})`;
+    case "ArrowFunctionExpression":
+      return `(${rewriteArrow(code, node)})`;
+    case "Property":
+    case "MethodDefinition":
+      return node.type === "Property" && node.kind === "init" && !node.method
+        ? rewriteParts(code, node)
+        : rewriteMethod(code, node);
+    default:
+      return rewriteParts(code, node);
+  }
+}
+
+/** Turns each `function f() {}` into `const f = (function f() {})`. */
+function rewriteStatements(code: string, body: readonly ESTree.Node[]): string {
+  const statements = body.map((statement) => ({
+    statement,
+    node: statement.type === "ExportNamedDeclaration" ? statement.declaration : statement,
+  }));
+  // A constant cannot have the signatures of an overloaded function.
+  const overloaded = statements.flatMap(({ node }) =>
+    node?.type === "TSDeclareFunction" ? [node.id?.name] : [],
+  );
+  const functions: string[] = [];
+  const others: string[] = [];
+  for (const { statement, node } of statements) {
+    if (node?.type === "FunctionDeclaration" && !overloaded.includes(node.id?.name))
+      functions.push(
+        `${node === statement ? "" : "export "}const ${node.id?.name} = (${rewriteParts(code, node)});`,
+      );
+    else others.push(rewrite(code, statement));
+  }
+  // The functions come first, since the other statements could call a declaration that stands below them.
+  return [...functions, ...others].join("\n");
+}
+
+/** Turns the method `f() {}` of an object into `f: (function () {})`. Other methods keep their form. */
+function rewriteMethod(code: string, node: ESTree.Node & { key: ESTree.Span; value: ESTree.Node }): string {
+  const value = node.value as ESTree.Function;
+  const text = rewriteParts(code, value);
+  const isPlain = node.type === "Property" && node.method && !node.computed && !value.generator;
+  if (!isPlain || /\bsuper\b/.test(text)) return code.slice(node.start, value.start) + text;
+  return `${code.slice(node.key.start, node.key.end)}: (${value.async ? "async " : ""}function ${text})`;
+}
+
+/** V8 ignores parentheses around an async arrow. So it becomes a function, unless the difference could be noticed. */
+function rewriteArrow(code: string, node: ESTree.ArrowFunctionExpression): string {
+  if (!node.async || /\b(this|arguments|super)\b/.test(code.slice(node.start, node.end)))
+    return rewriteParts(code, node);
+  const arrowAt = code.lastIndexOf("=>", node.body.start);
+  const head = rewriteParts(code, node, node.start + "async".length, arrowAt);
+  const body = rewriteParts(code, node, arrowAt + "=>".length);
+  return `async function ${head}${node.expression ? `{ return (${body}); }` : body}`;
+}
+
+/** Returns the code of a node from `start` to `end`, in which only the nodes below it are rewritten. */
+function rewriteParts(code: string, node: ESTree.Node, start = node.start, end = node.end): string {
+  const parts = Object.values(node)
+    .flat()
+    .filter((part): part is ESTree.Node => typeof part?.type === "string")
+    .sort((one, other) => one.start - other.start || other.end - one.end);
   let text = "";
-  let copiedUntil = range.start;
-  const insert = (parenthesis: string, at: number) => {
-    text += code.slice(copiedUntil, at) + parenthesis;
-    copiedUntil = at;
-  };
-  new Visitor({
-    ArrowFunctionExpression: ({ start }) => insert("(", start),
-    "ArrowFunctionExpression:exit": ({ end }) => insert(")", end),
-  }).visit(program);
-  return text + code.slice(copiedUntil, range.end);
+  let copiedUntil = start;
+  for (const part of parts) {
+    // The key and the value of `{ name }` are the same text.
+    if (part.start < copiedUntil || part.end > end) continue;
+    text += code.slice(copiedUntil, part.start) + rewrite(code, part);
+    copiedUntil = part.end;
+  }
+  return text + code.slice(copiedUntil, end);
 }
