@@ -48,6 +48,8 @@ export function variableNames(variables: object): string[] {
 
 /** Removes blanks, line ends and invisible characters at the start and end. */
 function bare(text: string): string {
+  // Compiling a pattern with Unicode properties takes a noticeable part of a Worker's CPU time.
+  if (!/[^!-~]/.test(text)) return text;
   return text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, "");
 }
 

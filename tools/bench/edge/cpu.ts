@@ -49,8 +49,7 @@ export async function callCpu(bench: Bench, count: number): Promise<void> {
   await loadScripts(bench.network, libraries, requests);
   for (let round = 0; round < bench.runs; round++) {
     const times = new Map<string, CpuTimes>();
-    for (const library of libraries)
-      times.set(library.name, await measure(bench.network, library, requests));
+    for (const library of libraries) times.set(library.name, await measure(bench.network, library, requests));
     const theirs = times.get(UPSTASH_LOCK) as CpuTimes;
     for (const [name, { first, warm }] of times) {
       const add = begin(bench, "CPU of a Worker's request with one call", name);
@@ -63,7 +62,11 @@ export async function callCpu(bench: Bench, count: number): Promise<void> {
 }
 
 /** The database then has the scripts, as it has after the first request of a deployment. */
-async function loadScripts(network: Network, libraries: readonly EdgeLibrary[], { use, nextName }: Requests): Promise<void> {
+async function loadScripts(
+  network: Network,
+  libraries: readonly EdgeLibrary[],
+  { use, nextName }: Requests,
+): Promise<void> {
   await network.call("setRtt", 0);
   for (const library of libraries) {
     await using worker = await startEdgeWorker(network, library);
@@ -72,7 +75,11 @@ async function loadScripts(network: Network, libraries: readonly EdgeLibrary[], 
   }
 }
 
-async function measure(network: Network, library: EdgeLibrary, { use, nextName, count }: Requests): Promise<CpuTimes> {
+async function measure(
+  network: Network,
+  library: EdgeLibrary,
+  { use, nextName, count }: Requests,
+): Promise<CpuTimes> {
   const others = childProcesses();
   await using worker = await startEdgeWorker(network, library);
   const workerd = childProcesses().filter((pid) => !others.includes(pid));

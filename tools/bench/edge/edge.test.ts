@@ -40,10 +40,14 @@ it.runIf(process.platform === "linux")("measures the CPU time of workerd", { tim
   for (const row of rows) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
 });
 
-it.runIf(process.platform === "linux")("compares three calls with @upstash/lock", { timeout: 120_000 }, async () => {
-  const bench = newBench();
-  await callCpu(bench, 3);
-  const rows = bench.measurements.rows();
-  expect(rows).toHaveLength(4 * 4);
-  for (const row of rows) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
-});
+it.runIf(process.platform === "linux")(
+  "compares three calls with @upstash/lock",
+  { timeout: 120_000 },
+  async () => {
+    const bench = newBench();
+    await callCpu(bench, 3);
+    const rows = bench.measurements.rows();
+    expect(rows).toHaveLength(4 * 4);
+    for (const row of rows) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
+  },
+);

@@ -32,6 +32,11 @@ export interface ScheduleOptions {
   readonly knownBy?: "time" | "id" | undefined;
 }
 
+/** One delivery reads its schedule several times, and croner takes long for it. A schedule has no state, so it is shared. */
+const parsed = /* @__PURE__ */ new Map<string, Schedule>();
+/** The lock service reads the schedules of all jobs. */
+const MAX_PARSED = 100;
+
 /**
  * Parses a cron expression in its dialect, or a nickname such as `@daily`.
  *
@@ -44,6 +49,14 @@ export interface ScheduleOptions {
 export function parseSchedule(schedule: string, options: ScheduleOptions = {}): Schedule {
   const expression = read(schedule, options);
   const timeZone = chooseZone(expression, options.timeZone);
+  const key = JSON.stringify([expression, timeZone]);
+  const known = parsed.get(key) ?? createSchedule(expression, timeZone);
+  if (!parsed.has(key) && parsed.size >= MAX_PARSED) parsed.clear();
+  parsed.set(key, known);
+  return known;
+}
+
+function createSchedule(expression: Expression, timeZone: string): Schedule {
   const { text, times } = parse(expression, timeZone);
   // An expression can be valid but never match, such as February 30.
   if (times.after(0) === undefined)

@@ -78,7 +78,9 @@ export function worker(connect: (database: Database, waitUntil: WaitUntil) => Li
 }
 
 /** Answers `/call?name=…` after one call, which resolves to whether it has done its work, and `/idle` without one. */
-export function workerOfCall(call: (name: string, env: Database, ctx: { waitUntil: WaitUntil }) => Promise<boolean>) {
+export function workerOfCall(
+  call: (name: string, env: Database, ctx: { waitUntil: WaitUntil }) => Promise<boolean>,
+) {
   return {
     async fetch(request: Request, env: Database, ctx: { waitUntil: WaitUntil }): Promise<Response> {
       const { pathname, searchParams } = new URL(request.url);

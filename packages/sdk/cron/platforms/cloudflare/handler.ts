@@ -1,5 +1,6 @@
 import { invalid } from "../../../core/errors.ts";
 import { parseSchedule } from "../../schedule/schedule.ts";
+import { warmUpSchedules } from "../../schedule/warm-up.ts";
 import { requireDone } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { asController, type Controller, checkArguments } from "./controller.ts";
@@ -98,6 +99,7 @@ type AnyScheduled = Scheduled<unknown, CloudflareContext>;
 
 function handleJob(job: string, fn: AnyWork, options: CronHandlerOptions = {}): AnyScheduled {
   const handle = createHandler(CLOUDFLARE, job, fn, options);
+  warmUpSchedules();
   return async function (this: unknown, trigger, env, ctx) {
     checkArguments(trigger, ctx);
     const waitUntil = (work: Promise<unknown>) => ctx.waitUntil(work);
