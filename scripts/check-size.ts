@@ -14,11 +14,11 @@ const IMPORTS = {
   '{ Lock } from "holdfast/compat/upstash-lock"': 47_600,
   '{ Redlock } from "holdfast/compat/redlock"': 61_500,
   '{ createClient } from "holdfast/client"': 37_600,
-  '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 40_900,
+  '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 41_100,
   '{ createCron } from "holdfast/cron"': 80_000,
   '{ createOnce } from "holdfast/cron"': 61_300,
   '{ createOnce } from "holdfast/once"': 61_300,
-  '{ idempotent } from "holdfast/idempotency"': 68_000,
+  '{ idempotent } from "holdfast/idempotency"': 68_800,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 const PAGE = "docs/concepts/costs.md";

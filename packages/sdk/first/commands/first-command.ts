@@ -29,6 +29,6 @@ export function firstCommand(store: Store, namespace: string): FirstCommand {
 }
 
 /** No key of a lock, of `once` or of a job has this ending, so one name can be used with all of them. */
-export function firstKey(namespace: string, key: string): string {
+function firstKey(namespace: string, key: string): string {
   return `${namespace}:{${encodeName(key)}}:first`;
 }
