@@ -2,4 +2,9 @@
  * The tests of the last release that fail today, each with the reason why its old result was wrong. A pattern is matched
  * against "file > suite > test". What users must do about one is in docs/upgrading.md. Each release empties this list.
  */
-export const KNOWN_FAILURES: readonly (readonly [test: RegExp, reason: string])[] = [];
+export const KNOWN_FAILURES: readonly (readonly [test: RegExp, reason: string])[] = [
+  [
+    /close-running.* > (aborts the signal of (update|transaction|a transaction with two locks),|stores the result of once before)/,
+    "close() aborted the signal at once and stored what the function then returned, so half of the work counted as done.",
+  ],
+];
