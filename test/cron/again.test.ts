@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
-import { finishScript } from "../../packages/sdk/cron/commands/scripts.generated.ts";
+import { finishAndReleaseJobScript } from "../../packages/sdk/cron/commands/scripts.generated.ts";
 import { reopenTask } from "../../packages/sdk/cron/index.ts";
 import { DAY_MS } from "../../packages/sdk/runs/check.ts";
 import { taskKeys } from "../../packages/sdk/runs/commands/keys.ts";
@@ -59,7 +59,8 @@ onEveryEngine("running an occurrence again", (f) => {
     await cron.run(task, () => "bad data");
     expect(await reopen(task, true)).toBe("reopened");
     expect(finish).not.toEqual([]);
-    for (const [, , ...words] of finish) await f.gateway.command("EVAL", finishScript.source, ...words);
+    for (const [, , ...words] of finish)
+      await f.gateway.command("EVAL", finishAndReleaseJobScript.source, ...words);
     expect(await cron.run(task, () => "good")).toMatchObject({ outcome: "ran" });
   });
 

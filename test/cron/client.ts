@@ -1,6 +1,11 @@
 import { type FetchFault, faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore, type Script, systemClock } from "../../packages/sdk/core/index.ts";
-import { beginScript, finishScript } from "../../packages/sdk/cron/commands/scripts.generated.ts";
+import {
+  acquireAndBeginJobScript,
+  beginScript,
+  finishAndReleaseJobScript,
+  finishScript,
+} from "../../packages/sdk/cron/commands/scripts.generated.ts";
 import {
   type Cron,
   type CronEvent,
@@ -41,10 +46,12 @@ export function running(script: Script): NonNullable<FetchFault["when"]> {
     );
 }
 
-/** Matches the `begin` that starts an attempt: its first argument, the fencing token, is not 0. */
+/** Matches the requests that can start an attempt: with the grant, or by a `begin` whose fencing token is not 0. */
 export const BEGIN: NonNullable<FetchFault["when"]> = (commands, count) =>
-  running(beginScript)(commands, count) && commands.some((words) => words[3 + Number(words[2])] !== "0");
-export const FINISH: NonNullable<FetchFault["when"]> = running(finishScript);
+  running(acquireAndBeginJobScript)(commands, count) ||
+  (running(beginScript)(commands, count) && commands.some((words) => words[3 + Number(words[2])] !== "0"));
+export const FINISH: NonNullable<FetchFault["when"]> = (commands, count) =>
+  running(finishAndReleaseJobScript)(commands, count) || running(finishScript)(commands, count);
 
 /** A function for a run that fails. */
 export function fails(text: string): () => never {

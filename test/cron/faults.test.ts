@@ -76,11 +76,27 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(await state()).toEqual(before);
   });
 
-  it("if the lease expires during begin, nothing runs and no attempt is used", async () => {
+  it("if the lease ends before the reply to its grant arrives, nothing runs and no attempt is used", async () => {
+    const job = f.name();
+    const work: Promise<unknown>[] = [];
+    const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
+    await cron.run({ job: f.name(), occurrence }, () => "loads the scripts");
+    network.fail({ action: "delay-reply", delayMs: 1500, times: Number.POSITIVE_INFINITY, when: BEGIN });
+    const fn = vi.fn();
+    await expect(cron.run({ job, occurrence, ttlMs: 1000 }, fn)).rejects.toMatchObject({
+      code: "unavailable",
+    });
+    expect(fn).not.toHaveBeenCalled();
+    await Promise.all(work);
+    expect(await cron.look(job, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
+  });
+
+  it("if the lease expires during a separate begin, nothing runs and no attempt is used", async () => {
     const job = f.name();
     const clock = movableClock();
     const work: Promise<unknown>[] = [];
-    const { cron, network } = cronClient(f, { clock, waitUntil: (one) => void work.push(one) });
+    const { locks } = f.client({ clock });
+    const { cron, network } = cronClient(f, { clock, locks, waitUntil: (one) => void work.push(one) });
     network.fail({ action: "delay-reply", delayMs: 100, when: BEGIN });
     const fn = vi.fn();
     const run = cron.run({ job, occurrence }, fn);
@@ -94,6 +110,38 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(fn).not.toHaveBeenCalled();
     await Promise.all(work);
     expect(await cron.look(job, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
+  });
+
+  it("a late request starts nothing, also when its lock has forgotten the delivery", async () => {
+    const work: Promise<unknown>[] = [];
+    const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
+    const [failed, gaveUp] = [f.name(), f.name()];
+    await expect(cron.run({ job: failed, occurrence }, fails("first"))).rejects.toThrow("first");
+    network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: BEGIN });
+    await expect(cron.run({ job: gaveUp, occurrence, ttlMs: 1000 }, () => 1)).rejects.toMatchObject({
+      code: "unavailable",
+    });
+    await Promise.all(work);
+    const late = network.requests.filter(({ commands }) => BEGIN(commands, 0));
+    await f.gateway.command("DEL", `holdfast:{cron:${failed}}`, `holdfast:{cron:${gaveUp}}`);
+    for (const request of late) await f.deliver(request);
+    expect(await cron.look(failed, occurrence)).toMatchObject({ state: "failed", attempt: 1 });
+    expect(await cron.look(gaveUp, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
+  });
+
+  it("a delivery that gives up leaves the attempt of another one alone", async () => {
+    const options = { job: f.name(), occurrence };
+    const other = await startRun(cronClient(f).cron, options);
+    const work: Promise<unknown>[] = [];
+    const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
+    network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: BEGIN });
+    await expect(cron.run({ ...options, ttlMs: 1000 }, () => 1)).rejects.toMatchObject({
+      code: "unavailable",
+    });
+    await Promise.all(work);
+    expect(await cron.look(options.job, occurrence)).toMatchObject({ state: "running", attempt: 1 });
+    other.end();
+    expect(await other.outcome).toMatchObject({ outcome: "ran", recorded: true });
   });
 
   it("a success is recorded after a short outage of the store", async () => {

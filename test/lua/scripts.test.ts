@@ -139,6 +139,30 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
     not: [[0, "stale"]],
   },
   { name: "first", last: [1], not: [0] },
+  {
+    name: "acquire-and-begin-job",
+    last: [
+      [
+        ["granted", 1, 1, "owner", 1],
+        ["began", 1, 1, "", 0, 0],
+      ],
+    ],
+    not: [
+      [["skipped"], ["exhausted", 1, 1, ""]],
+      [
+        ["held", 1, 1, 1, 1],
+        ["running", 1, 1],
+      ],
+    ],
+  },
+  {
+    name: "finish-and-release-job",
+    last: [
+      [1, "recorded"],
+      [0, "recorded"],
+    ],
+    not: [[0, "stale"]],
+  },
   { name: "forget", last: [["forgotten", 1]], not: [["running", 1]] },
   { name: "begin", last: [["began", 1, 1, ""]], not: [["running", 1, 1]] },
   { name: "begin-once", last: [["began", 1, 1, ""]], not: [["running", 1, 1]] },
@@ -149,7 +173,7 @@ const RULES: readonly { name: string; args?: string; last?: Reply[]; not?: Reply
   { name: "finish", args: "1 1 withdrawn", not: [["recorded", 1]] },
 ];
 const NO_PROMISE =
-  "cancel force-release history inspect list-keys list-locks look membership note-failure read-list release remove-job reopen update-list withdraw-start withdraw-vote".split(
+  "cancel force-release history inspect list-keys list-locks look membership note-failure read-list release remove-job reopen update-list withdraw-job-start withdraw-start withdraw-vote".split(
     " ",
   );
 

@@ -1,6 +1,6 @@
-import { carriesWork } from "../core/calls/work.ts";
 import { invalid } from "../core/errors.ts";
 import { runCall } from "../runs/attempt/call.ts";
+import { carryingDatabase } from "../runs/attempt/carried.ts";
 import type { Closable } from "../runs/closing.ts";
 import {
   backendContext,
@@ -105,12 +105,12 @@ function onceOver(context: TaskContext): Once & Closable {
 }
 
 function chooseRequests(context: TaskContext) {
-  const { database } = context;
-  if (!database || !carriesWork(database.locks)) {
+  const database = carryingDatabase(context);
+  if (!database) {
     const createTryStart = (plan: OncePlan) => startSeparately(context, plan);
     return { createTryStart, requestsPerTry: SEPARATE_REQUESTS_PER_TRY };
   }
   const commands = database.namespace.bind((name) => onceCommands(database.store, name, database.emit));
-  const createTryStart = (plan: OncePlan) => startWithLock(context, database.locks, commands, plan);
+  const createTryStart = (plan: OncePlan) => startWithLock(context, database, commands, plan);
   return { createTryStart, requestsPerTry: 1 };
 }

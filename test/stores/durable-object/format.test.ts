@@ -26,7 +26,7 @@ const linesOf = (file: string) =>
   readFileSync(new URL(`fixture/${file}`, import.meta.url), "utf8")
     .trim()
     .split("\n");
-const RECORDINGS = ["1", "1-first"];
+const RECORDINGS = ["1", "1-first", "1-jobs"];
 const CALLS = RECORDINGS.flatMap((name) => linesOf(`calls-${name}.jsonl`)).map((line) => JSON.parse(line));
 
 const runtime = withRuntime();

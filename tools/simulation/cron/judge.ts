@@ -1,7 +1,7 @@
 import type { Violation } from "../../../packages/dev/testing/history/index.ts";
 import type { Machine, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Run, RunRecord } from "../../../packages/sdk/cron/index.ts";
-import { hasBegun, inspections, taskRequest } from "./requests.ts";
+import { hasBegun, hasLockedInVain, inspections, taskRequest } from "./requests.ts";
 
 /** A call of the job's function. */
 interface Call {
@@ -30,6 +30,8 @@ export function createJudge(
   const successes = new Map<string, { readonly run: string; readonly result: string }>();
   const calls = new Set<Call>();
   const began = new Set<string>();
+  /** The attempt that each task was running after its latest request. */
+  const running = new Map<string, string | undefined>();
   let latest: { task: string; run: string; at: number } | undefined;
   const fail = (text: string) => void violations.push({ promise: "jobs", at: time.nowMs, ops: [], text });
 
@@ -39,6 +41,8 @@ export function createJudge(
     const { task, keys, ending } = request;
     for (const [i, key] of keys.entries()) if (seen[i] === -1) fail(`${key} has no TTL`);
     const record = seen.at(-2) as readonly (string | null)[];
+    const wasRunning = running.get(task);
+    running.set(task, record[0] === "running" ? `${record[1]}.${record[2]}` : undefined);
     if (ending) {
       const { run } = ending;
       // A stopped script has no reply, but may have recorded its success.
@@ -55,6 +59,12 @@ export function createJudge(
       return;
     }
     const run = `${record[1]}.${record[2]}`;
+    if (request.withdrawnCall !== undefined && wasRunning === run && record[0] !== "running") {
+      if (record[5] !== `${request.withdrawnCall} ${record[1]}` && strict)
+        fail(`${task} (${run}) was withdrawn by a call that has not begun it`);
+      if (latest?.run === run) latest = undefined;
+    }
+    if (hasLockedInVain(reply)) fail(`${task} took its lock after it had succeeded`);
     if (!hasBegun(reply) || began.has(`${task} ${run}`)) return;
     began.add(`${task} ${run}`);
     // This may be the answer to a repeated request.

@@ -9,15 +9,20 @@ export interface TaskRequest {
   readonly keys: readonly string[];
   /** Set if it reports the end of an attempt. `run`: the attempt's fencing token and round. */
   readonly ending?: { readonly run: string; readonly state: string };
+  /** Set if it withdraws whichever attempt a delivery without a reply has begun: the id of that call. */
+  readonly withdrawnCall?: string;
 }
 
 /** The number of arguments of each script. Those with the keys of a lock are told apart by that. */
 const BEGIN = 19;
-const FINISH = 11;
+const FINISH = 10;
 const BEGIN_ONCE = 9;
 const FINISH_ONCE = 10;
 const ACQUIRE_AND_BEGIN = 11;
 const FINISH_AND_RELEASE = 12;
+const ACQUIRE_AND_BEGIN_JOB = 25;
+const FINISH_AND_RELEASE_JOB = 13;
+const WITHDRAW_JOB_START = 3;
 const KEYS_OF_A_LOCK = 5;
 
 /** Returns `undefined` for a command that neither begins nor finishes an attempt. */
@@ -28,11 +33,16 @@ export function taskRequest(command: readonly string[]): TaskRequest | undefined
   const request = { task: taskOf(taskKey), taskKey, keys };
   const args = command.slice(3 + keys.length);
   const hasLock = keys.length > KEYS_OF_A_LOCK;
-  if ((hasLock ? [ACQUIRE_AND_BEGIN] : [BEGIN, BEGIN_ONCE]).includes(args.length)) return request;
-  if (!hasLock && [FINISH, FINISH_ONCE].includes(args.length)) {
-    const [fence, round, state = ""] = args;
-    return { ...request, ending: { run: `${fence}.${round}`, state } };
-  }
+  if ((hasLock ? [ACQUIRE_AND_BEGIN, ACQUIRE_AND_BEGIN_JOB] : [BEGIN, BEGIN_ONCE]).includes(args.length))
+    return request;
+  const withEnding = ([fence, round, state = ""]: readonly string[]) => ({
+    ...request,
+    ending: { run: `${fence}.${round}`, state },
+  });
+  if (!hasLock && [FINISH, FINISH_ONCE].includes(args.length)) return withEnding(args);
+  // The arguments of a finish follow those of the lease.
+  if (hasLock && args.length === FINISH_AND_RELEASE_JOB) return withEnding(args.slice(-FINISH));
+  if (args.length === WITHDRAW_JOB_START) return { ...request, withdrawnCall: String(args[0]) };
   if (hasLock && args.length === FINISH_AND_RELEASE) {
     const [, , fence, state = ""] = args;
     return { ...request, ending: { run: `${fence}.1`, state } };
@@ -47,6 +57,11 @@ export function hasBegun(reply: unknown): boolean {
   return Array.isArray(reply) && [reply[0], reply[1]?.[0]].includes("began");
 }
 
+/** Whether the reply of acquire-and-begin has a grant, although its task has succeeded. */
+export function hasLockedInVain(reply: unknown): boolean {
+  return Array.isArray(reply) && reply[0]?.[0] === "granted" && reply[1]?.[0] === "succeeded";
+}
+
 /** What to read after a request: the TTL of each key, the task's record, and the run's line in the history. */
 export function inspections(command: readonly string[]): readonly (readonly string[])[] {
   const request = taskRequest(command);
@@ -54,7 +69,7 @@ export function inspections(command: readonly string[]): readonly (readonly stri
   const { keys, taskKey, ending } = request;
   return [
     ...keys.map((key) => ["PTTL", key]),
-    ["HMGET", taskKey, "state", "fence", "round", "result", "started"],
+    ["HMGET", taskKey, "state", "fence", "round", "result", "started", "call"],
     ["HGET", keys.find((key) => key.endsWith("}:runs")) ?? taskKey, ending?.run ?? ""],
   ];
 }

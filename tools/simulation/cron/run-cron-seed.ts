@@ -24,7 +24,7 @@ const KEEP_MS = 40 * 3_600_000;
 /** The record of a job outlives its results, by up to this long if it has a schedule. */
 const JOB_KEPT_MS = 400 * 24 * 3_600_000;
 /** About as many calls as a script of jobs makes. */
-const MAX_CALLS = 15;
+const MAX_CALLS = 16;
 const CLIENTS = 4;
 const MAX_EVENTS = 400_000;
 /** Limits for the end of a run, after the faults, in simulated time. */
@@ -75,10 +75,14 @@ export async function runCronSeed(
     const { url, clock, fetch } = client;
     const store = sdk.restStore({ url, token: "token", fetch, clock, timeoutMs: 1000 });
     const given = { store, clock, namespace: NAMESPACE, host: name };
-    // With locks that it is given, `once` sends separate requests, as over the lock service.
+    // With locks that it is given, a client sends separate requests, as over the lock service.
     const isSeparate = scene.separateClients.includes(name);
     const locks = isSeparate && { locks: sdk.createLocks({ store, clock, namespace: NAMESPACE }) };
-    return { client, cron: sdk.createCron(given), once: sdk.createOnce({ ...given, ...locks }) };
+    return {
+      client,
+      cron: sdk.createCron({ ...given, ...locks }),
+      once: sdk.createOnce({ ...given, ...locks }),
+    };
   };
 
   /** @returns whether the task needs no further delivery. */

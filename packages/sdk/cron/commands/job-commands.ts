@@ -10,19 +10,12 @@ import {
   type FoundJob,
   isUnlisted,
   newerFormat,
-  type RunDetails,
 } from "../../runs/commands/replies.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
-import type {
-  BeginAsk,
-  CronCommands,
-  FinishAsk,
-  JobHistory,
-  Reopened,
-  Task,
-} from "../../runs/commands/task-commands.ts";
+import type { CronCommands, JobHistory, Reopened, Task } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { listedForMs } from "../schedule/retention.ts";
+import { beginArguments, finishArguments } from "./arguments.ts";
 import { createJobList, isThere } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
 import { createReader, type Reader } from "./job-reader.ts";
@@ -40,28 +33,16 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
 
   return {
     async begin(ask, options) {
-      const { keepForMs, lockAtMostForMs } = ask;
-      const task = ask.task as Occurrence;
-      const listedMs = listedForMs(ask);
-      const reply = await sendScript(
-        store,
-        beginScript,
-        taskKeys(namespace, task),
-        beginArguments(task, ask, listedMs),
-        options,
-      );
+      const keys = taskKeys(namespace, ask.task);
+      const reply = await sendScript(store, beginScript, keys, beginArguments(ask), options);
       const begun = decodeBegin(reply);
-      if (isUnlisted(reply))
-        await list.add([task.job], Math.max(keepForMs, lockAtMostForMs, listedMs), options);
+      if (isUnlisted(reply)) await list.noteStart(ask, options);
       return begun;
     },
     async finish(ask, options) {
-      const { state, fence, round } = ask;
-      const task = ask.task as Occurrence;
-      const reply = decodeFinish(
-        await sendScript(store, finishScript, taskKeys(namespace, task), finishArguments(task, ask), options),
-      );
-      if (state === "failed") await list.noteFailure(task.job, `${fence}.${round}`, options);
+      const keys = taskKeys(namespace, ask.task);
+      const reply = decodeFinish(await sendScript(store, finishScript, keys, finishArguments(ask), options));
+      await list.noteEnd(ask, options);
       return reply;
     },
     async look(ask, options) {
@@ -91,59 +72,6 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
 
 function toHistory({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
   return history;
-}
-
-type Occurrence = Extract<Task, { job: string }>;
-
-function beginArguments(task: Occurrence, ask: BeginAsk, listedMs: number): unknown[] {
-  return [
-    ask.fence,
-    ask.round,
-    ask.lock,
-    ask.attempts,
-    ask.lockAtMostForMs,
-    ask.lockAtLeastForMs,
-    ask.keepForMs,
-    ask.scheduledAt ?? "-",
-    ask.schedule ?? "",
-    ask.timeZone ?? "",
-    encodeDetails(task, ask.host, ask.metadata, null),
-    ask.fingerprint,
-    ask.id,
-    ...[ask.held, ask.ends.running, ask.ends.busy].map(Number),
-    task.occurrence,
-    listedMs,
-    ask.missedAfterMs ?? 0,
-  ];
-}
-
-function finishArguments(task: Occurrence, ask: FinishAsk): unknown[] {
-  return [
-    ask.fence,
-    ask.round,
-    ask.state,
-    ask.result ?? "",
-    Number(ask.remembered),
-    ask.error ?? "",
-    ask.keepForMs,
-    encodeDetails(task, ask.host, ask.metadata, ask.error),
-    ask.lockAtMostForMs,
-    ask.resultTypes ?? "",
-  ];
-}
-
-function encodeDetails(
-  task: Occurrence,
-  host: string | null,
-  metadata: RunDetails["metadata"],
-  error: string | null,
-): string {
-  return JSON.stringify({
-    occurrence: task.occurrence,
-    ...(host !== null && { host }),
-    ...(metadata !== null && { metadata }),
-    ...(error !== null && { error }),
-  });
 }
 
 /**

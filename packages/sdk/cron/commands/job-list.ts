@@ -4,12 +4,15 @@ import { decodeName, encodeName } from "../../core/names.ts";
 import { failuresKey, listKeys } from "../../runs/commands/keys.ts";
 import type { FoundJob } from "../../runs/commands/replies.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
+import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
+import { listedForMs } from "../schedule/retention.ts";
+import type { Occurrence } from "./arguments.ts";
 import { createReader } from "./job-reader.ts";
 import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
-/** A job is added again by its first run after this time: see begin.lua. */
+/** A job is added again by its first run after this time: see lib/start.lua. */
 const LISTED_FOR_MS = 1_800_000;
 /** The longest time that a run waits for its job to be added. */
 const ADD_MS = 2000;
@@ -66,17 +69,25 @@ export function createJobList(store: Store, namespace: string) {
     );
     return { scanned, names };
   };
+  /** @param ms How long to remember the jobs. */
+  async function add(jobs: readonly string[], ms: number, options: RunOptions): Promise<void> {
+    const briefly = { ...options, budgetMs: ADD_MS };
+    const toCheck = await write("add", ms + LISTED_FOR_MS, jobs, briefly);
+    await dropExpired(toCheck ?? [], briefly).catch(() => {});
+  }
 
   return {
-    /** @param ms How long to remember the jobs. */
-    async add(jobs: readonly string[], ms: number, options: RunOptions): Promise<void> {
-      const briefly = { ...options, budgetMs: ADD_MS };
-      const toCheck = await write("add", ms + LISTED_FOR_MS, jobs, briefly);
-      await dropExpired(toCheck ?? [], briefly).catch(() => {});
+    add,
+    /** Adds the job of a run that has started. */
+    noteStart(ask: BeginAsk, options: RunOptions): Promise<void> {
+      const { job } = ask.task as Occurrence;
+      return add([job], Math.max(ask.keepForMs, ask.lockAtMostForMs, listedForMs(ask)), options);
     },
-    /** Ignores errors: the run's failure is already stored, and is found later without the note. */
-    async noteFailure(job: string, runId: string, options: RunOptions): Promise<void> {
-      const args = [`${runId} ${encodeName(job)}`, FAILURES_KEPT_MS, MAX_FAILURES_BYTES];
+    /** Notes a run that has failed. Ignores errors: the failure is already stored, and is found later without the note. */
+    async noteEnd({ task, state, fence, round }: FinishAsk, options: RunOptions): Promise<void> {
+      if (state !== "failed") return;
+      const { job } = task as Occurrence;
+      const args = [`${fence}.${round} ${encodeName(job)}`, FAILURES_KEPT_MS, MAX_FAILURES_BYTES];
       await sendScript(store, noteFailureScript, [failuresKey(namespace)], args, {
         ...options,
         budgetMs: ADD_MS,

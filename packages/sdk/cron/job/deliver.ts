@@ -13,6 +13,7 @@ import type { Origin } from "./origin.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
 import { type ParsedRun, parseRun, parseRunBeside } from "./parse-run.ts";
 import { perform } from "./perform.ts";
+import type { JobContext } from "./requests.ts";
 
 /** The argument of a run's function. */
 export interface Run extends Attempt {
@@ -27,7 +28,7 @@ type Work<T> = (run: Run) => T | Promise<T>;
 
 /** `cron.run`. */
 export async function deliver<T>(
-  context: Context,
+  context: JobContext,
   options: CronRunOptions,
   fn: Work<T>,
   origin: Origin = {},
@@ -57,7 +58,7 @@ export async function deliver<T>(
   return outcome;
 }
 
-async function runOccurrence<T>(context: Context, run: ParsedRun, fn: Work<T>): Promise<Ending<T>> {
+async function runOccurrence<T>(context: JobContext, run: ParsedRun, fn: Work<T>): Promise<Ending<T>> {
   if (run.force) await reopen(context, run);
   const ending = await findLegacyEnding(context, run, startOptions(context, run.plan));
   if (ending) return ending;

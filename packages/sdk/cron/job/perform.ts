@@ -8,17 +8,15 @@ import { type Failure, runAttempt } from "../../runs/attempt/attempt.ts";
 import type { Attempt, AttemptEnding, Ending, Plan } from "../../runs/attempt/plan.ts";
 import {
   type Began,
-  createStartRequests,
   leaseOptions,
   MAX_STALE_LEASES,
   mismatchError,
   type Refusal,
-  type StartRequests,
   unknownStateError,
 } from "../../runs/attempt/start.ts";
-import type { Context } from "../../runs/context.ts";
 import { encodeResult } from "../../runs/results/result.ts";
 import { ThrownSuccess } from "../../runs/results/thrown-success.ts";
+import { type JobContext, type JobRequests, separateRequests, type Tried } from "./requests.ts";
 
 const MIN_WAIT_MS = 500;
 /** How often to check for the end of a run that holds another lock. */
@@ -28,9 +26,9 @@ const REQUESTS_PER_CHECK = 3;
 
 /** One delivery of an occurrence. */
 interface Delivery<T> {
-  readonly context: Context;
+  readonly context: JobContext;
   readonly plan: Plan;
-  readonly requests: StartRequests;
+  readonly requests: JobRequests;
   readonly fn: (run: Attempt) => T | Promise<T>;
   remainingWaitMs(): number;
   /** What is left of the plan's budget for waiting. */
@@ -44,7 +42,7 @@ interface Delivery<T> {
  * Otherwise returns the reason, after waiting if the plan says so.
  */
 export async function perform<T>(
-  context: Context,
+  context: JobContext,
   plan: Plan,
   fn: (run: Attempt) => T | Promise<T>,
 ): Promise<Ending<T>> {
@@ -53,22 +51,21 @@ export async function perform<T>(
   const delivery: Delivery<T> = {
     context,
     plan,
-    requests: createStartRequests(context, plan),
+    requests: context.carriedRequests?.(plan) ?? separateRequests(context, plan),
     fn,
     remainingWaitMs: () => Math.max(Math.floor(until - clock.now()), 0),
     waitRequests: plan.budget.waiting,
     sawItRunning: false,
   };
-  const arrival = await delivery.requests.askOnArrival();
-  // Only the lock shows whether a run that is recorded as running is still alive.
-  if (arrival.state !== "running" && arrival.state !== "busy") return endWith(delivery, arrival);
+  const isLastTry = () => delivery.remainingWaitMs() === 0 || delivery.waitRequests < REQUESTS_PER_CHECK;
+  const arrival = await delivery.requests.arrive(isLastTry());
+  if ("state" in arrival) return endWith(delivery, arrival);
 
-  for (let staleLeases = 0; ; ) {
-    const options = leaseOptions(plan, delivery.requests.whileWaiting());
-    const lease = (await context.locks.tryAcquire(plan.lockName, options)) ?? (await waitForLock(delivery));
+  for (let tried = arrival, staleLeases = 0; ; tried = await delivery.requests.tryLock()) {
+    const lease = tried.lease ?? (await waitForLock(delivery));
     if ("state" in lease) return lease;
-    const isFinal = delivery.remainingWaitMs() === 0 || delivery.waitRequests < REQUESTS_PER_CHECK;
-    const found = await runUnder(delivery, lease, isFinal).finally(() => leave(lease));
+    const isFinal = tried.begun?.isFinal ?? isLastTry();
+    const found = await runUnder(delivery, lease, isFinal, tried).finally(() => leave(lease));
     if (found.state === "ran" || found.state === "failed") return found;
     if (found.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
     const pauseMs = isFinal ? undefined : pauseBeforeCheck(delivery, found);
@@ -133,10 +130,11 @@ async function runUnder<T>(
   delivery: Delivery<T>,
   lease: Lease,
   isFinal: boolean,
+  { begun }: Tried,
 ): Promise<AttemptEnding<T> | Refusal> {
   const { context, plan, requests } = delivery;
   const leaseEndsAt = context.clock.now() + plan.ask.lockAtMostForMs;
-  const first = await requests.begin(lease, 1, isFinal);
+  const first = await requests.begin(lease, 1, isFinal, begun?.send);
   if (first.state !== "began") return first;
   plan.onBegan?.(first.attempt, first.previousAt);
   let ending = await runOnce(delivery, first);

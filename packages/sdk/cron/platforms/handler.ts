@@ -5,13 +5,14 @@ import { DEFAULT_NAMESPACE } from "../../core/store/variables.ts";
 import { COMMON } from "../../runs/attempt/options.ts";
 import type { Backoff } from "../../runs/attempt/plan.ts";
 import { checkFunction, checkJob, MINUTE_MS } from "../../runs/check.ts";
-import type { Context, CronEvent } from "../../runs/context.ts";
+import type { CronEvent } from "../../runs/context.ts";
 import { type CronOptions, storeContext } from "../job/context.ts";
 import { deliver, type Run } from "../job/deliver.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
 import type { Origin } from "../job/origin.ts";
 import type { Outcome } from "../job/outcome.ts";
 import { parseRun } from "../job/parse-run.ts";
+import type { JobContext } from "../job/requests.ts";
 import { abortBeforeLimit } from "./time-limit.ts";
 
 // What the handlers of Cloudflare and Vercel share.
@@ -192,7 +193,7 @@ function checkClient(maker: string, options: CronHandlerOptions): void {
   createContext(maker, {}, { ...others, namespace, ...(store !== undefined && { store }) });
 }
 
-function createContext(maker: string, platform: CronOptions, options: CronHandlerOptions): Context {
+function createContext(maker: string, platform: CronOptions, options: CronHandlerOptions): JobContext {
   const { env: platformEnv, ...client } = platform;
   const { store, env = platformEnv, namespace, host, onEvent } = options;
   let hasLoggedWait = false;

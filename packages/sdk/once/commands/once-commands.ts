@@ -1,17 +1,12 @@
 import { storedChannel } from "../../core/commands/channels.ts";
 import { decodeWhole, garbage, list, text } from "../../core/commands/replies.ts";
-import {
-  type AcquireArguments,
-  type AcquiredWith,
-  type ReleaseArguments,
-  type ReleasedWith,
-  workScripts,
-} from "../../core/commands/work.ts";
+import { workScripts } from "../../core/commands/work.ts";
 import type { Emit } from "../../core/events.ts";
-import type { Reply, RunOptions, Store } from "../../core/index.ts";
+import type { Reply, Store } from "../../core/index.ts";
+import { type CarriedCommands, decodeFinishWithRelease } from "../../runs/commands/carried-commands.ts";
 import { onceChannel, taskKeys, taskLock } from "../../runs/commands/keys.ts";
 import { newerFormat } from "../../runs/commands/replies.ts";
-import type { BeginAsk, FinishAsk, FinishReply } from "../../runs/commands/task-commands.ts";
+import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
 import { acquireAndBeginScript, finishAndReleaseScript, withdrawStartScript } from "./scripts.generated.ts";
 
 /** One try of a call of `once` to start. `id` is the same in all repetitions of its request. */
@@ -51,16 +46,8 @@ export type OnceFinishAsk = Pick<
   "task" | "state" | "result" | "resultTypes" | "remembered" | "error" | "keepForMs"
 > & { readonly attempt: number; readonly endedAt: number };
 
-/** The commands of `once` that travel with the grant and the release of its lock. Repeating one changes nothing. */
-export interface OnceCommands {
-  acquireAndBegin(ask: OnceBeginAsk, ...acquire: AcquireArguments): Promise<AcquiredWith<OnceBeginReply>>;
-  finishAndRelease(
-    ask: OnceFinishAsk,
-    ...release: ReleaseArguments
-  ): Promise<ReleasedWith<FinishReply["state"]>>;
-  /** Cancels the attempt that the call may have begun. */
-  withdrawStart(call: OnceCallId, options: RunOptions): Promise<unknown>;
-}
+/** The commands of `once` that travel with the grant and the release of its lock. */
+export type OnceCommands = CarriedCommands<OnceCallId, OnceBeginAsk, OnceBeginReply, OnceFinishAsk>;
 
 /** A store that implements these commands itself. */
 export interface OnceStore extends Store {
@@ -97,12 +84,8 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
         storedChannel(namespace, onceChannel(taskLock(ask.task))),
       ];
       const keys = taskKeys(namespace, ask.task);
-      const { wasHeld, work } = await scripts.release(
-        { script: finishAndReleaseScript, keys, args },
-        ...release,
-      );
-      if (work === "recorded" || work === "stale") return { wasHeld, work };
-      throw work === "newer" ? newerFormat() : garbage();
+      const work = { script: finishAndReleaseScript, keys, args };
+      return decodeFinishWithRelease(await scripts.release(work, ...release));
     },
     withdrawStart: ({ task, id }, options) =>
       store.run(withdrawStartScript, taskKeys(namespace, task), [id], options),

@@ -17,7 +17,6 @@
 --@acknowledged beganWithLock
 local AcquireWith = require('locks.acquire-with')
 local Clock = require('locks.clock')
-local Once = require('once.once')
 local Task = require('runs.task')
 
 local args = {
@@ -57,7 +56,7 @@ end
 -- Returns nil if the call needs the lock.
 local function find_answer()
   -- A repeated request goes on to the acquire, which returns its lease if that is still held.
-  if Once.is_running_for(task, args.call_id) then return nil end
+  if Task.is_running_for(task, args.call_id) then return nil end
   if Task.has_other_fingerprint(task, args.fingerprint) and not Task.is_free(task) then
     return { 'mismatch' }
   end
@@ -81,7 +80,7 @@ local function begin(fence)
     fingerprint = args.fingerprint,
   }
   local attempt = Task.next_attempt(task, start)
-  if Once.is_running_for(task, args.call_id) and fence >= task.fence then
+  if Task.is_running_for(task, args.call_id) and fence >= task.fence then
     -- The reply to an earlier request was lost, so the function has not run: it is still the same attempt.
     attempt.attempts = task.attempts
     attempt.interrupted = task.interrupted
@@ -91,7 +90,7 @@ local function begin(fence)
     -- The previous attempt has crashed, and has no error to share.
     attempt.error = ''
   end
-  attempt.begun_by = Once.encode_begun_by(args.call_id, fence)
+  attempt.begun_by = Task.encode_begun_by(args.call_id, fence)
   if not task.is_new then Task.set_ttl(task, ttl_ms) end
   Task.write(task, attempt)
   return { 'began', Clock.now(), attempt.attempts, attempt.interrupted }

@@ -7,13 +7,12 @@
 --
 -- One step, since another attempt could start between two. Token and round stay, so that a delayed request
 -- is refused as stale.
-local Once = require('once.once')
 local Task = require('runs.task')
 
 local call_id = ARGV[1]
 
 local task = Task.read(KEYS[1])
-if task and Once.is_running_for(task, call_id) then
+if task and Task.is_running_for(task, call_id) then
   local state, attempts = Task.without_latest_attempt(task)
   Task.write(task, { state = state, attempts = attempts })
 end

@@ -9,7 +9,7 @@ import { UndoneWork } from "../results/response-rule.ts";
 import type { StoredResult } from "../results/result.ts";
 import { asThrownSuccess, type ThrownSuccess } from "../results/thrown-success.ts";
 import type { Attempt, AttemptEnding, Plan } from "./plan.ts";
-import { type EndRecord, type Finish, recordEnd, WITHDRAWN, withdraw } from "./record.ts";
+import { type EndRecord, type Finish, type RecordedEnd, recordEnd, WITHDRAWN, withdraw } from "./record.ts";
 
 /** An attempt that the store has recorded as started. */
 export interface StartedAttempt {
@@ -75,9 +75,16 @@ async function runAndRecord<T>(
   const durationMs = clock.now() - startedMs;
 
   async function end(record: EndRecord & { readonly state: "succeeded" | "failed" | "abandoned" }) {
-    const ended = await recordEnd(context, plan.ttlMs, lease, started.finish, record);
-    const recorded = ended.state === "recorded";
-    emit({ type: "run-ended", task, attempt, fence, state: record.state, recorded, durationMs });
+    let isReported = false;
+    function report(answer: RecordedEnd["state"]): void {
+      if (isReported) return;
+      isReported = true;
+      const recorded = answer === "recorded";
+      emit({ type: "run-ended", task, attempt, fence, state: record.state, recorded, durationMs });
+    }
+    const finish: Finish = (sent, options) => started.finish(sent, options, report);
+    const ended = await recordEnd(context, plan.ttlMs, lease, finish, record);
+    report(ended.state);
     return ended;
   }
 

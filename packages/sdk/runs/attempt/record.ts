@@ -12,22 +12,30 @@ import type { Plan } from "./plan.ts";
 export type EndRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
   Partial<Pick<FinishAsk, "keepForMs">>;
 
-/** Sends one request that records the end of an attempt. */
-export type Finish = (record: EndRecord, options: RunOptions) => Promise<FinishReply["state"]>;
+/**
+ * Sends one request that records the end of an attempt.
+ *
+ * @param beforeRelease - A request that also releases the lease may pass its answer to this, before the event `released`.
+ */
+export type Finish = (
+  record: EndRecord,
+  options: RunOptions,
+  beforeRelease?: (state: FinishReply["state"]) => void,
+) => Promise<FinishReply["state"]>;
 
 const NO_RESULT: Omit<EndRecord, "state"> = { result: null, remembered: true, error: null };
 export const WITHDRAWN: EndRecord = { ...NO_RESULT, state: "withdrawn" };
 
-/** Returns the `finish` command for one attempt. */
-export function finishCommand(
-  { commands, host }: TaskContext,
-  { ask }: Plan,
-  fence: number,
-  round: number,
-): Finish {
+/** What a `FinishAsk` has besides the `EndRecord`. */
+export function describeAttempt({ host }: TaskContext, { ask }: Plan, fence: number, round: number) {
   const { task, keepForMs, lockAtMostForMs, metadata } = ask;
-  const common = { task, fence, round, keepForMs, lockAtMostForMs, host, metadata };
-  return async (record, options) => (await commands.finish({ ...common, ...record }, options)).state;
+  return { task, fence, round, keepForMs, lockAtMostForMs, host, metadata };
+}
+
+/** Returns the `finish` command for one attempt. */
+export function finishCommand(context: TaskContext, plan: Plan, fence: number, round: number): Finish {
+  const attempt = describeAttempt(context, plan, fence, round);
+  return async (record, options) => (await context.commands.finish({ ...attempt, ...record }, options)).state;
 }
 
 export interface RecordedEnd {

@@ -1,7 +1,7 @@
 import { randomToken } from "../../core/commands/target.ts";
 import { HoldfastError, type Lease, type RunOptions } from "../../core/index.ts";
 import { PATIENCE, type WithPatience } from "../../core/lease/options.ts";
-import type { BeginAsk, BeginReply } from "../commands/task-commands.ts";
+import type { BeginAsk, BeginReply, TaskCommands } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
 import type { StartedAttempt } from "./attempt.ts";
 import { beginWait, patienceFor } from "./patience.ts";
@@ -24,8 +24,15 @@ export interface StartRequests {
   askWhyBusy(isHeldForTask: boolean, isFinal: boolean): Promise<Refusal>;
   /** The options of a request that is sent now, while the call may still wait. */
   whileWaiting(): RunOptions;
-  /** Starts an attempt under this lease, or returns why it cannot. */
-  begin(lease: Lease, round: number, isFinal: boolean): Promise<Began | Refusal>;
+  /** What a request under a lease says, besides which attempt it is for. */
+  describe(isFinal: boolean): Omit<BeginAsk, "fence" | "round">;
+  /** Starts an attempt under this lease, or returns why it cannot. `send` replaces the command `begin`. */
+  begin(
+    lease: Lease,
+    round: number,
+    isFinal: boolean,
+    send?: TaskCommands["begin"],
+  ): Promise<Began | Refusal>;
 }
 
 export function createStartRequests(context: TaskContext, plan: Plan): StartRequests {
@@ -34,6 +41,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
   const request = { ...ask, host, id: randomToken(clock), held: false };
   const whileWaiting = beginWait(clock, plan);
   const endsIf = (isFinal: boolean) => ({ running: isFinal || !waits.running, busy: isFinal || !waits.busy });
+  const describe = (isFinal: boolean) => ({ ...request, ends: endsIf(isFinal) });
 
   async function askWithoutLease(
     more: Pick<BeginAsk, "held" | "ends" | "lockAtLeastForMs">,
@@ -48,6 +56,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
 
   return {
     whileWaiting,
+    describe,
     askOnArrival: () =>
       askWithoutLease({
         held: false,
@@ -56,12 +65,11 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
         lockAtLeastForMs: waits.busy ? ask.lockAtLeastForMs : 0,
       }),
     askWhyBusy: (held, isFinal) => askWithoutLease({ held, ends: endsIf(isFinal), lockAtLeastForMs: 0 }),
-    async begin(lease, round, isFinal) {
+    async begin(lease, round, isFinal, send = (...sent) => commands.begin(...sent)) {
       const finish = finishCommand(context, plan, lease.fence, round);
       try {
-        const beginAsk = { ...request, fence: lease.fence, round, ends: endsIf(isFinal) };
         const options = { ...patienceFor(plan, lease.remainingMs()), signal: lease.signal };
-        const reply = await commands.begin(beginAsk, options);
+        const reply = await send({ ...describe(isFinal), fence: lease.fence, round }, options);
         if (reply.state !== "began") return reply;
         signal?.throwIfAborted();
         lease.signal.throwIfAborted();

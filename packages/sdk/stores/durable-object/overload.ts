@@ -15,6 +15,7 @@ const HOLDERS_COMMANDS: readonly Call["command"][] = [
   "write-and-release",
   "finish",
   "finish-and-release",
+  "finish-and-release-job",
 ];
 
 /** When each namespace's object was overloaded. By binding, since a Worker may create a store in each request. */

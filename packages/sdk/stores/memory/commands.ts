@@ -7,6 +7,7 @@ import { names } from "./database/names.ts";
 import { first } from "./first.ts";
 import { guard } from "./guard.ts";
 import { begin } from "./jobs/begin.ts";
+import { acquireAndBeginJob, finishAndReleaseJob, withdrawJobStart } from "./jobs/carried.ts";
 import { finish } from "./jobs/finish.ts";
 import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once.ts";
 import { look, readHistory, readJobs } from "./jobs/read.ts";
@@ -56,6 +57,9 @@ export const COMMANDS = {
   "withdraw-start": withdrawStart,
   forget,
 
+  "acquire-and-begin-job": acquireAndBeginJob,
+  "finish-and-release-job": finishAndReleaseJob,
+  "withdraw-job-start": withdrawJobStart,
   begin,
   finish,
   "remove-job": removeJob,

@@ -36,7 +36,7 @@ export const JOBS: Mistakes = {
       seed: 1,
     },
   },
-  "cron/lua/begin.lua": {
+  "cron/lua/lib/begin.lua": {
     "success-forgotten": {
       what: "A task that has succeeded begins again.",
       find: "if task.state == 'succeeded' then",
@@ -46,8 +46,8 @@ export const JOBS: Mistakes = {
     },
     "too-soon-for-nobody": {
       what: "lockAtLeastForMs delays no other run.",
-      find: "job.reserved_until > now and",
-      replace: "job.reserved_until > now + 3600000 and",
+      find: "call.job.reserved_until > Clock.now() and",
+      replace: "call.job.reserved_until > Clock.now() + 3600000 and",
       primitive: "cron",
       seed: 2,
     },
@@ -69,12 +69,39 @@ export const JOBS: Mistakes = {
       seed: 115,
     },
   },
-  "cron/lua/finish.lua": {
+  "cron/lua/lib/finish.lua": {
     "history-first": {
       what: "A success is written to the history before the task's record.",
-      find: "  record_in_task()\n",
+      find: "    record_in_task(args, task)\n",
       replace:
-        "  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = now, details = args.details })\n  record_in_task()\n",
+        "  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = now, details = args.details })\n  record_in_task(args, task)\n",
+      primitive: "cron",
+      seed: 1,
+    },
+  },
+  "cron/lua/lib/job.lua": {
+    "lifetime-assumed": {
+      what: "A job's record is taken to have a TTL, although it does not say so.",
+      find: "if job.lives_until < Clock.now() + ttl_ms then",
+      replace: "if job.lives_until > 0 and job.lives_until < Clock.now() + ttl_ms then",
+      primitive: "cron",
+      seed: 1,
+    },
+  },
+  "cron/lua/acquire-and-begin-job.lua": {
+    "duplicate-takes-lock": {
+      what: "A delivery takes the lock although its occurrence has succeeded.",
+      find: "if answer[1] ~= 'running' and answer[1] ~= 'busy' then",
+      replace: "if answer[1] == 'soon' or answer[1] == 'exhausted' then",
+      primitive: "cron",
+      seed: 1,
+    },
+  },
+  "cron/lua/withdraw-job-start.lua": {
+    "any-start-withdrawn": {
+      what: "A delivery without a reply withdraws the attempt of another one.",
+      find: "if Task.is_running_for(task, call_id) then",
+      replace: "if task.state == 'running' then",
       primitive: "cron",
       seed: 1,
     },

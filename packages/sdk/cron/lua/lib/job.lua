@@ -1,5 +1,6 @@
 -- The record of a job: what its occurrences share. A key of `once` has no job. Its scripts pass nil, and the
 -- functions that record something for a job then do nothing.
+local Clock = require('locks.clock')
 local Hash = require('runs.hash')
 local Ttl = require('runs.ttl')
 
@@ -29,6 +30,8 @@ local JOB_FIELDS = {
   Hash.number('started_at', 'started'),
   -- The id of the latest run that started. Skipped deliveries do not push it out of the history.
   Hash.text('latest_run', 'run'),
+  -- How many runs have started, which says when to trim the history (start.lua). Legacy builds do not count.
+  Hash.number('run_count', 'runs', 0),
   Hash.number('succeeded_at', 'success'),
   -- The latest `counts_for` of a task that has succeeded. The latest success may be that of an earlier time.
   Hash.number('succeeded_until', 'met'),
@@ -37,6 +40,8 @@ local JOB_FIELDS = {
   Hash.text('error', 'fault'),
   -- Until when the job need not be added to the job list again (update-list.lua).
   Hash.number('listed_until', 'listed', 0),
+  -- This record does not expire before then, so a write need not ask for its TTL.
+  Hash.number('lives_until', 'lives', 0),
 }
 
 -- Returns the job, or nil if there is no key or a later version wrote it. runs.lua describes the other keys.
@@ -51,8 +56,12 @@ function Job.read(key, order_key, runs_key)
   return job
 end
 
+-- The record is then kept for at least `ttl_ms`.
 function Job.write(job, changes, ttl_ms)
-  Ttl.ensure(job.key, Ttl.HASH, ttl_ms)
+  if job.lives_until < Clock.now() + ttl_ms then
+    job.lives_until = Clock.now() + Ttl.ensure(job.key, Ttl.HASH, ttl_ms)
+    changes.lives_until = job.lives_until
+  end
   Hash.write(job.key, JOB_FIELDS, changes)
 end
 

@@ -1,5 +1,5 @@
 -- The replies of begin.lua to a call that cannot start. A call that ends with one is added to the history.
--- `call`: { args, task, job }, from begin.lua.
+-- `call`: { args, task, job }, from `Begin.read`.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
@@ -7,6 +7,7 @@ local Runs = require('jobs.runs')
 local Refuse = {}
 
 local function record_skip(call, reason)
+  if not call.job then return end
   local run = {
     state = 'skipped:' .. reason,
     attempt = call.task.attempts,
@@ -17,6 +18,8 @@ local function record_skip(call, reason)
     details = call.args.details,
   }
   Runs.add(call.job, call.args.call_id, run, call.args.keep_ms)
+  -- Each skip trims at once. Otherwise many of them would push the latest run out of what readers ask for.
+  Runs.trim(call.job)
 end
 
 -- Returns when a refused call can start: at `free_at`, after the other occurrences that were refused.

@@ -75,14 +75,17 @@ local function drop_oldest_runs(job, count)
   Runs.drop(job, dropped)
 end
 
--- Adds a run unless it is there, and drops the oldest ones. The order is written first, because a run that is
--- missing from the order would never be dropped.
+-- Adds a run unless it is there. The order is written first, because a run that is missing from the order
+-- would never be dropped. Each key's TTL is checked, since either may have been evicted without the others.
 function Runs.add(job, id, run, ttl_ms)
-  if not job then return end
   Ttl.ensure(job.order_key, Ttl.SET, ttl_ms)
   Ttl.ensure(job.runs_key, Ttl.HASH, ttl_ms)
   redis.call('ZADD', job.order_key, 'NX', Form.digits(run.started_at), id)
   redis.call('HSETNX', job.runs_key, id, encode_run(run))
+end
+
+-- Drops the oldest runs. Until then, the history may have more than MAX_RUNS, which no reader asks for.
+function Runs.trim(job)
   local excess = math.min(redis.call('ZCARD', job.order_key) - MAX_RUNS, MAX_RUNS_DROPPED)
   if excess > 0 then drop_oldest_runs(job, excess) end
 end

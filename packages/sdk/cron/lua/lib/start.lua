@@ -1,4 +1,5 @@
--- The writes of begin.lua that lead to a new attempt. `call`: { args, task, job }, from begin.lua.
+-- The writes of begin.lua that lead to a new attempt. `call`: { args, task, job }, from `Begin.read`.
+local Calls = require('jobs.calls')
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Job = require('jobs.job')
@@ -14,6 +15,9 @@ local LISTED_FOR_MS = 1800000
 -- The record of a job with a schedule outlives its history, so that a run after a long pause finds the times
 -- that were missed. 400 days.
 local SCHEDULED_JOB_TTL_MS = 34560000000
+
+-- Trimming the history takes four commands, so only one of so many runs does it.
+local RUNS_PER_TRIM = 15
 
 -- Schedulers start a run at most this early. An hour.
 local MAX_EARLY_MS = 3600000
@@ -90,6 +94,7 @@ function Start.write_attempt(call)
   attempt.longest_keep_ms = math.max(task.longest_keep_ms, args.keep_ms)
   -- A start by hand names no trigger. Keep the stored one, or another would take this run for its own.
   if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
+  if args.is_with_grant then Calls.add_start(task, attempt, args.call_id) end
   -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
   -- the other order, another occurrence could start too early.
   reserve_job(args, job)
@@ -101,7 +106,7 @@ end
 local function update_job(args, job, attempt, must_be_listed)
   local now = Clock.now()
   local time = credible_time(args)
-  local changes = { latest_run = Runs.id(attempt) }
+  local changes = { latest_run = Runs.id(attempt), run_count = job.run_count }
   local ttl_ms = history_ttl_ms(args)
   if args.schedule ~= '' then
     changes.schedule = args.schedule
@@ -125,6 +130,8 @@ end
 function Start.report(call, attempt, options)
   local args, job = call.args, call.job
   local must_be_listed = options.must_be_listed
+  local is_counted = job.latest_run == Runs.id(attempt)
+  if not is_counted then job.run_count = job.run_count + 1 end
   update_job(args, job, attempt, must_be_listed)
   local run = {
     state = 'running',
@@ -135,6 +142,7 @@ function Start.report(call, attempt, options)
     details = args.details,
   }
   Runs.add(job, Runs.id(attempt), run, history_ttl_ms(args))
+  if job.run_count % RUNS_PER_TRIM == 1 then Runs.trim(job) end
   return {
     'began',
     Clock.now(),

@@ -27,8 +27,10 @@ local TASK_FIELDS = {
   -- The fencing token of the latest attempt's lease. Retries share a lease, and `round` counts them from 1.
   Hash.number('fence', 'fence', 0),
   Hash.number('round', 'round', 0),
-  -- For `once`: the call that began the latest attempt (once.lua).
+  -- The call that began the latest attempt with the grant of its lock: see `Task.encode_begun_by`.
   Hash.text('begun_by', 'call'),
+  -- For a job: the latest calls that have begun an attempt in that way, or have given up (calls.lua).
+  Hash.text('calls', 'calls'),
   -- For `once`: the latest calls that have forgotten the key (forget.lua).
   Hash.text('forgotten_by', 'forgotten'),
   -- For `once`: the latest attempt whose result is not kept, and only goes to the calls that waited for it.
@@ -107,6 +109,18 @@ end
 function Task.is_later_attempt(one, other)
   if one.fence == other.fence then return one.round > other.round end
   return one.fence > other.fence
+end
+
+-- The value of `begun_by`. It includes the fencing token because a start that does not travel with the grant
+-- leaves `begun_by` as it is: the old value then no longer matches the task's token.
+function Task.encode_begun_by(call_id, fence)
+  return call_id .. ' ' .. Form.digits(fence)
+end
+
+-- Whether the task's running attempt was begun by this call, with its grant.
+function Task.is_running_for(task, call_id)
+  if task.state ~= 'running' or task.round ~= 1 then return false end
+  return task.begun_by == Task.encode_begun_by(call_id, task.fence)
 end
 
 -- For an attempt that starts now: whether an earlier one was cut off, so that its effects are unknown.

@@ -43,14 +43,17 @@ function Ttl.create(key, dump, ttl_ms)
   redis.call('PEXPIRE', key, Form.digits(ttl_ms))
 end
 
--- Ensures that the key exists for at least `ttl_ms`.
+-- Ensures that the key exists for at least `ttl_ms`. Returns its TTL.
 function Ttl.ensure(key, dump, ttl_ms)
   local remaining_ms = redis.call('PTTL', key)
+  if remaining_ms >= ttl_ms then return remaining_ms end
+  local longer_ms = ttl_ms + Ttl.SPARE_MS
   if remaining_ms == NO_SUCH_KEY then
-    Ttl.create(key, dump, ttl_ms + Ttl.SPARE_MS)
-  elseif remaining_ms < ttl_ms then
-    redis.call('PEXPIRE', key, Form.digits(ttl_ms + Ttl.SPARE_MS))
+    Ttl.create(key, dump, longer_ms)
+  else
+    redis.call('PEXPIRE', key, Form.digits(longer_ms))
   end
+  return longer_ms
 end
 
 return Ttl

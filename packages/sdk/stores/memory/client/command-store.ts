@@ -2,11 +2,12 @@ import type { CommandStore } from "../../../core/commands/command-store.ts";
 import type { GuardStore } from "../../../core/commands/guard-command.ts";
 import { invalid } from "../../../core/errors.ts";
 import type { Reply, RunOptions, Store } from "../../../core/store/store.ts";
+import type { CarriedJobStore } from "../../../cron/commands/carried-commands.ts";
 import type { FirstStore } from "../../../first/commands/first-command.ts";
 import type { OnceStore } from "../../../once/commands/once-commands.ts";
 import type { CronStore } from "../../../runs/commands/cron-store.ts";
 import type { Call } from "../commands.ts";
-import { cronCommands, onceCommands } from "./cron-commands.ts";
+import { carriedJobCommands, cronCommands, onceCommands } from "./cron-commands.ts";
 import { lockCommands } from "./lock-commands.ts";
 import { type CallScript, sender } from "./send.ts";
 
@@ -19,7 +20,7 @@ export function commandStore(
   maker: string,
   deliver: (call: Call, options: RunOptions) => Promise<unknown>,
 ): Store {
-  const store: CommandStore & GuardStore & CronStore & OnceStore & FirstStore = {
+  const store: CommandStore & GuardStore & CronStore & CarriedJobStore & OnceStore & FirstStore = {
     run(script, _keys, _args, options = {}) {
       const { call } = script as Partial<CallScript>;
       return call ? (deliver(call, options) as Promise<Reply>) : Promise.reject(noLua(maker, script.name));
@@ -32,6 +33,7 @@ export function commandStore(
     },
     lockCommands,
     cronCommands,
+    carriedJobCommands,
     onceCommands,
     surveyNames: (outer, namespace, names, options) =>
       sender(outer, namespace)("list-locks", [names], options),

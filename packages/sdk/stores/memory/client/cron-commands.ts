@@ -1,5 +1,6 @@
 import { subscribeTo } from "../../../core/commands/connection.ts";
 import type { RunOptions, Store } from "../../../core/store/store.ts";
+import type { CarriedJobCommands } from "../../../cron/commands/carried-commands.ts";
 import type { OnceCommands } from "../../../once/commands/once-commands.ts";
 import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
 import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";
@@ -43,6 +44,17 @@ export function cronCommands(
       read(options, (lost) => send("history", [job, limit, lost], options)),
     jobs: (query, options) => read(options, (lost) => send("jobs", [query, lost], options)),
     subscribe: subscribeTo(store, namespace),
+  };
+}
+
+export function carriedJobCommands(store: Store, namespace: string): CarriedJobCommands {
+  const send = sender(store, namespace);
+  return {
+    acquireAndBegin: (ask, target, claim, terms, mode, maxWaiters, options) =>
+      send("acquire-and-begin-job", [ask, { target, claim, terms }, mode, maxWaiters], options),
+    finishAndRelease: (ask, lease, claim, options) =>
+      send("finish-and-release-job", [ask, { ...lease, ...claim }], options),
+    withdrawStart: (call, options) => send("withdraw-job-start", [call], options),
   };
 }
 

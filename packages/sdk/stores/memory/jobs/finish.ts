@@ -106,7 +106,11 @@ function recordInJob(step: Step, run: EndedRun): void {
 }
 
 /** The attempt never ran. If its `begin` is still on the way, that will be stale. */
-function withdraw(step: Step, task: TaskState, ask: FinishAsk): void {
+export function withdraw(
+  step: Step,
+  task: TaskState,
+  ask: Pick<FinishAsk, "task" | "fence" | "round" | "keepForMs" | "lockAtMostForMs">,
+): void {
   const hasBegun = compareAttempts(ask, task.latest) === 0;
   if (hasBegun) {
     discountAttempt(task);

@@ -22,6 +22,7 @@ import {
   findTask,
   hasOtherFingerprint,
   hasSharedResult,
+  isRunningFor,
   newTask,
   runningKeepMs,
   saveTask,
@@ -105,8 +106,4 @@ export function finishAndRelease(
 export function withdrawStart(step: Step, call: OnceCallId): void {
   const task = findTask(step, call.task);
   if (task && isRunningFor(task, call)) discountAttempt(task);
-}
-
-function isRunningFor(task: TaskState, { id }: OnceCallId): boolean {
-  return task.state === "running" && task.begunBy === id;
 }

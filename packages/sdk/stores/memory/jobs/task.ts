@@ -6,7 +6,7 @@ import type { Table } from "../database/table.ts";
 // A task is an occurrence of a job, or a key of `once`. Its attempts run one at a time under an ordinary lock, and its
 // state says whether another one is needed.
 //
-// Read on in this order: begin.ts, finish.ts, once.ts, job.ts.
+// Read on in this order: begin.ts, finish.ts, carried.ts, once.ts, job.ts.
 
 /** Identifies an attempt: the fencing token of its lease, and its number under that lease. Both only increase. */
 export interface AttemptId {
@@ -21,8 +21,10 @@ export interface TaskState {
   attempts: number;
   /** The latest attempt. Requests of earlier ones are stale. */
   latest: AttemptId;
-  /** For `once`: the call that began it. */
+  /** The call that began it with the grant of its lock. */
   begunBy: string | undefined;
+  /** For a job: the latest calls that have begun an attempt in that way, or have given up, newest first. */
+  calls?: readonly string[];
   /** For `once`: the latest calls that have forgotten the key, newest first. */
   forgottenBy: readonly string[];
   /** For `once`: the latest attempt whose result is not kept, and only goes to the calls that waited for it; or 0. */
@@ -112,6 +114,10 @@ export function startAttempt(
   task.deadline = now + ask.lockAtMostForMs;
   // A start by hand names no trigger, and the occurrence stays that of the trigger that took it.
   if ("once" in task.id || ask.fingerprint !== "") task.fingerprint = ask.fingerprint;
+}
+
+export function isRunningFor(task: TaskState, { id }: Pick<BeginAsk, "id">): boolean {
+  return task.state === "running" && task.begunBy === id;
 }
 
 /** The latest attempt never ran, so it does not count. The task keeps its id, so that its delayed requests are stale. */

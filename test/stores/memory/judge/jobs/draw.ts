@@ -73,6 +73,7 @@ class Drawer {
     const random = this.#random;
     const delivery = this.#delivery();
     if ("once" in delivery.task && random.chance(0.7)) return this.#carriedPlan(delivery);
+    if ("job" in delivery.task && random.chance(0.5)) return this.#carriedJobPlan(delivery);
     const rounds = random.pick([[1], [1], [1, 2]]).flatMap((round) => {
       const ending = drawEnding(random, delivery.task);
       // A run that was given up may still succeed.
@@ -96,6 +97,21 @@ class Drawer {
       return [begin, carried.withdrawStart(delivery), moves.release(delivery)];
     const forget = random.chance(0.3) ? [moves.forgetResultOf(delivery)] : [];
     return [begin, carried.finishAndRelease(delivery, ending), ...forget];
+  }
+
+  #carriedJobPlan(delivery: Delivery): JobMove[] {
+    const random = this.#random;
+    const ttlMs = random.pick([100, 2000, 30_000]);
+    const begin = carried.acquireAndBeginJob(delivery, ttlMs, this.#ends(), random.chance(0.5));
+    const ending = drawEnding(random, delivery.task);
+    if (ending.state === "withdrawn")
+      return [begin, carried.withdrawJobStart(delivery), moves.release(delivery)];
+    if (random.chance(0.7)) return [begin, carried.finishAndReleaseJob(delivery, 1, ending)];
+    const retry = [
+      moves.finish(delivery, 1, drawEnding(random, delivery.task)),
+      moves.begin(delivery, 2, this.#ends()),
+    ];
+    return [begin, ...retry, carried.finishAndReleaseJob(delivery, 2, ending)];
   }
 
   #delivery(): Delivery {

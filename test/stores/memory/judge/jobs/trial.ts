@@ -1,5 +1,9 @@
 import type { LockCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
+import {
+  type CarriedJobCommands,
+  carriedJobCommands,
+} from "../../../../../packages/sdk/cron/commands/carried-commands.ts";
 import { storeCommands } from "../../../../../packages/sdk/cron/commands/store-commands.ts";
 import { type OnceCommands, onceCommands } from "../../../../../packages/sdk/once/commands/once-commands.ts";
 import {
@@ -25,6 +29,7 @@ export const JOB = "report";
 
 interface Commands {
   readonly cron: CronCommands;
+  readonly carried: CarriedJobCommands;
   readonly once: OnceCommands;
   readonly locks: LockCommands;
 }
@@ -54,6 +59,7 @@ export class JobTrial {
     const [memory, server] = await askBoth(sides, ({ store }) =>
       request({
         cron: storeCommands(store, NAMESPACE),
+        carried: carriedJobCommands(store, NAMESPACE, undefined),
         once: onceCommands(store, NAMESPACE, undefined),
         locks: lockCommands(store, NAMESPACE, undefined),
       }),

@@ -1,0 +1,82 @@
+import { failedAcrossSlots, hasOneSlot } from "../../core/commands/slots.ts";
+import type { RunOptions } from "../../core/index.ts";
+import { beginWithGrant, finishWithRelease } from "../../runs/attempt/carried.ts";
+import type { Plan } from "../../runs/attempt/plan.ts";
+import { describeAttempt, type Finish } from "../../runs/attempt/record.ts";
+import { type Began, unknownStateError } from "../../runs/attempt/start.ts";
+import type { BeginAsk } from "../../runs/commands/task-commands.ts";
+import type { Context, OwnDatabase } from "../../runs/context.ts";
+import type { ArrivalReply, CarriedJobCommands } from "../commands/carried-commands.ts";
+import { isUnknownToObject } from "./legacy.ts";
+import { type JobRequests, needsLock, separateRequests } from "./requests.ts";
+
+/** Begins with the grant and finishes with the release. A wait for the lock, and a retry, add separate requests. */
+export function carriedRequests(
+  context: Context,
+  database: OwnDatabase,
+  commands: CarriedJobCommands,
+  plan: Plan,
+): JobRequests {
+  const separate = separateRequests(context, plan);
+  // The lock of a single occurrence is in another cluster slot than the job's records.
+  if (plan.ask.lock === "task" && !hasOneSlot(database.store)) return separate;
+  let canCarry = true;
+
+  /** Rethrows all but the refusals of a store that needs separate requests. Those have changed nothing. */
+  function stopCarrying(error: unknown): void {
+    if (!isUnknownToObject(error) && !failedAcrossSlots(database.store, error)) throw error;
+    canCarry = false;
+  }
+
+  async function arrive(isFinal: boolean): ReturnType<JobRequests["arrive"]> {
+    const ask = { ...separate.describe(isFinal), wouldQueue: plan.waits.busy };
+    const { lease, work } = await beginWithGrant<ArrivalReply | null>(context, database, plan, {
+      patience: separate.whileWaiting(),
+      send: (...acquire) =>
+        commands.acquireAndBegin(ask, ...acquire).catch((error: unknown) => {
+          stopCarrying(error);
+          return { lock: "skipped", work: null };
+        }),
+      withdrawStart: (options) => commands.withdrawStart(ask, options),
+    });
+    if (!work) return separate.arrive(isFinal);
+    if (!lease) {
+      if (work.state === "began") throw unknownStateError();
+      return needsLock(work) ? { lease } : work;
+    }
+    // The job is listed only now, while the lease is being renewed.
+    const send = async (begin: BeginAsk, options: RunOptions) => {
+      if (work.isUnlisted) await commands.listJob?.(begin, options);
+      return work;
+    };
+    return { lease, begun: { isFinal, send } };
+  }
+
+  function carryFinish({ lease, finish: finishAlone }: Began, round: number): Finish {
+    const attempt = describeAttempt(context, plan, lease.fence, round);
+    return async (record, options, beforeRelease) => {
+      // A retry needs the lease.
+      const mayRetry = record.state !== "succeeded" && plan.backoff !== undefined;
+      if (mayRetry || !canCarry) return finishAlone(record, options);
+      const finish = finishWithRelease(lease, finishAlone, async (sent, ...release) => {
+        const reply = await commands.finishAndRelease({ ...attempt, ...sent }, ...release);
+        // The event `run-ended` comes first, as with separate requests.
+        beforeRelease?.(reply.work);
+        return reply;
+      });
+      return finish(record, options).catch((error: unknown) => {
+        stopCarrying(error);
+        return finishAlone(record, options);
+      });
+    };
+  }
+
+  return {
+    ...separate,
+    arrive,
+    async begin(lease, round, ...rest) {
+      const start = await separate.begin(lease, round, ...rest);
+      return start.state === "began" ? { ...start, finish: carryFinish(start, round) } : start;
+    },
+  };
+}

@@ -1,0 +1,31 @@
+-- Records how an attempt of a job ended, and releases its lease.
+--
+-- KEYS  the five keys of the lock, then the four of finish.lua
+-- ARGV  1 to 3 see `lease`  4 to 13 those of finish.lua
+-- reply {1 if the lease was released, now or by an earlier execution, else 0;
+--       "recorded" | "stale" | "newer", as from finish.lua}
+--
+-- One step, to save a round trip. The records are written first: the next holder must find them.
+--@acknowledged recordedWithRelease
+local FastPath = require('locks.fast-path')
+local Finish = require('jobs.finish')
+local Form = require('locks.form')
+local Lock = require('locks.lock')
+local Notifications = require('locks.notifications')
+local Release = require('locks.release')
+
+local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }
+local args = Finish.decode_args(unpack(ARGV, 4))
+
+local answer = Finish.run(args, unpack(KEYS, 6))[1]
+
+local mutex = FastPath.find_own(lease)
+if mutex then
+  FastPath.release(mutex)
+  return { 1, answer }
+end
+
+-- nil if the key does not hold a lock that this version can read.
+local lock = Lock.read(Lock.keys(1))
+local is_released = lock ~= nil and Release.run(lock, lease)
+return Notifications.mark_if_muted({ Form.flag(is_released), answer })

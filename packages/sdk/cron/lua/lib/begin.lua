@@ -1,0 +1,107 @@
+-- Decides whether a delivery starts an attempt. Its replies are listed in ../begin.lua.
+-- `call`: { args, task, job }, from `Begin.read`.
+local Clock = require('locks.clock')
+local Job = require('jobs.job')
+local Refuse = require('jobs.refuse')
+local Start = require('jobs.start')
+local Task = require('runs.task')
+
+local Begin = {}
+
+-- `...`: the arguments of ../begin.lua.
+function Begin.decode_args(...)
+  local words = { ... }
+  return {
+    -- 0 without a lease.
+    fence = tonumber(words[1]),
+    round = tonumber(words[2]),
+    -- "job" or "task".
+    lock = words[3],
+    -- 0 for no limit.
+    max_attempts = tonumber(words[4]),
+    lock_at_most_ms = tonumber(words[5]),
+    lock_at_least_ms = tonumber(words[6]),
+    keep_ms = tonumber(words[7]),
+    -- nil for "-": the occurrence is not a time.
+    scheduled_at = tonumber(words[8]),
+    schedule = words[9],
+    time_zone = words[10],
+    details = words[11],
+    fingerprint = words[12],
+    call_id = words[13],
+    -- Without a lease: the client knows that the lock's holder is running this very task.
+    held_for_task = words[14] == '1',
+    -- Whether the call gives up, instead of waiting, if this task is running.
+    final_if_running = words[15] == '1',
+    -- The same if another occurrence is running, or has started too recently.
+    final_if_busy = words[16] == '1',
+    occurrence = words[17],
+    -- How long the job is listed after this run, at least.
+    job_keep_ms = tonumber(words[18]),
+    -- 0 if the call has no such setting.
+    missed_after_ms = tonumber(words[19]),
+  }
+end
+
+-- Returns the call, or nil and the reply that refuses the task. `...`: the three keys of the job.
+function Begin.read(args, task_key, ...)
+  local task = Task.read(task_key)
+  if not task then return nil, { 'newer', Clock.now() } end
+  if Task.has_other_fingerprint(task, args.fingerprint) then return nil, { 'mismatch', Clock.now() } end
+  return { args = args, task = task, job = Job.read(...) }
+end
+
+-- Whether the task's latest attempt may still be running. A later fencing token of the same lock proves that
+-- its lease has ended. Without that proof, it counts until its deadline.
+local function may_still_run(call)
+  local args, task, job = call.args, call.task, call.job
+  if task.state ~= 'running' then return false end
+  local caller_has_its_lock = args.fence > 0 and args.lock == task.lock
+  local other_run_had_its_lock = task.lock == 'job' and job.fence > task.fence
+  if caller_has_its_lock or other_run_had_its_lock then return false end
+  return Clock.now() < task.deadline
+end
+
+local function has_no_attempt_left(call)
+  return call.args.max_attempts > 0 and call.task.attempts >= call.args.max_attempts
+end
+
+local function is_reserved_for_other(call)
+  return call.job.reserved_until > Clock.now() and call.job.reserved_for ~= call.args.occurrence
+end
+
+local function answer_without_lease(call)
+  if call.args.held_for_task then return Refuse.as_running(call, Clock.now() + call.args.lock_at_most_ms) end
+  -- Only a call with a lease may declare a running attempt abandoned.
+  if call.task.state ~= 'running' and has_no_attempt_left(call) then
+    Start.close_previous_attempt(call)
+    return Refuse.as_exhausted(call)
+  end
+  if not Start.claim_arrival(call) then return Refuse.as_same_tick(call) end
+  return Refuse.as_busy(call)
+end
+
+local function answer_under_lease(call)
+  if not Task.is_later_attempt(call.args, call.task) then return { 'stale', Clock.now() } end
+  Start.close_previous_attempt(call)
+  if has_no_attempt_left(call) then return Refuse.as_exhausted(call) end
+  if is_reserved_for_other(call) then return Refuse.as_too_soon(call) end
+  local attempt = Start.write_attempt(call)
+  return Start.report(call, attempt, { must_be_listed = call.job.listed_until < Clock.now() })
+end
+
+function Begin.answer(call)
+  local args, task = call.args, call.task
+  if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
+  if not call.job then return { 'newer', Clock.now() } end
+  if task.state == 'running' and Task.is_same_attempt(args, task) then
+    -- A repeated request. Its first execution may have been stopped before it updated the job, and the client
+    -- has not seen whether it must add the job to the list.
+    return Start.report(call, task, { must_be_listed = true })
+  end
+  if may_still_run(call) then return Refuse.as_running(call, task.deadline) end
+  if args.fence == 0 then return answer_without_lease(call) end
+  return answer_under_lease(call)
+end
+
+return Begin

@@ -1,0 +1,104 @@
+-- Records the end of a job's attempt, or withdraws one that never ran. Its replies are listed in
+-- ../finish.lua. A `job` is nil if its record has a later format. The task's record can still be written.
+local Clock = require('locks.clock')
+local Job = require('jobs.job')
+local Runs = require('jobs.runs')
+local Task = require('runs.task')
+
+local Finish = {}
+
+-- `...`: the arguments of ../finish.lua.
+function Finish.decode_args(...)
+  local words = { ... }
+  return {
+    fence = tonumber(words[1]),
+    round = tonumber(words[2]),
+    -- "succeeded", "failed", "abandoned" or "withdrawn".
+    state = words[3],
+    result = words[4],
+    -- 0 with "failed" is a refusal: nothing was done.
+    result_stored = tonumber(words[5]),
+    error = words[6],
+    keep_ms = tonumber(words[7]),
+    details = words[8],
+    lock_at_most_ms = tonumber(words[9]),
+    result_types = words[10],
+  }
+end
+
+local function withdraw_from_job(attempt, task, job)
+  if Task.is_same_attempt(attempt, task) then
+    Runs.drop(job, { Runs.id(attempt) })
+    if job.fence == attempt.fence then Job.forget_start(job) end
+    -- If an earlier attempt has run, lockAtLeastForMs still counts.
+    if task.attempts == 1 and job.fence == attempt.fence then Job.end_reservation(job) end
+  elseif task.state == 'running' then
+    -- The start of this attempt has not been recorded. It would have marked the earlier one as abandoned.
+    Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = Clock.now() })
+  end
+end
+
+-- `attempt`: { fence, round }. The task is kept for at least `ttl_ms`.
+function Finish.withdraw(attempt, task, job, ttl_ms)
+  if job then withdraw_from_job(attempt, task, job) end
+  Task.record_withdrawal(task, attempt, ttl_ms)
+end
+
+-- A refusal does not count. Any other attempt does, even if its start has not arrived.
+local function counted_attempts(args, task)
+  local is_refusal = args.state == 'failed' and args.result_stored == 0
+  if not is_refusal then return math.max(task.attempts, 1) end
+  if Task.is_same_attempt(args, task) then return task.attempts - 1 end
+  return task.attempts
+end
+
+local function record_in_task(args, task)
+  Task.record_ending(task, {
+    state = args.state,
+    attempts = counted_attempts(args, task),
+    fence = args.fence,
+    round = args.round,
+    ended_at = Clock.now(),
+    result = args.result,
+    result_types = args.result_types,
+    result_stored = args.result_stored,
+    error = args.error,
+    keep_ms = math.max(args.keep_ms, task.longest_keep_ms),
+  })
+end
+
+local function record_in_job(args, task, job, ended_at)
+  if args.state == 'succeeded' then
+    Job.record_success(job, task, ended_at, args.keep_ms)
+  else
+    Job.record_failure(job, ended_at, args.error, args.keep_ms)
+  end
+  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = ended_at, details = args.details })
+end
+
+-- `...`: the three keys of the job.
+function Finish.run(args, task_key, ...)
+  local now = Clock.now()
+  local task = Task.read(task_key)
+  if not task then return { 'newer', now } end
+  local verdict = Task.judge_ending(task, args)
+  if verdict == 'stale' then return { 'stale', now } end
+  if verdict == 'ignored' then return { 'recorded', now } end
+  local job = Job.read(...)
+  if args.state == 'withdrawn' then
+    Finish.withdraw(args, task, job, Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms))
+    return { 'recorded', now }
+  end
+
+  local ended_at = now
+  if verdict == 'new' then
+    record_in_task(args, task)
+  else
+    -- A repeated request. Its first execution may have been stopped before the writes below.
+    ended_at = task.ended_at
+  end
+  record_in_job(args, task, job, ended_at)
+  return { 'recorded', ended_at }
+end
+
+return Finish

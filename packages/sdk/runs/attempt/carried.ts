@@ -1,0 +1,62 @@
+import {
+  type AcquireWork,
+  carriesWork,
+  releaseWith,
+  type TakenWith,
+  tryAcquireWith,
+} from "../../core/calls/work.ts";
+import type { ReleaseArguments } from "../../core/commands/work.ts";
+import type { Lease, RunOptions } from "../../core/index.ts";
+import type { FinishedWithRelease } from "../commands/carried-commands.ts";
+import type { OwnDatabase, TaskContext } from "../context.ts";
+import type { Plan } from "./plan.ts";
+import { type EndRecord, type Finish, withdraw } from "./record.ts";
+import { leaseOptions } from "./start.ts";
+
+// An attempt of `once` or of a job in two requests: its start travels with the grant, and its end with the release.
+
+/** The database of a client whose locks can carry work. Others send a request for each step: see `start.ts`. */
+export function carryingDatabase({ database }: TaskContext): OwnDatabase | undefined {
+  return database && carriesWork(database.locks) ? database : undefined;
+}
+
+/** The requests of one try to start. */
+interface CarriedStart<Reply> {
+  /** How long the try outlasts an outage. */
+  readonly patience: RunOptions;
+  readonly send: AcquireWork<Reply>;
+  readonly withdrawStart: (options: RunOptions) => Promise<unknown>;
+}
+
+/** Tries to take the task's lock, by a request that starts an attempt with the grant. Does not wait. */
+export async function beginWithGrant<Reply>(
+  context: TaskContext,
+  { locks }: OwnDatabase,
+  plan: Plan,
+  { patience, send, withdrawStart }: CarriedStart<Reply>,
+): Promise<TakenWith<Reply>> {
+  let wasSent = false;
+  try {
+    return await tryAcquireWith(locks, plan.lockName, leaseOptions(plan, patience), (...acquire) => {
+      wasSent = true;
+      return send(...acquire);
+    });
+  } catch (error) {
+    // The store may have started the attempt all the same. The next call would take it for a crash.
+    if (wasSent) withdraw(context, withdrawStart);
+    throw error;
+  }
+}
+
+/** Records the end of an attempt with the release of its lease, or else by `finishAlone`. */
+export function finishWithRelease(
+  lease: Lease,
+  finishAlone: Finish,
+  send: (record: EndRecord, ...release: ReleaseArguments) => Promise<FinishedWithRelease>,
+): Finish {
+  return (record, options) => {
+    // The function never ran, the lease is lost, or the function has released it.
+    if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishAlone(record, options);
+    return releaseWith(lease, (...release) => send(record, ...release));
+  };
+}

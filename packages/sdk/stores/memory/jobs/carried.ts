@@ -1,0 +1,83 @@
+import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
+import type { Claim } from "../../../core/commands/target.ts";
+import type { AcquiredWith } from "../../../core/commands/work.ts";
+import type { ArrivalAsk, JobCall } from "../../../cron/commands/carried-commands.ts";
+import type { FinishedWithRelease } from "../../../runs/commands/carried-commands.ts";
+import type { BeginReply, FinishAsk } from "../../../runs/commands/task-commands.ts";
+import type { Step } from "../database/database.ts";
+import { acquire } from "../lock/acquire.ts";
+import { release } from "../lock/leases.ts";
+import type { Request } from "../lock/lock.ts";
+import { begin } from "./begin.ts";
+import { finish, withdraw } from "./finish.ts";
+import {
+  findTask,
+  hasOtherFingerprint,
+  isRunningFor,
+  keepTask,
+  newTask,
+  runningKeepMs,
+  type TaskState,
+} from "./task.ts";
+
+// A run of a job in two requests: it begins with the grant of its lock, and finishes with the release.
+
+const MAX_CALLS = 16;
+
+/** Asks whether there is anything to do. If so, it tries to take the lock, and begins with the grant. */
+export function acquireAndBeginJob(
+  step: Step,
+  { wouldQueue, ...delivery }: ArrivalAsk,
+  request: Request,
+  mode: AcquireMode,
+  maxWaiters: number,
+): AcquiredWith<BeginReply> {
+  const known = findTask(step, delivery.task);
+  if (known && !hasOtherFingerprint(known, delivery.fingerprint) && isOver(known, delivery))
+    return { lock: "skipped", work: { state: "stale", now: step.now } };
+
+  const ask = { ...delivery, fence: 0, round: 1, held: false };
+  const lockAtLeastForMs = wouldQueue ? ask.lockAtLeastForMs : 0;
+  const answer = begin(step, { ...ask, ends: { running: false, busy: false }, lockAtLeastForMs });
+  if (answer.state !== "running" && answer.state !== "busy") return { lock: "skipped", work: answer };
+
+  const lock = acquire(step, request, mode, maxWaiters);
+  if (lock.status !== "granted") return { lock, work: answer };
+  const work = begin(step, { ...ask, fence: lock.fence });
+  const task = findTask(step, ask.task);
+  if (task && work.state === "began") {
+    task.begunBy = ask.id;
+    noteCall(task, ask);
+  }
+  return { lock, work };
+}
+
+export function finishAndReleaseJob(
+  step: Step,
+  ask: FinishAsk,
+  lease: Claim & { readonly name: string },
+): FinishedWithRelease {
+  const { state } = finish(step, ask);
+  return { wasHeld: release(step, lease.name, lease), work: state };
+}
+
+/** Cancels the attempt that a call without a reply may have begun. If its request is still on the way, that will be stale. */
+export function withdrawJobStart(step: Step, call: JobCall): void {
+  const task = findTask(step, call.task) ?? newTask(call.task);
+  if (isRunningFor(task, call)) {
+    withdraw(step, task, { ...call, ...task.latest });
+  } else if (task.state !== "succeeded" && !isOver(task, call)) {
+    noteCall(task, call);
+    keepTask(step, task, runningKeepMs(call));
+  }
+}
+
+function noteCall(task: TaskState, { id }: JobCall): void {
+  const { calls = [] } = task;
+  if (!calls.includes(id)) task.calls = [id, ...calls].slice(0, MAX_CALLS);
+}
+
+/** Whether the call has given up, or its attempt has ended. A late request of it would start one that nobody runs. */
+function isOver(task: TaskState, call: JobCall): boolean {
+  return (task.calls?.includes(call.id) ?? false) && !isRunningFor(task, call);
+}
