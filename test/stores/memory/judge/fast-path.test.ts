@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";
 import * as scripts from "../../../../packages/sdk/core/commands/scripts.generated.ts";
 import type { Script } from "../../../../packages/sdk/core/index.ts";
+import * as ofCron from "../../../../packages/sdk/cron/commands/scripts.generated.ts";
 import * as ofOnce from "../../../../packages/sdk/once/commands/scripts.generated.ts";
 import { readFile } from "../../../../scripts/lua/sources.ts";
 import { MUTANTS } from "../../../../tools/simulation/mutants/list/index.ts";
@@ -81,6 +82,10 @@ const finish = (fence: number) => [
   "channel",
 ];
 
+const JOB_KEYS = ["task", "job", "order", "runs"];
+const ARRIVAL = [0, 1, "job", 0, 1000, 0, 1000, "-", "", "", "{}", "", "call", 0, 1, 1, "a", 1000, 0, 0];
+const JOB_END = [FENCE, 1, "succeeded", "1", 1, "", 1000, "{}", 1000, ""];
+
 const REQUESTS: readonly Request[] = [
   ...[
     {},
@@ -110,6 +115,8 @@ const REQUESTS: readonly Request[] = [
   [ofOnce.acquireAndBeginScript, ["task", "{n}:gone:mine"], [...acquire({}), "call", 1000, 1000, "", 0, 0]],
   [ofOnce.finishAndReleaseScript, ["task"], finish(FENCE)],
   [ofOnce.finishAndReleaseScript, ["task"], finish(FENCE - 1)],
+  [ofCron.acquireAndBeginJobScript, [...JOB_KEYS, "{n}:gone:mine"], [...acquire({}), ...ARRIVAL]],
+  [ofCron.finishAndReleaseJobScript, JOB_KEYS, ["mine", "owner", FENCE, ...JOB_END]],
 ];
 
 /** Sends each request to each record, and to a name without one. Rejects where the two ways differ. */
