@@ -40,6 +40,10 @@ end
 local answer = ask_on_arrival()
 if answer[1] ~= 'running' and answer[1] ~= 'busy' then return { { 'skipped' }, answer } end
 
+local function answer_if_busy()
+  return answer
+end
+
 local reply = AcquireWith.fast(begin)
 if reply then return reply end
-return AcquireWith.general(begin, function() return answer end)
+return AcquireWith.general(begin, answer_if_busy)
