@@ -54,15 +54,17 @@ export async function checkTenant(
     complete,
   };
   const historyAt = history ? history.nextAt : 0;
-  const nextAt = Math.min(
+  const inventoryAt = Math.min(
     locks ? nextCheckOfLocks(locks, alerts) : 0,
     jobs ? nextCheckOfJobs(jobs) : 0,
-    historyAt ?? Infinity,
     scan.complete ? Infinity : scan.nextAt,
+    // The losses could not all be read, whatever has happened since.
+    historyAt === 0 ? 0 : Infinity,
   );
+  const nextAt = Math.min(inventoryAt, historyAt ?? Infinity);
   return {
     check,
-    plan: { tenant, checkedAt, nextAt, historyAt, failure: latestFailure(jobs?.failures ?? "") },
+    plan: { tenant, checkedAt, nextAt, historyAt, inventoryAt, failure: latestFailure(jobs?.failures ?? "") },
   };
 }
 

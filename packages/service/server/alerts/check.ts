@@ -47,7 +47,8 @@ async function checkDueTenants(
   const signals = await readSignals(own);
   const known = new Map(signals.plans.map((plan) => [plan.tenant, plan]));
   // The operator's own names are checked after the activity of any tenant, so their plan stands for all in that.
-  const mayBeDue = (plan: Plan) => isDue(plan, plan.tenant === undefined ? signals.activeAt : 0, signals);
+  const mayBeDue = (plan: Plan) =>
+    isDue(own, plan, plan.tenant === undefined ? signals.activeAt : 0, signals);
   if (!everything && known.size > 0 && !signals.plans.some(mayBeDue)) return;
 
   own.db.reserve(SEND_REQUESTS + alerts.webhooks.length);
@@ -57,7 +58,9 @@ async function checkDueTenants(
   // A tenant of which nothing is left gets a last check, which resolves its alerts.
   const gone = [...known.keys()].filter((tenant) => !all.has(tenant));
   const due = [
-    ...[...all].filter(([tenant, activeAt]) => everything || isDue(known.get(tenant), activeAt, signals)),
+    ...[...all].filter(
+      ([tenant, activeAt]) => everything || isDue(own, known.get(tenant), activeAt, signals),
+    ),
     ...gone.map((tenant) => [tenant, 0] as const),
   ];
   const results = await Promise.all(
@@ -80,7 +83,10 @@ async function checkDueTenants(
   );
 
   for (const { plan } of results)
-    known.set(plan.tenant, unsent.has(plan.tenant) ? { ...plan, nextAt: 0, historyAt: 0 } : plan);
+    known.set(
+      plan.tenant,
+      unsent.has(plan.tenant) ? { ...plan, nextAt: 0, historyAt: 0, inventoryAt: 0 } : plan,
+    );
   await storePlans(
     own,
     signals,

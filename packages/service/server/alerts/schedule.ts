@@ -1,7 +1,8 @@
 import { failuresKey } from "../../../sdk/runs/commands/keys.ts";
+import { isQuiet } from "../history/quiet.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { perService } from "../instance/service.ts";
-import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
+import { forTenant, sharedKeys, type TenantContext } from "../instance/tenant.ts";
 import { NOTE_EVERY_MS } from "../inventory/lock-index.ts";
 
 /**
@@ -17,6 +18,8 @@ export interface Plan {
   readonly nextAt: number;
   /** When the history may have a new loss without further activity. */
   readonly historyAt?: number | undefined;
+  /** `nextAt` for the locks and jobs alone. Legacy plans lack it. */
+  readonly inventoryAt?: number | undefined;
   /** The latest noted failure of a job. */
   readonly failure: string;
 }
@@ -80,10 +83,16 @@ export function wasActive(plan: Plan | undefined, activeAt: number): boolean {
   return plan === undefined || activeAt + ACTIVE_MS > plan.checkedAt;
 }
 
-export function isDue(plan: Plan | undefined, activeAt: number, { failed }: Signals): boolean {
-  return (
-    plan === undefined || plan.nextAt <= Date.now() || failed.has(plan.tenant) || wasActive(plan, activeAt)
-  );
+export function isDue(
+  own: TenantContext,
+  plan: Plan | undefined,
+  activeAt: number,
+  { failed }: Signals,
+): boolean {
+  if (plan === undefined || failed.has(plan.tenant) || wasActive(plan, activeAt)) return true;
+  const { tenant, checkedAt, nextAt, inventoryAt = nextAt } = plan;
+  // A lease that is being renewed is always about to end. The instance that renews it knows better.
+  return (isQuiet(forTenant(own, tenant), checkedAt) ? inventoryAt : nextAt) <= Date.now();
 }
 
 export async function storePlans(

@@ -4,10 +4,13 @@ import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { batchedLockStore } from "../instance/tenant.ts";
 import type { Hold, Holds } from "./holds.ts";
+import { withServedRenewals, withStoredRenewal } from "./renewals.ts";
 import type { NewEvent } from "./writing.ts";
 
 /** How many names one step checks for expired leases. The next step continues. */
 export const MAX_DUE = 50;
+/** A release just before the expiry is recorded after its response, and later if the database is slow. */
+export const GRACE_MS = 3000;
 
 /** Leases of crashed holders, whose end nobody reports. One that is still held was extended, which the history lacks. */
 export async function findExpired(
@@ -16,8 +19,8 @@ export async function findExpired(
   expiredBefore: number,
 ) {
   const isOver = ({ expiresAt }: Hold) => expiresAt <= expiredBefore;
-  const overdue = [...open].filter(([, holds]) => [...holds.values()].some(isOver));
-  const holds = new Map(open);
+  const holds = new Map([...open].map(([name, stored]) => [name, withServedRenewals(context, name, stored)]));
+  const overdue = [...holds].filter(([, leases]) => [...leases.values()].some(isOver));
   const expired: NewEvent[] = [];
   await Promise.all(
     overdue.slice(0, MAX_DUE).map(async ([name, before]) => {
@@ -25,11 +28,16 @@ export async function findExpired(
       // Nothing is known about the leases of a name that cannot be read, and it must not stop the others.
       if (ends === undefined) return void holds.set(name, new Map());
       const after = new Map<string, Hold>();
-      for (const [hash, hold] of before) {
-        const expiresAt = ends.get(hash);
-        if (expiresAt !== undefined) after.set(hash, { ...hold, expiresAt });
-        else if (isOver(hold) && ends.size < MAX_HOLDERS) expired.push(expiredEvent(name, hash, hold));
-        else after.set(hash, hold);
+      const isGone = (hash: string, hold: Hold) => !ends.has(hash) && isOver(hold) && ends.size < MAX_HOLDERS;
+      const latest = await Promise.all(
+        [...before].map(
+          async ([hash, hold]) =>
+            [hash, isGone(hash, hold) ? await withStoredRenewal(context, name, hash, hold) : hold] as const,
+        ),
+      );
+      for (const [hash, hold] of latest) {
+        if (isGone(hash, hold)) expired.push(expiredEvent(name, hash, hold));
+        else after.set(hash, { ...hold, expiresAt: ends.get(hash) ?? hold.expiresAt });
       }
       holds.set(name, after);
     }),

@@ -1,6 +1,7 @@
 import type { Command } from "../instance/database.ts";
 import { awaitReply } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
+import { inParts } from "../lists.ts";
 import type { Ended } from "./holds.ts";
 
 /** Stores the position in the history with the results of that step, in one script, so that every event counts once. */
@@ -43,13 +44,18 @@ function positionIn(answer: unknown): Position {
   };
 }
 
-/** Returns the position, and the names with leases that should have expired by then. */
+/** Returns the position, the names with leases that should have expired by then, and the first end of the others. */
 export async function positionAndDue({ db: { redis }, keys }: TenantContext, over: number, max: number) {
   const pipeline = redis.pipeline();
   pipeline.hmget(keys.reader, ...FIELDS);
-  pipeline.zrange(keys.due, 0, over, { byScore: true, offset: 0, count: max });
-  const [position, due] = await awaitReply(pipeline.exec<[unknown, string[]]>());
-  return { position: positionIn(position), due };
+  pipeline.zrange(keys.due, 0, max - 1, { withScores: true });
+  const [position, flat] = await awaitReply(pipeline.exec<[unknown, string[]]>());
+  const ends = inParts(flat, 2).map(([name, at]) => ({ name: String(name), at: Number(at) }));
+  return {
+    position: positionIn(position),
+    due: ends.filter(({ at }) => at <= over).map(({ name }) => name),
+    nextDueAt: ends.find(({ at }) => at > over)?.at ?? Number.POSITIVE_INFINITY,
+  };
 }
 
 /** Stores the results of a step. Returns false if another instance was faster; discard the results then. */

@@ -6,23 +6,21 @@ import type { TenantContext } from "../instance/tenant.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { grouped } from "../lists.ts";
 import { eventsAfter, isForgotten } from "./entries.ts";
-import { findExpired, MAX_DUE } from "./expiries.ts";
+import { findExpired, GRACE_MS, MAX_DUE } from "./expiries.ts";
 import { earlyEnds, heldAfter, holdsCommands, readHolds } from "./holds.ts";
 import { keepLatest } from "./latest-events.ts";
 import { minutesCommands } from "./minutes.ts";
 import { indexCommands } from "./name-index.ts";
 import { type Position, positionAndDue, storeStep } from "./position.ts";
+import { isQuiet, keepReading, noteActivity } from "./quiet.ts";
 import { type NewEvent, writeEvents } from "./writing.ts";
 
 /** How many steps a request for the history waits for. The rest is processed afterwards. */
 const STEPS_WAITED_FOR = 2;
 const MAX_MS = 5000;
 /** The requests of a step, and of what follows the last one. */
-const STEP_REQUESTS = 18;
-/** It also determines how accurately the expiry of extended leases is known. */
+const STEP_REQUESTS = 19;
 const EVERY_MS = 15_000;
-/** A release just before the expiry is recorded after its response, and later if the database is slow. */
-const GRACE_MS = 3000;
 
 /** Returns whether there is more to process. After a failure, the next call continues. */
 async function processSteps(context: TenantContext, steps: number): Promise<boolean> {
@@ -60,14 +58,17 @@ export async function catchUp(context: TenantContext): Promise<void> {
 const lastChecks = /* @__PURE__ */ mapPerService<number>(1000);
 
 export function processSometimes(c: ServiceContext): void {
-  const known = lastChecks(c.var.service);
-  const tenant = c.var.principal.tenant ?? "";
+  const context = tenantContext(c);
+  if (!c.var.onlyRenews) noteActivity(context);
+  else if (isQuiet(context)) return;
+  const known = lastChecks(context.service);
+  const tenant = context.tenant ?? "";
   const last = known.get(tenant);
   const now = Date.now();
   if (last !== undefined && now - last < EVERY_MS) return;
   known.set(tenant, now);
   // The first request of an instance only starts the timer, so that short-lived instances do no extra work.
-  if (last !== undefined) inBackground(c)(processHistory(tenantContext(c)));
+  if (last !== undefined) inBackground(c)(processHistory(context));
 }
 
 const EVENTS_PER_STEP = 1000;
@@ -84,14 +85,16 @@ const NOTHING: Step = { events: [], expired: [], more: false };
 async function processStep(context: TenantContext): Promise<Step> {
   const { service, db, keys } = context;
   const bounds = service.options.history;
-  const expiredBefore = Date.now() - GRACE_MS;
-  const { position, due } = await positionAndDue(context, expiredBefore, MAX_DUE);
+  const at = Date.now();
+  const expiredBefore = at - GRACE_MS;
+  const { position, due, nextDueAt } = await positionAndDue(context, expiredBefore, MAX_DUE);
   const step = await eventsAfter(db, keys.events, position.at, EVENTS_PER_STEP);
   const { events, last, full } = step;
-  if (due.length === 0 && last === position.at) return NOTHING;
-
   const byName = grouped(events, ({ name }) => name);
   const before = await readHolds(context, [...new Set([...due, ...byName.keys()])]);
+  const hasSeenAll = last === position.at && due.length < MAX_DUE;
+  if (hasSeenAll && keepReading(context, { at, due: before, nextDueAt })) return NOTHING;
+
   const ended = new Map(position.early.map((end) => [end.holder, end]));
   const after = [...before].map(
     ([name, holds]) => [name, heldAfter(holds, byName.get(name) ?? [], ended)] as const,

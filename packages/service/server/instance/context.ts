@@ -14,6 +14,8 @@ export interface ServiceEnv {
     /** By `performance.now()`, since the wall clock can be set. */
     arrivedAt: number;
     name?: string;
+    /** Whether the request has only renewed leases that this instance had renewed before. */
+    onlyRenews?: boolean;
     batch?: Batch;
     /** The path of the protocol's route, if the path does not match it. */
     route?: string;

@@ -52,6 +52,8 @@ function tenantKeys(service: Service, tenant: string | undefined) {
     /** Open leases, and the names by expiry: see holds.ts. */
     holds: key("holds"),
     due: key("due"),
+    /** The prefix of the keys with a recent renewal of each lease: see renewals.ts. */
+    renewals: key("renewal"),
     /** The latest events of each name, and the names by last use: see name-index.ts. */
     latest: key("latest"),
     names: key("names"),

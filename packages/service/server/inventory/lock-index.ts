@@ -25,15 +25,19 @@ const PLACEHOLDER = { member: "", score: Number.MAX_SAFE_INTEGER };
  */
 const notedAt = /* @__PURE__ */ mapPerService<number>(10_000);
 
-/** Notes that the tenant is active, and that these locks are in use. */
-export async function noteUsage(context: TenantContext, names: readonly string[]): Promise<void> {
+/** Notes that the tenant is active, and that these locks are in use, unless that was done within `everyMs`. */
+export async function noteUsage(
+  context: TenantContext,
+  names: readonly string[],
+  everyMs = NOTE_EVERY_MS,
+): Promise<void> {
   const { service, db, tenant } = context;
   const now = Date.now();
   const noted = notedAt(service);
   const taken: string[] = [];
   const isDue = (what: string) => {
     const key = `${tenant ?? ""} ${what}`;
-    if (now - (noted.get(key) ?? 0) < NOTE_EVERY_MS) return false;
+    if (now - (noted.get(key) ?? 0) < everyMs) return false;
     noted.set(key, now);
     taken.push(key);
     return true;

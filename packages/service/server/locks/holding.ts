@@ -14,7 +14,7 @@ import { leaseBody } from "./answers.ts";
 import { keepCaller } from "./callers.ts";
 import { callName, heldClaim } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
-import { noteInUse } from "./usage.ts";
+import { noteRenewals } from "./renewed.ts";
 
 export const extend: Handler<"extend"> = async (c, { params: { name }, body }) => {
   const { ttlMs, waitedMs } = body;
@@ -27,7 +27,7 @@ export const extend: Handler<"extend"> = async (c, { params: { name }, body }) =
     record(c, { type: "lost", name, attempt: claim.attempt, fence: body.fence });
     throw new LockLostError(name, body.fence ?? 0, "taken");
   }
-  noteInUse(c, [name]);
+  await noteRenewals(c, [{ name, attempt: claim.attempt, remainingMs }]);
   void keepCaller(c, claim.attempt, remainingMs);
   const lease = leaseBody({
     rows: [{ name, fence: held.fence }],
@@ -129,9 +129,9 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
   );
   const soonest = Math.min(...leases.map(({ ttlMs }) => ttlMs));
   const remainingMs = await connect(c).commands.extend(rows, timeLimits(soonest));
-  noteInUse(
+  await noteRenewals(
     c,
-    leases.filter((_, i) => remainingMs[i]).map(({ name }) => name),
+    rows.map(({ name, attempt }, i) => ({ name, attempt, remainingMs: remainingMs[i] ?? 0 })),
   );
   const longest = new Map<string, number>();
   for (const [i, { attempt }] of rows.entries())

@@ -11,6 +11,6 @@ export function noteGrant(c: ServiceContext, names: readonly string[], ttlMs: nu
   if (!c.var.service.options.hasHistory && ttlMs > SHORT_LEASE_MS) noteInUse(c, names);
 }
 
-export function noteInUse(c: ServiceContext, names: readonly string[]): void {
-  inBackground(c)(noteUsage(tenantContext(c), names));
+export function noteInUse(c: ServiceContext, names: readonly string[], everyMs?: number): void {
+  inBackground(c)(noteUsage(tenantContext(c), names, everyMs));
 }

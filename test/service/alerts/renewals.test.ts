@@ -1,0 +1,111 @@
+import { expect, it } from "vitest";
+import type { LockEventBody } from "../../../packages/service/protocol/index.ts";
+import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
+import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
+import { MINUTE_MS, type Scene, sleep, startScene } from "./scene.ts";
+
+// The service does not look at a lock while it renews its lease. No loss may be missed, late or misdated for that.
+
+const TTL_MS = 15_000;
+const RENEWAL_MS = 5000;
+/** The grace for a release, and the pause between two looks at the history. */
+const FOUND_WITHIN_MS = 3000 + 15_000 + RENEWAL_MS;
+/** An instance checks its alerts with the first request after 55 seconds. */
+const NEXT_CHECK_MS = MINUTE_MS + RENEWAL_MS;
+
+type Call = Scene["call"];
+
+async function hold(call: Call, name: string, ttlMs = TTL_MS, attemptId = `attempt-of-${name}`) {
+  const { json } = await call("POST", `/v1/locks/${name}/acquire`, { body: { ttlMs, attemptId } });
+  const { owner, fence } = json.lease;
+  const body = { owner, attemptId, fence };
+  const lease = {
+    expiresAt: json.lease.expiresAt as number,
+    release: () => call("POST", `/v1/locks/${name}/release`, { body }),
+    async renewFor(ms: number) {
+      for (const until = Date.now() + ms; Date.now() < until; ) {
+        await sleep(RENEWAL_MS);
+        const answer = await call("POST", `/v1/locks/${name}/extend`, { body: { ...body, ttlMs } });
+        lease.expiresAt = answer.json.lease.expiresAt;
+      }
+    },
+  };
+  return lease;
+}
+
+async function start(fixture: Fixture, more: Partial<LockServiceOptions> = {}) {
+  const expired: Pick<LockEventBody, "name" | "at">[] = [];
+  const scene = await startScene(fixture, {
+    onEvent: (event) => event.type === "lock" && event.event.type === "expired" && expired.push(event.event),
+    ...more,
+  });
+  return { ...scene, expired };
+}
+
+const near = (time: number) => expect.closeTo(time, -2);
+
+onEveryEngine("while a lease is being renewed", (fixture) => {
+  it("the crash of its holder is reported at the next check, with the lease's last end", async () => {
+    const scene = await start(fixture);
+    const editor = await hold(scene.call, "document");
+    await editor.renewFor(3 * MINUTE_MS + 20_000);
+    expect(scene.expired).toEqual([]);
+    await scene.minutes(1);
+    expect(scene.expired).toMatchObject([{ name: "document", at: near(editor.expiresAt) }]);
+    expect(scene.alerts).toMatchObject([{ rule: "loss", name: "document" }]);
+  });
+
+  it("another instance knows its end to 30 seconds, even hours after the crash", async () => {
+    const scene = await start(fixture);
+    const editor = await hold(scene.call, "document");
+    await editor.renewFor(3 * MINUTE_MS + 20_000);
+    await sleep(180 * MINUTE_MS);
+    await scene.startInstance()("GET", "/v1/history");
+    expect(scene.expired).toHaveLength(1);
+    const earlyMs = editor.expiresAt - (scene.expired[0]?.at ?? 0);
+    expect(earlyMs).toBeGreaterThanOrEqual(0);
+    expect(earlyMs).toBeLessThan(30_000);
+  });
+
+  it("the crashes of other holders are found as soon as ever, whether they renewed or not", async () => {
+    const scene = await start(fixture, { alerts: undefined });
+    const editor = await hold(scene.call, "document");
+    const renewed = await hold(scene.call, "renewed");
+    const unrenewed = await hold(scene.call, "unrenewed", 3 * MINUTE_MS);
+    await Promise.all([editor.renewFor(MINUTE_MS), renewed.renewFor(MINUTE_MS)]);
+    await editor.renewFor(renewed.expiresAt + FOUND_WITHIN_MS - Date.now());
+    expect(scene.expired).toMatchObject([{ name: "renewed", at: near(renewed.expiresAt) }]);
+    await editor.renewFor(unrenewed.expiresAt + FOUND_WITHIN_MS - Date.now());
+    expect(scene.expired.slice(1)).toMatchObject([{ name: "unrenewed", at: near(unrenewed.expiresAt) }]);
+  });
+
+  it("a lease that another instance has granted is reported at the next check after its end", async () => {
+    const scene = await start(fixture);
+    const editor = await hold(scene.call, "document");
+    await editor.renewFor(3 * MINUTE_MS);
+    const other = await hold(scene.startInstance(), "report", 2 * MINUTE_MS);
+    await editor.renewFor(other.expiresAt + NEXT_CHECK_MS - Date.now());
+    expect(scene.alerts).toMatchObject([{ rule: "loss", name: "report" }]);
+  });
+
+  it("a history that is kept for a minute does not forget it", async () => {
+    const scene = await start(fixture, { history: { keepMs: MINUTE_MS } });
+    const editor = await hold(scene.call, "document");
+    await editor.renewFor(3 * MINUTE_MS);
+    await sleep(FOUND_WITHIN_MS);
+    await scene.call("GET", "/v1/history");
+    expect(scene.expired).toMatchObject([{ name: "document", at: near(editor.expiresAt) }]);
+  });
+
+  it("its end does not count for a later lease of the same attempt", async () => {
+    const scene = await start(fixture);
+    const first = await hold(scene.call, "document", 60 * MINUTE_MS);
+    await first.renewFor(MINUTE_MS);
+    await first.release();
+    // The lock remembers only its latest attempts.
+    for (let i = 0; i < 20; i++) await (await hold(scene.call, "document", TTL_MS, `attempt-${i}`)).release();
+    const second = await hold(scene.call, "document");
+    await scene.minutes(1);
+    expect(scene.expired).toMatchObject([{ name: "document", at: near(second.expiresAt) }]);
+  });
+});
