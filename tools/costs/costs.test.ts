@@ -6,7 +6,6 @@ import { holdfast } from "../bench/peers/peer.ts";
 import { redlock, upstashLock } from "../bench/peers/rivals.ts";
 import { type Cost, measureCosts } from "./costs.ts";
 import { measureMonths } from "./months.ts";
-import { upstashPrice } from "./prices.ts";
 
 /** A wait that is held open may take a command more or less, depending on timers. */
 const TOLERANCE = 0.1;
@@ -56,10 +55,10 @@ describe("the costs of one lock in docs/concepts/costs.md", () => {
   afterAll(() => network[Symbol.asyncDispose]());
 
   it.each([
-    ["Holdfast", holdfast],
-    ["`@upstash/lock`", upstashLock()],
-    ["redlock", redlock],
-  ])("%s", async (name, { connect }) => {
+    ["Holdfast", holdfast, /A free lock, taken and released +\| +2 \| +(\d+) \|/],
+    ["@upstash/lock", upstashLock(), /(\d+)\scommands\swith\s`@upstash\/lock`/],
+    ["redlock", redlock, /(\d+)\swith\sredlock/],
+  ])("%s", async (_name, { connect }, figure) => {
     /** Takes a free lock with a new client, as a function at the edge does, and releases it. */
     const lockOnce = async () => {
       const client = await connect(network);
@@ -70,8 +69,7 @@ describe("the costs of one lock in docs/concepts/costs.md", () => {
     await network.call("resetMeter");
     await lockOnce();
     const { billedCommands: billed } = await network.call("meter");
-    const row = `| ${billed} | $${upstashPrice(billed * 1_000_000).toFixed(2)} |`;
     const page = await readFile(new URL("../../docs/concepts/costs.md", import.meta.url), "utf8");
-    expect(page.split("\n").find((line) => line.startsWith(`| ${name} `))).toContain(row);
+    expect(Number(figure.exec(page)?.[1])).toBe(billed);
   });
 });

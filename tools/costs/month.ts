@@ -6,7 +6,7 @@ export interface Month {
   readonly maxRequests: number;
 }
 
-const MONTH_MS = 30 * 86_400_000;
+export const MONTH_MS = 30 * 86_400_000;
 
 /** Rounded to thousands. */
 export function perMonth(commands: number, elapsedMs: number): number {

@@ -2,6 +2,8 @@
 
 /** https://upstash.com/pricing/redis, pay as you go. */
 const PER_COMMAND = 0.2 / 100_000;
+/** What the free tier has in a month. */
+export const FREE_COMMANDS = 500_000;
 
 /** https://developers.cloudflare.com/durable-objects/platform/pricing */
 const PER_OBJECT_REQUEST = 0.15 / 1_000_000;

@@ -30,7 +30,7 @@ it("the object takes two requests and a quarter of Upstash's price, as the manua
     const [ours, upstash] = [valueIn(scenario, "$ per million"), valueIn(scenario, "$ per million", "Redis")];
     expect(ours, scenario).toBeLessThanOrEqual(upstash / 4);
     const counts = `${valueIn(scenario, "requests")} | ${valueIn(scenario, "rows written")}`;
-    expect(costs).toContain(`| ${scenario} | ${counts} | $${ours.toFixed(2)} | $${upstash.toFixed(2)} |`);
+    expect(costs).toContain(`| ${scenario} | ${counts} | $${ours.toFixed(2)} |`);
   }
   expect(await read("maintainers/benchmarks.md")).toContain(objectCountTable(rows));
 });

@@ -1,0 +1,41 @@
+import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { isFirst } from "../../../packages/sdk/first/index.ts";
+import { idempotent } from "../../../packages/sdk/http/index.ts";
+import { createOnce } from "../../../packages/sdk/once/index.ts";
+import { type Env, type Usage, withMeter } from "./meter.ts";
+
+/** Each creates its client anew, as a function at the edge does. */
+type Call = (env: Env, key: string) => Promise<unknown>;
+
+export const first: Call = (env, key) => isFirst(key, { forMs: 600_000, env });
+
+export const lock: Call = (env, key) => createLocks({ env }).request(key, () => {});
+
+export const update: Call = (env, key) => createLocks({ env }).update(key, () => "1");
+
+export const transaction: Call = (env, key) =>
+  createLocks({ env }).transaction(key, [["GET", key]], () => [["SET", key, 1]]);
+
+export const once: Call = (env, key) => createOnce({ env })(key, () => 1);
+
+export const request: Call = async (env, key) => {
+  const headers = { authorization: "Bearer ann", "idempotency-key": key };
+  const route = idempotent(async () => Response.json({ ordered: true }), { env });
+  return (await route(new Request("https://shop.example/orders", { method: "POST", headers }))).text();
+};
+
+/** The cost of a call with a new key, and of the next call with that key, once the server knows the scripts. */
+export function measureCall(call: Call): Promise<{ readonly fresh: Usage; readonly repeated: Usage }> {
+  return withMeter(async (env, count) => {
+    await call(env, "loads-the-scripts");
+    return { fresh: await count(() => call(env, "key")), repeated: await count(() => call(env, "key")) };
+  });
+}
+
+export function measureRenewal(): Promise<Usage> {
+  return withMeter(async (env, count) => {
+    await using lease = await createLocks({ env }).acquire("key");
+    await lease.extend();
+    return await count(() => lease.extend());
+  });
+}

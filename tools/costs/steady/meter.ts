@@ -1,0 +1,59 @@
+import { startVirtualGateway } from "../../../test/support/virtual/gateway.ts";
+
+/** The variables that name a database. */
+export interface Env extends Record<string, string> {
+  readonly UPSTASH_REDIS_REST_URL: string;
+  readonly UPSTASH_REDIS_REST_TOKEN: string;
+}
+
+export interface Usage {
+  readonly requests: number;
+  readonly commands: number;
+}
+
+/** Counts what some work costs, with what it sends in the background. */
+export type Count = (work: () => Promise<unknown>) => Promise<Usage>;
+
+const TOKEN = "cost-token";
+const BACKGROUND_MS = 100;
+
+export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+
+/**
+ * Measures on an empty database under virtual time, where days pass at once. Like the gateway's meter, it takes the
+ * billed commands from the server's own statistics.
+ */
+export async function withMeter<T>(measure: (env: Env, count: Count) => Promise<T>): Promise<T> {
+  const gateway = await startVirtualGateway(TOKEN);
+  const { fetch } = globalThis;
+  let requests = 0;
+  globalThis.fetch = (...request) => {
+    requests++;
+    return fetch(...request);
+  };
+
+  async function read(): Promise<Usage> {
+    await sleep(BACKGROUND_MS);
+    const statistics = String(await gateway.command("INFO", "commandstats"));
+    const calls = [...statistics.matchAll(/^cmdstat_(?!info:)[^:]+:calls=(\d+)/gm)];
+    return { requests, commands: calls.reduce((sum, [, count]) => sum + Number(count), 0) };
+  }
+
+  try {
+    return await measure(
+      { UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN },
+      async (work) => {
+        const before = await read();
+        await work();
+        const after = await read();
+        return { requests: after.requests - before.requests, commands: after.commands - before.commands };
+      },
+    );
+  } finally {
+    await gateway.close();
+  }
+}
+
+export function scaled({ requests, commands }: Usage, factor: number): Usage {
+  return { requests: requests * factor, commands: commands * factor };
+}

@@ -1,0 +1,91 @@
+import { createClient } from "../../../packages/sdk/client/index.ts";
+import { LockStore } from "../../../packages/sdk/client/react/lock-store.ts";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
+import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/check.ts";
+import { lockService } from "../../../packages/service/server/index.ts";
+import { ISSUER, signToken } from "../../../test/client/users.ts";
+import { scaled, sleep, type Usage, withMeter } from "./meter.ts";
+
+// What goes on for months, measured once it has settled.
+
+/** More than a job's history keeps, so that the measured runs have to trim it. */
+const EARLIER_RUNS = TASK_LIMITS.runs.max + 20;
+const MEASURED_RUNS = 60;
+
+/** The average cost of a run of a job that fires every `everyMs`, and the cost of a duplicate delivery. */
+export function measureJob(
+  cron: string,
+  everyMs: number,
+): Promise<{ readonly run: Usage; readonly duplicate: Usage }> {
+  return withMeter(async (env, count) => {
+    let runs = 0;
+    let scheduledTime = Date.now();
+    const scheduled = cloudflareCron("report", () => void runs++);
+    const deliver = () => scheduled({ cron, scheduledTime, noRetry() {} }, env, { waitUntil() {} });
+    async function fire(times: number): Promise<void> {
+      for (let i = 0; i < times; i++) {
+        scheduledTime += everyMs;
+        await sleep(scheduledTime - Date.now());
+        await deliver();
+      }
+    }
+    await fire(EARLIER_RUNS);
+    const run = scaled(await count(() => fire(MEASURED_RUNS)), 1 / MEASURED_RUNS);
+    const duplicate = await count(deliver);
+    if (runs !== EARLIER_RUNS + MEASURED_RUNS) throw new Error(`The job ${cron} has run ${runs} times.`);
+    return { run, duplicate };
+  });
+}
+
+/** An hour of an election's leader, with the default lease. */
+export function measureLeader(): Promise<Usage> {
+  return withMeter(async (env, count) => {
+    const locks = createLocks({ env });
+    await locks.election("scheduler").campaign();
+    await sleep(MINUTE_MS + 1000);
+    const usage = await count(() => sleep(HOUR_MS));
+    await locks.close();
+    return usage;
+  });
+}
+
+/** The service stores the end of a renewed lease twice an hour, so a shorter time would miss some of its cost. */
+const EDITED_MS = HOUR_MS / 2;
+/** The first minutes also have the grant's events, and the alerts that follow them. */
+const SETTLED_MS = 4 * MINUTE_MS + 1000;
+/** As `useLock` has them. */
+const EDITOR_LEASE = { ttlMs: 15_000, renew: { maxHoldMs: 24 * HOUR_MS } };
+
+/**
+ * An hour of a user who holds a lock through the service, which has its history on.
+ *
+ * @param isWhole - Whether the page also watches the lock, as `useLock` does, and the service has alerts.
+ */
+export function measureEditor(isWhole: boolean): Promise<Usage> {
+  return withMeter(async (env, count) => {
+    const redis = { url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN };
+    const webhooks = [{ kind: "slack", url: "https://hooks.example.com/locks" }] as const;
+    const app = lockService({
+      redis,
+      operatorKey: "operator-key-of-the-cost-test-0001",
+      jwt: [ISSUER],
+      ...(isWhole && { alerts: { webhooks, dashboardUrl: "https://locks.example.com" } }),
+    });
+    const locks = createClient({
+      url: "https://app.example",
+      getToken: () => signToken("ann"),
+      fetch: async (url, init) => app.request(String(url), init),
+    });
+    const name = "document:1";
+    const hook = new LockStore({ locks, name, options: EDITOR_LEASE, idleMs: undefined, onIdle() {} });
+    const unmount = isWhole ? hook.subscribe(() => {}) : undefined;
+    if (!isWhole) await locks.acquire(name, EDITOR_LEASE);
+    await sleep(SETTLED_MS);
+    const usage = await count(() => sleep(EDITED_MS));
+    if (!(await locks.inspect(name)).held) throw new Error("The editor has lost its lock.");
+    unmount?.();
+    await locks.close();
+    return scaled(usage, HOUR_MS / EDITED_MS);
+  });
+}
