@@ -52,7 +52,7 @@ export const HOUSE: Readonly<Record<string, Room>> = {
     ],
   },
   "sdk/stores/memory": {
-    uses: ["sdk/core", "sdk/runs", "sdk/once", "sdk/first", "sdk/cron"],
+    uses: ["sdk/core", "sdk/runs", "sdk/once", "sdk/first"],
     floors: ["database", "lock", "jobs", ".", "client", "memory-store.ts", "index.ts"],
   },
   "sdk/stores/durable-object": {

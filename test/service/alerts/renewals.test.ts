@@ -68,7 +68,7 @@ onEveryEngine("while a lease is being renewed", (fixture) => {
   });
 
   it("the crashes of other holders are found as soon as ever, whether they renewed or not", async () => {
-    const scene = await start(fixture, { alerts: undefined });
+    const scene = await start(fixture);
     const editor = await hold(scene.call, "document");
     const renewed = await hold(scene.call, "renewed");
     const unrenewed = await hold(scene.call, "unrenewed", 3 * MINUTE_MS);

@@ -22,7 +22,7 @@ export function measureJob(
     let runs = 0;
     let scheduledTime = Date.now();
     const scheduled = cloudflareCron("report", () => void runs++);
-    const deliver = () => scheduled({ cron, scheduledTime, noRetry() {} }, env, { waitUntil() {} });
+    const deliver = () => scheduled({ cron, scheduledTime }, env, { waitUntil() {} });
     async function fire(times: number): Promise<void> {
       for (let i = 0; i < times; i++) {
         scheduledTime += everyMs;
