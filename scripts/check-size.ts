@@ -11,6 +11,8 @@ const IMPORTS = {
   '{ createMutexes } from "holdfast/mutex"': 46_600,
   '{ createLocks } from "holdfast"': 59_100,
   '{ createLocks, quorumStore, restStore } from "holdfast"': 69_800,
+  // A Worker that only takes locks. The parser of schedules would add 14 kB.
+  '{ createLocks } from "holdfast"; export * from "holdfast/durable-object"': 76_400,
   '{ Lock } from "holdfast/compat/upstash-lock"': 47_600,
   '{ Redlock } from "holdfast/compat/redlock"': 61_500,
   '{ createClient } from "holdfast/client"': 37_600,
