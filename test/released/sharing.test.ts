@@ -91,7 +91,7 @@ whereVersionsMeet("several names acquired together by another version", (f, { fi
       const free = await after.acquire(c, { waitMs: 0 });
       await free.release();
       const adopted = after.adopt(JSON.parse(JSON.stringify(lease)));
-      expect(adopted.names).toEqual([a, b]);
+      expect(adopted.names).toEqual([a, b].sort());
       expect(await adopted.extend()).toBeGreaterThan(0);
       expect(await adopted.release()).toBe("released");
       const next = await after.acquireAll([b, a, c]);
