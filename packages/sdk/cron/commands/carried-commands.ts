@@ -1,13 +1,13 @@
 import { isCommandStore } from "../../core/commands/command-store.ts";
 import { workScripts } from "../../core/commands/work.ts";
 import type { Emit } from "../../core/events.ts";
-import type { RunOptions, Store } from "../../core/index.ts";
-import { type CarriedCommands, decodeFinishWithRelease } from "../../runs/commands/carried-commands.ts";
-import { isCronStore, type StoreBeginAsk } from "../../runs/commands/cron-store.ts";
+import type { Store } from "../../core/index.ts";
+import { decodeFinishWithRelease } from "../../runs/commands/carried-commands.ts";
+import type { CarriedJobCommands, CarriedJobStore } from "../../runs/commands/carried-job-commands.ts";
+import { isCronStore } from "../../runs/commands/cron-store.ts";
 import { taskKeys } from "../../runs/commands/keys.ts";
 import { decodeBegin, isUnlisted } from "../../runs/commands/replies.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
-import type { BeginAsk, BeginReply, FinishAsk } from "../../runs/commands/task-commands.ts";
 import { listedForMs } from "../schedule/retention.ts";
 import { beginArguments, finishArguments } from "./arguments.ts";
 import { createJobList } from "./job-list.ts";
@@ -16,28 +16,6 @@ import {
   finishAndReleaseJobScript,
   withdrawJobStartScript,
 } from "./scripts.generated.ts";
-
-/** One delivery. `id` is the same in all repetitions of its request. */
-export type JobCall = Pick<BeginAsk, "task" | "id" | "keepForMs" | "lockAtMostForMs">;
-
-/** The first request of a delivery. `ends` applies only if it gets the lock. */
-export interface ArrivalAsk extends Omit<StoreBeginAsk, "fence" | "round" | "held"> {
-  /** Whether the call would queue for the lock. `lockAtLeastForMs` then applies to its arrival, too. */
-  readonly wouldQueue: boolean;
-}
-
-/** `isUnlisted`: an attempt has started whose job may be missing from the job list. */
-export type ArrivalReply = BeginReply & { readonly isUnlisted?: true };
-
-export interface CarriedJobCommands extends CarriedCommands<JobCall, ArrivalAsk, ArrivalReply, FinishAsk> {
-  /** Call it after a reply with `isUnlisted`. The job list is in another cluster slot, so it needs its own request. */
-  listJob?(ask: BeginAsk, options: RunOptions): Promise<void>;
-}
-
-/** A store that implements these commands itself. */
-export interface CarriedJobStore extends Store {
-  carriedJobCommands(store: Store, namespace: string): CarriedJobCommands;
-}
 
 /** False for a store that runs no scripts and lacks these commands, as one from an earlier copy of this package. */
 export function carriesJobs(store: Store): boolean {

@@ -4,9 +4,9 @@ import { beginWithGrant, finishWithRelease } from "../../runs/attempt/carried.ts
 import type { Plan } from "../../runs/attempt/plan.ts";
 import { describeAttempt, type Finish } from "../../runs/attempt/record.ts";
 import { type Began, unknownStateError } from "../../runs/attempt/start.ts";
+import type { ArrivalReply, CarriedJobCommands } from "../../runs/commands/carried-job-commands.ts";
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
 import type { Context, OwnDatabase } from "../../runs/context.ts";
-import type { ArrivalReply, CarriedJobCommands } from "../commands/carried-commands.ts";
 import { isUnknownToObject } from "./legacy.ts";
 import { type JobRequests, needsLock, separateRequests } from "./requests.ts";
 

@@ -1,8 +1,8 @@
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
 import type { Claim } from "../../../core/commands/target.ts";
 import type { AcquiredWith } from "../../../core/commands/work.ts";
-import type { ArrivalAsk, JobCall } from "../../../cron/commands/carried-commands.ts";
 import type { FinishedWithRelease } from "../../../runs/commands/carried-commands.ts";
+import type { ArrivalAsk, JobCall } from "../../../runs/commands/carried-job-commands.ts";
 import type { BeginReply, FinishAsk } from "../../../runs/commands/task-commands.ts";
 import type { Step } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";

@@ -1,11 +1,9 @@
 import type { LockCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
-import {
-  type CarriedJobCommands,
-  carriedJobCommands,
-} from "../../../../../packages/sdk/cron/commands/carried-commands.ts";
+import { carriedJobCommands } from "../../../../../packages/sdk/cron/commands/carried-commands.ts";
 import { storeCommands } from "../../../../../packages/sdk/cron/commands/store-commands.ts";
 import { type OnceCommands, onceCommands } from "../../../../../packages/sdk/once/commands/once-commands.ts";
+import type { CarriedJobCommands } from "../../../../../packages/sdk/runs/commands/carried-job-commands.ts";
 import {
   jobKeys,
   jobLock,
