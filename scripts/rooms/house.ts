@@ -53,7 +53,6 @@ export const HOUSE: Readonly<Record<string, Room>> = {
   },
   "sdk/stores/memory": {
     uses: ["sdk/core", "sdk/runs", "sdk/once", "sdk/first"],
-    usesTypes: ["sdk/cron"],
     floors: ["database", "lock", "jobs", ".", "client", "memory-store.ts", "index.ts"],
   },
   "sdk/stores/durable-object": {

@@ -104,7 +104,10 @@ describe("version 1", () => {
     });
     expect(await isFirst("poll", { forMs: 1000, store })).toBe(false);
     expect(await cron.history("report")).toMatchObject([{ state: "succeeded", metadata: { $: "Map" } }]);
-    expect((await cron.status()).jobs).toMatchObject([{ job: "report", schedule: "0 0 * * *" }]);
+    expect((await cron.status()).jobs).toMatchObject([
+      { job: "report", schedule: "0 0 * * *" },
+      { job: "sync", latest: { state: "succeeded" } },
+    ]);
   });
 });
 
