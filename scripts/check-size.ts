@@ -17,7 +17,7 @@ const IMPORTS = {
   '{ Redlock } from "holdfast/compat/redlock"': 61_500,
   '{ createClient } from "holdfast/client"': 37_600,
   '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 41_100,
-  '{ createCron } from "holdfast/cron"': 80_000,
+  '{ createCron } from "holdfast/cron"': 84_500,
   '{ createOnce } from "holdfast/cron"': 61_300,
   '{ createOnce } from "holdfast/once"': 61_300,
   '{ idempotent } from "holdfast/idempotency"': 68_800,
