@@ -17,6 +17,7 @@ const LEFT_OUT = [
     "/dashboard/",
     "/forms/forms.",
     "/service/fuzz.",
+    "/platforms.",
     "/workerd.",
     "/durable-object.",
   ],
