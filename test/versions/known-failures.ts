@@ -7,4 +7,8 @@ export const KNOWN_FAILURES: readonly (readonly [test: RegExp, reason: string])[
     /close-running.* > (aborts the signal of (update|transaction|a transaction with two locks),|stores the result of once before)/,
     "close() aborted the signal at once and stored what the function then returned, so half of the work counted as done.",
   ],
+  [
+    /unwrapped\/timeouts.* > in (Express|Fastify), a timeout answers as without the wrapper/,
+    "A 503 with Retry-After from inside the handler used up the key, although it asks the client to try again.",
+  ],
 ];
