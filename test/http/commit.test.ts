@@ -1,4 +1,6 @@
+import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
+import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
@@ -96,6 +98,40 @@ onEveryEngine("the run of a request", (fixture) => {
     expect(checkout).toHaveBeenCalledTimes(1);
   });
 
+  it("is not repeated if it commits after two wrapped routes", async () => {
+    const steps = [1, 2].map((step) =>
+      wrap(async () => new Response(`step ${step}`), { scope: () => `steps ${step}` }),
+    );
+    const checkout = vi.fn<Route>(async (request) => {
+      for (const step of steps) await step(request);
+      return new Response(commit(request) ?? "paid");
+    });
+    const send = callerOf(wrap(checkout));
+    expect([await send(), await send(), checkout.mock.calls.length]).toEqual([
+      "200 paid",
+      "409 answer-not-kept",
+      1,
+    ]);
+  });
+
+  it("is not repeated if the request has passed another wrapper before", async () => {
+    const reserve = wrap(async () => new Response("reserved"), { scope: () => "ann" });
+    const charge = vi.fn<Route>(async () => new Response("paid"));
+    const pay = wrap(charge, byUser);
+    const send = callerOf((request) => reserve(request).then(() => pay(request)));
+    expect([await send(), await send(), charge.mock.calls.length]).toEqual(["200 paid", "200 paid", 1]);
+  });
+
+  it("is withheld in Hono too if another route has answered", async () => {
+    const receipt = wrap(async () => new Response("receipt"), byUser);
+    const app = new Hono().use(
+      idempotency({ store: storeOf(current, fixture), scope: () => "everybody" }),
+      async (c) => receipt(new Request("http://app/receipt", { method: "POST", headers: c.req.raw.headers })),
+    );
+    const send = callerOf(async (request) => app.fetch(request));
+    expect([await send(), await send("bob")]).toEqual(["200 receipt", "409 answer-not-kept"]);
+  });
+
   it("is replayed to each caller if only the inner handler commits", async () => {
     const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? request.headers.get("user")));
     const send = callerOf(wrap(wrap(pay, byUser), { scope: () => "everybody" }));
@@ -121,6 +157,12 @@ onEveryEngine("the run of a request", (fixture) => {
     ["inner one, with another scope", SAFE_TO_REPEAT, byUser],
     ["outer one, with another scope", {}, { ...SAFE_TO_REPEAT, ...byUser }],
   ];
+
+  it.each(NESTS)("can be committed if the stricter wrapper is the %s", async (_, outer, inner) => {
+    const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "busy", { status: 503 }));
+    const send = callerOf(wrap(wrap(pay, inner), outer));
+    expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 busy", "503 busy", 1]);
+  });
 
   it.each(NESTS)("keeps a 500 if the stricter wrapper is the %s", async (_, outer, inner) => {
     const pay = vi.fn<Route>(async () => new Response("broken", { status: 500 }));

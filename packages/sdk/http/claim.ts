@@ -12,8 +12,8 @@ export interface Claim {
   readonly key: string;
   /** The key of `once`. */
   readonly name: string;
-  /** The `remember` of this wrapper, combined with those of the wrappers around it. */
-  readonly remember: Remember;
+  /** The `remember` of this wrapper and of those around it. */
+  readonly remembers: readonly Remember[];
   /** The hold of the wrapper around this one. */
   readonly outer: Hold | undefined;
 }
@@ -23,14 +23,17 @@ export interface Hold extends Claim {
   readonly run: OnceRun;
   /** Whether the wrapper has given a response, so that the code around it may be running again. */
   readonly isAnswered: () => boolean;
-  /** The `remember` of the wrappers further in that have left the request to this one. */
-  readonly joined: Remember[];
   /** Set if a wrapper further in has decided. */
   isSuperseded?: true;
   /** Set if no response may free the key. */
   isCommitted?: true;
   /** Set when the response has been judged. `reusable`: the key is free, or a corrected request may have it. */
   ending?: "used" | "reusable";
+}
+
+/** One wrapper that remembers a response is enough to keep its key. */
+export function strictestOf({ remembers }: Claim): { readonly remember: Remember } {
+  return { remember: (response) => remembers.some((remember) => remember(response)) };
 }
 
 const holds = /* @__PURE__ */ new WeakMap<IdempotentRun, Hold>();

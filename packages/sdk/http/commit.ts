@@ -1,7 +1,8 @@
 import { HoldfastError, invalid } from "../core/errors.ts";
 import { asksForCorrection } from "../runs/results/response-rule.ts";
-import type { Hold } from "./claim.ts";
+import { type Hold, strictestOf } from "./claim.ts";
 import { isCorrectable } from "./key-reuse.ts";
+import { withOuter } from "./nesting.ts";
 import { repeatsAfterCutOff, type Verdict } from "./remember.ts";
 import { INTERRUPTED, type Kept, type StoredResponse, withheld } from "./stored-response.ts";
 
@@ -10,15 +11,15 @@ import { INTERRUPTED, type Kept, type StoredResponse, withheld } from "./stored-
 
 /** The `commit` of a run. */
 export function commit(hold: Hold): void {
-  const { outer } = hold;
-  // A request shows the run of its innermost wrapper, also to the code that goes on after that wrapper.
-  if (outer && !outer.ending && hold.isAnswered()) commit(outer);
+  // A request shows the run of its latest wrapper, also to the code that goes on after that wrapper has answered.
+  const running = withOuter(hold.outer).find(({ ending }) => !ending);
+  if (running && (hold.ending || hold.isAnswered())) commit(running);
   else checkCommit(hold);
   hold.isCommitted = true;
 }
 
 function checkCommit(hold: Hold): void {
-  if (repeatsAfterCutOff(hold))
+  if (repeatsAfterCutOff(strictestOf(hold)))
     throw invalid(
       "commit() says that the handler must not run again, but the option remember lets it run again after a crash, " +
         "since it returns false for a 500. Remove one of the two.",
@@ -32,8 +33,8 @@ function checkCommit(hold: Hold): void {
 }
 
 /** Whether the key remembers this response of the handler. */
-export function remembers({ isCommitted, remember, joined }: Hold, response: Response): boolean {
-  return isCommitted ?? [remember, ...joined].some((rule) => rule(response));
+export function remembers(hold: Hold, response: Response): boolean {
+  return hold.isCommitted ?? strictestOf(hold).remember(response);
 }
 
 /**
@@ -48,10 +49,9 @@ export function settle(hold: Hold, verdict: Verdict, fingerprint: string): Store
   return stored;
 }
 
-function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: Verdict): Verdict {
+function keptOf({ isCommitted, isSuperseded }: Hold, verdict: Verdict): Verdict {
   if (!isCommitted) return isSuperseded ? undefined : verdict;
-  // Only an inner wrapper commits a run that follows a crash, in order to report that crash.
-  if (!verdict || run.interrupted) return INTERRUPTED;
+  if (!verdict) return INTERRUPTED;
   return isSuperseded ? withheld(verdict) : verdict;
 }
 

@@ -8,7 +8,7 @@ import { digest } from "./digest.ts";
 import { fingerprintsOf } from "./fingerprint.ts";
 import { type Handled, type Handler, handleOnce } from "./handle-once.ts";
 import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } from "./key.ts";
-import { join, nameFor, stricterRemember, supersede, withOuter } from "./nesting.ts";
+import { hasSameKeys, nameFor, supersede, withOuter } from "./nesting.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { declaresBody, type RequestBody } from "./request.ts";
@@ -113,21 +113,16 @@ export function createGuard<Args extends readonly unknown[]>(
       throw error;
     });
     if (!found) return "unguarded";
-    const { key, scope, caller } = found;
-    if (key === outer?.key && scope === outer.scope && caller === outer.caller) {
-      join(outer, settings.remember);
-      return "unguarded";
-    }
-    supersede(outer);
-    const hash = await digest([caller, key]);
-    const name = nameFor(hash, key, outer);
-    const claim = {
+    if (!outer || !hasSameKeys(found, outer)) supersede(outer);
+    else if (outer.remembers.includes(settings.remember)) return "unguarded";
+    const hash = await digest([found.caller, found.key]);
+    const asked = {
       ...found,
       wrapper: guard,
-      name,
       outer,
-      remember: stricterRemember(settings.remember, outer),
+      remembers: [settings.remember, ...(outer?.remembers ?? [])],
     };
+    const claim = { ...asked, name: nameFor(hash, asked, request) };
     const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
     const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);

@@ -3,7 +3,7 @@ import type { Background } from "../core/background.ts";
 import { hasCode } from "../core/errors.ts";
 import type { OnceCall } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome.ts";
-import { type Claim, type Hold, setHold } from "./claim.ts";
+import { type Claim, type Hold, setHold, strictestOf } from "./claim.ts";
 import { commit, remembers, settle } from "./commit.ts";
 import type { Fingerprints } from "./fingerprint.ts";
 import { recallOrFree } from "./key-reuse.ts";
@@ -78,10 +78,10 @@ export async function handleOnce(
 
   async function runHandler(run: OnceRun): Promise<StoredResponse> {
     waiting.stop();
-    if (run.interrupted && !repeatsAfterCutOff(claim)) return INTERRUPTED;
+    if (run.interrupted && !repeatsAfterCutOff(strictestOf(claim))) return INTERRUPTED;
     // The caller will try again.
     if (isAnswered()) throw new NothingDone();
-    const hold: Hold = { ...claim, run, isAnswered, joined: [] };
+    const hold: Hold = { ...claim, run, isAnswered };
     const scopedKey = hash.slice(0, SCOPED_KEY_LENGTH);
     const keyedRun = { ...run, key: claim.key, scopedKey, commit: () => commit(hold) };
     setHold(keyedRun, hold);

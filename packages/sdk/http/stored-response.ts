@@ -79,14 +79,6 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
 /** Stored if the handler has begun, but its response is not known. Only legacy builds return the status. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
-export function interruptedProblem(): Problem {
-  return new Problem(
-    "answer-not-kept",
-    "The first request with this key was interrupted, so it may or may not have taken effect. It is not repeated. " +
-      "Check whether it took effect, and use a new key if not.",
-  );
-}
-
 /** Stored in place of an inner wrapper's response, which may be meant for fewer callers than this key has. */
 export function withheld({ status }: { readonly status: number }): Kept {
   return { status, notKept: "withheld", mayHaveWorked: true };
@@ -101,7 +93,12 @@ export async function replay(kept: StoredResponse, request: RequestHead): Promis
       "The request with this key was completed. A newer version of Holdfast stored its response, which this version cannot read.",
     );
   if ("notKept" in kept) {
-    if (kept.notKept === "interrupted") throw interruptedProblem();
+    if (kept.notKept === "interrupted")
+      throw new Problem(
+        "answer-not-kept",
+        "The first request with this key was interrupted, so it may or may not have taken effect. It is not repeated. " +
+          "Check whether it took effect, and use a new key if not.",
+      );
     // This is stored when the stream begins.
     if (kept.notKept === "streamed")
       throw new Problem(

@@ -53,7 +53,7 @@ describe.concurrent("a stream whose client has left", () => {
   /** Returns the body of the retry, and how long it took from the leaving. */
   async function leaveAndRetry(stream: RequestHandler) {
     await using server = await serve(express().use(idempotent(stream, options)));
-    const init = { method: "POST", headers: byAnn() };
+    const init = { method: "POST", headers: byAnn(), body: "unread" };
     await (await fetch(server.url, init)).body?.cancel();
     const leftAt = performance.now();
     const body = await (await fetch(server.url, init)).text();
@@ -64,6 +64,14 @@ describe.concurrent("a stream whose client has left", () => {
     [
       "listens for the close",
       (_, response) => response.write("half") && once(response, "close").then(() => response.end()),
+    ],
+    [
+      "listens for the close of its request",
+      (request, response) => response.write("half") && once(request, "close").finally(() => response.end()),
+    ],
+    [
+      "has only sent its headers",
+      (_, response) => response.once("close", () => response.end()).flushHeaders(),
     ],
     [
       "asks whether it is closed",
@@ -85,11 +93,15 @@ describe.concurrent("a stream whose client has left", () => {
     expect(afterMs).toBeLessThan(2000 + STALL_MS);
   });
 
-  it("is replayed whole if its handler takes longer, but does not care about the client", async () => {
-    const { body } = await leaveAndRetry(async (_request, response) => {
-      for (const part of ["one", "two", "three"]) await sleep(1100, response.write(part));
-      response.end(".");
-    });
-    expect(body).toBe("onetwothree.");
+  async function writeSlowly(response: express.Response): Promise<void> {
+    for (const part of ["one", "two", "three"]) await sleep(1100, response.write(part));
+    response.end(".");
+  }
+
+  it.each<[string, RequestHandler]>([
+    ["handler", (_, response) => writeSlowly(response)],
+    ["callback", (_, response) => void writeSlowly(response)],
+  ])("is replayed whole if its %s takes longer, and never looks for the client", async (_, stream) => {
+    expect((await leaveAndRetry(stream)).body).toBe("onetwothree.");
   });
 });

@@ -41,6 +41,7 @@ describe("in Fastify", () => {
     ],
     ["a 503 in its own call", (_, reply) => void reply.code(503).send("no"), "503 [no]", false],
     ["a 503 as a returned error", async () => httpError(503), "503 [no]", false],
+    ["a value that cannot be serialized", async () => ({ cents: 1n }), "500 [no]", true],
     ["a callback", (_, reply) => void setTimeout(() => reply.send("paid"), 5), "200 [paid]", true],
     ["an HTTP error that frees the key", () => Promise.reject(httpError(429)), "429 [no]", false],
     ["an error with the status of another request", () => Promise.reject(otherError(429)), "429 [no]", true],

@@ -73,7 +73,10 @@ it.each([
     const { first } = await play(timeout, (slow) => create(timeout, slow, same));
     const { last, ...played } = await play(timeout, (slow) => create(timeout, slow, wrap as typeof same));
     expect(played).toEqual({ first, runs: 1 });
-    if (timeout.place === "in front") expect(last.body).toContain("answer-not-kept");
+    // After the handler's end, a 500 cannot be told from that of the framework.
+    const hasEnded = timeout.style === "callback" || timeout.workEnds === "at once";
+    if (timeout.place === "in front" && !(timeout.status === 500 && hasEnded))
+      expect(last.body).toContain("answer-not-kept");
   });
   await fc.assert(property, { numRuns: 50, endOnFailure: true });
 });

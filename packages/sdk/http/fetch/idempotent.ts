@@ -1,5 +1,5 @@
 import { checkHandler, createGuard } from "../guard.ts";
-import { acceptInnerAnswer, noteAnswer } from "../nesting.ts";
+import { findInnerRequest, noteAnswer, supersede } from "../nesting.ts";
 import type { NotInferred } from "../no-infer.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
@@ -64,9 +64,11 @@ export function idempotent<
       start(run, rules, hold) {
         setRun(request, run);
         ownResponse = callHandler();
-        return followHandler(ownResponse, rules, run.signal, (answer) =>
-          acceptInnerAnswer(answer, guard, request, hold),
-        );
+        return followHandler(ownResponse, rules, run.signal, (answer) => {
+          const inner = findInnerRequest(answer, guard, request);
+          if (inner === "a copy") supersede(hold);
+          return inner !== undefined;
+        });
       },
     }).catch((error: unknown) => {
       if (error instanceof Problem) return error.toResponse();

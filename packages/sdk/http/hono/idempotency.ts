@@ -2,9 +2,10 @@ import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
 import { createGuard, type Guard } from "../guard.ts";
-import { noteAnswer } from "../nesting.ts";
+import { findInnerRequest, noteAnswer } from "../nesting.ts";
 import type { RequestRules } from "../options.ts";
 import { type IdempotentRun, setRun } from "../run.ts";
+import { withheld } from "../stored-response.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
 import { type Handling, startHandling } from "./follow/handling.ts";
 import { readHeaders } from "./follow/late-headers.ts";
@@ -95,9 +96,10 @@ async function handle<E extends Env>(
       const inherited = readHeaders(c);
       handling = startHandling(c, next);
       const verdict = handling.ended.then(async (end) => {
+        const isOfOtherRoute = c.finalized && findInnerRequest(c.res, guard, c.req.raw) === "another route";
         const chosen = await chooseWhatToStore(c, end, { ...rules, inherited }, run.signal);
         choice = chosen;
-        return chosen.stored;
+        return isOfOtherRoute && chosen.stored ? withheld(chosen.stored) : chosen.stored;
       });
       return { verdict, mustNotWait: handling.answeredEarly, abandon: () => void dropAnswer(c) };
     },

@@ -1,4 +1,4 @@
-import type { ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { endingOf, isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
 import { readUpTo } from "../bodies.ts";
@@ -20,6 +20,7 @@ import type { Output } from "./send.ts";
 
 /** The handler of one request. */
 export interface NodeCall<Given> {
+  readonly request: IncomingMessage;
   readonly response: ServerResponse;
   /** The response as the framework passes it to a handler. */
   readonly given: Given;
@@ -38,20 +39,24 @@ export interface NodeWork extends Work {
 
 /** Calls the handler, and finds what the key remembers of it. */
 export function followHandler<Given extends object>(
-  { response: target, given, callHandler, hasTimedOut }: NodeCall<Given>,
+  { request, response: target, given, callHandler, hasTimedOut }: NodeCall<Given>,
   output: Output,
   rules: StoreRules,
   lost: AbortSignal,
 ): NodeWork {
-  const recording = record(target, output, rules.maxAnswerBytes);
+  const recording = record(request, target, output, rules.maxAnswerBytes);
   const statusBefore = target.statusCode;
   const ownStatuses = new Set<number>();
   const lastAct = followLastAct<number | "hang up">();
   let passedOn: { readonly error: unknown } | undefined;
+  let isRunning = true;
   const watched = watchStatus(given, target, give, lastAct.end);
   const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAct.note("hang up"));
   // Otherwise a destroyed socket is a caller that has left, and a callback may still answer.
-  void lastAct.known.then((act) => act === "hang up" && recording.stop());
+  void lastAct.known.then((act) => {
+    isRunning = false;
+    if (act === "hang up") recording.stop();
+  });
   lost.addEventListener("abort", recording.stop);
 
   function give(status: number): void {
@@ -87,8 +92,6 @@ export function followHandler<Given extends object>(
   }
   const result = run();
   const ended = result.catch(() => {});
-  // A stream that is written by callbacks may have stopped without ending its response.
-  void Promise.all([recording.deserted, ended]).then(recording.stop);
 
   /** Rejects if it is not known what the handler has done. */
   async function judge(recorded: Recorded | undefined): Promise<Verdict> {
@@ -119,9 +122,13 @@ export function followHandler<Given extends object>(
   function mayBeFromTheFront(head: Pick<Response, "status" | "headers">, isFreeing: boolean): boolean {
     const { status } = head;
     if (passedOn?.error) return false;
+    const isTimeoutStatus = TIMEOUT_STATUSES.includes(status);
     // After `next()`, the rest of the request is the handler. It has no proxy, so only the status is known.
-    if (passedOn) return TIMEOUT_STATUSES.includes(status) || (isFreeing && mayBeTimeout(status));
-    return !ownStatuses.has(status) && (isFreeing || endingOf(head) !== "done");
+    if (passedOn) return isTimeoutStatus || (isFreeing && mayBeTimeout(status));
+    if (ownStatuses.has(status)) return false;
+    // A 500 after the handler's end is the framework's, as for a value that it cannot serialize.
+    const ending = endingOf(head);
+    return isFreeing || isTimeoutStatus || ending === "refused" || (ending === "failed" && isRunning);
   }
 
   function invitesRetry({ headers }: Pick<Response, "headers">): boolean {

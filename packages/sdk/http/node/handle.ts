@@ -1,4 +1,4 @@
-import type { IncomingMessage, OutgoingHttpHeaders } from "node:http";
+import type { OutgoingHttpHeaders } from "node:http";
 import type { Guard } from "../guard.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
@@ -6,7 +6,6 @@ import { idempotentRun, setRun } from "../run.ts";
 import { withResolvers } from "../with-resolvers.ts";
 import { followHandler, type NodeCall, type NodeWork } from "./follow-handler.ts";
 import { toHeaders } from "./head.ts";
-import { keepBody } from "./keep-body.ts";
 import { describeParsed, headOf, type ParsedRequest } from "./request.ts";
 import { outputOf, readAnswer, send, sendInstead } from "./send.ts";
 
@@ -24,7 +23,6 @@ export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
   extends Omit<NodeCall<Args[1]>, "given"> {
   /** The framework's request and response. */
   readonly args: Args;
-  readonly request: IncomingMessage;
   /** The headers that have been set before the handler. */
   readonly headers: OutgoingHttpHeaders;
 }
@@ -50,17 +48,15 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
       isAnswered: () => response.headersSent || hasTimedOut(),
       start(run, rules) {
         setRun(parsed, run);
-        const stopKeepingBody = keepBody(request);
         const inherited = toHeaders(Object.entries(headers));
         work = followHandler(
-          { response, given, callHandler, hasTimedOut },
+          { request, response, given, callHandler, hasTimedOut },
           output,
           { ...rules, inherited },
           run.signal,
         );
         // The framework has to see the handler's end before there can be a response to store.
         started.resolve(work.result);
-        void work.verdict.then(stopKeepingBody);
         return work;
       },
     }).catch((error: unknown) => {

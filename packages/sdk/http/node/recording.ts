@@ -1,8 +1,8 @@
-import type { ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Bytes } from "../bodies.ts";
 import { withResolvers } from "../with-resolvers.ts";
+import { followStream } from "./follow-stream.ts";
 import { type Head, readHead } from "./head.ts";
 import { keepOpen } from "./keep-open.ts";
 import { overlay, showSpare, spareOf } from "./overlay.ts";
@@ -19,8 +19,6 @@ export interface Recorded extends Head {
 export interface Recording {
   /** Resolves when the response begins, or to `undefined` if it is cut off before. */
   readonly begun: Promise<Recorded | undefined>;
-  /** Resolves if a stream has gone on for a while without a caller. It is cut off once its handler sees the close. */
-  readonly deserted: Promise<void>;
   /** Says that the handler has failed. A response that has begun will not be completed then. */
   fail(): void;
   /** Ends the recording. */
@@ -31,18 +29,20 @@ export interface Recording {
   afterEnd(call: () => void): void;
 }
 
-/** A stream may still be completed for a retry in this time. Its handler sees the close within two seconds. */
-const WITHOUT_CALLER_MS = 1800;
-
 /**
  * @param output - Where the calls go on to. Its methods may be exchanged later.
  * @param maxBytes - The longest body that is of use.
  */
-export function record(target: ServerResponse, output: Output, maxBytes: number): Recording {
+export function record(
+  request: IncomingMessage,
+  target: ServerResponse,
+  output: Output,
+  maxBytes: number,
+): Recording {
   const begun = withResolvers<Recorded | undefined>();
   const callerGone = withResolvers<void>();
-  const streaming = withResolvers<void>();
   const connection = keepOpen(target, callerGone.resolve);
+  const stream = followStream(request, target, connection, callerGone.promise, stop);
   const destroy = target.destroy.bind(target);
   let copy: ReadableStreamDefaultController<Bytes> | undefined;
   const body = new ReadableStream<Bytes>({
@@ -53,7 +53,6 @@ export function record(target: ServerResponse, output: Output, maxBytes: number)
   let length = 0;
   let hasBegun = false;
   let isReleased = false;
-  let isInNode = false;
   let heldCalls: (() => void)[] | undefined;
 
   /** @param head - Read before the call, since middleware in front changes it, and will do so for a replay too. */
@@ -76,14 +75,10 @@ export function record(target: ServerResponse, output: Output, maxBytes: number)
     copy = undefined;
   }
 
-  /** Node asks whether the response is closed, which must not count as the handler's question. */
-  function inNode(call: () => unknown): unknown {
-    isInNode = true;
-    try {
-      return call();
-    } finally {
-      isInNode = false;
-    }
+  function stop(): void {
+    cutOff();
+    connection.stop();
+    stream.stop();
   }
 
   overlay(target, {
@@ -97,9 +92,8 @@ export function record(target: ServerResponse, output: Output, maxBytes: number)
       if (heldCalls) return heldCalls.push(() => output.write(...args)) > 0;
       const head = headIfFirst();
       const isGone = connection.isCallerGone();
-      const hasRoom = inNode(() => output.write(...(isGone ? withoutCallback(args) : args)));
+      const hasRoom = stream.write(() => output.write(...(isGone ? withoutCallback(args) : args)));
       add(head, args);
-      streaming.resolve();
       if (!isGone) return hasRoom;
       // A closed connection neither calls back nor drains.
       callBack(args);
@@ -108,7 +102,7 @@ export function record(target: ServerResponse, output: Output, maxBytes: number)
     end(...args: unknown[]) {
       if (heldCalls) return heldCalls.push(() => output.end(...args)) && target;
       const head = headIfFirst();
-      const result = isReleased ? inNode(() => output.end(...args)) : holdEnd(args);
+      const result = isReleased ? stream.write(() => output.end(...args)) : holdEnd(args);
       add(head, args);
       copy?.close();
       copy = undefined;
@@ -134,20 +128,8 @@ export function record(target: ServerResponse, output: Output, maxBytes: number)
     source.once("close", () => source.readableEnded === false && callerGone.promise.then(cutOff)),
   );
 
-  function stop(): void {
-    cutOff();
-    connection.stop();
-  }
-
-  /** What a handler writes after it has seen the close may be half a response. */
-  async function desert(): Promise<void> {
-    await sleep(WITHOUT_CALLER_MS, undefined, { ref: false });
-    connection.onInterest(() => isInNode || stop());
-  }
-
   return {
     begun: begun.promise,
-    deserted: Promise.all([streaming.promise, callerGone.promise]).then(desert),
     fail: () => void (hasBegun && cutOff()),
     stop,
     release() {
