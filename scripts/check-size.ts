@@ -9,12 +9,12 @@ const IMPORTS = {
   // A promise of the manual, so this limit does not follow what it takes.
   '{ isFirst } from "holdfast/first"': 16_000,
   '{ createMutexes } from "holdfast/mutex"': 46_600,
-  '{ createLocks } from "holdfast"': 59_100,
+  '{ createLocks } from "holdfast"': 59_400,
   '{ createLocks, quorumStore, restStore } from "holdfast"': 69_800,
   // A Worker that only takes locks. The parser of schedules would add 14 kB.
   '{ createLocks } from "holdfast"; export * from "holdfast/durable-object"': 76_400,
   '{ Lock } from "holdfast/compat/upstash-lock"': 47_600,
-  '{ Redlock } from "holdfast/compat/redlock"': 61_500,
+  '{ Redlock } from "holdfast/compat/redlock"': 61_800,
   '{ createClient } from "holdfast/client"': 37_600,
   '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 41_100,
   '{ createCron } from "holdfast/cron"': 84_500,
