@@ -2,13 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import { measureEditor } from "./running.ts";
-import {
-  freeEveryMinutes,
-  measurePrices,
-  type Prices,
-  priceTable,
-  rounded,
-} from "./table.ts";
+import { freeEveryMinutes, measurePrices, type Prices, priceTable, rounded } from "./table.ts";
 
 // After a change of a price, this writes the new figures into the pages:
 //   npx vitest run --project tools tools/costs/steady --update
