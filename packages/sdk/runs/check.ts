@@ -5,7 +5,7 @@ export const HOUR_MS = 3_600_000;
 export const DAY_MS = 86_400_000;
 
 /** Schedulers start a run at most this early. A later time comes from a machine with a wrong date. */
-export const MAX_EARLY_MS = HOUR_MS;
+export const MAX_EARLY_MS = 60 * MINUTE_MS;
 
 /**
  * Limits for services that check commands before they reach the store. Durations are in milliseconds, lengths in UTF-16
