@@ -206,3 +206,54 @@ describe("jobs over the lock service", () => {
     await expect(once(job, () => 1)).rejects.toBeInstanceOf(HoldfastError);
   });
 });
+
+describe("a run over a client of the service", () => {
+  /** Resolves when the function has begun. */
+  async function begin(work: (signal: AbortSignal) => Promise<string>) {
+    const [{ client }, key, begun] = [service.client(), service.name(), gate()];
+    const once = createOnceOver({ commands: cronCommands(client), locks: client });
+    const running = once(key, ({ signal }) => {
+      begun.open();
+      return work(signal);
+    });
+    await begun.opened;
+    const runAgain = () => cronOf().once(key, ({ interrupted }) => ({ interrupted }), { waitMs: 2000 });
+    return { client, ended: running.catch((error: unknown) => error), runAgain };
+  }
+
+  it("finishes without an abort and is recorded if the client is closed, while other leases end at once", async () => {
+    const finish = gate();
+    const { client, ended, runAgain } = await begin(async (signal) => {
+      await finish.opened;
+      return signal.aborted ? "half" : "whole";
+    });
+    const idle = await client.acquire(service.name());
+    const closed = client.close();
+    expect(idle.signal.aborted).toBe(true);
+    await (await service.beside.acquire(idle.name)).release();
+    finish.open();
+    await closed;
+    expect(await ended).toMatchObject({ outcome: "ran", result: "whole", recorded: true });
+    expect(await runAgain()).toMatchObject({ outcome: "remembered", result: "whole" });
+  });
+
+  it("is aborted four seconds after close(), and what it then returns is not recorded", async () => {
+    const { client, ended, runAgain } = await begin(
+      (signal) => new Promise((resolve) => signal.addEventListener("abort", () => resolve("half"))),
+    );
+    const started = performance.now();
+    await client.close();
+    expect(performance.now() - started).toBeGreaterThan(3900);
+    expect(await ended).toMatchObject({ code: "lost" });
+    expect(await runAgain()).toMatchObject({ outcome: "ran", result: { interrupted: true } });
+  });
+
+  it("is recorded if it finishes after releaseAll()", async () => {
+    const finish = gate();
+    const { client, ended, runAgain } = await begin(() => finish.opened.then(() => "whole"));
+    await client.releaseAll();
+    finish.open();
+    expect(await ended).toMatchObject({ outcome: "ran", result: "whole" });
+    expect(await runAgain()).toMatchObject({ outcome: "remembered", result: "whole" });
+  });
+});

@@ -86,6 +86,21 @@ onEveryEngine("recipes", (f) => {
     expect(refresh).toHaveBeenCalledOnce();
   });
 
+  it("a server that stops during a slow refresh saves the rotated token, and its successor uses that one", async () => {
+    const [stopping, successor] = [await load("rotating-token.ts"), await load("rotating-token.ts")];
+    await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
+    await f.gateway.command("SET", "crm:refresh-token", "1");
+    const exchange = vi.fn(async (token: string) => {
+      await sleep(token === "1" ? 8000 : 0);
+      return { access_token: `access ${token}`, refresh_token: String(Number(token) + 1), expires_in: 3600 };
+    });
+    const refreshing = stopping.accessToken(exchange).catch(() => {});
+    await vi.waitFor(() => expect(exchange).toHaveBeenCalled());
+    const [next] = await Promise.all([successor.accessToken(exchange), stopping.stop(), refreshing]);
+    expect([next, exchange.mock.calls.flat()]).toEqual(["access 2", ["1", "2"]]);
+    expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("3");
+  });
+
   it("a queue consumer logs why it puts a message back", async () => {
     vi.doMock("cloudflare:workers", () => ({ env: {}, waitUntil() {} }));
     const logged = vi.spyOn(console, "error").mockImplementation(() => {});

@@ -49,6 +49,31 @@ onEveryEngine("close()", (f) => {
     { title: `${kind} with locks that were passed`, create, locksOf: () => createLocks({ store: store() }) },
   ]);
 
+  describe("of the locks whose lease gives a run its signal", () => {
+    const RUNS = {
+      once: (key: string, work: Work, signal?: AbortSignal) =>
+        createOnce({ store: store() })(key, work, { ...(signal && { signal }) }),
+      "a job": (job: string, work: Work, signal?: AbortSignal) =>
+        createCron({ store: store() }).run({ job, occurrence: "today", ...(signal && { signal }) }, work),
+    };
+
+    it.each(Object.entries(RUNS))("keeps half a result of %s from being recorded", async (_, run) => {
+      const [locks, task] = [createLocks({ store: store() }), f.name()];
+      const leadership = await locks.election(f.name()).campaign();
+      const client = {
+        run: (name: string, work: Work) => run(name, work, leadership.signal),
+        close: locks.close,
+      };
+      const { ended } = await start(client, task, ({ signal }) => aborted(signal).then(() => "half"));
+      await client.close();
+      expect(await ended).toBeInstanceOf(LockLostError);
+      expect(await run(task, ({ interrupted }) => ({ interrupted }))).toMatchObject({
+        outcome: "ran",
+        result: { interrupted: true },
+      });
+    });
+  });
+
   describe.each(cases)("of $title", ({ create, locksOf }) => {
     function connect(send?: typeof fetch): Client {
       const locks = locksOf();

@@ -27,12 +27,17 @@ const PROGRAM = write(
   "main.ts",
   `import { setTimeout as sleep } from "node:timers/promises";
   import { locks, once, serve } from "./server.ts";
-  const [provider, tokenKey, cartKey] = process.argv.slice(2);
+  const [provider, tokenKey, cartKey, drainMs] = process.argv.slice(2);
   const ask = async (path) => (await fetch(provider + path)).text();
   const refresh = () => locks.update(tokenKey, (token) => ask("/token/" + token));
   const server = serve(0, async (order) => {
     await once(tokenKey, refresh, { keepForMs: 0 });
     return ask("/parcel/" + order);
+  }, Number(drainMs));
+  const [app] = server.listeners("request");
+  app.get("/report", async (_, response) => {
+    response.flushHeaders();
+    response.end(await sleep(1000, "whole"));
   });
   server.on("listening", () => console.log(server.address().port));
   async function copyCart(cart, { signal }) {
@@ -66,6 +71,7 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
     const exited = once(child, "exit");
     const [port] = await once(child.stdout, "data");
     return {
+      report: () => fetch(`http://127.0.0.1:${Number(String(port))}/report`),
       async ship(order: string) {
         const response = await fetch(`http://127.0.0.1:${Number(String(port))}/shipments`, {
           method: "POST",
@@ -85,11 +91,20 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
     };
   }
 
+  it("lets a route that uses no lock finish its response", async () => {
+    const [tokenKey, cartKey] = [f.name(), f.name()];
+    await f.gateway.command("SET", cartKey, CART);
+    const server = await startServer((await startProvider()).url, tokenKey, cartKey, "10000");
+    const response = await server.report();
+    expect(await Promise.all([response.text(), server.stop()])).toEqual(["whole", undefined]);
+  });
+
   it("does each piece of work once and whole, and leaves its successor nothing to wait for", async () => {
     const provider = await startProvider();
     const [tokenKey, cartKey] = [f.name(), f.name()];
     await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);
-    const start = () => startServer(provider.url, tokenKey, cartKey);
+    // Without time to drain, the clients are closed while handlers run.
+    const start = () => startServer(provider.url, tokenKey, cartKey, "0");
     const moments = fc.sample(fc.noBias(fc.nat(ORDERS * ORDER_EVERY_MS)), ROUNDS);
 
     let server = await start();

@@ -1,14 +1,19 @@
+/** `test` is matched against "file > suite > test", and `error` against each of its errors, or "it is skipped". */
+export type KnownFailure = readonly [test: RegExp, error: RegExp, reason: string];
+
 /**
- * The tests of the last release that fail today, each with the reason why its old result was wrong. A pattern is matched
- * against "file > suite > test". What users must do about one is in docs/upgrading.md. Each release empties this list.
+ * The tests of the last release that fail today, each with the reason why its old result was wrong. What users must do
+ * about one is in docs/upgrading.md. Each release empties this list.
  */
-export const KNOWN_FAILURES: readonly (readonly [test: RegExp, reason: string])[] = [
+export const KNOWN_FAILURES: readonly KnownFailure[] = [
   [
     /close-running.* > (aborts the signal of (update|transaction|a transaction with two locks),|stores the result of once before)/,
+    /TODO/,
     "close() aborted the signal at once and stored what the function then returned, so half of the work counted as done.",
   ],
   [
     /unwrapped\/timeouts.* > in (Express|Fastify), a timeout answers as without the wrapper/,
+    /TODO/,
     "A 503 with Retry-After from inside the handler used up the key, although it asks the client to try again.",
   ],
 ];

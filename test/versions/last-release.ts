@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
 import { RELEASES } from "../support/released.ts";
-import { KNOWN_FAILURES } from "./known-failures.ts";
+import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
 
 // `npm test -- versions last-release [COMMIT [PATH…]]`: the last release's own tests of public behaviour, against today's
@@ -20,7 +20,7 @@ const isWholeCheck = commit === RELEASES.at(-1) && paths.length === 0;
 // Not below `node_modules`, where Node runs no TypeScript.
 const folder = realpathSync(mkdtempSync(join(tmpdir(), "holdfast-release-")));
 process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
-const isPublic = await checkOutTests(commit, folder);
+const whyLeftOut = await checkOutTests(commit, folder);
 process.chdir(folder);
 
 const vitest = await createVitest("test", {
@@ -29,33 +29,64 @@ const vitest = await createVitest("test", {
   reporters: ["default"],
 });
 await vitest.standalone();
-const files = (await vitest.globTestSpecifications(paths)).filter(({ moduleId }) => isPublic(moduleId));
+const found = await vitest.globTestSpecifications(paths);
+// The tests beside the sources are about inner code.
+const candidates = found.filter(({ moduleId }) => relative(folder, moduleId).startsWith("test/"));
+const files = candidates.filter(({ moduleId }) => whyLeftOut(moduleId) === undefined);
 const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files);
 await vitest.close();
 
 const passed = testModules.flatMap(({ children }) => [...children.allTests("passed")]).length;
 const failures = testModules.flatMap(failuresOf);
-const isKnown = (failure: string) => KNOWN_FAILURES.some(([test]) => test.test(failure));
-const mended = KNOWN_FAILURES.filter(([test]) => isWholeCheck && !failures.some((one) => test.test(one)));
+const isKnown = (failure: Failure) => KNOWN_FAILURES.some((entry) => explains(entry, failure));
+const mended = KNOWN_FAILURES.filter(
+  (entry) => isWholeCheck && !failures.some((one) => explains(entry, one)),
+);
 const problems = [
-  ...failures.filter((failure) => !isKnown(failure)).map((failure) => `fails today: ${failure}`),
+  ...failures.filter((one) => !isKnown(one)).map(({ test, error }) => `fails today: ${test}\n  ${error}`),
   ...unhandledErrors.map((error) => `unhandled error: ${(error as Error).message}`),
-  ...mended.map(([test]) => `no longer fails, so remove it from known-failures.ts: ${test}`),
+  ...mended.map(([test]) => `no longer fails with its error, so remove it from known-failures.ts: ${test}`),
   ...(passed < (paths.length === 0 ? MIN_PASSED : 1) ? [`only ${passed} tests have passed`] : []),
 ];
+printLeftOut();
 console.log(
   `\nThe tests of ${commit}: ${passed} passed in ${files.length} files, ${failures.filter(isKnown).length} failed for a ` +
     `known reason, ${problems.length} problems.\n${problems.join("\n")}`,
 );
 process.exitCode = problems.length === 0 ? 0 : 1;
 
-/** Names each test of a file that has failed, and the file or a suite if it did not load or one of its hooks failed. */
-function failuresOf(module: TestModule): string[] {
+interface Failure {
+  /** "file > suite > test". */
+  readonly test: string;
+  readonly error: string;
+}
+
+/** Each error of a file, of its suites and of its tests. A test that was skipped has proved nothing, so it counts too. */
+function failuresOf(module: TestModule): Failure[] {
   const file = relative(folder, module.moduleId);
-  const suites = [...module.children.allSuites()].filter((suite) => suite.errors().length > 0);
-  const failed = [...suites, ...module.children.allTests("failed")];
+  const describe = (test: string, errors: readonly { readonly message: string }[] = []) =>
+    errors.map(({ message }) => ({ test, error: message }));
+  const { children } = module;
   return [
-    ...(module.errors().length > 0 ? [file] : []),
-    ...failed.map(({ fullName }) => `${file} > ${fullName}`),
+    ...describe(file, module.errors()),
+    ...[...children.allSuites()].flatMap((one) => describe(`${file} > ${one.fullName}`, one.errors())),
+    ...[...children.allTests()].flatMap((one) => {
+      const { state, errors } = one.result();
+      if (state === "passed") return [];
+      return describe(`${file} > ${one.fullName}`, errors?.length ? errors : [{ message: `it is ${state}` }]);
+    }),
   ];
+}
+
+function explains([test, error]: KnownFailure, failure: Failure): boolean {
+  return test.test(failure.test) && error.test(failure.error);
+}
+
+function printLeftOut(): void {
+  const byReason = new Map<string, string[]>();
+  for (const { moduleId } of candidates) {
+    const why = whyLeftOut(moduleId);
+    if (why) byReason.set(why, [...(byReason.get(why) ?? []), relative(folder, moduleId)]);
+  }
+  for (const [why, tests] of byReason) console.log(`\nLeft out, since ${why}:\n  ${tests.join("\n  ")}`);
 }

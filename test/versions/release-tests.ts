@@ -7,10 +7,9 @@ import { entriesOf, releaseSources } from "../support/released.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
-/** Folders and files of tests, by the names that they have had in any release. */
-const LEFT_OUT = [
-  // They need a build, a browser or other runtimes, or take minutes.
-  ...[
+/** Folders and files of tests, by the names that they have had in any release, and why they are left out. */
+const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
+  "they need a build, a browser or other runtimes, or take minutes": [
     "test/browser/",
     "test/cli/",
     "test/platforms/",
@@ -21,21 +20,27 @@ const LEFT_OUT = [
     "/workerd.",
     "/durable-object.",
   ],
-  // They test the repository, or inner code through their helpers.
-  ...["test/docs/", "test/support/", "/memory/judge/"],
-];
+  "they test the repository or the sources of the scripts": [
+    "test/docs/",
+    "test/support/",
+    "test/rooms.",
+    "test/lua/",
+    "/memory/judge/",
+  ],
+};
 
 /** What a relative import names, and its path. Imports of types are left out, since nothing is compiled. */
-const IMPORT = /^import (?!type )([^;]*?) from "(\.[^"]*)";/gm;
-/** The name of a function or a class. Constants such as `MINUTE_MS` have no small letters. */
-const CODE = /(?<!type )\b\w*[a-z]\w*\b(?<!\btype|\bas)/;
+const IMPORT = /^import \{([^}]*)\} from "(\.[^"]*)";/gm;
+const IMPORTED_VALUE = /(?:^|,)\s*(?!type )(\w+)/g;
+
+type WhyLeftOut = (test: string) => string | undefined;
 
 /**
  * Copies a release into a folder, where each module below `packages` only passes on the exports of today's. The tests,
- * their helpers and their configuration stay as they were. Returns a function that says which tests use the product only
- * as users can.
+ * their helpers and their configuration stay as they were. Returns a function that says why a file of tests is left out, or
+ * `undefined` if it can run.
  */
-export async function checkOutTests(commit: string, folder: string): Promise<(test: string) => boolean> {
+export async function checkOutTests(commit: string, folder: string): Promise<WhyLeftOut> {
   cpSync(releaseSources(commit), folder, { recursive: true });
   const entries = await findEntries(commit);
   const moves = new Map([...findRenames(commit), ...entries]);
@@ -50,15 +55,20 @@ export async function checkOutTests(commit: string, folder: string): Promise<(te
     symlinkSync(join(ROOT, libraries), join(folder, libraries));
   }
 
-  const isInner = (file: string) =>
-    /^(packages\/(?!dev\/|.*\/test-)|scripts\/)/.test(file) && !entries.has(file);
+  /** Users cannot import inner code, so its names may change. A name that an import path has lost must fail its test. */
+  function isGone(file: string, name: string): boolean {
+    if (!file.startsWith("packages/") || entries.has(file)) return false;
+    const today = join(ROOT, moves.get(file) ?? file);
+    return !existsSync(today) || !new RegExp(`\\b${name}\\b`).test(readFileSync(today, "utf8"));
+  }
   return (test) => {
     const path = relative(folder, test);
-    if (!path.startsWith("test/") || LEFT_OUT.some((part) => path.includes(part))) return false;
-    const imports = [...readFileSync(test, "utf8").matchAll(IMPORT)];
-    return !imports.some(
-      ([, names = "", from = ""]) => isInner(join(dirname(path), from)) && CODE.test(names),
-    );
+    for (const [why, parts] of Object.entries(LEFT_OUT))
+      if (parts.some((part) => path.includes(part))) return why;
+    for (const [, names = "", from = ""] of readFileSync(test, "utf8").matchAll(IMPORT))
+      for (const [, name = ""] of names.matchAll(IMPORTED_VALUE))
+        if (isGone(join(dirname(path), from), name)) return `they import ${name}, inner code that is gone`;
+    return undefined;
   };
 }
 

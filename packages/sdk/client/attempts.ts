@@ -148,9 +148,10 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     hasOpen: (): boolean => [...entries.values()].some(({ endsAt }) => endsAt > clock.now()),
     /** Whether the page has released what the attempt had. The attempt must not send further requests. */
     isReleased: (claim: Claim): boolean => released.has(entryKey("", claim)),
-    /** Forgets everything, since the page releases it. Waiting attempts notice with their next request. */
-    abandon(): Open[] {
-      const open = all();
+    /** Forgets all but the spared attempts, since the page releases them. Waiting ones notice with their next request. */
+    abandon(spared: readonly Claim[] = []): Open[] {
+      const sparedKeys = new Set(spared.map((claim) => entryKey("", claim)));
+      const open = all().filter(({ claim }) => !sparedKeys.has(entryKey("", claim)));
       for (const { name, claim } of open) {
         released.add(entryKey("", claim));
         remove(entryKey(name, claim));

@@ -157,15 +157,28 @@ export function createLocksFor(maker: string, options: LocksOptions): Locks {
   return locksOver(connectToStore(maker, options, lockCommands), options);
 }
 
-const CONNECTION_PARTS = ["commands", "subscribe", "revocable", "maker", "onHandOver", "owner", "staysOpen"];
+const CONNECTION_PARTS = [
+  "commands",
+  "subscribe",
+  "revocable",
+  "closable",
+  "maker",
+  "onHandOver",
+  "owner",
+  "staysOpen",
+];
 
 /** The locks over a connection. */
 function locksOver(connection: Connection, options: ClientOptions): Locks {
   const context = createContext(connection, options);
   const { clock, subscribe } = context;
   connection.revocable?.(() => {
-    for (const lease of context.current.keeper.ownLeases())
-      lease.revoke("its client was closed, or has released all of its leases");
+    for (const lease of context.current.keeper.ownLeases()) lease.revoke({ isClosing: false });
+  });
+  connection.closable?.(() => {
+    const { keeper } = context.current;
+    for (const lease of keeper.ownLeases()) if (lease.openWork === 0) lease.revoke({ isClosing: true });
+    return keeper.ownLeases().map(({ terms }) => terms.claim);
   });
   return {
     ...mutexes(context),

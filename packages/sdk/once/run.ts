@@ -1,5 +1,5 @@
 import { hasCode } from "../core/errors.ts";
-import { isGivenUp } from "../core/lease/begin-work.ts";
+import { isAbortedByClose } from "../core/lease/lease-state.ts";
 import { runAttempt, type StartedAttempt } from "../runs/attempt/attempt.ts";
 import type { EndRecord, Finish } from "../runs/attempt/record.ts";
 import type { TaskContext } from "../runs/context.ts";
@@ -54,7 +54,7 @@ export async function runOnce<T>(
 
   const finish: Finish = async (record, options) => {
     const send = (complete: EndRecord) => started.finish(complete, options);
-    const isCancelled = plan.callerSignal?.aborted || isGivenUp(started.lease);
+    const isCancelled = plan.callerSignal?.aborted || isAbortedByClose(started.lease.signal);
     const state = await (record.state === "succeeded"
       ? recordSuccess(send, record, returned?.encoded)
       : recordFailure(send, record, failure, isCancelled));

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import {
   type CronHandlerOptions,
@@ -7,6 +7,7 @@ import {
   withVercelCron,
 } from "../../../packages/sdk/cron/platforms/index.ts";
 import { MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
 type Create = (options: CronHandlerOptions) => unknown;
 
@@ -24,7 +25,7 @@ const WRONG = {
   ...{ overlap: "wait", whenRunning: "queue", waitMs: -1, attempts: "3", backoff: 1000, keepForMs: 1 },
   ...{ lockAtMostForMs: 300, lockAtLeastForMs: 60 * MINUTE_MS, ttlMs: 60 * MINUTE_MS, graceMs: -1 },
   ...{ maxResultLength: -1, maxRequests: 3, signal: "stop", metadata: "x".repeat(2000) },
-  ...{ store: "redis://localhost", env: "production", namespace: "my app", host: "", onEvent: "log" },
+  ...{ env: "production", namespace: "my app", host: "", onEvent: "log" },
 };
 
 const refusalOf = (option: string) =>
@@ -41,7 +42,14 @@ describe.each(Object.entries(WRAPPERS))("when it is created, %s", (_, create) =>
 
   it("needs no variables, since a build may have none", () => {
     const env = new Proxy({}, { get: () => expect.unreachable("a variable was read") });
-    const stores = [restStore({ env }), restStore({ url: undefined, token: undefined }), undefined];
+    const lazy = new Proxy({}, { get: () => expect.unreachable("the store was used") });
+    const stores = [
+      restStore({ env }),
+      restStore({ url: undefined, token: undefined }),
+      lazy,
+      null,
+      undefined,
+    ];
     for (const options of [{}, { env }, ...stores.map((store) => ({ store }))])
       expect(() => create(options as CronHandlerOptions)).not.toThrow();
   });
@@ -54,3 +62,35 @@ it.each([{ timeZone: "Europe/Berlin" }, { schedule: "0 3 * * 0" }, { lockAtLeast
     expect(() => cloudflareCron("report", work, options)).toThrow(refusalOf(Object.keys(options).join()));
   },
 );
+
+describe("at a delivery, vercelCron", () => {
+  const CRON_SECRET = "0123456789abcdef";
+  function deliver(options: object): Promise<Response> {
+    const headers = { authorization: `Bearer ${CRON_SECRET}`, "x-vercel-cron-schedule": "0 2 * * *" };
+    vi.stubEnv("CRON_SECRET", CRON_SECRET);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const route = vercelCron("report", work, options);
+    return route(new Request("https://app.example/api/cron", { headers }));
+  }
+
+  it("refuses a wrong store", async () => {
+    const logged = vi.spyOn(console, "error").mockImplementation(() => {});
+    onTestFinished(() => logged.mockRestore());
+    expect(await (await deliver({ store: null })).json()).toMatchObject({
+      code: "invalid-argument",
+      detail: expect.stringContaining("needs a store"),
+    });
+  });
+
+  it("takes the time zone in front of its schedule as it takes the option", async () => {
+    const zones = [
+      { schedule: "CRON_TZ=Asia/Tokyo 0 11 * * *" },
+      { schedule: "0 11 * * *", timeZone: "Asia/Tokyo" },
+    ];
+    for (const zone of zones)
+      expect(await (await deliver({ ...zone, store: memoryStore() })).json()).toMatchObject({
+        outcome: "ran",
+        occurrence: expect.stringContaining("T02:00"),
+      });
+  });
+});

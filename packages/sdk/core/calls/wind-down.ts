@@ -19,7 +19,6 @@ const CLEAN_UP_MS = 500;
 /** With the last release. */
 export const CLOSE_MS: number = FINISH_MS + LEAVE_MS;
 const POLL_MS = 10;
-const CAUSE = "its client was closed";
 
 /** Ends all leases of a client. @throws HoldfastError `unavailable` if some could not be released in time. */
 export async function windDown(keeper: LeaseKeeper): Promise<void> {
@@ -53,10 +52,10 @@ export async function endLeases(
     for (const lease of [...leases]) {
       if (mayStay(lease)) {
         staysAny = true;
-        if (isTimeUp || !lease.storesResult) lease.askToStop(CAUSE);
+        if (isTimeUp || !lease.storesResult) lease.askToStop();
       } else if (!isLeftToAdopter(lease)) {
         // The holder must not rely on its lease any more when the release is sent.
-        lease.revoke(CAUSE);
+        lease.revoke({ isClosing: true });
         release(lease);
       }
     }

@@ -22,6 +22,11 @@ export interface Connection<Commands extends LeaseCommands = LockCommands> {
    * connection that releases them itself, as when a page is closed.
    */
   readonly revocable?: ((revoke: () => void) => void) | undefined;
+  /**
+   * @internal Like `revocable`, for the start of `close()`. The function spares the leases under which a function runs,
+   * and returns their claims: `close()` gives those functions their time, and releases their leases itself.
+   */
+  readonly closable?: ((revokeIdle: () => readonly Claim[]) => void) | undefined;
   /** @internal Called when the JSON of a lease is taken. A connection that releases leases itself must leave this one. */
   readonly onHandOver?:
     | ((lease: { readonly names: readonly string[]; readonly claim: Claim }) => void)

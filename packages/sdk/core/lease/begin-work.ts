@@ -49,11 +49,6 @@ export async function beginStoredWork<T>(lease: Lease, work: () => Promise<T>): 
   }
 }
 
-/** Whether the lease's own client has aborted its signal, as `close()` does. */
-export function isGivenUp(lease: Lease): boolean {
-  return isHeldLease(lease) && lease.leaseState.isGivenUp;
-}
-
 /** Whether the lease would be whole but for other work. What a slow network has taken, an extension would lose again. */
 function wasHeldUp({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
   const ttlMs = state.allowedTtlMs(state.terms.ttlMs);

@@ -16,6 +16,17 @@ import type { LeaseTerms } from "./terms.ts";
 /** Where a lease comes from: a reply of the store, or the JSON of another process. */
 export type LeaseOrigin = "granted" | "adopted";
 
+const CLOSED = "its client was closed";
+const REVOKED = "its client was closed, or has released all of its leases";
+
+/** The reasons of the signals that a `close()` has aborted. Signals that follow such a signal have the same reason. */
+const closeReasons = /* @__PURE__ */ new WeakSet<object>();
+
+/** Whether the `close()` of any client has aborted this signal, itself or through a signal that it follows. */
+export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
+  return closeReasons.has(signal?.reason);
+}
+
 /**
  * What a client knows about one lease. There is one of these for each lease; the objects that callers get are views of
  * it. It sends nothing: `extend.ts`, `convert.ts` and `release.ts` do, and record here what the store answered.
@@ -118,13 +129,16 @@ export class LeaseState {
     return this.loss ?? (this.#stopCause === undefined ? undefined : "taken");
   }
 
-  /** Whether its own client has aborted the signal. A function may have stopped halfway then, so its result does not count. */
+  /** Whether `close()` has aborted the signal. A function may have stopped halfway then, so its result does not count. */
   get isGivenUp(): boolean {
-    return this.#stopCause !== undefined;
+    return this.#stopCause === CLOSED;
   }
 
   lostError(reason: LossReason): LockLostError {
-    return new LockLostError(this.name, this.fence, reason, reason === "taken" ? this.#stopCause : undefined);
+    const cause = reason === "taken" ? this.#stopCause : undefined;
+    const error = new LockLostError(this.name, this.fence, reason, cause);
+    if (this.isGivenUp) closeReasons.add(error);
+    return error;
   }
 
   /** The time until the deadline, even if the holder may not rely on it. */
@@ -196,16 +210,16 @@ export class LeaseState {
     this.#notifyEnd();
   }
 
-  /** Aborts the signal of a lease that its client is going to give up. The lease is still held and renewed. */
-  askToStop(cause: string): void {
+  /** Aborts the signal of a lease that `close()` is going to give up. The lease is still held and renewed. */
+  askToStop(): void {
     if (this.hasEnded) return;
-    this.#stopCause ??= cause;
+    this.#stopCause ??= CLOSED;
     callOnce(this.#stopListeners);
   }
 
   /** Ends the lease for its holder, since its client gives it up. The client must then release it. */
-  revoke(cause: string): void {
-    this.#stopCause ??= cause;
+  revoke({ isClosing }: { readonly isClosing: boolean }): void {
+    this.#stopCause ??= isClosing ? CLOSED : REVOKED;
     this.lose("taken");
   }
 

@@ -148,14 +148,24 @@ export function createHandler(
     ...(given.attempts !== undefined && { backoff: { firstMs: 1000 } }),
   } as const;
   // A delivery makes the same checks, but it may come at night.
-  parseRun({ job, ...defaults, ...ANY_FIRING, ...usualRun, ...given }, 0, {});
+  const { schedule } = parseRun({ job, ...defaults, ...ANY_FIRING, ...usualRun, ...given }, 0, {});
   checkClient(maker, options);
 
   return async ({ client, run, origin, giveUp }, work) => {
     const context = createContext(maker, client, options);
     const limit = abortBeforeLimit(context.clock, limitMs, given.signal);
     const { signal, stop } = abortedBy(limit.signal, giveUp);
-    const call: CronRunOptions = { job, ...defaults, ...run, ...given, signal, throwOnFailure: false };
+    // A prefix such as `CRON_TZ=` replaces the platform's time zone, as the option `timeZone` does.
+    const zone = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
+    const call: CronRunOptions = {
+      job,
+      ...defaults,
+      ...run,
+      ...zone,
+      ...given,
+      signal,
+      throwOnFailure: false,
+    };
     // A start by hand may have no schedule, which these need.
     const { onMissed: _onMissed, timeZone: _timeZone, ...unscheduled } = call;
     const { firedBy } = run;
@@ -187,10 +197,10 @@ function checkOptions(maker: string, options: CronHandlerOptions) {
   return given;
 }
 
-/** Leaves out what depends on variables, which a build may lack: the default namespace, and a store that is missing. */
+/** Leaves out what depends on variables, which a build may lack: the default namespace, and the store. */
 function checkClient(maker: string, options: CronHandlerOptions): void {
-  const { store, namespace = DEFAULT_NAMESPACE, ...others } = options;
-  createContext(maker, {}, { ...others, namespace, ...(store !== undefined && { store }) });
+  const { store: _store, namespace = DEFAULT_NAMESPACE, ...others } = options;
+  createContext(maker, {}, { ...others, namespace });
 }
 
 function createContext(maker: string, platform: CronOptions, options: CronHandlerOptions): JobContext {

@@ -1,8 +1,9 @@
 import { abortedBy, guardSignal } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError, type Lease } from "../../core/index.ts";
-import { beginStoredWork, isGivenUp } from "../../core/lease/begin-work.ts";
+import { beginStoredWork } from "../../core/lease/begin-work.ts";
 import { keepAlive } from "../../core/lease/held-lease.ts";
+import { isAbortedByClose } from "../../core/lease/lease-state.ts";
 import { TASK_LIMITS } from "../check.ts";
 import type { TaskContext } from "../context.ts";
 import { UndoneWork } from "../results/response-rule.ts";
@@ -90,7 +91,7 @@ async function runAndRecord<T>(
 
   if (settled.status === "rejected") {
     const error: unknown = settled.reason;
-    const state = lease.signal.aborted ? "abandoned" : "failed";
+    const state = lease.signal.aborted || isAbortedByClose(plan.callerSignal) ? "abandoned" : "failed";
     // Only jobs limit their attempts.
     const isRefusal = "job" in task && state === "failed" && error instanceof UndoneWork && error.isRefusal;
     await end({ state, result: null, remembered: !isRefusal, error: errorText(error) });
@@ -160,7 +161,8 @@ async function callFunction<T>(
     stopKeepAlive();
   }
   // A function that obeys its signal returns half of its work.
-  if (isGivenUp(lease)) throw lease.signal.reason;
+  const closed = [lease.signal, plan.callerSignal].find(isAbortedByClose);
+  if (closed) throw closed.reason;
   return result;
 }
 

@@ -164,6 +164,8 @@ function startInExpress(route: RequestHandler) {
 
 const PASSING_ON: Readonly<Record<string, RequestHandler>> = {
   "before it answers": (_req, _res, next) => next(new Error("no")),
+  "through req.next": (req) => req.next?.(new Error("no")),
+  "through res.sendFile": (_req, res) => res.sendFile(`${import.meta.dirname}/no-such-file`),
   "from a callback": (_req, _res, next) => void setImmediate(() => next(new Error("no"))),
   "as a text, after it has begun to answer": (_req, res, next) => void res.write("begun", () => next("no")),
   "as an object, after it has answered": (_req, res, next) => {
@@ -189,6 +191,12 @@ it("vercelCron has failed if its function passes on an error, and leaves the ans
   const route = vercelCron("job", (_run, ...[, , next]: Parameters<RequestHandler>) => next("no"), options);
   const { call, states } = await startInExpress(route);
   expect(await (await call()).text()).toBe("sorry");
+  expect(await states()).toEqual(["failed"]);
+});
+
+it("vercelCron has failed if its function returns an error", async () => {
+  const { call, states } = await start(vercelCron("job", () => new Error("no"), options));
+  expect((await call()).status).toBe(500);
   expect(await states()).toEqual(["failed"]);
 });
 

@@ -15,8 +15,9 @@ import { watchNext } from "./watch-next.ts";
  * A request that names no schedule is a start by hand, and runs. A preview's job is `<job>@preview/<branch>`.
  *
  * A `Response` that the function returns or writes is the answer. The run has failed if that is a refusal, such as a
- * 401 or a 429, or has any 5xx status. Without a response, the route answers as {@link answerFor} does. If the database
- * cannot be used, the answer is a 503 or a 500 that says why.
+ * 401 or a 429, or has any 5xx status. So it has if the function returns an error or passes one to `next`. Without a
+ * response, the route answers as {@link answerFor} does. If the database cannot be used, the answer is a 503 or a 500
+ * that says why.
  *
  * `run.signal` aborts 5 seconds before Vercel's usual limit of 5 minutes, unless you set `lockAtMostForMs` (default 30
  * minutes) or `waitMs`. The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
@@ -38,12 +39,8 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
 ): (input: Input, ...rest: Rest) => Promise<RouteAnswer<Input>> {
   const deliver = createDelivery("vercelCron", job, fn, options);
   return async (...given) => {
-    const { args, exchange, throwIfPassedOn } = watchNext(given, readExchange("vercelCron", given));
-    const answer = await deliver(exchange, async (run) => {
-      const result = await fn(run, ...args);
-      throwIfPassedOn();
-      return result;
-    });
+    const { args, exchange, checkResult } = watchNext(given, readExchange("vercelCron", given));
+    const answer = await deliver(exchange, async (run) => checkResult(await fn(run, ...args)));
     return (exchange.hasAnswered() ? undefined : await exchange.answer(answer)) as RouteAnswer<Input>;
   };
 }
@@ -78,10 +75,7 @@ export function withVercelCron<
 ): (input: Input, ...rest: Rest) => Promise<Awaited<Result> | RouteAnswer<Input>> {
   const deliver = createDelivery("withVercelCron", job, handler, options);
   return async (...given): Promise<Awaited<Result> | RouteAnswer<Input>> => {
-    const { args, exchange, passedOn, throwIfPassedOn } = watchNext(
-      given,
-      readExchange("withVercelCron", given),
-    );
+    const { args, exchange, passedOn, checkResult } = watchNext(given, readExchange("withVercelCron", given));
     let latestCall: Promise<Result> | undefined;
     const answer = await deliver(exchange, async (run) => {
       const ended = exchange.ended();
@@ -90,10 +84,7 @@ export function withVercelCron<
       latestCall = (async () => handler(...args))();
       const result = await latestCall;
       await awaitEnd(Promise.race([ended, passedOn]), exchange, run);
-      throwIfPassedOn();
-      // h3, and so Nuxt, treats a returned error like a thrown one.
-      if (result instanceof Error) throw result;
-      return result;
+      return checkResult(result);
     });
     if (latestCall) return await latestCall;
     return (await exchange.answer(answer)) as RouteAnswer<Input>;

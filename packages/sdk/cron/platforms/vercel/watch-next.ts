@@ -3,6 +3,8 @@ import type { Exchange } from "./exchange.ts";
 /** Express takes any other value for an error, unless it is falsy. */
 const NO_ERRORS: readonly unknown[] = ["route", "router"];
 
+type Next = (...passed: unknown[]) => unknown;
+
 /** One call of a route, whose handler may pass an error to `next`. */
 interface Watched<Args> {
   /** The arguments for the handler. */
@@ -11,7 +13,8 @@ interface Watched<Args> {
   readonly exchange: Exchange;
   /** Resolves when the handler passes on an error. */
   readonly passedOn: Promise<void>;
-  throwIfPassedOn(): void;
+  /** Returns the result of the handler, or throws the error that it has passed to `next` or returned. */
+  checkResult<T>(result: T): T;
 }
 
 /**
@@ -20,24 +23,32 @@ interface Watched<Args> {
  */
 export function watchNext<Args extends unknown[]>(given: Args, exchange: Exchange): Watched<Args> {
   const args = [...given] as Args;
-  const next = given[2];
+  const [request, , next] = given as unknown[] as [{ next?: unknown }, unknown, unknown];
   let error: unknown;
   const passedOn = new Promise<void>((resolve) => {
     if (typeof next !== "function") return;
-    args[2] = (...passed: unknown[]) => {
-      if (passed[0] && !NO_ERRORS.includes(passed[0])) {
-        error ??= passed[0];
-        resolve();
-      }
-      return next(...passed);
-    };
+    const watch =
+      (passOn: Next): Next =>
+      (...passed) => {
+        if (passed[0] && !NO_ERRORS.includes(passed[0])) {
+          error ??= passed[0];
+          resolve();
+        }
+        return passOn(...passed);
+      };
+    args[2] = watch(next as Next);
+    // `res.sendFile` and `res.render` pass their errors to this one.
+    if (typeof request.next === "function") request.next = watch(request.next as Next);
   });
   return {
     args,
     exchange: { ...exchange, hasAnswered: () => error !== undefined || exchange.hasAnswered() },
     passedOn,
-    throwIfPassedOn() {
+    checkResult(result) {
       if (error !== undefined) throw error;
+      // h3, and so Nuxt, treats a returned error like a thrown one.
+      if (result instanceof Error) throw result;
+      return result;
     },
   };
 }
