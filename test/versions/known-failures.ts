@@ -8,12 +8,22 @@ export type KnownFailure = readonly [test: RegExp, error: RegExp, reason: string
 export const KNOWN_FAILURES: readonly KnownFailure[] = [
   [
     /close-running.* > (aborts the signal of (update|transaction|a transaction with two locks),|stores the result of once before)/,
-    /TODO/,
+    /^expected false to be true/,
     "close() aborted the signal at once and stored what the function then returned, so half of the work counted as done.",
   ],
   [
     /unwrapped\/timeouts.* > in (Express|Fastify), a timeout answers as without the wrapper/,
-    /TODO/,
+    /"workEnds".*Caused by: expected \{ first: /s,
     "A 503 with Retry-After from inside the handler used up the key, although it asks the client to try again.",
+  ],
+  [
+    /write-syntax.* > every command of the table has a correct example here/,
+    /^expected \[ 'APPEND'.* to deeply equal \[ 'APPEND'/,
+    "The table of writes lacked HSETEX, HGETDEL and JSON.MSET.",
+  ],
+  [
+    /cron\/again.* > a success that the network repeats does not undo the reopening/,
+    /^expected \[\] to not deeply equal \[\]/,
+    "It waits for an inner request that only records the end of a job. That request now releases the lock too.",
   ],
 ];

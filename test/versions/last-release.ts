@@ -64,8 +64,8 @@ interface Failure {
 /** Each error of a file, of its suites and of its tests. A test that was skipped has proved nothing, so it counts too. */
 function failuresOf(module: TestModule): Failure[] {
   const file = relative(folder, module.moduleId);
-  const describe = (test: string, errors: readonly { readonly message: string }[] = []) =>
-    errors.map(({ message }) => ({ test, error: message }));
+  const describe = (test: string, errors: readonly Thrown[] = []) =>
+    errors.map((error) => ({ test, error: textOf(error) }));
   const { children } = module;
   return [
     ...describe(file, module.errors()),
@@ -76,6 +76,13 @@ function failuresOf(module: TestModule): Failure[] {
       return describe(`${file} > ${one.fullName}`, errors?.length ? errors : [{ message: `it is ${state}` }]);
     }),
   ];
+}
+
+type Thrown = { readonly message: string; readonly cause?: unknown };
+
+/** A property test has the assertion that failed in its cause. */
+function textOf({ message, cause }: Thrown): string {
+  return cause ? `${message}\nCaused by: ${textOf(cause as Thrown)}` : message;
 }
 
 function explains([test, error]: KnownFailure, failure: Failure): boolean {
