@@ -84,13 +84,13 @@ describe("at a delivery, vercelCron", () => {
 
   it("takes the time zone in front of its schedule as it takes the option", async () => {
     const zones = [
-      { schedule: "CRON_TZ=Asia/Tokyo 0 11 * * *" },
-      { schedule: "0 11 * * *", timeZone: "Asia/Tokyo" },
+      { schedule: "CRON_TZ=Asia/Tokyo 0 2 * * *" },
+      { schedule: "0 2 * * *", timeZone: "Asia/Tokyo" },
     ];
     for (const zone of zones)
       expect(await (await deliver({ ...zone, store: memoryStore() })).json()).toMatchObject({
         outcome: "ran",
-        occurrence: expect.stringContaining("T02:00"),
+        occurrence: expect.stringContaining("T17:00"),
       });
   });
 });
