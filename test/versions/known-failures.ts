@@ -18,7 +18,7 @@ export const KNOWN_FAILURES: readonly KnownFailure[] = [
   ],
   [
     /write-syntax.* > every command of the table has a correct example here/,
-    /^expected \[ 'APPEND'.* to deeply equal \[ 'APPEND'/,
+    /^expected \[ 'DECRBY'.* to deeply equal \[ 'DECRBY'/,
     "The table of writes lacked HSETEX, HGETDEL and JSON.MSET.",
   ],
   [

@@ -16,6 +16,8 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     "/dashboard/",
     "/forms/forms.",
     "/service/fuzz.",
+    "test/service/outage.",
+    "test/service/requests.",
     "/platforms.",
     "/workerd.",
     "/durable-object.",
