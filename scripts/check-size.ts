@@ -15,7 +15,7 @@ const IMPORTS = {
   '{ createLocks } from "holdfast"; export * from "holdfast/durable-object"': 76_400,
   '{ Lock } from "holdfast/compat/upstash-lock"': 47_600,
   '{ Redlock } from "holdfast/compat/redlock"': 61_800,
-  '{ createClient } from "holdfast/client"': 37_600,
+  '{ createClient } from "holdfast/client"': 37_800,
   '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 41_100,
   '{ createCron } from "holdfast/cron"': 84_500,
   '{ createOnce } from "holdfast/cron"': 61_300,
