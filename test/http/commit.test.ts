@@ -1,5 +1,6 @@
 import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
+import { sleep, systemClock } from "../../packages/sdk/core/clock.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
@@ -114,12 +115,32 @@ onEveryEngine("the run of a request", (fixture) => {
     ]);
   });
 
-  it("is not repeated if the request has passed another wrapper before", async () => {
-    const reserve = wrap(async () => new Response("reserved"), { scope: () => "ann" });
-    const charge = vi.fn<Route>(async () => new Response("paid"));
-    const pay = wrap(charge, byUser);
-    const send = callerOf((request) => reserve(request).then(() => pay(request)));
-    expect([await send(), await send(), charge.mock.calls.length]).toEqual(["200 paid", "200 paid", 1]);
+  it.each<[string, (steps: Route[], request: Request) => Promise<unknown>]>([
+    ["in turn", async ([reserve, pay], request) => [await reserve?.(request), await pay?.(request)]],
+    ["at once", (steps, request) => Promise.all(steps.map((step) => step(request)))],
+  ])("cannot be committed if its request is passed to two wrappers %s", async (how, pass) => {
+    const paying = gate();
+    const reserve = wrap(
+      async () => {
+        if (how === "at once") await paying.opened;
+        return new Response("reserved");
+      },
+      { scope: () => "stock" },
+    );
+    const pay = wrap(async (request) => {
+      await sleep(systemClock, 100);
+      paying.open();
+      return new Response(commit(request) ?? "paid");
+    }, byUser);
+    const request = new Request("http://app/pay", { method: "POST", headers: { ...byAnn(), user: "ann" } });
+    await expect(pass([reserve, pay], request)).rejects.toThrow(/side by side/);
+  });
+
+  it("can be committed if a request object is sent again after a refusal", async () => {
+    const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "paid"));
+    const route = wrap(pay.mockResolvedValueOnce(new Response(null, { status: 429 })));
+    const request = new Request("http://app/pay", { method: "POST", headers: byAnn() });
+    expect([(await route(request)).status, (await route(request)).status]).toEqual([429, 200]);
   });
 
   it("is withheld in Hono too if another route has answered", async () => {
@@ -158,10 +179,15 @@ onEveryEngine("the run of a request", (fixture) => {
     ["outer one, with another scope", {}, { ...SAFE_TO_REPEAT, ...byUser }],
   ];
 
-  it.each(NESTS)("can be committed if the stricter wrapper is the %s", async (_, outer, inner) => {
+  it.each(NESTS.slice(1))("can be committed if the stricter wrapper is the %s", async (_, outer, inner) => {
     const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "busy", { status: 503 }));
     const send = callerOf(wrap(wrap(pay, inner), outer));
     expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 busy", "503 busy", 1]);
+  });
+
+  it("cannot be committed under a wrapper with the same scope that repeats it after a crash", async () => {
+    const route = wrap(async (request) => new Response(commit(request) ?? "paid"));
+    await expect(callerOf(wrap(route, SAFE_TO_REPEAT))()).rejects.toThrow(/the outer one's option counts/);
   });
 
   it.each(NESTS)("keeps a 500 if the stricter wrapper is the %s", async (_, outer, inner) => {

@@ -23,6 +23,10 @@ export interface Hold extends Claim {
   readonly run: OnceRun;
   /** Whether the wrapper has given a response, so that the code around it may be running again. */
   readonly isAnswered: () => boolean;
+  /** Whether the request has had another run that does not enclose this one. */
+  readonly hasSibling: boolean;
+  /** The `remember` of the wrappers further in that have left the request to this one. */
+  readonly joined: Remember[];
   /** Set if a wrapper further in has decided. */
   isSuperseded?: true;
   /** Set if no response may free the key. */
@@ -32,7 +36,7 @@ export interface Hold extends Claim {
 }
 
 /** One wrapper that remembers a response is enough to keep its key. */
-export function strictestOf({ remembers }: Claim): { readonly remember: Remember } {
+export function strictestOf(remembers: readonly Remember[]): { readonly remember: Remember } {
   return { remember: (response) => remembers.some((remember) => remember(response)) };
 }
 

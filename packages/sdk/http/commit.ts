@@ -19,10 +19,17 @@ export function commit(hold: Hold): void {
 }
 
 function checkCommit(hold: Hold): void {
-  if (repeatsAfterCutOff(strictestOf(hold)))
+  // The other wrapper may replay in the next try, and then this one would look for its key under another name.
+  if (hold.hasSibling)
+    throw invalid(
+      "commit() cannot protect a request that is passed to several wrapped handlers side by side. Wrap the one " +
+        "handler that calls them all, and commit there.",
+    );
+  // After a crash, the next request meets this wrapper before any that has joined it.
+  if (repeatsAfterCutOff(strictestOf(hold.remembers)))
     throw invalid(
       "commit() says that the handler must not run again, but the option remember lets it run again after a crash, " +
-        "since it returns false for a 500. Remove one of the two.",
+        "since it returns false for a 500. Remove one of the two. If wrappers share a scope, the outer one's option counts.",
     );
   hold.run.signal.throwIfAborted();
   if (hold.ending === "reusable")
@@ -34,7 +41,7 @@ function checkCommit(hold: Hold): void {
 
 /** Whether the key remembers this response of the handler. */
 export function remembers(hold: Hold, response: Response): boolean {
-  return hold.isCommitted ?? strictestOf(hold).remember(response);
+  return hold.isCommitted ?? strictestOf([...hold.remembers, ...hold.joined]).remember(response);
 }
 
 /**
@@ -49,9 +56,10 @@ export function settle(hold: Hold, verdict: Verdict, fingerprint: string): Store
   return stored;
 }
 
-function keptOf({ isCommitted, isSuperseded }: Hold, verdict: Verdict): Verdict {
+function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: Verdict): Verdict {
   if (!isCommitted) return isSuperseded ? undefined : verdict;
-  if (!verdict) return INTERRUPTED;
+  // Only `join` commits a run that follows a crash, in order to report that crash.
+  if (!verdict || run.interrupted) return INTERRUPTED;
   return isSuperseded ? withheld(verdict) : verdict;
 }
 

@@ -8,7 +8,7 @@ import { digest } from "./digest.ts";
 import { fingerprintsOf } from "./fingerprint.ts";
 import { type Handled, type Handler, handleOnce } from "./handle-once.ts";
 import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } from "./key.ts";
-import { hasSameKeys, nameFor, supersede, withOuter } from "./nesting.ts";
+import { join, nameFor, supersede, withOuter } from "./nesting.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { declaresBody, type RequestBody } from "./request.ts";
@@ -113,16 +113,13 @@ export function createGuard<Args extends readonly unknown[]>(
       throw error;
     });
     if (!found) return "unguarded";
-    if (!outer || !hasSameKeys(found, outer)) supersede(outer);
-    else if (outer.remembers.includes(settings.remember)) return "unguarded";
-    const hash = await digest([found.caller, found.key]);
-    const asked = {
-      ...found,
-      wrapper: guard,
-      outer,
-      remembers: [settings.remember, ...(outer?.remembers ?? [])],
-    };
-    const claim = { ...asked, name: nameFor(hash, asked, request) };
+    const { key, scope, caller } = found;
+    if (key === outer?.key && scope === outer.scope && caller === outer.caller)
+      return join(outer, settings.remember, request);
+    supersede(outer);
+    const hash = await digest([caller, key]);
+    const remembers = [settings.remember, ...(outer ? [...outer.remembers, ...outer.joined] : [])];
+    const claim = { ...found, wrapper: guard, name: nameFor(hash, key, outer), outer, remembers };
     const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
     const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);

@@ -8,6 +8,7 @@ import { commit, remembers, settle } from "./commit.ts";
 import type { Fingerprints } from "./fingerprint.ts";
 import { recallOrFree } from "./key-reuse.ts";
 import { isLegacyMismatch } from "./legacy.ts";
+import { hasSibling } from "./nesting.ts";
 import type { CheckedOptions } from "./options.ts";
 import { Problem, problemFor, responseToDisconnected } from "./problem.ts";
 import { repeatsAfterCutOff, type StoreRules, type Verdict } from "./remember.ts";
@@ -78,10 +79,16 @@ export async function handleOnce(
 
   async function runHandler(run: OnceRun): Promise<StoredResponse> {
     waiting.stop();
-    if (run.interrupted && !repeatsAfterCutOff(strictestOf(claim))) return INTERRUPTED;
+    if (run.interrupted && !repeatsAfterCutOff(strictestOf(claim.remembers))) return INTERRUPTED;
     // The caller will try again.
     if (isAnswered()) throw new NothingDone();
-    const hold: Hold = { ...claim, run, isAnswered };
+    const hold: Hold = {
+      ...claim,
+      run,
+      isAnswered,
+      hasSibling: hasSibling(claim, handler.request),
+      joined: [],
+    };
     const scopedKey = hash.slice(0, SCOPED_KEY_LENGTH);
     const keyedRun = { ...run, key: claim.key, scopedKey, commit: () => commit(hold) };
     setHold(keyedRun, hold);

@@ -1,12 +1,13 @@
 import { isResponse } from "../runs/results/response-rule.ts";
-import type { Claim, Hold } from "./claim.ts";
+import { type Claim, type Hold, holdOf } from "./claim.ts";
+import { type Remember, repeatsAfterCutOff } from "./remember.ts";
 import type { RequestHead } from "./request.ts";
+import { idempotentRun } from "./run.ts";
+import { INTERRUPTED, replay } from "./stored-response.ts";
 
 // An app and its route may both be wrapped. A replay of the outer wrapper would skip the inner one, whose scope may tell
-// more callers apart. So the innermost wrapper decides, and those around it remember nothing of the request. If it has the
-// very same scope and key, both remember the response. If it has the same `remember` too, it leaves all to the outer one.
-
-type Asked = Omit<Claim, "name">;
+// more callers apart. So the innermost wrapper decides, and those around it remember nothing of the request. Only if it
+// has the very same scope and key does it join the wrapper around it. Either way, the stricter `remember` wins.
 
 /** Returns a hold and all those around it. */
 export function withOuter(hold: Hold | undefined): Hold[] {
@@ -17,28 +18,33 @@ export function supersede(hold: Hold | undefined): void {
   for (const each of withOuter(hold)) each.isSuperseded = true;
 }
 
-export function hasSameKeys(one: Pick<Claim, "key" | "scope" | "caller">, other: typeof one): boolean {
-  return one.key === other.key && one.scope === other.scope && one.caller === other.caller;
+/**
+ * Leaves the request to the wrapper around this one.
+ *
+ * @throws Problem 409 if that wrapper repeats a request after a crash, and this one does not.
+ */
+export async function join(
+  outer: Hold,
+  remember: Remember,
+  request: RequestHead,
+): Promise<Response | "unguarded"> {
+  outer.joined.push(remember);
+  if (!outer.run.interrupted || repeatsAfterCutOff({ remember })) return "unguarded";
+  outer.isCommitted = true;
+  return replay(INTERRUPTED, request);
 }
 
-/** All claims of a request, in their order. Those that got a replay have no hold. */
-const claims = /* @__PURE__ */ new WeakMap<RequestHead, readonly Asked[]>();
-
-/**
- * Two scopes may return the same text for different callers, so wrappers that share a key never share a name. A wrapper
- * gets the same name in each try, whether the one before it has run its handler or has replayed.
- */
-export function nameFor(hash: string, asked: Asked, request: RequestHead): string {
-  const known = claims.get(request) ?? [];
-  // A request object that is sent again begins anew.
-  const repetition = known.findIndex(({ wrapper }) => wrapper === asked.wrapper);
-  const earlier = repetition < 0 ? known : known.slice(0, repetition);
-  claims.set(request, [...earlier, asked]);
-  const held = withOuter(asked.outer);
-  const isHeld = ({ wrapper }: Asked) => held.some((hold) => hold.wrapper === wrapper);
-  const replayed = earlier.filter((claim) => !isHeld(claim) && !hasSameKeys(claim, asked));
-  const depth = [...held, ...replayed].filter(({ key }) => key === asked.key).length;
+/** Two scopes may return the same text for different callers, so wrappers that share a key never share a name. */
+export function nameFor(hash: string, key: string, outer: Hold | undefined): string {
+  const depth = withOuter(outer).filter((each) => each.key === key).length;
   return `http:${hash}${":inner".repeat(depth)}`;
+}
+
+/** A request object may be sent again once all of its runs have ended, and then begins anew. */
+export function hasSibling({ outer }: Claim, request: RequestHead): boolean {
+  const enclosing = withOuter(outer);
+  const others = withOuter(holdOf(idempotentRun(request))).filter((hold) => !enclosing.includes(hold));
+  return enclosing.some(({ ending }) => ending) || others.some(({ ending }) => !ending);
 }
 
 // A handler may pass on a copy of its request, or make a new one. Then only the answer shows the inner wrapper.

@@ -15,7 +15,8 @@ export interface IdempotentRun extends OnceRun {
    * request, and may be called several times.
    *
    * @throws HoldfastError `lost` if the key is no longer held, as after a timeout has freed it. `invalid-argument` if the
-   * option `remember` lets the handler run again after a crash.
+   * option `remember` lets the handler run again after a crash, or if the request is passed to several wrapped
+   * handlers side by side.
    */
   commit(): void;
 }

@@ -1,8 +1,10 @@
 import { once } from "node:events";
+import { connect, createServer } from "node:http2";
+import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import express, { type RequestHandler } from "express";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/express/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/order.ts";
@@ -104,4 +106,20 @@ describe.concurrent("a stream whose client has left", () => {
   ])("is replayed whole if its %s takes longer, and never looks for the client", async (_, stream) => {
     expect((await leaveAndRetry(stream)).body).toBe("onetwothree.");
   });
+});
+
+it("a slow response over HTTP/2 is replayed as it was written", async () => {
+  const handler = idempotent(async (_request, response) => {
+    response.write("[1");
+    // Longer than the wrapper holds back the end of a response.
+    await sleep(200);
+    response.end("]");
+  }, options);
+  const server = createServer((request, response) => handler(request, response)).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const session = connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  onTestFinished(() => session.close(() => server.close()));
+  const headers = { ":method": "POST", ...byAnn() };
+  const send = () => text(session.request(headers).end());
+  expect([await send(), await send()]).toEqual(["[1]", "[1]"]);
 });

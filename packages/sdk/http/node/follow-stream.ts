@@ -1,3 +1,4 @@
+import type { EventEmitter } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withResolvers } from "../with-resolvers.ts";
@@ -31,12 +32,12 @@ export function followStream(
   onSeen: () => void,
 ): FollowedStream {
   const begun = withResolvers();
-  const body = keepBody(request);
-  let watchesSocket = false;
+  const stopKeepingBody = keepBody(request);
+  let watchesConnection = false;
   let isInNode = false;
 
   function noteListener(event: string): void {
-    watchesSocket ||= event === "close";
+    watchesConnection ||= event === "close" || event === "aborted";
   }
 
   function write(call: () => unknown): unknown {
@@ -51,15 +52,14 @@ export function followStream(
 
   async function showClose(): Promise<void> {
     await sleep(WITHOUT_CALLER_MS, undefined, { ref: false });
-    const watchesRequest = body.isCloseAwaited();
-    body.stop();
-    if (watchesSocket || watchesRequest) onSeen();
+    stopKeepingBody();
+    if (watchesConnection) onSeen();
     else connection.onInterest(() => isInNode || onSeen());
   }
 
   // The stand-ins of tests may lack these methods.
-  const { socket } = request;
-  socket?.on?.("newListener", noteListener);
+  const emitters: (EventEmitter | undefined)[] = [request, request.socket];
+  for (const emitter of emitters) emitter?.on?.("newListener", noteListener);
   const flushHeaders = target.flushHeaders?.bind(target);
   overlay(target, { flushHeaders: () => write(flushHeaders) });
   void Promise.all([begun.promise, callerGone]).then(showClose);
@@ -67,8 +67,8 @@ export function followStream(
   return {
     write,
     stop() {
-      socket?.off?.("newListener", noteListener);
-      body.stop();
+      for (const emitter of emitters) emitter?.off?.("newListener", noteListener);
+      stopKeepingBody();
     },
   };
 }

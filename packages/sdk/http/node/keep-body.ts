@@ -4,16 +4,9 @@ import { overlay } from "./overlay.ts";
 // Node drops an unread body when its client leaves, and parsers skip such a request. The handler would then use up the
 // key on an error, although all of the request had arrived.
 
-export interface KeptBody {
-  /** Whether the handler listens for a close of the request that is being held back. */
-  isCloseAwaited(): boolean;
-  stop(): void;
-}
-
-/** Keeps a body that has arrived whole readable after its client has left. Must be called before the handler. */
-export function keepBody(request: IncomingMessage): KeptBody {
-  if (!request.readable) return { isCloseAwaited: () => false, stop() {} };
-  const listenersInFront = request.listenerCount("close");
+/** Keeps a body that has arrived whole readable after its client has left. Returns the function that ends this. */
+export function keepBody(request: IncomingMessage): () => void {
+  if (!request.readable) return () => {};
   const destroy = request.destroy.bind(request);
   let catchUp: (() => void) | undefined;
 
@@ -40,10 +33,7 @@ export function keepBody(request: IncomingMessage): KeptBody {
       return request;
     },
   });
-  return {
-    isCloseAwaited: () => Boolean(catchUp) && request.listenerCount("close") > listenersInFront,
-    stop,
-  };
+  return stop;
 }
 
 /** `complete` says this only in HTTP/1, and not for the stand-ins of tests. */

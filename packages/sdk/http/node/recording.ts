@@ -52,6 +52,7 @@ export function record(
   });
   let length = 0;
   let hasBegun = false;
+  let hasEnded = false;
   let isReleased = false;
   let heldCalls: (() => void)[] | undefined;
 
@@ -90,6 +91,8 @@ export function record(
     },
     write(...args: unknown[]) {
       if (heldCalls) return heldCalls.push(() => output.write(...args)) > 0;
+      // In HTTP/2, `end` writes its chunk through this method.
+      if (hasEnded) return output.write(...args);
       const head = headIfFirst();
       const isGone = connection.isCallerGone();
       const hasRoom = stream.write(() => output.write(...(isGone ? withoutCallback(args) : args)));
@@ -102,6 +105,7 @@ export function record(
     end(...args: unknown[]) {
       if (heldCalls) return heldCalls.push(() => output.end(...args)) && target;
       const head = headIfFirst();
+      hasEnded = isReleased;
       const result = isReleased ? stream.write(() => output.end(...args)) : holdEnd(args);
       add(head, args);
       copy?.close();
