@@ -257,3 +257,17 @@ describe("a run over a client of the service", () => {
     expect(await runAgain()).toMatchObject({ outcome: "remembered", result: "whole" });
   });
 });
+
+it("close() of a client ends the function of a request at once, as at a sign-out", async () => {
+  const [{ client }, begun, finish] = [service.client(), gate(), gate()];
+  const name = service.name();
+  const running = client.request(name, (lease) => {
+    begun.open();
+    return finish.opened.then(() => lease.extend());
+  });
+  await begun.opened;
+  const closed = client.close();
+  finish.open();
+  await expect(running).rejects.toMatchObject({ code: "lost" });
+  await closed;
+});

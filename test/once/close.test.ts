@@ -57,6 +57,18 @@ onEveryEngine("close()", (f) => {
         createCron({ store: store() }).run({ job, occurrence: "today", ...(signal && { signal }) }, work),
     };
 
+    it.each(Object.entries(RUNS))("lets %s finish, and records it", async (_, run) => {
+      const [locks, task, finish] = [createLocks({ store: store() }), f.name(), gate()];
+      const { signal } = await locks.acquire(f.name());
+      const client = { run: (name: string, work: Work) => run(name, work, signal), close: locks.close };
+      const { ended } = await start(client, task, (run) =>
+        finish.opened.then(() => (run.signal.aborted ? "half" : "whole")),
+      );
+      await client.close();
+      finish.open();
+      expect(await ended).toMatchObject({ outcome: "ran", result: "whole", recorded: true });
+    });
+
     it.each(Object.entries(RUNS))("keeps half a result of %s from being recorded", async (_, run) => {
       const [locks, task] = [createLocks({ store: store() }), f.name()];
       const leadership = await locks.election(f.name()).campaign();

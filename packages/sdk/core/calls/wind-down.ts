@@ -14,7 +14,7 @@ import { FINISHED_WAIT_MS } from "../store/retry.ts";
 //   a function whose result is stored      after FINISH_MS      CLEAN_UP_MS later
 
 /** Platforms end a process some seconds after they have asked it to stop: Deno Deploy after 5. */
-const FINISH_MS = 4000;
+export const FINISH_MS = 4000;
 const CLEAN_UP_MS = 500;
 /** With the last release. */
 export const CLOSE_MS: number = FINISH_MS + LEAVE_MS;

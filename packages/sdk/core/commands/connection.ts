@@ -23,8 +23,8 @@ export interface Connection<Commands extends LeaseCommands = LockCommands> {
    */
   readonly revocable?: ((revoke: () => void) => void) | undefined;
   /**
-   * @internal Like `revocable`, for the start of `close()`. The function spares the leases under which a function runs,
-   * and returns their claims: `close()` gives those functions their time, and releases their leases itself.
+   * @internal Like `revocable`, for the start of `close()`. The function spares the leases of functions whose result is
+   * stored, and returns their claims: `close()` gives those functions their time, and releases their leases itself.
    */
   readonly closable?: ((revokeIdle: () => readonly Claim[]) => void) | undefined;
   /** @internal Called when the JSON of a lease is taken. A connection that releases leases itself must leave this one. */

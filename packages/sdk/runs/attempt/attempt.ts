@@ -9,6 +9,7 @@ import type { TaskContext } from "../context.ts";
 import { UndoneWork } from "../results/response-rule.ts";
 import type { StoredResult } from "../results/result.ts";
 import { asThrownSuccess, type ThrownSuccess } from "../results/thrown-success.ts";
+import { followCaller } from "./caller-signal.ts";
 import type { Attempt, AttemptEnding, Plan } from "./plan.ts";
 import { type EndRecord, type Finish, type RecordedEnd, recordEnd, WITHDRAWN, withdraw } from "./record.ts";
 
@@ -134,7 +135,8 @@ async function callFunction<T>(
   startedAt: Date,
   fn: (run: Attempt) => T | Promise<T>,
 ): Promise<T | ThrownSuccess> {
-  const abort = abortedBy(lease.signal, plan.callerSignal);
+  const caller = plan.callerSignal && followCaller(clock, plan.callerSignal);
+  const abort = abortedBy(lease.signal, caller?.signal);
   // If the function blocked the thread past the end of the lease, its first look at `signal` must find it aborted,
   // before any timer has fired.
   guardSignal(abort.signal, () => void lease.signal.aborted);
@@ -158,10 +160,11 @@ async function callFunction<T>(
     result = success;
   } finally {
     abort.stop();
+    caller?.stop();
     stopKeepAlive();
   }
   // A function that obeys its signal returns half of its work.
-  const closed = [lease.signal, plan.callerSignal].find(isAbortedByClose);
+  const closed = [lease.signal, caller?.signal].find(isAbortedByClose);
   if (closed) throw closed.reason;
   return result;
 }

@@ -27,6 +27,7 @@ export function watchNext<Args extends unknown[]>(given: Args, exchange: Exchang
   let error: unknown;
   const passedOn = new Promise<void>((resolve) => {
     if (typeof next !== "function") return;
+    const ofRequest = request.next;
     const watch =
       (passOn: Next): Next =>
       (...passed) => {
@@ -34,11 +35,13 @@ export function watchNext<Args extends unknown[]>(given: Args, exchange: Exchang
           error ??= passed[0];
           resolve();
         }
+        // The errors of later routes are not the job's.
+        else if (typeof ofRequest === "function") request.next = ofRequest;
         return passOn(...passed);
       };
     args[2] = watch(next as Next);
     // `res.sendFile` and `res.render` pass their errors to this one.
-    if (typeof request.next === "function") request.next = watch(request.next as Next);
+    if (typeof ofRequest === "function") request.next = watch(ofRequest as Next);
   });
   return {
     args,
