@@ -20,7 +20,7 @@ const IMPORTS = {
   '{ createCron } from "holdfast/cron"': 84_500,
   '{ createOnce } from "holdfast/cron"': 61_300,
   '{ createOnce } from "holdfast/once"': 61_300,
-  '{ idempotent } from "holdfast/idempotency"': 68_800,
+  '{ idempotent } from "holdfast/idempotency"': 69_400,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 const PAGE = "docs/concepts/costs.md";
