@@ -16,9 +16,10 @@ const SLOW_GROUPS: Readonly<Record<string, SlowGroup>> = {
       "test/{core,cron,lua,once,stores}/*.test.ts",
       "test/first/first.test.ts",
     ],
-    // Nothing in them depends on time, or they use a real server in `quick` as well.
+    // Nothing in them depends on time, they would take minutes, or they use a real server in `quick` as well.
     but: [
       "test/core/background.test.ts",
+      "test/cron/long-outages.test.ts",
       "test/lua/scripts.test.ts",
       "test/promises/p12-{nothing-sent,set-up}.test.ts",
       "test/core/waiting/timeout-error.test.ts",

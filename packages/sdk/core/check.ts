@@ -76,5 +76,7 @@ export function checkSignal(signal: unknown): AbortSignal | undefined {
 
 /** Describes a value for an error message. Only numbers are shown: any other value may contain a secret. */
 function show(value: unknown): string {
-  return typeof value === "number" ? String(value) : value === null ? "null" : `a ${typeof value}`;
+  return typeof value === "number" || value === null || value === undefined
+    ? String(value)
+    : `a ${typeof value}`;
 }

@@ -3,6 +3,7 @@ import type { Background } from "../core/background.ts";
 import { hasCode } from "../core/errors.ts";
 import type { OnceCall } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome.ts";
+import { withResolvers } from "../runs/with-resolvers.ts";
 import { type Claim, type Hold, setHold, strictestOf } from "./claim.ts";
 import { commit, remembers, settle } from "./commit.ts";
 import type { Fingerprints } from "./fingerprint.ts";
@@ -16,7 +17,6 @@ import type { RequestHead } from "./request.ts";
 import type { IdempotentRun } from "./run.ts";
 import { INTERRUPTED, maxStoredLength, replay, type StoredResponse } from "./stored-response.ts";
 import { briefly, withTimeout } from "./time-limit.ts";
-import { withResolvers } from "./with-resolvers.ts";
 
 // A request with a key is a call of `once`, whose result is the stored response.
 

@@ -91,7 +91,14 @@ export function tryAcquireWith<T>(
   name: string,
   given: TryAcquireOptions,
   send: AcquireWork<T>,
+  mayCancel?: Promise<boolean>,
 ): Promise<TakenWith<T>> {
   const context = contexts.get(close) as ClientContext;
-  return takeWith(context, name, parseOptions(given, context.defaults, false), tryAcquire, send);
+  return takeWith(
+    context,
+    name,
+    { ...parseOptions(given, context.defaults, false), mayCancel },
+    tryAcquire,
+    send,
+  );
 }

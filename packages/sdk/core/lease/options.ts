@@ -194,6 +194,8 @@ export type ParsedOptions = {
   readonly purpose?: "election";
   /** Replaces the command for all acquire requests of the call, for work that travels with the grant. */
   readonly sendAcquire?: LeaseCommands["acquire"];
+  /** A call without a grant is cancelled only when this resolves, and only if it resolves to true. Default: at once. */
+  readonly mayCancel?: Promise<boolean> | undefined;
   /** See {@link PATIENCE}. */
   readonly patience?: RunOptions | undefined;
 };

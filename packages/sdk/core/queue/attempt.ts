@@ -115,6 +115,7 @@ export class Attempt {
     if (!this.#mayHaveLeftovers) return this.noteLeft();
     const { commands, keeper } = this.#context;
     const { call, claim, target, terms } = this;
+    if (call.options.mayCancel && !(await call.options.mayCancel)) return;
     const leftover = { name: target.name, claim, asked: { target, terms } };
     const lastsMs = Math.max(terms.ttlMs, Number.isFinite(call.options.waitMs) ? terms.placeMs : CANCEL_MS);
     await keeper.cleanUp.add(lastsMs, [leftover], (run) => commands.takeBack([target], claim, terms, run));

@@ -1,6 +1,7 @@
 import { failedAcrossSlots, hasOneSlot } from "../../core/commands/slots.ts";
 import type { RunOptions } from "../../core/index.ts";
 import { beginWithGrant, finishWithRelease } from "../../runs/attempt/carried.ts";
+import { patienceFor } from "../../runs/attempt/patience.ts";
 import type { Plan } from "../../runs/attempt/plan.ts";
 import { describeAttempt, type Finish } from "../../runs/attempt/record.ts";
 import { type Began, unknownStateError } from "../../runs/attempt/start.ts";
@@ -31,7 +32,8 @@ export function carriedRequests(
   async function arrive(isFinal: boolean): ReturnType<JobRequests["arrive"]> {
     const ask = { ...separate.describe(isFinal), wouldQueue: plan.waits.busy };
     const { lease, work } = await beginWithGrant<ArrivalReply | null>(context, database, plan, {
-      patience: separate.whileWaiting(),
+      // A start whose reply is lost counts as an attempt. A job that has only one waits for that reply while it can.
+      patience: plan.ask.attempts === 1 ? patienceFor(plan, plan.ttlMs) : separate.whileWaiting(),
       send: (...acquire) =>
         commands.acquireAndBegin(ask, ...acquire).catch((error: unknown) => {
           stopCarrying(error);

@@ -1,7 +1,7 @@
 import type { EventEmitter } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import { withResolvers } from "../with-resolvers.ts";
+import { withResolvers } from "../../runs/with-resolvers.ts";
 import { keepBody } from "./keep-body.ts";
 import type { KeptOpen } from "./keep-open.ts";
 import { overlay } from "./overlay.ts";

@@ -1,9 +1,9 @@
 import type { OutgoingHttpHeaders } from "node:http";
+import { withResolvers } from "../../runs/with-resolvers.ts";
 import type { Guard } from "../guard.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
 import { idempotentRun, setRun } from "../run.ts";
-import { withResolvers } from "../with-resolvers.ts";
 import { followHandler, type NodeCall, type NodeWork } from "./follow-handler.ts";
 import { toHeaders } from "./head.ts";
 import { describeParsed, headOf, type ParsedRequest } from "./request.ts";

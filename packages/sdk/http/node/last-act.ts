@@ -1,4 +1,4 @@
-import { withResolvers } from "../with-resolvers.ts";
+import { withResolvers } from "../../runs/with-resolvers.ts";
 
 // A function that has returned may have left work to a callback, and one that has not may be overtaken by its own timer.
 // So a handler is only known to have ended with an act if it did not wait for anything between the act and its end.

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
+import { withResolvers } from "../../runs/with-resolvers.ts";
 import type { Bytes } from "../bodies.ts";
-import { withResolvers } from "../with-resolvers.ts";
 import { followStream } from "./follow-stream.ts";
 import { type Head, readHead } from "./head.ts";
 import { keepOpen } from "./keep-open.ts";

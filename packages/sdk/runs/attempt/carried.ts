@@ -5,10 +5,13 @@ import {
   type TakenWith,
   tryAcquireWith,
 } from "../../core/calls/work.ts";
+import { type Clock, sleep } from "../../core/clock.ts";
 import type { ReleaseArguments } from "../../core/commands/work.ts";
+import { hasCode } from "../../core/errors.ts";
 import type { Lease, RunOptions } from "../../core/index.ts";
 import type { FinishedWithRelease } from "../commands/carried-commands.ts";
 import type { OwnDatabase, TaskContext } from "../context.ts";
+import { withResolvers } from "../with-resolvers.ts";
 import type { Plan } from "./plan.ts";
 import { type EndRecord, type Finish, withdraw } from "./record.ts";
 import { leaseOptions } from "./start.ts";
@@ -35,17 +38,56 @@ export async function beginWithGrant<Reply>(
   plan: Plan,
   { patience, send, withdrawStart }: CarriedStart<Reply>,
 ): Promise<TakenWith<Reply>> {
+  const isJob = "job" in plan.ask.task;
+  const mayCancel = withResolvers<boolean>();
   let wasSent = false;
+  const noteAndSend: AcquireWork<Reply> = (...acquire) => {
+    wasSent = true;
+    return send(...acquire);
+  };
   try {
-    return await tryAcquireWith(locks, plan.lockName, leaseOptions(plan, patience), (...acquire) => {
-      wasSent = true;
-      return send(...acquire);
-    });
+    const options = leaseOptions(plan, patience);
+    const taken = await tryAcquireWith(
+      locks,
+      plan.lockName,
+      options,
+      noteAndSend,
+      isJob ? mayCancel.promise : undefined,
+    );
+    mayCancel.resolve(true);
+    return taken;
   } catch (error) {
     // The store may have started the attempt all the same. The next call would take it for a crash.
-    if (wasSent) withdraw(context, withdrawStart);
+    if (wasSent && isJob && hasCode(error, "unavailable")) {
+      context.background(withdrawSparingly(context.clock, withdrawStart).then(mayCancel.resolve));
+    } else {
+      if (wasSent) withdraw(context, withdrawStart);
+      mayCancel.resolve(true);
+    }
     throw error;
   }
+}
+
+/** Together they last as long as a lease does by default. */
+const PAUSES_MS = [0, 1000, 2000, 4000, 8000, 15_000];
+
+/**
+ * Withdraws the start of a job in an outage. Each delivery meets that outage, and a Worker has only 50 subrequests for
+ * all that it does. So this sends few, and the lock is cancelled only if one is answered. Returns whether that happened.
+ */
+async function withdrawSparingly(
+  clock: Clock,
+  send: (options: RunOptions) => Promise<unknown>,
+): Promise<boolean> {
+  for (const pauseMs of PAUSES_MS) {
+    await sleep(clock, pauseMs, undefined, true);
+    const isAnswered = await send({ background: true, patienceMs: 0, retryWhile: () => false }).then(
+      () => true,
+      () => false,
+    );
+    if (isAnswered) return true;
+  }
+  return false;
 }
 
 /** Records the end of an attempt with the release of its lease, or else by `finishAlone`. */

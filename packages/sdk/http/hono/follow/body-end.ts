@@ -1,6 +1,6 @@
+import { withResolvers } from "../../../runs/with-resolvers.ts";
 import { type Bytes, discardRest } from "../../bodies.ts";
 import { briefly } from "../../time-limit.ts";
-import { withResolvers } from "../../with-resolvers.ts";
 
 // The work that writes a response has ended when the body has. Cancelling the body would hide that end: the callbacks
 // of Hono's streams go on after it. So a body that nobody wants is read to its end, too.

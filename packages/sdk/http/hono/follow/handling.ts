@@ -1,5 +1,5 @@
 import type { Context, Next } from "hono";
-import { withResolvers } from "../../with-resolvers.ts";
+import { withResolvers } from "../../../runs/with-resolvers.ts";
 import {
   type Head,
   isHttpException,

@@ -1,0 +1,59 @@
+import { expect, it, vi } from "vitest";
+import { sleep, systemClock } from "../../packages/sdk/core/clock.ts";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+
+// Outages that begin with the request that starts a job, and last longer than a job waits for its start.
+
+onEveryEngine("a job whose first reply is lost", (f) => {
+  /** A client whose first request is executed. Its reply and all requests of the next `outageMs` are lost. */
+  async function connect(outageMs: number) {
+    const healthy = createCron({ store: restStore({ url: f.gateway.url, token: TOKEN }) });
+    // Loads the scripts, so that the first request is the start.
+    await healthy.run({ job: f.name(), occurrence: "today" }, () => "done");
+    let endsAt: number | undefined;
+    const send = vi.fn<typeof fetch>(async (url, init) => {
+      if (endsAt === undefined) {
+        await (await fetch(url, init)).text();
+        endsAt = Date.now() + outageMs;
+      }
+      if (Date.now() < endsAt) throw new TypeError("fetch failed");
+      return fetch(url, init);
+    });
+    const background: Promise<unknown>[] = [];
+    const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: send });
+    const cron = createCron({ store, waitUntil: (work) => background.push(work) });
+    async function settle(): Promise<void> {
+      while (background.length > 0) await background.shift();
+    }
+    return { cron, healthy, send, settle };
+  }
+
+  it("sends only a few more requests once it has given up", async () => {
+    const { cron, send, settle } = await connect(Number.POSITIVE_INFINITY);
+    const running = cron.run({ job: f.name(), occurrence: "today" }, () => "done");
+    await expect(running).rejects.toMatchObject({ code: "unavailable" });
+    send.mockClear();
+    await settle();
+    await sleep(systemClock, 60_000);
+    expect(send).toHaveBeenCalledTimes(6);
+  });
+
+  it("leaves neither an attempt nor its lock behind when the database is back", async () => {
+    const { cron, healthy, settle } = await connect(15_000);
+    const delivery = { job: f.name(), occurrence: "today", ttlMs: 120_000 };
+    await expect(cron.run(delivery, () => "done")).rejects.toMatchObject({ code: "unavailable" });
+    await settle();
+    expect(await healthy.run(delivery, ({ attempt }) => attempt)).toMatchObject({
+      outcome: "ran",
+      result: 1,
+    });
+  });
+
+  it("waits for its reply if it has only one attempt", async () => {
+    const { cron } = await connect(15_000);
+    const outcome = await cron.run({ job: f.name(), occurrence: "today", attempts: 1 }, () => "done");
+    expect(outcome).toMatchObject({ outcome: "ran", result: "done" });
+  });
+});
