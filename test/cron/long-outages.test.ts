@@ -30,26 +30,28 @@ onEveryEngine("a job whose first reply is lost", (f) => {
     return { cron, healthy, send, settle };
   }
 
-  it("sends only a few more requests once it has given up", async () => {
+  it("stays within maxRequests, also after it has given up", async () => {
     const { cron, send, settle } = await connect(Number.POSITIVE_INFINITY);
-    const running = cron.run({ job: f.name(), occurrence: "today" }, () => "done");
+    const running = cron.run({ job: f.name(), occurrence: "today", maxRequests: 21 }, () => "done");
     await expect(running).rejects.toMatchObject({ code: "unavailable" });
-    send.mockClear();
     await settle();
     await sleep(systemClock, 60_000);
-    expect(send).toHaveBeenCalledTimes(6);
+    expect(send.mock.calls.length).toBeLessThanOrEqual(21);
   });
 
-  it("leaves neither an attempt nor its lock behind when the database is back", async () => {
-    const { cron, healthy, settle } = await connect(15_000);
-    const delivery = { job: f.name(), occurrence: "today", ttlMs: 120_000 };
-    await expect(cron.run(delivery, () => "done")).rejects.toMatchObject({ code: "unavailable" });
-    await settle();
-    expect(await healthy.run(delivery, ({ attempt }) => attempt)).toMatchObject({
-      outcome: "ran",
-      result: 1,
-    });
-  });
+  it.each([{ ttlMs: 120_000 }, { maxRequests: 21 }])(
+    "leaves neither an attempt nor its lock behind when the database is back: %o",
+    async (options) => {
+      const { cron, healthy, settle } = await connect(15_000);
+      const delivery = { job: f.name(), occurrence: "today", ...options };
+      await expect(cron.run(delivery, () => "done")).rejects.toMatchObject({ code: "unavailable" });
+      await settle();
+      expect(await healthy.run(delivery, ({ attempt }) => attempt)).toMatchObject({
+        outcome: "ran",
+        result: 1,
+      });
+    },
+  );
 
   it("waits for its reply if it has only one attempt", async () => {
     const { cron } = await connect(15_000);

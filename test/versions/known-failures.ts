@@ -26,4 +26,9 @@ export const KNOWN_FAILURES: readonly KnownFailure[] = [
     /^expected \[\] to not deeply equal \[\]/,
     "It waits for an inner request that only records the end of a job. That request now releases the lock too.",
   ],
+  [
+    /cron\/faults.* > (P4 if every (reply|request) of begin is lost|if the lease expires during begin)|trying-again.* > a job keeps its lock until its end/,
+    /instead of rejecting$|^expected false to be true/,
+    "They break the inner requests that only began or ended a job. Today's tests break the two that have replaced them.",
+  ],
 ];

@@ -11,6 +11,13 @@ import type { Context, OwnDatabase } from "../../runs/context.ts";
 import { isUnknownToObject } from "./legacy.ts";
 import { type JobRequests, needsLock, separateRequests } from "./requests.ts";
 
+const ONLY_START_MS = 30_000;
+
+/** A start whose reply is lost counts as an attempt. So a job that has only one waits longer for that reply. */
+function patienceOfStart(plan: Plan, usual: RunOptions): RunOptions {
+  return plan.ask.attempts === 1 ? patienceFor(plan, Math.max(usual.patienceMs ?? 0, ONLY_START_MS)) : usual;
+}
+
 /** Begins with the grant and finishes with the release. A wait for the lock, and a retry, add separate requests. */
 export function carriedRequests(
   context: Context,
@@ -32,8 +39,7 @@ export function carriedRequests(
   async function arrive(isFinal: boolean): ReturnType<JobRequests["arrive"]> {
     const ask = { ...separate.describe(isFinal), wouldQueue: plan.waits.busy };
     const { lease, work } = await beginWithGrant<ArrivalReply | null>(context, database, plan, {
-      // A start whose reply is lost counts as an attempt. A job that has only one waits for that reply while it can.
-      patience: plan.ask.attempts === 1 ? patienceFor(plan, plan.ttlMs) : separate.whileWaiting(),
+      patience: patienceOfStart(plan, separate.whileWaiting()),
       send: (...acquire) =>
         commands.acquireAndBegin(ask, ...acquire).catch((error: unknown) => {
           stopCarrying(error);

@@ -5,15 +5,15 @@ import {
   type TakenWith,
   tryAcquireWith,
 } from "../../core/calls/work.ts";
-import { type Clock, sleep } from "../../core/clock.ts";
 import type { ReleaseArguments } from "../../core/commands/work.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease, RunOptions } from "../../core/index.ts";
+import { isWorkerd } from "../../core/request-scope.ts";
 import type { FinishedWithRelease } from "../commands/carried-commands.ts";
 import type { OwnDatabase, TaskContext } from "../context.ts";
 import { withResolvers } from "../with-resolvers.ts";
 import type { Plan } from "./plan.ts";
-import { type EndRecord, type Finish, withdraw } from "./record.ts";
+import { type EndRecord, type Finish, withdraw, withdrawSparingly } from "./record.ts";
 import { leaseOptions } from "./start.ts";
 
 // An attempt of `once` or of a job in two requests: its start travels with the grant, and its end with the release.
@@ -38,7 +38,7 @@ export async function beginWithGrant<Reply>(
   plan: Plan,
   { patience, send, withdrawStart }: CarriedStart<Reply>,
 ): Promise<TakenWith<Reply>> {
-  const isJob = "job" in plan.ask.task;
+  const isSparing = "job" in plan.ask.task && (isWorkerd() || Number.isFinite(plan.budget.waiting));
   const mayCancel = withResolvers<boolean>();
   let wasSent = false;
   const noteAndSend: AcquireWork<Reply> = (...acquire) => {
@@ -52,42 +52,20 @@ export async function beginWithGrant<Reply>(
       plan.lockName,
       options,
       noteAndSend,
-      isJob ? mayCancel.promise : undefined,
+      isSparing ? mayCancel.promise : undefined,
     );
     mayCancel.resolve(true);
     return taken;
   } catch (error) {
     // The store may have started the attempt all the same. The next call would take it for a crash.
-    if (wasSent && isJob && hasCode(error, "unavailable")) {
-      context.background(withdrawSparingly(context.clock, withdrawStart).then(mayCancel.resolve));
+    if (wasSent && isSparing && hasCode(error, "unavailable")) {
+      context.background(withdrawSparingly(context.clock, plan.ttlMs, withdrawStart).then(mayCancel.resolve));
     } else {
       if (wasSent) withdraw(context, withdrawStart);
       mayCancel.resolve(true);
     }
     throw error;
   }
-}
-
-/** Together they last as long as a lease does by default. */
-const PAUSES_MS = [0, 1000, 2000, 4000, 8000, 15_000];
-
-/**
- * Withdraws the start of a job in an outage. Each delivery meets that outage, and a Worker has only 50 subrequests for
- * all that it does. So this sends few, and the lock is cancelled only if one is answered. Returns whether that happened.
- */
-async function withdrawSparingly(
-  clock: Clock,
-  send: (options: RunOptions) => Promise<unknown>,
-): Promise<boolean> {
-  for (const pauseMs of PAUSES_MS) {
-    await sleep(clock, pauseMs, undefined, true);
-    const isAnswered = await send({ background: true, patienceMs: 0, retryWhile: () => false }).then(
-      () => true,
-      () => false,
-    );
-    if (isAnswered) return true;
-  }
-  return false;
 }
 
 /** Records the end of an attempt with the release of its lease, or else by `finishAlone`. */

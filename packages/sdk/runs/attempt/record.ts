@@ -1,4 +1,4 @@
-import { atMost } from "../../core/clock.ts";
+import { atMost, sleep } from "../../core/clock.ts";
 import { hasCode, UnacknowledgedError } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
 import { leaveAfter } from "../../core/lease/held-lease.ts";
@@ -95,6 +95,29 @@ export function withdraw(
       if (!isPlanUsedUp(error)) throw error;
     });
   background(keepTrying(clock, WITHDRAW_FOR_MS, sendWithinQuota, { background: true }));
+}
+
+const FIRST_PAUSE_MS = 1000;
+
+/**
+ * Like `withdraw`, for a job with few requests: a Worker has 50 for all that it does, and each delivery meets an outage
+ * anew. The pauses double until the lease would have expired. Returns whether the store has answered.
+ */
+export async function withdrawSparingly(
+  clock: Clock,
+  ttlMs: number,
+  send: (options: RunOptions) => Promise<unknown>,
+): Promise<boolean> {
+  const until = clock.now() + Math.max(ttlMs, WITHDRAW_FOR_MS);
+  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs *= 2) {
+    try {
+      await send({ background: true, patienceMs: 0, retryWhile: () => false });
+      return true;
+    } catch {
+      if (clock.now() >= until) return false;
+    }
+    await sleep(clock, Math.min(pauseMs, until - clock.now()), undefined, true);
+  }
 }
 
 /** That lasts for the rest of the day or month. A full database, which may stop a script halfway, can pass sooner. */
