@@ -7,9 +7,9 @@ import { vercelCron } from "../../packages/sdk/cron/platforms/vercel/route.ts";
 import { checkOptions } from "../../packages/sdk/http/options.ts";
 import { parseOnce } from "../../packages/sdk/once/options.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { paragraphsOf } from "./reference/comments.ts";
-import { readDefaults, type Value } from "./reference/defaults.ts";
-import { outline } from "./reference/outline.ts";
+import { paragraphsOf } from "../../tools/reference/comments.ts";
+import { readDefaults, type Value } from "../../tools/reference/defaults.ts";
+import { outline } from "../../tools/reference/outline.ts";
 
 // The defaults that the reference names, against those that the code fills in.
 
