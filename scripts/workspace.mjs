@@ -9,8 +9,8 @@ import { fileURLToPath } from "node:url";
 export const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const { packageManager } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
-/** The libraries of the package, and what builds it: a tenth of the workspace. */
-const FOR_BUILD = ["--prod", "--filter=./packages/*", "--filter=./scripts"];
+/** The libraries of the package, and what builds it on any Node from 20: a tenth of the workspace. */
+const FOR_BUILD = ["--prod", "--filter=./packages/*", "--filter=./scripts", "--config.node-version=20.19.0"];
 
 // The workspace brings its own Node and pnpm, and may have a Redis server there.
 env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
@@ -21,7 +21,7 @@ env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
  * @param {"workspace" | "build"} need
  */
 export function install(need) {
-  const isWhole = existsSync(join(ROOT, "tools/node_modules/turbo"));
+  const isWhole = existsSync(join(ROOT, "node_modules/turbo"));
   const isThere = isWhole || (need === "build" && existsSync(join(ROOT, "scripts/node_modules/tsx")));
   // pnpm brings an installation up to date before it runs a script.
   if (isThere && env.npm_config_user_agent?.startsWith("pnpm/")) return;
