@@ -13,6 +13,7 @@ import {
   ESM_ONLY,
   expectedExports,
   FOR_NODE,
+  PACKAGES,
   PROGRAMS,
   STANDALONE,
   sourcesOf,
@@ -28,12 +29,13 @@ import { usersZod } from "./users-zod.ts";
 // those that users have themselves (`USERS_OWN`), so nothing else is installed.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-const PACKAGES = join(ROOT, "packages");
 const DIST = join(ROOT, "dist");
 
 const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 if (JSON.stringify(manifest.exports) !== expectedExports())
-  throw new Error(`package.json does not match entries.ts. Its exports must be ${expectedExports()}`);
+  throw new Error(
+    `package.json does not match the exports in packages/. Its exports must be ${expectedExports()}`,
+  );
 
 /** The sources import package.json for the version, and need nothing else of it. */
 const ownVersion: Plugin = {
@@ -99,7 +101,7 @@ for (const file of ["src", "dev.mjs", "wrangler.jsonc", "package.json", ".dev.va
   const packed = file === ".gitignore" ? "__dot__gitignore" : file;
   cpSync(join(ROOT, "apps/worker", file), join(DIST, "template", packed), { recursive: true });
 }
-if (withTypes) await writeDeclarations(PACKAGES, DIST);
+if (withTypes) await writeDeclarations(DIST);
 writeFileSync(join(DIST, "LICENCES.txt"), notices.text());
 
 async function bundle(

@@ -1,41 +1,29 @@
-/** The entries of the package: subpath, and source below `packages/`. */
-export const ENTRIES: Readonly<Record<string, string>> = {
-  ".": "sdk/core/index.ts",
-  "./mutex": "sdk/core/mutex/index.ts",
-  "./store": "sdk/core/store/index.ts",
-  "./commands": "sdk/core/commands/index.ts",
-  "./compat/upstash-lock": "sdk/compat/upstash-lock/index.ts",
-  "./compat/redlock": "sdk/compat/redlock/index.ts",
-  "./compat/redlock-4": "sdk/compat/redlock-4/index.ts",
-  "./memory": "sdk/stores/memory/index.ts",
-  "./durable-object": "sdk/stores/durable-object/index.ts",
-  "./upstash": "sdk/stores/upstash/index.ts",
-  "./redis": "sdk/stores/redis/index.ts",
-  "./redis/ioredis": "sdk/stores/redis/ioredis/index.ts",
-  "./redis/node-redis": "sdk/stores/redis/node-redis/index.ts",
-  "./web-locks": "sdk/web-locks/index.ts",
-  "./first": "sdk/first/index.ts",
-  "./once": "sdk/once/index.ts",
-  "./idempotency": "sdk/http/index.ts",
-  "./idempotency/express": "sdk/http/express/index.ts",
-  "./idempotency/fastify": "sdk/http/fastify/index.ts",
-  "./cron": "sdk/cron/index.ts",
-  "./cron/platforms": "sdk/cron/platforms/index.ts",
-  "./client": "sdk/client/index.ts",
-  "./client/cron": "sdk/client/cron/index.ts",
-  "./react": "sdk/client/react/index.ts",
-  "./protocol": "service/protocol/index.ts",
-  "./dashboard": "service/dashboard/index.ts",
-  "./hono": "service/server/index.ts",
-  "./hono/middleware": "sdk/http/hono/index.ts",
-  "./hono/opentelemetry": "service/server/opentelemetry/index.ts",
-  "./testing": "dev/testing/index.ts",
-  "./testing/node": "dev/testing/node/index.ts",
-  "./testing/contract": "dev/testing/contract/index.ts",
-  "./testing/history": "dev/testing/history/index.ts",
-  "./testing/simulation": "dev/testing/simulation/index.ts",
-  "./gateway": "dev/gateway/index.ts",
-};
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/** What the workspace's packages export: the name that imports it, and its source below `packages/`. */
+export function workspaceExports(packages: string): Record<string, string> {
+  const exported = ["sdk", "service", "dev"].flatMap((folder) => {
+    const { name, exports } = JSON.parse(readFileSync(join(packages, folder, "package.json"), "utf8"));
+    return Object.entries<string>(exports).map(([subpath, source]) => [
+      posix.join(name, subpath),
+      posix.join(folder, source),
+    ]);
+  });
+  return Object.fromEntries(exported);
+}
+
+/** The entries of the package: subpath, and source below `packages/`. They are all those exports but `./internal`. */
+export function entriesIn(packages: string): Record<string, string> {
+  const entries = Object.entries(workspaceExports(packages))
+    .map(([name, source]) => [name.replace(/^@holdfast\/\w+/, "."), source])
+    .filter(([subpath]) => subpath !== "./internal");
+  return Object.fromEntries(entries);
+}
+
+export const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));
+export const ENTRIES: Readonly<Record<string, string>> = entriesIn(PACKAGES);
 
 /** The entries for Node. All others also run at the edge and in browsers. */
 export const FOR_NODE: ReadonlySet<string> = new Set([
