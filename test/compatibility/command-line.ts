@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { rolldown } from "rolldown";
 import { userEnvironment } from "../support/installed.ts";
-import { entriesOf, releaseSources } from "../support/released.ts";
+import { importsOf, releaseSources } from "../support/released.ts";
 
 /** The programs, by their file in the package, with their source in the layouts of all releases. */
 export const PROGRAMS = {
@@ -15,7 +15,7 @@ export const PROGRAMS = {
 /** Builds a program of a release, and returns its file. */
 export async function buildProgram(commit: string, program: keyof typeof PROGRAMS): Promise<string> {
   const sources = releaseSources(commit);
-  const entries = await entriesOf(commit);
+  const entries = await importsOf(commit);
   const [input = ""] = globSync(join(sources, PROGRAMS[program]));
   const file = join(sources, "built", program);
   await using build = await rolldown({

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript-api";
-import { entriesOf } from "../support/released.ts";
+import { entriesOf, importsOf } from "../support/released.ts";
 import { TypeComparison } from "./compare-types.ts";
 import { EXCEPTIONS } from "./known-changes.ts";
 
@@ -15,7 +15,7 @@ export async function compareImports(commit: string, project: string) {
   const paths = Object.keys(entries);
   const program = join(project, `imports-${commit}.mts`);
   writeFileSync(program, paths.map((path) => `import "${path}";\n`).join(""));
-  const { checker, exportsOf, installedFile } = compile(program, entries);
+  const { checker, exportsOf, installedFile } = compile(program, await importsOf(commit));
   const types = new TypeComparison(checker, EXCEPTIONS);
   const missing: string[] = [];
   const changed: string[] = [];

@@ -14,6 +14,7 @@ import { stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
+import { entriesIn, workspaceExports } from "../../scripts/package/entries.ts";
 
 // Released versions, built again from git when a test needs them: their programs and data must keep working.
 
@@ -59,25 +60,44 @@ export function releaseSources(commit: string): string {
   const archive = execFileSync("git", ["archive", commit], { cwd: ROOT, maxBuffer: 1 << 30 });
   execFileSync("tar", ["-x", "-C", unfinished], { input: archive });
   symlinkSync(RELEASED_LIBRARIES, join(unfinished, "node_modules"));
+  if (isWorkspace(unfinished)) {
+    // Git does not have its linked Lua. It takes tsx to link it, since Node runs no TypeScript below `node_modules`.
+    const cwd = join(unfinished, "scripts");
+    symlinkSync(join(ROOT, "scripts/node_modules"), join(cwd, "node_modules"));
+    execFileSync(process.execPath, ["--import=tsx", "lua.ts"], { cwd });
+  }
   return publish(unfinished, folder);
+}
+
+/** Whether a release has today's layout: private packages, which are published as one. */
+function isWorkspace(sources: string): boolean {
+  return existsSync(join(sources, "packages/sdk/package.json"));
+}
+
+/** What the code of a release imports by name: its import paths, and the exports of its private packages. */
+export async function importsOf(commit: string): Promise<Record<string, string>> {
+  const sources = releaseSources(commit);
+  const packages = join(sources, "packages");
+  const inner = Object.entries(isWorkspace(sources) ? workspaceExports(packages) : {});
+  const files = inner.map(([name, file]) => [name, join(packages, file)]);
+  return { ...(await entriesOf(commit)), ...Object.fromEntries(files) };
 }
 
 /** The import paths of a release, each with the file of its source. */
 export async function entriesOf(commit: string): Promise<Record<string, string>> {
   const sources = releaseSources(commit);
-  // The first releases were several packages.
   if (!existsSync(join(sources, "packages/core"))) {
-    // Node runs no TypeScript below `node_modules`.
-    const code = stripTypeScriptTypes(readFileSync(join(sources, "scripts/package/entries.ts"), "utf8"));
-    const url = `data:text/javascript,${encodeURIComponent(code)}`;
-    const { ENTRIES }: { ENTRIES: Record<string, string> } = await import(url);
+    const entries = isWorkspace(sources)
+      ? entriesIn(join(sources, "packages"))
+      : await listedEntries(sources);
     return Object.fromEntries(
-      Object.entries(ENTRIES).map(([subpath, file]) => [
+      Object.entries(entries).map(([subpath, file]) => [
         join("holdfast", subpath),
         join(sources, "packages", file),
       ]),
     );
   }
+  // The first releases were published as several packages.
   const entries = globSync(join(sources, "packages/*/")).flatMap((folder) => {
     const { name, exports = {} } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
     return Object.keys(exports).map((subpath) => [
@@ -88,13 +108,19 @@ export async function entriesOf(commit: string): Promise<Record<string, string>>
   return Object.fromEntries(entries.filter(([, file = ""]) => existsSync(file)));
 }
 
+async function listedEntries(sources: string): Promise<Record<string, string>> {
+  // Node runs no TypeScript below `node_modules`.
+  const code = stripTypeScriptTypes(readFileSync(join(sources, "scripts/package/entries.ts"), "utf8"));
+  return (await import(`data:text/javascript,${encodeURIComponent(code)}`)).ENTRIES;
+}
+
 /** The folder with a module for each part of a release. It is built once, in a few seconds. */
 export async function releaseFolder(commit: string): Promise<string> {
   const folder = join(CACHE, commit);
   if (existsSync(folder)) return folder;
   mkdirSync(CACHE, { recursive: true });
   const unfinished = mkdtempSync(join(CACHE, "."));
-  await build(await entriesOf(commit), unfinished);
+  await build(await importsOf(commit), unfinished);
   return publish(unfinished, folder);
 }
 
@@ -120,7 +146,6 @@ async function build(entries: Readonly<Record<string, string>>, folder: string):
         name: "released",
         resolveId(id) {
           if (/^[./\0]/.test(id)) return id.startsWith("\0") ? id : null;
-          // The first releases were several packages.
           return entries[id] ?? { id, external: true };
         },
         load: (id) =>

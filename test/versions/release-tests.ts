@@ -51,6 +51,8 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
     // An inner module that is gone may still serve a helper of the tests.
     if (existsSync(today)) passOn(join(folder, file), today);
   }
+  // It would link the Lua and build the package of the release.
+  writeFileSync(join(folder, "test/support/prepare-group.ts"), "export default () => {};\n");
   rmSync(join(folder, "node_modules"));
   symlinkSync(RELEASED_LIBRARIES, join(folder, "packages/node_modules"));
   for (const owner of [".", "test", ...globSync("examples/*/", { cwd: folder })]) {
