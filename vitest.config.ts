@@ -175,6 +175,7 @@ export default defineConfig({
       include: ["packages/**/*.{ts,tsx}"],
       exclude: ["**/*.generated.ts", "**/test-*.ts"],
       reporter: ["text-summary", "html", "json"],
+      reportOnFailure: true,
     },
   },
 });

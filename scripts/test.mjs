@@ -1,5 +1,5 @@
-// `npm test` runs the quick tests of the current folder, `npm test -- GROUP` a slow group, and `npm test -- PATH` those files
-// in whichever group has them. Other arguments go to Vitest. vitest.config.ts says what each group needs.
+// `npm test` runs the quick tests of the current folder, `npm test -- GROUP` a slow group, and `npm test -- PATH` the files
+// with that path or part of one, in whichever group has them. Other arguments go to Vitest.
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { argv, cwd, env } from "node:process";
@@ -26,7 +26,7 @@ if (first === "versions") {
   run("node", "test/versions/run.ts", ...rest);
 } else if (GROUPS.includes(first)) {
   run("vitest", "run", "--project", first, ...(first === "timed" ? IN_REAL_TIME : []), ...rest);
-} else if (given.some(isPath)) {
+} else if (/^[^-]/.test(first) || given.some(isPath)) {
   run("vitest", "run", ...given.map((word) => (isPath(word) ? fromRoot(word) : word)));
 } else {
   run("vitest", "run", "--project", "quick", ...(fromRoot(cwd()) ? [`${cwd()}/`] : []), ...given);

@@ -5,18 +5,25 @@ import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { userEnvironment } from "./installed.ts";
 import { isListening } from "./processes.ts";
 
+interface DevOptions {
+  readonly port: number;
+  readonly gatewayPort: number;
+  /** Its command. Default: npm. */
+  readonly packageManager?: readonly [string, ...string[]];
+}
+
 /**
  * Runs `npm run dev` in a Worker's project, and calls `use` once the service is healthy. Then it presses Ctrl-C, and
  * expects the Worker and its database to end.
  */
 export async function withWorkerDev(
   folder: string,
-  { port, gatewayPort }: { readonly port: number; readonly gatewayPort: number },
+  { port, gatewayPort, packageManager: [program, ...args] = ["npm"] }: DevOptions,
   use: (url: string) => Promise<void>,
 ): Promise<void> {
   const dev = spawn(
-    "npm",
-    ["run", "dev", "--", "--port", `${port}`, "--inspector-port", `${await freePort()}`],
+    program,
+    [...args, "run", "dev", "--", "--port", `${port}`, "--inspector-port", `${await freePort()}`],
     {
       cwd: folder,
       // With the Node of this workspace, since wrangler needs 22 or newer.

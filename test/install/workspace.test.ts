@@ -1,0 +1,102 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, expect, it, vi } from "vitest";
+import manifest from "../../package.json" with { type: "json" };
+import { freePort } from "../../packages/dev/testing/node/free-port.ts";
+import { createClient } from "../../packages/sdk/client/index.ts";
+import { withWorkerDev } from "../support/worker-dev.ts";
+import { startEditor } from "./editor.ts";
+import { Project } from "./projects.ts";
+
+// What somebody who knows pnpm does in a fresh clone of the current commit, without reading anything.
+
+vi.setConfig({ testTimeout: 10 * 60_000, hookTimeout: 10 * 60_000 });
+
+const PNPM = ["npx", "--yes", manifest.packageManager] as const;
+const LATCH = "packages/sdk/core/lua/latch.lua";
+
+let clone: Project;
+const pnpm = (...args: string[]) => clone.run(...PNPM, ...args);
+const read = (file: string) => readFileSync(join(clone.folder, file), "utf8");
+
+beforeAll(async () => {
+  clone = await Project.create({ NO_COLOR: "1" });
+  await clone.run("git", "clone", "--quiet", process.cwd(), ".");
+  await pnpm("install");
+  return () => clone[Symbol.asyncDispose]();
+});
+
+/** Changes a file of the clone until the end of the block. */
+async function change(file: string, edit: (text: string) => string): Promise<AsyncDisposable> {
+  const before = read(file);
+  await clone.write({ [file]: edit(before) });
+  return { [Symbol.asyncDispose]: () => clone.write({ [file]: before }) };
+}
+
+const breakLatch = () => change(LATCH, (lua) => lua.replace("local key =", "error('broken')\nlocal key ="));
+
+it("an editor goes from a name to its source", async () => {
+  await using editor = await startEditor(clone.folder);
+  for (const file of ["packages/cli/connect.ts", "examples/bun-server/server.ts"])
+    expect(await editor.definitionOf("createLocks(", file)).toBe("packages/sdk/core/create-locks.ts");
+  expect(await editor.definitionOf("lockService<", "apps/worker/src/index.ts")).toBe(
+    "packages/service/server/app/lock-service.ts",
+  );
+});
+
+it("a test fails while its script is broken, and passes once it is mended", async () => {
+  const test = () => pnpm("test", "test/core/latch/last-poll.test.ts", "--project=quick");
+  {
+    await using _ = await breakLatch();
+    await expect(test()).rejects.toThrow(/Tests +\d+ failed/);
+  }
+  expect(await test()).toMatch(/Test Files +1 passed/);
+});
+
+it("pnpm test finds a file of a slow group, also from its package and by a part of its name", async () => {
+  expect(await pnpm("--dir", "packages/dev", "test", "node/redis-server")).toMatch(/Test Files +1 passed/);
+});
+
+it("pnpm coverage writes a report", async () => {
+  await pnpm("coverage", "packages/cli/output/jobs.test.ts");
+  expect(read("coverage/index.html")).toContain("cli/output");
+});
+
+it("turbo runs the tasks of one package, and repeats its tests only after a change of what they use", async () => {
+  const turbo = (...args: string[]) => pnpm("turbo", "run", "--filter=@holdfast/cli", ...args);
+  const tasks = ["test", "lint", "typecheck"];
+  expect(await turbo(...tasks)).toMatch(/@holdfast\/cli:test: +Test Files +\d+ passed/);
+  expect(await turbo(...tasks)).toContain("FULL TURBO");
+
+  await using _ = await breakLatch();
+  expect(await turbo("test")).toContain("@holdfast/cli:test: cache miss");
+});
+
+it("pnpm dev at the root serves locks, with a database of its own", async () => {
+  // The standard ports may be in use on this machine.
+  const [gatewayPort, port] = [await freePort(), await freePort()];
+  await using _ = await change("apps/worker/.dev.vars.example", (text) =>
+    text.replace(":8079", `:${gatewayPort}`),
+  );
+
+  await withWorkerDev(clone.folder, { port, gatewayPort, packageManager: PNPM }, async (url) => {
+    const [, key = ""] = /^HOLDFAST_API_KEY=(.+)$/m.exec(read("apps/worker/.dev.vars")) ?? [];
+    await using locks = createClient({ url, token: key });
+    const lease = await locks.acquire("invoice:42");
+    expect(await locks.tryAcquire("invoice:42")).toBeNull();
+    expect(await lease.release()).toBe("released");
+  });
+});
+
+it("the tools are still there after a package has got and lost a library", async () => {
+  const inCli = ["--filter=@holdfast/cli"];
+  await pnpm(...inCli, "add", "ms@2.1.3");
+  await pnpm(...inCli, "remove", "ms");
+  expect(await pnpm("exec", "tsc", "--version")).toContain("Version 7.");
+  expect(await pnpm("exec", "node", "--version")).toContain("v24.");
+  expect(await pnpm("exec", "biome", "--version")).toContain("Version: 2.");
+});
+
+it("git ignores all that these commands have written", async () => {
+  expect(await clone.run("git", "status", "--short")).toBe("");
+});
