@@ -49,6 +49,15 @@ it("no page installs the package from a registry that does not have it, or from 
   expect(pages.filter((page) => wrong.test(read(page)))).toEqual([]);
 });
 
+it("no page has an empty block where a measurement writes its results", () => {
+  const empty = pages.flatMap((page) =>
+    [...read(page).matchAll(/<!-- bench: (\S+) -->\s*<!-- \/bench -->/g)].map(
+      ([, name]) => `${page}: ${name}`,
+    ),
+  );
+  expect(empty).toEqual([]);
+});
+
 /** These pages are installed without the sources, so they name them instead of linking them. */
 const namingSources = ["benchmarks", "checking", "quorum-tokens"].map(
   (page) => `docs/maintainers/${page}.md`,
