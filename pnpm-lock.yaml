@@ -568,6 +568,18 @@ importers:
 
   test:
     devDependencies:
+      '@holdfast/cli':
+        specifier: workspace:*
+        version: link:../packages/cli
+      '@holdfast/dev':
+        specifier: workspace:*
+        version: link:../packages/dev
+      '@holdfast/sdk':
+        specifier: workspace:*
+        version: link:../packages/sdk
+      '@holdfast/service':
+        specifier: workspace:*
+        version: link:../packages/service
       '@hono/node-server':
         specifier: 'catalog:'
         version: 2.1.8(hono@4.13.19)

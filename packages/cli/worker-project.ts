@@ -63,7 +63,7 @@ function wantedManifest(): Manifest {
   const { scripts, dependencies, devDependencies } = JSON.parse(readTemplate("package.json"));
   const { holdfast: _, ...libraries } = dependencies;
   return {
-    scripts: { deploy: scripts.deploy, dev: scripts.dev },
+    scripts: { deploy: scripts.deploy, dev: scripts.serve },
     dependencies: libraries,
     devDependencies: { wrangler: devDependencies.wrangler },
   };

@@ -25,8 +25,8 @@ import { usersZod } from "./users-zod.ts";
 
 // Builds the package at the repository's root: ES modules, CommonJS and types, the two programs, the dashboard, and the
 // Worker that `holdfast init` writes.
-// An install from git runs this too, so it works on Node 20 and without devDependencies. Libraries are bundled, except
-// those that users have themselves (`USERS_OWN`), so nothing else is installed.
+// An install from git runs this too, so it works on Node 20, which tsdown does not, and without devDependencies.
+// Libraries are bundled, except those that users have themselves (`USERS_OWN`), so nothing else is installed.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const DIST = join(ROOT, "dist");

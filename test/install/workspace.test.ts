@@ -1,3 +1,5 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it, vi } from "vitest";
@@ -53,6 +55,27 @@ it("a test fails while its script is broken, and passes once it is mended", asyn
   expect(await test()).toMatch(/Test Files +1 passed/);
 });
 
+it("Vitest's watch mode repeats a test when its script changes", async () => {
+  const args = ["vitest", "--watch", "--project=quick", "test/core/latch/last-poll.test.ts"];
+  const watch = spawn("npx", [...PNPM.slice(1), ...args], {
+    cwd: clone.folder,
+    env: clone.env,
+    detached: true,
+  });
+  const ended = once(watch, "close");
+  let output = "";
+  for (const stream of [watch.stdout, watch.stderr]) stream.on("data", (text) => (output += text));
+  const says = (text: RegExp) => vi.waitFor(() => expect(output).toMatch(text), 2 * 60_000);
+  try {
+    await says(/PASS +Waiting for file changes/);
+    await using _ = await breakLatch();
+    await says(/FAIL +Tests failed/);
+  } finally {
+    process.kill(-Number(watch.pid));
+    await ended;
+  }
+});
+
 it("pnpm test finds a file of a slow group, also from its package and by a part of its name", async () => {
   expect(await pnpm("--dir", "packages/dev", "test", "node/redis-server")).toMatch(/Test Files +1 passed/);
 });
@@ -72,20 +95,35 @@ it("turbo runs the tasks of one package, and repeats its tests only after a chan
   expect(await turbo("test")).toContain("@holdfast/cli:test: cache miss");
 });
 
-it("pnpm dev at the root serves locks, with a database of its own", async () => {
+it("pnpm dev serves locks with a database of its own, and follows a change of the service", async () => {
   // The standard ports may be in use on this machine.
   const [gatewayPort, port] = [await freePort(), await freePort()];
   await using _ = await change("apps/worker/.dev.vars.example", (text) =>
     text.replace(":8079", `:${gatewayPort}`),
   );
 
-  await withWorkerDev(clone.folder, { port, gatewayPort, packageManager: PNPM }, async (url) => {
+  await withWorkerDev(clone.folder, { port, gatewayPort, command: [...PNPM, "dev"] }, async (url) => {
     const [, key = ""] = /^HOLDFAST_API_KEY=(.+)$/m.exec(read("apps/worker/.dev.vars")) ?? [];
     await using locks = createClient({ url, token: key });
     const lease = await locks.acquire("invoice:42");
     expect(await locks.tryAcquire("invoice:42")).toBeNull();
     expect(await lease.release()).toBe("released");
+
+    await using _ = await change("packages/service/server/problem.ts", (code) =>
+      code.replace("Send the header", "Changed:"),
+    );
+    const refusal = async () => (await fetch(`${url}/v1/me`)).text();
+    await vi.waitFor(async () => expect(await refusal()).toContain("Changed"), {
+      timeout: 3 * 60_000,
+      interval: 500,
+    });
   });
+});
+
+it("the next pnpm dev keeps the settings that a maintainer has", async () => {
+  await clone.write({ "apps/worker/.dev.vars": "HOLDFAST_API_KEY=my-own\n" });
+  await pnpm("--dir", "apps/worker", "exec", "node", "write-dev-vars.mjs");
+  expect(read("apps/worker/.dev.vars")).toBe("HOLDFAST_API_KEY=my-own\n");
 });
 
 it("the tools are still there after a package has got and lost a library", async () => {

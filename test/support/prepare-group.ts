@@ -21,7 +21,7 @@ export default function prepareGroup(project: TestProject): void {
   const options = { cwd: root, env, stdio: "inherit", shell: process.platform === "win32" } as const;
 
   writeScripts();
-  project.vite.watcher.on("change", (file) => file.endsWith(".lua") && writeScriptsOrSayWhy());
+  project.vitest.vite.watcher.on("change", (file) => file.endsWith(".lua") && writeScriptsOrSayWhy());
   execFileSync("node", ["scripts/system-packages.ts", ...programs], options);
   if (builds.length === 0) return;
   // Turbo restores a cached build over what is there. The chunks of another commit would stay, and be packed.

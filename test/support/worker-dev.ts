@@ -8,8 +8,8 @@ import { isListening } from "./processes.ts";
 interface DevOptions {
   readonly port: number;
   readonly gatewayPort: number;
-  /** Its command. Default: npm. */
-  readonly packageManager?: readonly [string, ...string[]];
+  /** Default: `npm run dev --`. */
+  readonly command?: readonly [string, ...string[]];
 }
 
 /**
@@ -18,25 +18,21 @@ interface DevOptions {
  */
 export async function withWorkerDev(
   folder: string,
-  { port, gatewayPort, packageManager: [program, ...args] = ["npm"] }: DevOptions,
+  { port, gatewayPort, command: [program, ...args] = ["npm", "run", "dev", "--"] }: DevOptions,
   use: (url: string) => Promise<void>,
 ): Promise<void> {
-  const dev = spawn(
-    program,
-    [...args, "run", "dev", "--", "--port", `${port}`, "--inspector-port", `${await freePort()}`],
-    {
-      cwd: folder,
-      // With the Node of this workspace, since wrangler needs 22 or newer.
-      env: {
-        ...userEnvironment(),
-        CLOUDFLARE_CF_FETCH_ENABLED: "false",
-        WRANGLER_SEND_METRICS: "false",
-        WRANGLER_WRITE_LOGS: "false",
-      },
-      stdio: ["ignore", "ignore", "inherit"],
-      detached: true,
+  const dev = spawn(program, [...args, "--port", `${port}`, "--inspector-port", `${await freePort()}`], {
+    cwd: folder,
+    // With the Node of this workspace, since wrangler needs 22 or newer.
+    env: {
+      ...userEnvironment(),
+      CLOUDFLARE_CF_FETCH_ENABLED: "false",
+      WRANGLER_SEND_METRICS: "false",
+      WRANGLER_WRITE_LOGS: "false",
     },
-  );
+    stdio: ["ignore", "ignore", "inherit"],
+    detached: true,
+  });
   const ended = once(dev, "close");
   try {
     await vi.waitUntil(async () => dev.exitCode !== null || (await isListening(port)), {
