@@ -116,6 +116,18 @@ onEveryEngine("a platform whose signals have no reason and whose fetch has no st
     await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(0));
   });
 
+  it("finds reason and throwIfAborted on a signal that it has passed", async () => {
+    const cancel = new OldController();
+    const signal = cancel.signal as unknown as AbortSignal;
+    const { locks } = f.client();
+    await locks.request(f.name(), { signal }, () => {});
+    expect(signal.reason).toBeUndefined();
+    expect(() => signal.throwIfAborted()).not.toThrow();
+    cancel.abort();
+    expect(signal.reason).toMatchObject({ name: "AbortError" });
+    await expect(async () => signal.throwIfAborted()).rejects.toBe(signal.reason);
+  });
+
   it("is notified of a loss with its reason", async () => {
     const lease = await load().acquire(f.name(), { ttlMs: 500 });
     await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));

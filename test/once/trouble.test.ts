@@ -76,6 +76,31 @@ onEveryEngine("once in trouble", (f) => {
     expect(await waiting).toEqual({ outcome: "remembered", result: "first" });
   });
 
+  it.each([
+    ["outlasts an outage", "LOADING Redis is loading", { outcome: "remembered", result: "first" }],
+    [
+      "outlasts a read-only database",
+      "READONLY this is a replica",
+      { outcome: "remembered", result: "first" },
+    ],
+    ["ends with any other refusal", "OOM command not allowed", { code: "refused" }],
+  ])("if its store does not retry, a waiting call %s", async (_, error, expected) => {
+    const key = f.name();
+    const { end, outcome } = await startCall(key);
+    let requests = 0;
+    // The first request finds the key busy, and the second is refused.
+    const refusing: typeof fetch = async (url, init) =>
+      !String(url).includes("subscribe") && ++requests === 2
+        ? Response.json({ error }, { status: 400 })
+        : fetch(url, init);
+    const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: refusing, retry: { retries: 0 } });
+    const waiting = createOnce({ store })(key, () => "again").catch((error: unknown) => error);
+    await vi.waitFor(() => expect(requests).toBeGreaterThan(1), 10_000);
+    end();
+    await outcome;
+    expect(await waiting).toMatchObject(expected);
+  });
+
   it("a waiting call whose request fails after the notification asks again before the result expires", async () => {
     const key = f.name();
     const { end } = await startCall(key, 1000);

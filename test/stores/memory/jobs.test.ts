@@ -4,6 +4,7 @@ import { killable } from "../../../packages/dev/testing/contract/clients.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
+import type { CronStore } from "../../../packages/sdk/runs/commands/cron-store.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
 // Jobs, `once` and the middlewares over a memory store, under Vitest's fake timers as they come.
@@ -55,6 +56,27 @@ describe("a job", () => {
     await doomed.die();
     await vi.advanceTimersByTimeAsync(31_000);
     expect(await cron.history("report")).toMatchObject([{ state: "abandoned" }]);
+  });
+
+  it.each([
+    ["no schedule", 7, { occurrence: "first" }],
+    ["a daily schedule", 91, { schedule: "0 2 * * *" }],
+    ["a monthly schedule", 456, { schedule: "0 2 1 * *" }],
+  ])("with %s is listed for %i days if an older Worker does not say how long", async (_, days, options) => {
+    const older: CronStore = {
+      ...store,
+      cronCommands(...args) {
+        const own = (store as CronStore).cronCommands(...args);
+        return { ...own, begin: ({ listedMs: _, ...ask }, options) => own.begin(ask, options) };
+      },
+    };
+    // With the caller's locks, a run starts with `begin`.
+    const cron = createCron({ store: older, locks: createLocks({ store }) });
+    await cron.run({ job: "report", keepForMs: DAY_MS, ...options }, () => {});
+    await vi.advanceTimersByTimeAsync((days - 0.5) * DAY_MS);
+    expect((await cron.status()).jobs).toMatchObject([{ job: "report" }]);
+    await vi.advanceTimersByTimeAsync(DAY_MS);
+    expect((await cron.status()).jobs).toEqual([]);
   });
 
   it("keeps 200 runs, and among them the latest that started", async () => {

@@ -1,3 +1,4 @@
+import { EventEmitter } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { killable } from "../../../packages/dev/testing/contract/clients.ts";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
@@ -172,6 +173,39 @@ describe("what is built on locks works with it", () => {
     const stores = [store, memoryStore(), memoryStore()];
     await new Redlock(stores).acquire(["order"], 5000);
     await expect(new Redlock4(stores, { retryCount: 0 }).lock("order", 5000)).rejects.toThrow();
+  });
+
+  it.each([
+    ["redlock", () => new Redlock([store]).acquire(["order"], 5000)],
+    ["redlock 4", () => new Redlock4([store]).lock("order", 5000)],
+  ])("a lock of %s, whose value is the owner token that the store was sent", async (_, acquire) => {
+    const run = vi.fn(store.run);
+    store = { ...store, run };
+    const { value } = await acquire();
+    expect(value).toMatch(/^.{16,}$/);
+    expect(JSON.stringify(run.mock.calls)).toContain(`"owner":"${value}"`);
+  });
+
+  it("the listeners of redlock, which are removed and counted as by Node's EventEmitter", () => {
+    const observe = (emitter: Redlock | EventEmitter) => {
+      const [twice, other] = [vi.fn(), vi.fn()];
+      const steps = [
+        () => emitter.on("error", other).on("error", twice).on("error", twice),
+        () => emitter.off("error", () => {}),
+        () => emitter.off("error", twice),
+        () => emitter.removeListener("error", twice),
+        () => emitter.removeAllListeners("error"),
+        () => emitter.on("error", other).removeAllListeners(),
+      ];
+      return steps.map((step) => {
+        const isChainable = step() === emitter;
+        const count = emitter.listenerCount("error");
+        // Node throws an error that nobody listens to.
+        if (count > 0) emitter.emit("error", new Error("down"));
+        return { isChainable, count, calls: [twice.mock.calls.length, other.mock.calls.length] };
+      });
+    };
+    expect(observe(new Redlock([store]))).toEqual(observe(new EventEmitter()));
   });
 });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
+import { instant } from "../clock.ts";
 import { acquireScript } from "../commands/scripts.generated.ts";
 import * as core from "../index.ts";
 import type { SendCommand } from "./deprecated.ts";
@@ -40,6 +41,14 @@ describe("a custom store made without createStore", () => {
     expect(onMessage).toHaveBeenCalledWith("granted nonce 5 1000 0");
     expect(core.unproven(undefined, subscribe)).toBe(subscribe);
     expect(core.unproven(acks, undefined)).toBeUndefined();
+  });
+
+  it("subtracts the time that has passed from a budget, if there is one", () => {
+    const clock = { ...core.systemClock, now: () => 1300, wall: () => 1300 };
+    const from = instant({ ...clock, now: () => 1000, wall: () => 1000 });
+    const { signal } = new AbortController();
+    expect(core.spent(clock, from, { budgetMs: 1000, signal })).toEqual({ budgetMs: 700, signal });
+    expect(core.spent(clock, from, { signal })).toStrictEqual({ signal });
   });
 
   it("can tell whether a server refuses temporarily", () => {
