@@ -7,6 +7,7 @@ import {
   ESM_ONLY,
   FOR_NODE,
   fileOf,
+  PACKAGES,
   PROGRAMS,
   STANDALONE,
   sourcesOf,
@@ -17,7 +18,6 @@ import {
 // The build writes the notices from what its plugin has seen, so it misses a bundle that is built without the plugin.
 // This test bundles the same sources with none of the build's code, and reads the libraries from the source maps.
 
-const PACKAGES = join(import.meta.dirname, "../../packages");
 const DIST = join(PACKAGES, "../dist");
 
 const [list = "", ...sections] = readFileSync(join(DIST, "LICENCES.txt"), "utf8").split(/\n\n-{80}\n/);

@@ -1,8 +1,5 @@
-import { fileURLToPath } from "node:url";
 import { type Plugin, rolldown } from "rolldown";
-import { ENTRIES } from "../../scripts/package/entries.ts";
-
-const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));
+import { ENTRIES, PACKAGES } from "../../scripts/package/entries.ts";
 
 /** Resolves the package to its sources, as Vitest does. */
 const packageSources: Plugin = {

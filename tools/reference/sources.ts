@@ -1,10 +1,9 @@
 import { join, posix, relative, sep } from "node:path";
 import ts from "typescript-api";
 import { deprecatedExports } from "../../scripts/package/deprecated.ts";
-import { ENTRIES } from "../../scripts/package/entries.ts";
+import { ENTRIES, PACKAGES } from "../../scripts/package/entries.ts";
 
 export const ROOT = join(import.meta.dirname, "../..");
-const PACKAGES = join(ROOT, "packages");
 
 export const program = ts.createProgram(
   Object.values(ENTRIES).map((source) => join(PACKAGES, source)),
