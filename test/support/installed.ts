@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const execute = promisify(execFile);
 /** The folders whose libraries are installed in this workspace. */
-const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*"].flatMap((folders) =>
+const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*", "."].flatMap((folders) =>
   globSync(folders, { cwd: ROOT }),
 );
 
