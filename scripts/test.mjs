@@ -3,20 +3,9 @@
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { argv, cwd, env } from "node:process";
+import { GROUPS, IN_REAL_TIME } from "../test/support/groups.mjs";
 import { ROOT, run } from "./workspace.mjs";
 import "./setup.mjs";
-
-const GROUPS = "quick timed servers simulation apps tools site compatibility runtimes install".split(" ");
-
-/**
- * What `npm test -- timed` runs: every promise, waiting, and a file for each way to use locks. The group has more files,
- * for whoever changes them: under virtual time, `quick` proves the same with them.
- */
-const IN_REAL_TIME = [
-  ...["promises/", "core/waiting/", "core/close.", "core/events.", "core/latch/waiting."],
-  ...["core/election/campaign.", "core/fenced-writes/guard.", "stores/store-contract."],
-  ...["cron/run.", "http/requests.", "web-locks/machines."],
-].map((path) => `test/${path}`);
 
 env.NODE_OPTIONS = `${env.NODE_OPTIONS ?? ""} --disable-warning=ExperimentalWarning`;
 const given = argv.slice(2).filter((word) => word !== "--");

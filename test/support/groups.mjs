@@ -1,0 +1,116 @@
+// JavaScript, since `npm test` and `.ci/run` read it with Node 20, before anything is installed.
+
+/**
+ * @typedef {object} SlowGroup
+ * @property {readonly string[]} files - A file that several groups name belongs to the last of them.
+ * @property {readonly string[]} [but] - Files among them that do not belong to it.
+ * @property {"virtual"} [time] - Default: `real`.
+ * @property {true} [quickToo] - Whether `quick` runs these files too, under virtual time.
+ * @property {readonly string[]} [programs] - What npm cannot install. Default: `redis-server`.
+ * @property {readonly string[]} [builds] - The tasks of turbo that run before it.
+ */
+
+const BROWSERS = ["chromium", "firefox-esr", "webkit2gtk-driver", "xvfb"];
+const WORKER = "@holdfast/worker#build";
+
+/**
+ * The groups of tests that take long: they need real servers, other processes, browsers, built packages, many seeds or
+ * the time on the clock. Each is one project of Vitest, one task (`npm test -- <name>`) and one step of `.ci/run`.
+ * Every other test belongs to the project `quick`, which is `npm test`.
+ *
+ * @type {Readonly<Record<string, SlowGroup>>}
+ */
+export const SLOW_GROUPS = {
+  /** Locks in real time, on a real server. `quick` runs the same files under virtual time. */
+  timed: {
+    files: [
+      "test/core/{commands,election,fenced-writes,latch,sharing,waiting}/**/*.test.ts",
+      "test/{http,promises,web-locks}/**/*.test.ts",
+      "test/{core,cron,lua,once,stores}/*.test.ts",
+      "test/first/first.test.ts",
+    ],
+    // Nothing in them depends on time, they would take minutes, or they use a real server in `quick` as well.
+    but: [
+      "test/core/background.test.ts",
+      "test/cron/long-outages.test.ts",
+      "test/lua/scripts.test.ts",
+      "test/promises/p12-{nothing-sent,set-up}.test.ts",
+      "test/core/waiting/timeout-error.test.ts",
+      "test/web-locks/set-up.test.ts",
+      // It would wait for the seconds of `close()` again and again. `sigterm-process.test.ts` closes in real time.
+      "test/once/close.test.ts",
+    ],
+    quickToo: true,
+  },
+  /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them; the Durable Object. */
+  servers: {
+    files: [
+      "packages/dev/testing/node/*.test.ts",
+      "test/stores/{redis,upstash}/*.test.ts",
+      "packages/dev/gateway/{conformance,engine}/*.test.ts",
+      "test/{chaos,core/replication}/*.test.ts",
+      "test/compat/red*.test.ts",
+      "test/core/quorum/*.test.ts",
+      "test/core/{acl,misuse}.test.ts",
+      "test/stores/durable-object/**/*.test.ts",
+    ],
+  },
+  /** Under virtual time: many seeds, the mutants and models that check the checks, and released versions beside this one. */
+  simulation: {
+    files: [
+      "packages/dev/testing/simulation/*.test.ts",
+      "test/{released,stopped-scripts}/**/*.test.ts",
+      "test/stores/memory/{fake-timers,judge/long}.test.ts",
+      "test/cron/schedule/{months,wall-times}.test.ts",
+      "test/service/alerts/drawn/*.test.ts",
+      "test/service/alerts/{alerts,blind-spots,dead-waiters,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",
+      "tools/{quorum-model,simulation}/**/*.test.ts",
+    ],
+    time: "virtual",
+    programs: [],
+  },
+  /** What people deploy: the service, the dashboard, the command line and the example apps, each where it runs. */
+  apps: {
+    files: [
+      "packages/service/server/{accounts,history,locks,overview}/*.test.ts",
+      "test/{browser,cli,client,platforms,service/dashboard}/**/*.test.ts",
+      "test/service/*.test.ts",
+      "test/cron/{over-service,platforms/platforms}.test.ts",
+      "test/cron/platforms/vercel/{guarded-routes,next-throws,node-routes}.test.ts",
+      "test/core/fenced-writes/durable-object.test.ts",
+      "test/http/{lock-route,workerd,forms/*,unwrapped/*}.test.ts",
+    ],
+    programs: ["redis-server", ...BROWSERS],
+    builds: ["build"],
+  },
+  /** What developers use: the built packages, `npm start`, the code in the documents, and the programs that measure. */
+  tools: {
+    files: [
+      "test/{e2e,public-surface}/**/*.test.ts",
+      "test/docs/{defaults,durable-object-guide,first-mistakes,reference,snippets}.test.ts",
+      "tools/{bench,costs,load,verify}/**/*.test.ts",
+    ],
+    programs: ["redis-server", "chromium"],
+    builds: [WORKER],
+  },
+  /** The manual's site, built and then used in Chromium. */
+  site: { files: ["test/site/*.test.ts"], programs: ["chromium"] },
+  /** The packed package against each release: names, types, flags, routes, and the examples of its pages. */
+  compatibility: { files: ["test/compatibility/*.test.ts"], builds: [WORKER] },
+  /** The built package in every runtime. */
+  runtimes: { files: ["test/runtimes/*.test.ts"], programs: ["redis-server", "chromium"], builds: [WORKER] },
+  /** The package as users install it, from the registry and in typical projects. */
+  install: { files: ["test/install/*.test.ts"], builds: ["//#bundle"] },
+};
+
+export const GROUPS = ["quick", ...Object.keys(SLOW_GROUPS)];
+
+/**
+ * What `npm test -- timed` runs: every promise, waiting, and a file for each way to use locks. The group has more files,
+ * for whoever changes them: under virtual time, `quick` proves the same with them.
+ */
+export const IN_REAL_TIME = [
+  ...["promises/", "core/waiting/", "core/close.", "core/events.", "core/latch/waiting."],
+  ...["core/election/campaign.", "core/fenced-writes/guard.", "stores/store-contract."],
+  ...["cron/run.", "http/requests.", "web-locks/machines."],
+].map((path) => `test/${path}`);
