@@ -194,6 +194,8 @@ describe("what is built on locks works with it", () => {
         () => emitter.off("error", () => {}),
         () => emitter.off("error", twice),
         () => emitter.removeListener("error", twice),
+        () => emitter.on("error", twice).once("error", twice).off("error", twice),
+        () => emitter.off("error", other),
         () => emitter.removeAllListeners("error"),
         () => emitter.on("error", other).removeAllListeners(),
       ];

@@ -24,7 +24,10 @@ export class ErrorEmitter<Event extends string> {
 
   /** Removes a listener that was added for the event. */
   off(event: Event, listener: Listener): this {
-    const removed = this.#entries.find((entry) => entry.event === event && entry.listener === listener);
+    // Like Node, it removes the newest if the listener was added several times.
+    const removed = this.#of(event)
+      .reverse()
+      .find((entry) => entry.listener === listener);
     this.#entries = this.#entries.filter((entry) => entry !== removed);
     return this;
   }
