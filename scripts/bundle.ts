@@ -1,5 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { type InputOptions, type OutputOptions, type Plugin, rolldown } from "rolldown";
+import { ROOT } from "./workspace.mjs";
 
 const ENTRY = "\0entry";
 
@@ -38,7 +39,16 @@ export async function bundledSize(
   from: string,
   external: InputOptions["external"] = [],
 ): Promise<number> {
-  // The paths of tsconfig.json would lead to the package's sources instead of its build.
-  const code = await bundled(program, from, { external, tsconfig: false }, { minify: true });
+  const options = {
+    external,
+    // Only the root finds the package by its name.
+    cwd: ROOT,
+    // The paths of tsconfig.json would lead to the package's sources instead of its build.
+    tsconfig: false,
+    // The bundler leaves out an import that it cannot find, which would then seem to cost nothing.
+    logLevel: "warn",
+    onLog: (_, log, report) => log.code === "UNRESOLVED_IMPORT" && report("error", log),
+  } satisfies InputOptions;
+  const code = await bundled(program, from, options, { minify: true });
   return gzipSync(code, { level: 9 }).length;
 }
