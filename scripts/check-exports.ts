@@ -5,16 +5,11 @@ import { fileURLToPath } from "node:url";
 import { parseSync } from "rolldown/utils";
 import { ENTRIES, fileOf } from "./package/entries.ts";
 
-// The public names of the package are in a text file, so a diff shows every change of them. After a build,
+// The public names of the package are in a text file, so a diff shows every change of them.
 // `npm run check:exports -- --update` updates the file.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const REVIEWED = join(ROOT, "test/public-surface/holdfast.txt");
-
-/** The reviewed list of public names. */
-function reviewedSurface(): string {
-  return readFileSync(REVIEWED, "utf8");
-}
 
 /**
  * The public names of the built package as text, by entry. Values are what Node really exports; types are the other
@@ -61,18 +56,26 @@ function declaredNames(file: string): string[] {
     .sort();
 }
 
+/** Each name with its entry, since several entries can export the same name. */
+function namesIn(surface: string): string[] {
+  return surface.split(/^(?=\S)/m).flatMap((section) => {
+    const [entry, ...names] = section.trim().split("\n  ");
+    return names.map((name) => `${entry}: ${name}`);
+  });
+}
+
 function changes(before: string, after: string): string[] {
-  const [old, now] = [before.split("\n"), after.split("\n")];
+  const [old, now] = [namesIn(before), namesIn(after)];
   return [
-    ...old.filter((line) => !now.includes(line)).map((line) => `- ${line.trim()}`),
-    ...now.filter((line) => !old.includes(line)).map((line) => `+ ${line.trim()}`),
+    ...old.filter((line) => !now.includes(line)).map((line) => `- ${line}`),
+    ...now.filter((line) => !old.includes(line)).map((line) => `+ ${line}`),
   ];
 }
 
 if (process.argv[1] === import.meta.filename) {
   const surface = currentSurface();
   if (process.argv.includes("--update")) writeFileSync(REVIEWED, surface);
-  const differences = changes(reviewedSurface(), surface);
+  const differences = changes(readFileSync(REVIEWED, "utf8"), surface);
   console.log(differences.length > 0 ? "FAILED: the public names differ from the reviewed ones" : "ok");
   for (const line of differences) console.log(`  ${line}`);
   if (differences.length > 0) {
