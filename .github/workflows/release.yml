@@ -1,6 +1,6 @@
 # Publishes the package to npm when somebody with the right to push tags pushes one, such as v1.2.0. npm trusts this
 # workflow (package settings, "Trusted publisher"), so there is no token to keep. That can only be set up for a
-# package that exists: CONTRIBUTING.md has the steps of the first two releases.
+# package that exists: RELEASING.md has the steps of the first two releases.
 name: release
 on:
   push:

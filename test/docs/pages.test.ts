@@ -63,7 +63,7 @@ const namingSources = ["benchmarks", "checking", "quorum-tokens"].map(
   (page) => `docs/maintainers/${page}.md`,
 );
 
-it.each(["CONTRIBUTING.md", "ARCHITECTURE.md", ...namingSources])(
+it.each(["CONTRIBUTING.md", "RELEASING.md", "ARCHITECTURE.md", ...namingSources])(
   "every path that %s names exists",
   (page) => {
     const paths = read(page).match(/(?<=`)(?:packages|test|tools|docs|apps|scripts)\/[\w./-]+(?=`)/g) ?? [];
