@@ -9,9 +9,9 @@ import { promisify } from "node:util";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const execute = promisify(execFile);
 /** The folders whose libraries are installed in this workspace. */
-const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*", "."].flatMap((folders) =>
-  globSync(folders, { cwd: ROOT }),
-);
+const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*"]
+  .flatMap((folders) => globSync(folders, { cwd: ROOT }))
+  .concat(".");
 
 let unpacked: Promise<string> | undefined;
 
