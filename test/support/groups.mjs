@@ -42,12 +42,13 @@ export const SLOW_GROUPS = {
     ],
     quickToo: true,
   },
-  /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them; the Durable Object. */
+  /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them; the Durable Object; the service's routes. */
   servers: {
     files: [
       "packages/dev/testing/node/*.test.ts",
       "test/stores/{redis,upstash}/*.test.ts",
       "packages/dev/gateway/{conformance,engine}/*.test.ts",
+      "packages/service/server/{accounts,history,locks,overview}/*.test.ts",
       "test/{chaos,core/replication}/*.test.ts",
       "test/compat/red*.test.ts",
       "test/core/quorum/*.test.ts",
@@ -67,12 +68,10 @@ export const SLOW_GROUPS = {
       "tools/{quorum-model,simulation}/**/*.test.ts",
     ],
     time: "virtual",
-    programs: [],
   },
   /** What people deploy: the service, the dashboard, the command line and the example apps, each where it runs. */
   apps: {
     files: [
-      "packages/service/server/{accounts,history,locks,overview}/*.test.ts",
       "test/{browser,cli,client,platforms,service/dashboard}/**/*.test.ts",
       "test/service/*.test.ts",
       "test/cron/{over-service,platforms/platforms}.test.ts",
