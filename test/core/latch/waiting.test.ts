@@ -87,7 +87,7 @@ onEveryEngine("latch: waiting", (f) => {
       },
     });
     const wait = latch.wait({ waitMs: 10_000 });
-    await opening.opened;
+    await Promise.race([opening.opened, wait]);
     const looks = network.requests.length;
     await f.client().locks.latch(name, { count: 100 }).countDown(100);
     await wait;
