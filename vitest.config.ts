@@ -1,7 +1,10 @@
 import { fileURLToPath } from "node:url";
-import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { mergeConfig, type TestProjectInlineConfiguration, type ViteUserConfig } from "vitest/config";
 import { ENTRIES } from "./scripts/package/entries.ts";
 import { SLOW_GROUPS } from "./test/support/groups.mjs";
+
+const ROOT = fileURLToPath(new URL(".", import.meta.url));
+const WITH_TESTS = ["packages/cli", "packages/dev", "packages/sdk", "packages/service", "test", "tools"];
 
 /** The examples import the package by its name. Tests run them, like all else, with the sources. */
 const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
@@ -29,7 +32,7 @@ const quick: TestProjectInlineConfiguration = {
   test: {
     ...shared,
     name: "quick",
-    include: ["packages/**/*.test.ts", "{test,tools}/**/*.test.ts"],
+    include: WITH_TESTS.map((folder) => `${folder}/**/*.test.ts`),
     exclude: [
       "**/node_modules/**",
       // Time that leaps would not wait for a process, nor for a client that has a clock of its own turned by hand.
@@ -63,14 +66,23 @@ const slowGroups = Object.entries(SLOW_GROUPS).map(
   }),
 );
 
-export default defineConfig({
-  test: {
-    projects: [quick, ...slowGroups],
-    coverage: {
-      include: ["packages/**/*.{ts,tsx}"],
-      exclude: ["**/*.generated.ts", "**/test-*.ts"],
-      reporter: ["text-summary", "html", "json"],
-      reportOnFailure: true,
+/** Vitest looks for its configuration only in the folder where it starts, so each package with tests has a file that calls this. */
+export function configFor(folder: string): ViteUserConfig {
+  const elsewhere = folder === "." ? [] : WITH_TESTS.filter((other) => other !== folder);
+  return {
+    root: ROOT,
+    test: {
+      projects: [quick, ...slowGroups].map((project) =>
+        mergeConfig(project, { root: ROOT, test: { exclude: elsewhere.map((other) => `${other}/**`) } }),
+      ),
+      coverage: {
+        include: ["packages/**/*.{ts,tsx}"],
+        exclude: ["**/*.generated.ts", "**/test-*.ts", "**/*.config.ts"],
+        reporter: ["text-summary", "html", "json"],
+        reportOnFailure: true,
+      },
     },
-  },
-});
+  };
+}
+
+export default configFor(".");

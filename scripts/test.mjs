@@ -2,7 +2,7 @@
 // with that path or part of one, in whichever group has them. Other arguments go to Vitest.
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
-import { argv, cwd, env } from "node:process";
+import { argv, env } from "node:process";
 import { GROUPS, IN_REAL_TIME } from "../test/support/groups.mjs";
 import { ROOT, run } from "./workspace.mjs";
 import "./setup.mjs";
@@ -14,11 +14,16 @@ if (first === "versions") {
   run("node", "scripts/system-packages.ts", "redis-server");
   run("node", "test/versions/run.ts", ...rest);
 } else if (GROUPS.includes(first)) {
-  run("vitest", "run", "--project", first, ...(first === "timed" ? IN_REAL_TIME : []), ...rest);
+  vitest("--project", first, ...(first === "timed" ? IN_REAL_TIME : []), ...rest);
 } else if (/^[^-]/.test(first) || given.some(isPath)) {
-  run("vitest", "run", ...given.map((word) => (isPath(word) ? fromRoot(word) : word)));
+  vitest(...given.map((word) => (isPath(word) ? fromRoot(word) : word)));
 } else {
-  run("vitest", "run", "--project", "quick", ...(fromRoot(cwd()) ? [`${cwd()}/`] : []), ...given);
+  vitest("--project", "quick", ...given);
+}
+
+/** @param {string[]} args */
+function vitest(...args) {
+  run("vitest", "run", "--config", fromRoot("vitest.config.ts"), ...args);
 }
 
 /** @param {string} word */

@@ -20,6 +20,8 @@ export default function prepareGroup(project: TestProject): void {
   const env = { ...process.env, PATH: [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter) };
   const options = { cwd: root, env, stdio: "inherit", shell: process.platform === "win32" } as const;
 
+  // Tests name files from the root, wherever Vitest was started.
+  process.chdir(root);
   writeScripts();
   project.vitest.vite.watcher.on("change", (file) => file.endsWith(".lua") && writeScriptsOrSayWhy());
   execFileSync("node", ["scripts/system-packages.ts", ...programs], options);
