@@ -17,7 +17,8 @@ export const PLACES: readonly Place[] = Object.entries(HOUSE).flatMap(([room, { 
 );
 
 /** Tests and their helpers may import anything, and only they may import each other. */
-export const FOR_TESTS = /\.test\.tsx?$|\/vitest\.config\.ts$|\/test-[^/]*\.ts$|\/(?:test-support|conformance)\//;
+export const FOR_TESTS =
+  /\.test\.tsx?$|\/vitest\.config\.ts$|\/test-[^/]*\.ts$|\/(?:test-support|conformance)\//;
 /** Files that import no code. */
 const DATA = /\.(?:css|json|svg)$/;
 

@@ -15,7 +15,6 @@ import { Project } from "./projects.ts";
 vi.setConfig({ testTimeout: 10 * 60_000, hookTimeout: 10 * 60_000 });
 
 const PNPM = ["npx", "--yes", manifest.packageManager] as const;
-const LATCH = "packages/sdk/core/lua/latch.lua";
 
 let clone: Project;
 const pnpm = (...args: string[]) => clone.run(...PNPM, ...args);
@@ -35,7 +34,8 @@ async function change(file: string, edit: (text: string) => string): Promise<Asy
   return { [Symbol.asyncDispose]: () => clone.write({ [file]: before }) };
 }
 
-const breakLatch = () => change(LATCH, (lua) => lua.replace("local key =", "error('broken')\nlocal key ="));
+const breakScript = (name: string) =>
+  change(`packages/sdk/core/lua/${name}.lua`, (lua) => lua.replace(/^local /m, "error('broken')\nlocal "));
 
 it("an editor goes from a name to its source", async () => {
   await using editor = await startEditor(clone.folder);
@@ -49,10 +49,23 @@ it("an editor goes from a name to its source", async () => {
 it("a test fails while its script is broken, and passes once it is mended", async () => {
   const test = () => pnpm("test", "test/core/latch/last-poll.test.ts", "--project=quick");
   {
-    await using _ = await breakLatch();
+    await using _ = await breakScript("latch");
     await expect(test()).rejects.toThrow(/Tests +\d+ failed/);
   }
   expect(await test()).toMatch(/Test Files +1 passed/);
+});
+
+it("Vitest uses the Lua on the disk also when it is started in a package", async () => {
+  const test = () => pnpm("--dir=packages/service", "exec", "vitest", "run", "locks/break.test", "--bail=1");
+  {
+    await using _ = await breakScript("acquire");
+    await expect(test()).rejects.toThrow(/Tests +\d+ failed|FAIL +\|servers\|/);
+  }
+  expect(await test()).toMatch(/Test Files +1 passed/);
+});
+
+it("pnpm test in a package leaves out the files of other packages that have the same name", async () => {
+  expect(await pnpm("--filter=@holdfast/sdk", "test", "/options.test")).toMatch(/Test Files +1 passed/);
 });
 
 it("Vitest's watch mode repeats a test when its script changes", async () => {
@@ -68,7 +81,7 @@ it("Vitest's watch mode repeats a test when its script changes", async () => {
   const says = (text: RegExp) => vi.waitFor(() => expect(output).toMatch(text), 2 * 60_000);
   try {
     await says(/PASS +Waiting for file changes/);
-    await using _ = await breakLatch();
+    await using _ = await breakScript("latch");
     await says(/FAIL +Tests failed/);
   } finally {
     process.kill(-Number(watch.pid));
@@ -91,11 +104,11 @@ it("turbo runs the tasks of one package, and repeats its tests only after a chan
   expect(await turbo(...tasks)).toMatch(/@holdfast\/cli:test: +Test Files +\d+ passed/);
   expect(await turbo(...tasks)).toContain("FULL TURBO");
 
-  await using _ = await breakLatch();
+  await using _ = await breakScript("latch");
   expect(await turbo("test")).toContain("@holdfast/cli:test: cache miss");
 });
 
-it("pnpm dev serves locks with a database of its own, and follows a change of the service", async () => {
+it("pnpm dev serves locks with a database of its own, and keeps them while the service and the Lua change", async () => {
   // The standard ports may be in use on this machine.
   const [gatewayPort, port] = [await freePort(), await freePort()];
   await using _ = await change("apps/worker/.dev.vars.example", (text) =>
@@ -105,18 +118,24 @@ it("pnpm dev serves locks with a database of its own, and follows a change of th
   await withWorkerDev(clone.folder, { port, gatewayPort, command: [...PNPM, "dev"] }, async (url) => {
     const [, key = ""] = /^HOLDFAST_API_KEY=(.+)$/m.exec(read("apps/worker/.dev.vars")) ?? [];
     await using locks = createClient({ url, token: key });
-    const lease = await locks.acquire("invoice:42");
+    const lease = await locks.acquire("invoice:42", { ttlMs: 300_000 });
     expect(await locks.tryAcquire("invoice:42")).toBeNull();
-    expect(await lease.release()).toBe("released");
+    expect(await (await fetch(url)).text()).toContain("assets/dashboard-");
 
+    const soon = (check: () => Promise<unknown>) => vi.waitFor(check, { timeout: 60_000, interval: 500 });
     await using _ = await change("packages/service/server/problem.ts", (code) =>
       code.replace("Send the header", "Changed:"),
     );
-    const refusal = async () => (await fetch(`${url}/v1/me`)).text();
-    await vi.waitFor(async () => expect(await refusal()).toContain("Changed"), {
-      timeout: 3 * 60_000,
-      interval: 500,
-    });
+    await soon(async () => expect(await (await fetch(`${url}/v1/me`)).text()).toContain("Changed"));
+
+    const inspect = () =>
+      fetch(`${url}/v1/locks/invoice:42`, { headers: { authorization: `Bearer ${key}` } });
+    {
+      await using _ = await breakScript("inspect");
+      await soon(async () => expect(await (await inspect()).json()).toMatchObject({ code: "refused" }));
+    }
+    await soon(async () => expect((await inspect()).status).toBe(200));
+    expect(await lease.release()).toBe("released");
   });
 });
 

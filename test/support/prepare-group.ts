@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import type { TestProject } from "vitest/node";
-import { writeScripts } from "../../scripts/lua/generate.ts";
+import { watchScripts, writeScripts } from "../../scripts/lua/generate.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -23,19 +23,10 @@ export default function prepareGroup(project: TestProject): void {
   // Tests name files from the root, wherever Vitest was started.
   process.chdir(root);
   writeScripts();
-  project.vitest.vite.watcher.on("change", (file) => file.endsWith(".lua") && writeScriptsOrSayWhy());
+  if (project.vitest.config.watch) watchScripts();
   execFileSync("node", ["scripts/system-packages.ts", ...programs], options);
   if (builds.length === 0) return;
   // Turbo restores a cached build over what is there. The chunks of another commit would stay, and be packed.
   rmSync(join(root, "dist"), { recursive: true, force: true });
   execFileSync("turbo", ["run", ...builds, "--output-logs=errors-only"], options);
-}
-
-/** A script that is half typed must not end the watching. */
-function writeScriptsOrSayWhy(): void {
-  try {
-    writeScripts();
-  } catch (error) {
-    console.error(error);
-  }
 }
