@@ -59,11 +59,16 @@ export function refused(
   return { status, severity, found: error, ...(cure && { cure }) };
 }
 
+/** Whether a refusal is about keys. Redis 7.0 says "one of the keys", and Valkey "a key". */
+export function deniesKeys(error: string): boolean {
+  return /\b(?:keys|access a key)\b/.test(error);
+}
+
 /** The missing right, if the error names it. */
 function missingRight(error: string, namespace: string): string | undefined {
   const [, command] = /the '([\w|]+)' command/.exec(error) ?? [];
   if (command) return `Allow the user +${command}.`;
-  if (/\bkeys\b/.test(error)) return `Allow the user "~${namespace}:*", or choose another --namespace.`;
+  if (deniesKeys(error)) return `Allow the user "~${namespace}:*", or choose another --namespace.`;
   if (/\bchannels?\b/.test(error))
     return `Allow the user "&${namespace}:*": new users of Redis 7 have no access to channels.`;
   return undefined;

@@ -2,11 +2,15 @@ import { randomBytes } from "node:crypto";
 import type { Store } from "@holdfast/sdk";
 import { backgroundWork, waitAtMost } from "../background.ts";
 import type { Database } from "./database.ts";
+import { deniesKeys } from "./finding.ts";
 
 /** How long background work may delay the clean-up, in milliseconds. */
 const SETTLE_MS = 1500;
 const DELETE_LIMIT_MS = 1000;
-const WROTE_NOTHING = /NOPERM.*\bkeys\b|WRONGPASS|NOAUTH|HTTP 40[13]/;
+
+function wroteNothing(error: string): boolean {
+  return /WRONGPASS|NOAUTH|HTTP 40[13]/.test(error) || (error.includes("NOPERM") && deniesKeys(error));
+}
 
 /** Returns the number of remaining keys. */
 async function remove(database: Database, keys: readonly string[]): Promise<number> {
@@ -14,7 +18,7 @@ async function remove(database: Database, keys: readonly string[]): Promise<numb
     const answer = await database.ask(command, DELETE_LIMIT_MS);
     if ("result" in answer) return Number(answer.result);
     // Without access to the keys, nothing was written.
-    return WROTE_NOTHING.test(answer.error) ? 0 : undefined;
+    return wroteNothing(answer.error) ? 0 : undefined;
   };
   try {
     if ((await ask("DEL", ...keys)) !== undefined) return 0;

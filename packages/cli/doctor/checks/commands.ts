@@ -1,7 +1,15 @@
 import { REFUSES_KEY_LOCKING } from "@holdfast/sdk/internal";
 import { KEY_LOCKING } from "@holdfast/sdk/store";
 import { evaluate, readResult } from "../database.ts";
-import { type Check, classifyRefusal, problem, refused, type Status, success } from "../finding.ts";
+import {
+  type Check,
+  classifyRefusal,
+  deniesKeys,
+  problem,
+  refused,
+  type Status,
+  success,
+} from "../finding.ts";
 
 /**
  * Calls each command that the scripts of locks use, in the same way. If it can neither delete keys nor set a TTL, it
@@ -57,7 +65,7 @@ export const commands: Check = {
       "error" in answer ? [answer.error] : (readResult(answer) as string[]).map(context.database.clean);
     if (errors.length === 0) return success(`all ${COMMANDS.length} that locks use, on ${namespace}:*`);
 
-    const keysDenied = errors.some((error) => /\bkeys\b/.test(error));
+    const keysDenied = errors.some(deniesKeys);
     const statuses = new Set<Status>(errors.map(classifyRefusal));
     const status =
       (["not-allowed", "not-supported"] as const).find((known) => statuses.has(known)) ?? "unknown";
