@@ -34,7 +34,7 @@ export async function takeSample(
   minutes: number,
 ): Promise<{ sample: Sample; clients: ClientsFigures[] }> {
   // Resident memory comes first, since the other figures begin with a garbage collection.
-  const resident = Object.entries(pids).map(([name, pid]) => [name, residentMemory(pid)] as const);
+  const resident = Object.entries(pids).map(([name, pid]) => [name, residentMemory(name, pid)] as const);
   const [own, gatewayMemory, workerHeapUsed, engine] = await Promise.all([
     Promise.all([...clients].map(async ([name, host]) => [name, await host.call("figures")] as const)),
     gateway.call("memory"),
@@ -68,8 +68,15 @@ function sum(all: readonly Readonly<Record<string, number>>[]): Record<string, n
 }
 
 /** @throws Error if the process has ended. */
-function residentMemory(pid: number): number {
-  return 1024 * Number(execFileSync("ps", ["-o", "rss=", "-p", String(pid)], { encoding: "utf8" }));
+function residentMemory(name: string, pid: number): number {
+  try {
+    return 1024 * Number(execFileSync("ps", ["-o", "rss=", "-p", String(pid)], { encoding: "utf8" }));
+  } catch (cause) {
+    // This is how ps says that it found no such process.
+    const { status, stderr } = cause as { status?: number; stderr?: string };
+    if (status === 1 && !stderr) throw new Error(`the process ${name} (${pid}) has ended`, { cause });
+    throw cause;
+  }
 }
 
 const TIMEOUT_MS = 5000;
