@@ -4,7 +4,7 @@
  * @typedef {object} SlowGroup
  * @property {readonly string[]} files - A file that several groups name belongs to the last of them.
  * @property {readonly string[]} [but] - Files among them that do not belong to it.
- * @property {"virtual"} [time] - Default: `real`.
+ * @property {"real" | "virtual"} [time] - Default: `real`.
  * @property {true} [quickToo] - Whether `quick` runs these files too, under virtual time.
  * @property {readonly string[]} [programs] - What npm cannot install. Default: `redis-server`.
  * @property {readonly string[]} [builds] - The tasks of turbo that run before it.
