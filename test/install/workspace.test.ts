@@ -59,7 +59,7 @@ it("Vitest uses the Lua on the disk also when it is started in a package", async
   const test = () => pnpm("--dir=packages/service", "exec", "vitest", "run", "locks/break.test", "--bail=1");
   {
     await using _ = await breakScript("acquire");
-    await expect(test()).rejects.toThrow(/Tests +\d+ failed|FAIL +\|servers\|/);
+    await expect(test()).rejects.toThrow(/Tests +\d+ failed/);
   }
   expect(await test()).toMatch(/Test Files +1 passed/);
 });
@@ -132,7 +132,7 @@ it("pnpm dev serves locks with a database of its own, and keeps them while the s
       fetch(`${url}/v1/locks/invoice:42`, { headers: { authorization: `Bearer ${key}` } });
     {
       await using _ = await breakScript("inspect");
-      await soon(async () => expect(await (await inspect()).json()).toMatchObject({ code: "refused" }));
+      await soon(async () => expect(await (await inspect()).text()).toContain("broken"));
     }
     await soon(async () => expect((await inspect()).status).toBe(200));
     expect(await lease.release()).toBe("released");
