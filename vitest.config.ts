@@ -1,10 +1,11 @@
+import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { mergeConfig, type TestProjectInlineConfiguration, type ViteUserConfig } from "vitest/config";
-import { ENTRIES } from "./scripts/package/entries.ts";
+import { ENTRIES, PACKAGES } from "./scripts/package/entries.ts";
 import { SLOW_GROUPS } from "./test/support/groups.mjs";
 
 const ROOT = fileURLToPath(new URL(".", import.meta.url));
-const WITH_TESTS = ["packages/cli", "packages/dev", "packages/sdk", "packages/service", "test", "tools"];
+const WITH_TESTS = [...readdirSync(PACKAGES).map((name) => `packages/${name}`), "test", "tools"];
 
 /** The examples import the package by its name. Tests run them, like all else, with the sources. */
 const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
