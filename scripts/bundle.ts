@@ -1,6 +1,6 @@
+import { dirname } from "node:path";
 import { gzipSync } from "node:zlib";
 import { type InputOptions, type OutputOptions, type Plugin, rolldown } from "rolldown";
-import { ROOT } from "./workspace.mjs";
 
 const ENTRY = "\0entry";
 
@@ -42,7 +42,7 @@ export async function bundledSize(
   const options = {
     external,
     // Only the root finds the package by its name.
-    cwd: ROOT,
+    cwd: dirname(import.meta.dirname),
     // The paths of tsconfig.json would lead to the package's sources instead of its build.
     tsconfig: false,
     // The bundler leaves out an import that it cannot find, which would then seem to cost nothing.
