@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { driftFree } from "../../packages/sdk/core/clock.ts";
 import { anyOf, between, codeAmong, givesUp, type Names } from "./cycles.ts";
 import { EXCLUSIVE, type Holds, sharedNow } from "./exclusion.ts";
 
@@ -28,6 +29,13 @@ interface LeaseBody {
   readonly attemptId: string;
   readonly fence: number;
   readonly expiresAt: number;
+  readonly remainingMs: number;
+  readonly waitedMs: number;
+}
+
+interface CountedLease extends LeaseBody {
+  /** Until when its holder may rely on it, by {@link sharedNow}. */
+  readonly endsAt: number;
 }
 
 interface AcquireBody {
@@ -98,16 +106,19 @@ async function hold(
 }
 
 /** Relies on the lease for `forMs`, or until it expires. */
-async function work({ holds }: HttpActor, lease: LeaseBody, forMs: number): Promise<void> {
+export async function work({ holds }: HttpActor, lease: CountedLease, forMs: number): Promise<void> {
   const from = sharedNow();
-  if (lease.expiresAt <= Date.now()) return;
+  if (lease.endsAt <= from) return;
   await sleep(forMs);
-  const to = sharedNow() - Math.max(0, Date.now() - lease.expiresAt);
+  const to = Math.min(sharedNow(), lease.endsAt);
   holds.add({ name: lease.name, ...EXCLUSIVE, fence: lease.fence, from, to });
 }
 
-async function acquire(actor: HttpActor, name: string, body: AcquireBody, signal?: AbortSignal) {
-  return (await post(actor, name, "acquire", body, signal)).lease as LeaseBody;
+/** Counts the lease as the manual says. `expiresAt` is too late by the time that the database's reply took. */
+export async function acquire(actor: HttpActor, name: string, body: AcquireBody, signal?: AbortSignal) {
+  const sentAt = sharedNow();
+  const lease: LeaseBody = (await post(actor, name, "acquire", body, signal)).lease;
+  return { ...lease, endsAt: sentAt + lease.waitedMs + driftFree(lease.remainingMs) };
 }
 
 async function release(actor: HttpActor, lease: LeaseBody): Promise<void> {

@@ -1,0 +1,30 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { startGateway } from "../../packages/dev/gateway/index.ts";
+import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { lockService } from "../../packages/service/server/index.ts";
+import { namesFor } from "./cycles.ts";
+import { type Hold, Holds, violationsIn } from "./exclusion.ts";
+import { acquire, work } from "./http-cycles.ts";
+import { TOKEN } from "./processes.ts";
+
+it("a client of the HTTP API stops before the next holder begins, even if the database has answered late", async () => {
+  const gateway = await startGateway({ port: 0, tokens: TOKEN, faults: true });
+  onTestFinished(() => gateway.close());
+  const redis = { url: gateway.url, token: TOKEN };
+  const service = lockService({ redis, operatorKey: TOKEN });
+  const locks = createLocks({ store: restStore(redis) });
+  const recorded: Hold[] = [];
+  const holds = new Holds(recorded);
+  const actor = { ...namesFor("http", 1), url: "http://localhost", token: TOKEN, holds, onAnswer() {} };
+
+  const toService = vi.spyOn(globalThis, "fetch");
+  onTestFinished(() => toService.mockRestore());
+  toService.mockImplementationOnce(async (url, init) => service.request(url, init));
+  gateway.faults.inject({ action: "delay-reply", delayMs: 500, times: Number.POSITIVE_INFINITY });
+  const lease = await acquire(actor, "report", { ttlMs: 5000, waitMs: 0 });
+  gateway.faults.clear();
+  await Promise.all([work(actor, lease, 5000), holds.hold(locks.acquire("report", { waitMs: 30_000 }))]);
+
+  expect(recorded).toHaveLength(2);
+  expect(violationsIn(recorded)).toEqual([]);
+});
