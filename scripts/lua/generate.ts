@@ -8,6 +8,21 @@ import { FOLDERS, listLuaFiles, listScripts, type ReadFile, readFile, SDK } from
 
 const HEADER = "// Made from ../lua/**/*.lua before each build and each run of tests. Do not edit.\n";
 
+/** `writeScripts` sets this variable, and Vitest's workers inherit it. */
+const IS_LINKED = "VITEST_LUA_IS_LINKED";
+
+/**
+ * In a folder without a configuration, Vitest runs nothing that links the Lua, so tests would pass on earlier scripts.
+ * The check is marked as pure, so that bundlers drop it. `pnpm check:edge` fails if it stays.
+ */
+const REFUSE_STALE_LUA = `
+/* @__PURE__ */ (() => {
+  const { env } = import.meta as { env?: Record<string, unknown> };
+  if (env?.VITEST && !env.${IS_LINKED})
+    throw new Error("Vitest was started without vitest.config.ts, so the Lua scripts may be out of date. Start it in the root of the repository or of a package.");
+})();
+`;
+
 /** Names the rule, of `commands/acknowledged.ts` in `core` or `runs`, by which replicas must have what was written. */
 const ACKNOWLEDGED = /^--@acknowledged (\w+)$/m;
 /** The script uses keys that are not in KEYS. */
@@ -25,6 +40,7 @@ const sha1 = (text: string) => createHash("sha1").update(text).digest("hex");
 export function writeScripts(): void {
   for (const [path, text] of generate())
     if (!existsSync(new URL(path, SDK)) || readFile(path) !== text) writeFileSync(new URL(path, SDK), text);
+  process.env[IS_LINKED] = "true";
 }
 
 /** Writes them again after each change of the Lua, for as long as this process runs. */
@@ -88,6 +104,7 @@ function scriptsFile(folder: string, scripts: readonly Linked[]): string {
     ...Object.entries(FOLDERS).map(([prefix, other]) =>
       importLine([...sharedPieces(prefix, scripts).keys()], `${other}commands/modules.generated.ts`),
     ),
+    REFUSE_STALE_LUA,
     ...scripts.map(scriptConstant),
   ].join("");
 }

@@ -64,6 +64,12 @@ it("Vitest uses the Lua on the disk also when it is started in a package", async
   expect(await test()).toMatch(/Test Files +1 passed/);
 });
 
+it("Vitest is refused below a package, where it finds no configuration and would run earlier Lua", async () => {
+  await using _ = await breakScript("acquire");
+  const command = `cd packages/service/server && ${PNPM.join(" ")} vitest run locks/break.test.ts`;
+  await expect(clone.run("sh", "-c", command)).rejects.toThrow("the Lua scripts may be out of date");
+});
+
 it("pnpm test in a package leaves out the files of other packages that have the same name", async () => {
   expect(await pnpm("--filter=@holdfast/sdk", "test", "/options.test")).toMatch(/Test Files +1 passed/);
 });

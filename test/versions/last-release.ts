@@ -2,6 +2,7 @@ import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
+import { writeScripts } from "../../scripts/lua/generate.ts";
 import { RELEASES } from "../support/released.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
@@ -23,6 +24,7 @@ process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 const whyLeftOut = await checkOutTests(commit, folder);
 process.chdir(folder);
 
+writeScripts();
 const vitest = await createVitest("test", {
   watch: false,
   project: ["quick", "apps"],

@@ -1,4 +1,7 @@
 import { defineConfig } from "vitest/config";
+import { writeScripts } from "../../scripts/lua/generate.ts";
+
+writeScripts();
 
 export default defineConfig({
   test: {
