@@ -49,7 +49,10 @@ const quick: TestProjectInlineConfiguration = {
 
 const slowGroups = Object.entries(SLOW_GROUPS).map(
   (
-    [name, { files, but = [], time = "real", quickToo, programs = ["redis-server"], builds = [] }],
+    [
+      name,
+      { files, but = [], time = "real", quickToo, programs = ["redis-server"], builds = [], maxWorkers },
+    ],
     i,
     groups,
   ): TestProjectInlineConfiguration => ({
@@ -57,6 +60,7 @@ const slowGroups = Object.entries(SLOW_GROUPS).map(
     test: {
       ...shared,
       name,
+      maxWorkers: maxWorkers ?? shared.maxWorkers,
       include: [...files],
       exclude: ["**/node_modules/**", ...but, ...groups.slice(i + 1).flatMap(([, later]) => later.files)],
       provide: { time, programs, builds },

@@ -6,6 +6,7 @@
  * @property {readonly string[]} [but] - Files among them that do not belong to it.
  * @property {"real" | "virtual"} [time] - Default: `real`.
  * @property {true} [quickToo] - Whether `quick` runs these files too, under virtual time.
+ * @property {number} [maxWorkers] - How many files run at once. Default: 2.
  * @property {readonly string[]} [programs] - What npm cannot install. Default: `redis-server`.
  * @property {readonly string[]} [builds] - The tasks of turbo that run before it.
  */
@@ -41,6 +42,8 @@ export const SLOW_GROUPS = {
       "test/once/close.test.ts",
     ],
     quickToo: true,
+    // They spend most of their time waiting for leases and timeouts.
+    maxWorkers: 4,
   },
   /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them; the Durable Object; the service's routes. */
   servers: {
