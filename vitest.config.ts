@@ -1,11 +1,18 @@
 import { readdirSync } from "node:fs";
+import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { mergeConfig, type TestProjectInlineConfiguration, type ViteUserConfig } from "vitest/config";
+import {
+  configDefaults,
+  mergeConfig,
+  type TestProjectInlineConfiguration,
+  type ViteUserConfig,
+} from "vitest/config";
 import { ENTRIES, PACKAGES } from "./scripts/package/entries.ts";
 import { SLOW_GROUPS } from "./test/support/groups.mjs";
 
 const ROOT = fileURLToPath(new URL(".", import.meta.url));
 const WITH_TESTS = [...readdirSync(PACKAGES).map((name) => `packages/${name}`), "test", "tools"];
+const BUILT = /(?:^|[\\/])(?:dist|\.next|\.wrangler)(?:$|[\\/])|\.generated\.ts$/;
 
 /** The examples import the package by its name. Tests run them, like all else, with the sources. */
 const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
@@ -16,7 +23,11 @@ const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
 const shared = {
   maxWorkers: 2,
   globalSetup: ["test/support/prepare-group.ts"],
-  setupFiles: ["test/support/property-seed.ts", "test/support/each-try.ts"],
+  setupFiles: [
+    "test/support/refuse-unprepared.ts",
+    "test/support/property-seed.ts",
+    "test/support/each-try.ts",
+  ],
   // These end what hangs. Nothing fails for being slow.
   hookTimeout: 120_000,
   testTimeout: 60_000,
@@ -76,7 +87,11 @@ export function configFor(folder: string): ViteUserConfig {
   const elsewhere = folder === "." ? [] : WITH_TESTS.filter((other) => other !== folder);
   return {
     root: ROOT,
+    // `prepare-group.ts` writes these before each run, which must not start the next one.
+    server: { watch: { ignored: (path: string) => BUILT.test(relative(ROOT, path)) } },
     test: {
+      // No test imports a Lua file, so watch mode and `--changed` would not find its tests.
+      forceRerunTriggers: [...configDefaults.forceRerunTriggers, "**/*.lua"],
       projects: [quick, ...slowGroups].map((project) =>
         mergeConfig(project, { root: ROOT, test: { exclude: elsewhere.map((other) => `${other}/**`) } }),
       ),

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build } from "vite";
-import { watchScripts } from "./lua/generate.ts";
+import { watchScripts } from "./lua/watch.ts";
 import { ENTRIES, PACKAGES } from "./package/entries.ts";
 
 // `pnpm dev`: the Worker's own `dev.mjs`, with the sources in place of the built package. Wrangler then follows each change

@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
-import { existsSync, watch, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
+import { fileURLToPath } from "node:url";
 import { KEY_LOCKING } from "../../packages/sdk/core/store/store.ts";
 import { createLinker } from "./link.ts";
 import { camelCase, joinParts, type Piece } from "./pieces.ts";
-import { FOLDERS, listLuaFiles, listScripts, type ReadFile, readFile, SDK } from "./sources.ts";
+import { FOLDERS, listScripts, type ReadFile, readFile, SDK } from "./sources.ts";
 
 const HEADER = "// Made from ../lua/**/*.lua before each build and each run of tests. Do not edit.\n";
 
@@ -36,26 +37,13 @@ interface Linked {
 
 const sha1 = (text: string) => createHash("sha1").update(text).digest("hex");
 
-/** Writes only the files that have changed, so that no watcher starts without a reason. */
-export function writeScripts(): void {
-  for (const [path, text] of generate())
+/** Writes only the files that have changed, so that no watcher starts without a reason. Returns the paths of all. */
+export function writeScripts(): string[] {
+  const files = generate();
+  for (const [path, text] of files)
     if (!existsSync(new URL(path, SDK)) || readFile(path) !== text) writeFileSync(new URL(path, SDK), text);
   process.env[IS_LINKED] = "true";
-}
-
-/** Writes them again after each change of the Lua, for as long as this process runs. */
-export function watchScripts(): void {
-  for (const folder of new Set(listLuaFiles().map((path) => posix.dirname(path))))
-    watch(new URL(folder, SDK), (_, file) => file?.endsWith(".lua") && writeScriptsOrSayWhy()).unref();
-}
-
-/** A script that is half typed must not end the watching. */
-function writeScriptsOrSayWhy(): void {
-  try {
-    writeScripts();
-  } catch (error) {
-    console.error(error);
-  }
+  return [...files.keys()].map((path) => fileURLToPath(new URL(path, SDK)));
 }
 
 /**
