@@ -90,7 +90,8 @@ export const SLOW_GROUPS = {
     files: [
       "test/{e2e,public-surface}/**/*.test.ts",
       "test/docs/{defaults,durable-object-guide,first-mistakes,reference,snippets}.test.ts",
-      "tools/{bench,costs,load,verify}/**/*.test.ts",
+      "tools/{bench,costs,verify}/**/*.test.ts",
+      "tools/load/{http-cycles,load}.test.ts",
     ],
     programs: ["redis-server", "chromium"],
     builds: [WORKER],
