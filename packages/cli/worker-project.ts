@@ -58,12 +58,12 @@ function readTemplate(path: string, packed = path): string {
   return readFileSync(file, "utf8");
 }
 
-/** What a user's project needs of the Worker's package.json. The rest builds and checks it in this repository. */
+/** What a user's project needs of the Worker's package.json. The Worker's own scripts work only in this repository. */
 function wantedManifest(): Manifest {
-  const { scripts, dependencies, devDependencies } = JSON.parse(readTemplate("package.json"));
+  const { dependencies, devDependencies } = JSON.parse(readTemplate("package.json"));
   const { holdfast: _, ...libraries } = dependencies;
   return {
-    scripts: { deploy: scripts.deploy, dev: scripts.serve },
+    scripts: { deploy: "wrangler deploy", dev: "node dev.mjs" },
     dependencies: libraries,
     devDependencies: { wrangler: devDependencies.wrangler },
   };
