@@ -21,7 +21,7 @@ const pnpm = (...args: string[]) => clone.run(...PNPM, ...args);
 const read = (file: string) => readFileSync(join(clone.folder, file), "utf8");
 
 beforeAll(async () => {
-  clone = await Project.create({ NO_COLOR: "1" });
+  clone = await Project.create({ NO_COLOR: "1", WRANGLER_SEND_METRICS: "false" });
   await clone.run("git", "clone", "--quiet", process.cwd(), ".");
   await pnpm("install");
   return () => clone[Symbol.asyncDispose]();
@@ -34,8 +34,11 @@ async function change(file: string, edit: (text: string) => string): Promise<Asy
   return { [Symbol.asyncDispose]: () => clone.write({ [file]: before }) };
 }
 
-const breakScript = (name: string) =>
-  change(`packages/sdk/core/lua/${name}.lua`, (lua) => lua.replace(/^local /m, "error('broken')\nlocal "));
+const breakScript = (name: string, line = "error('broken')") =>
+  change(`packages/sdk/core/lua/${name}.lua`, (lua) => lua.replace(/^local /m, `${line}\nlocal `));
+
+/** A line with which a script does not link. */
+const TYPO = "error('broken'";
 
 it("an editor goes from a name to its source", async () => {
   await using editor = await startEditor(clone.folder);
@@ -74,25 +77,76 @@ it("pnpm test in a package leaves out the files of other packages that have the 
   expect(await pnpm("--filter=@holdfast/sdk", "test", "/options.test")).toMatch(/Test Files +1 passed/);
 });
 
-it("Vitest's watch mode repeats a test when its script changes", async () => {
-  const args = ["vitest", "--watch", "--project=quick", "test/core/latch/last-poll.test.ts"];
-  const watch = spawn("npx", [...PNPM.slice(1), ...args], {
+/** Runs Vitest in watch mode. `nextRun` returns the output of one run. */
+function watch(...args: string[]) {
+  const vitest = spawn("npx", [...PNPM.slice(1), "vitest", "--watch", ...args], {
     cwd: clone.folder,
     env: clone.env,
     detached: true,
   });
-  const ended = once(watch, "close");
+  const ended = once(vitest, "close");
   let output = "";
-  for (const stream of [watch.stdout, watch.stderr]) stream.on("data", (text) => (output += text));
-  const says = (text: RegExp) => vi.waitFor(() => expect(output).toMatch(text), 2 * 60_000);
-  try {
-    await says(/PASS +Waiting for file changes/);
-    await using _ = await breakScript("latch");
-    await says(/FAIL +Tests failed/);
-  } finally {
-    process.kill(-Number(watch.pid));
-    await ended;
+  for (const stream of [vitest.stdout, vitest.stderr]) stream.on("data", (text) => (output += text));
+  return {
+    async nextRun() {
+      await vi.waitFor(() => expect(output).toMatch(/(?:Waiting|Watching) for file changes/), 3 * 60_000);
+      const run = output;
+      output = "";
+      return run;
+    },
+    async [Symbol.asyncDispose]() {
+      process.kill(-Number(vitest.pid));
+      await ended;
+    },
+  };
+}
+
+it("Vitest's watch mode repeats a test when its script changes, and fails it while that does not link", async () => {
+  await using vitest = watch("--project=quick", "test/core/latch/last-poll.test.ts");
+  expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
+  for (const [line, failure] of [
+    ["error('broken')", /Tests +\d+ failed/],
+    [TYPO, /could not be prepared.*latch\.lua/],
+  ] as const) {
+    {
+      await using _ = await breakScript("latch", line);
+      const run = await vitest.nextRun();
+      expect(run).toMatch(/FAIL +Tests failed/);
+      expect(run).toMatch(failure);
+    }
+    expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
   }
+});
+
+it("Vitest's watch mode builds the Worker again for a test that runs it", async () => {
+  await using vitest = watch("test/e2e/worker.test.ts", "--bail=1");
+  expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
+  await using _ = await breakScript("acquire");
+  expect(await vitest.nextRun()).toMatch(/Tests +\d+ failed/);
+});
+
+it("Vitest's --changed finds the tests of a changed script", async () => {
+  await using _ = await breakScript("latch");
+  const files = await pnpm("vitest", "list", "--changed", "--filesOnly", "--project=quick", "core/latch");
+  expect(files).toContain("test/core/latch/last-poll.test.ts");
+});
+
+it("pnpm test runs a file in each package that has tests", async () => {
+  const tests = (await clone.run("git", "ls-files", "*.test.ts")).trim().split("\n");
+  const folders = new Set(tests.map((file) => /^(?:packages\/)?[^/]+/.exec(file)?.[0]));
+  // Where the script is missing, `pnpm test` says nothing and succeeds.
+  for (const folder of folders) expect(read(`${folder}/package.json`), folder).toContain("scripts/test.mjs");
+  expect(await pnpm("--dir=tools", "test", "load/options.test.ts")).toMatch(/Test Files +1 passed/);
+});
+
+it("the Worker's own build and deploy use the Lua on the disk, whatever was built before", async () => {
+  {
+    await using _ = await breakScript("acquire");
+    await pnpm("--dir=apps/worker", "build");
+    expect(read("apps/worker/dist/index.js")).toContain("error('broken')");
+  }
+  await pnpm("--dir=apps/worker", "run", "deploy", "--dry-run", "--outdir=dist");
+  expect(read("apps/worker/dist/index.js")).not.toContain("error('broken')");
 });
 
 it("pnpm test finds a file of a slow group, also from its package and by a part of its name", async () => {
@@ -134,11 +188,17 @@ it("pnpm dev serves locks with a database of its own, and keeps them while the s
     );
     await soon(async () => expect(await (await fetch(`${url}/v1/me`)).text()).toContain("Changed"));
 
-    const inspect = () =>
-      fetch(`${url}/v1/locks/invoice:42`, { headers: { authorization: `Bearer ${key}` } });
+    const inspect = (signal: AbortSignal | null = null) =>
+      fetch(`${url}/v1/locks/invoice:42`, { headers: { authorization: `Bearer ${key}` }, signal });
     {
       await using _ = await breakScript("inspect");
       await soon(async () => expect(await (await inspect()).text()).toContain("broken"));
+    }
+    await soon(async () => expect((await inspect()).status).toBe(200));
+    {
+      // Wrangler holds requests while it cannot build.
+      await using _ = await breakScript("inspect", TYPO);
+      await soon(() => expect(inspect(AbortSignal.timeout(5000))).rejects.toThrow("timeout"));
     }
     await soon(async () => expect((await inspect()).status).toBe(200));
     expect(await lease.release()).toBe("released");
