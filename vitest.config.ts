@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import {
   configDefaults,
   mergeConfig,
+  type Plugin,
   type TestProjectInlineConfiguration,
   type ViteUserConfig,
 } from "vitest/config";
@@ -82,11 +83,20 @@ const slowGroups = Object.entries(SLOW_GROUPS).map(
   }),
 );
 
+/** Vitest starts no run for a deleted file, and ignores that file from then on, also when git brings it back. */
+const deletedLua: Plugin = {
+  name: "deleted-lua",
+  configureServer({ watcher }) {
+    watcher.prependListener("unlink", (path) => path.endsWith(".lua") && watcher.emit("change", path));
+  },
+};
+
 /** Vitest looks for its configuration only in the folder where it starts, so each package with tests has a file that calls this. */
 export function configFor(folder: string): ViteUserConfig {
   const elsewhere = folder === "." ? [] : WITH_TESTS.filter((other) => other !== folder);
   return {
     root: ROOT,
+    plugins: [deletedLua],
     // `prepare-group.ts` writes these before each run, which must not start the next one.
     server: { watch: { ignored: (path: string) => BUILT.test(relative(ROOT, path)) } },
     test: {
