@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, it, vi } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
@@ -31,6 +32,13 @@ beforeAll(async () => {
 async function change(file: string, edit: (text: string) => string): Promise<AsyncDisposable> {
   const before = read(file);
   await clone.write({ [file]: edit(before) });
+  return { [Symbol.asyncDispose]: () => clone.write({ [file]: before }) };
+}
+
+/** Removes a file of the clone until the end of the block. */
+async function remove(file: string): Promise<AsyncDisposable> {
+  const before = read(file);
+  await rm(join(clone.folder, file));
   return { [Symbol.asyncDispose]: () => clone.write({ [file]: before }) };
 }
 
@@ -104,12 +112,13 @@ function watch(...args: string[]) {
 it("Vitest's watch mode repeats a test when its script changes, and fails it while that does not link", async () => {
   await using vitest = watch("--project=quick", "test/core/latch/last-poll.test.ts");
   expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
-  for (const [line, failure] of [
-    ["error('broken')", /Tests +\d+ failed/],
-    [TYPO, /could not be prepared.*latch\.lua/],
+  for (const [spoil, failure] of [
+    [() => breakScript("latch"), /Tests +\d+ failed/],
+    [() => breakScript("latch", TYPO), /could not be prepared.*latch\.lua/],
+    [() => remove("packages/sdk/core/lua/lib/clock.lua"), /could not be prepared.*clock/],
   ] as const) {
     {
-      await using _ = await breakScript("latch", line);
+      await using _ = await spoil();
       const run = await vitest.nextRun();
       expect(run).toMatch(/FAIL +Tests failed/);
       expect(run).toMatch(failure);
@@ -118,11 +127,13 @@ it("Vitest's watch mode repeats a test when its script changes, and fails it whi
   }
 });
 
-it("Vitest's watch mode builds the Worker again for a test that runs it", async () => {
+it("Vitest's watch mode builds the Worker again for a test that runs it, and caches no such build", async () => {
   await using vitest = watch("test/e2e/worker.test.ts", "--bail=1");
   expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
   await using _ = await breakScript("acquire");
   expect(await vitest.nextRun()).toMatch(/Tests +\d+ failed/);
+  const plan = await pnpm("turbo", "run", "//#bundle", "--dry");
+  expect(/^\/\/#bundle$.*?Cached \(Local\) += (\w+)/ms.exec(plan)?.[1]).toBe("false");
 });
 
 it("Vitest's --changed finds the tests of a changed script", async () => {
@@ -139,14 +150,13 @@ it("pnpm test runs a file in each package that has tests", async () => {
   expect(await pnpm("--dir=tools", "test", "load/options.test.ts")).toMatch(/Test Files +1 passed/);
 });
 
-it("the Worker's own build and deploy use the Lua on the disk, whatever was built before", async () => {
+it("the Worker's own deploy builds the Lua on the disk, and its own build refuses a package with other Lua", async () => {
   {
     await using _ = await breakScript("acquire");
-    await pnpm("--dir=apps/worker", "build");
+    await pnpm("--dir=apps/worker", "run", "deploy", "--dry-run", "--outdir=dist");
     expect(read("apps/worker/dist/index.js")).toContain("error('broken')");
   }
-  await pnpm("--dir=apps/worker", "run", "deploy", "--dry-run", "--outdir=dist");
-  expect(read("apps/worker/dist/index.js")).not.toContain("error('broken')");
+  await expect(pnpm("--dir=apps/worker", "build")).rejects.toThrow("does not have the Lua on the disk");
 });
 
 it("pnpm test finds a file of a slow group, also from its package and by a part of its name", async () => {

@@ -44,5 +44,8 @@ function prepare(project: TestProject): void {
   if (builds.length === 0) return;
   // Turbo restores a cached build over what is there. The chunks of another commit would stay, and be packed.
   rmSync(join(root, "dist"), { recursive: true, force: true });
-  execFileSync("turbo", ["run", ...builds, "--output-logs=errors-only"], options);
+  // In watch mode, files are saved during the build, which turbo would cache under the hash of their earlier contents.
+  const cache = project.vitest.config.watch ? ["--cache=local:r"] : [];
+  execFileSync("turbo", ["run", ...builds, ...cache, "--output-logs=errors-only"], options);
+  execFileSync("node", ["scripts/check-built-lua.ts"], options);
 }

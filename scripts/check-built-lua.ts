@@ -1,0 +1,17 @@
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { generate } from "./lua/generate.ts";
+
+// Fails unless the built package has the Lua that is on the disk. It may be from an earlier build, or from one that turbo
+// has cached although a script was saved meanwhile.
+
+const DIST = join(import.meta.dirname, "../dist");
+
+const built = globSync("*.js", { cwd: DIST }).map((file) => readFileSync(join(DIST, file), "utf8"));
+const digests = [...generate().values()].join().match(/\b[0-9a-f]{40}\b/g) ?? [];
+if (!digests.every((digest) => built.some((code) => code.includes(digest)))) {
+  console.error(
+    "The package in dist/ does not have the Lua on the disk. Run `pnpm build --force` at the root.",
+  );
+  process.exit(1);
+}
