@@ -10,6 +10,7 @@ import {
 } from "vitest/config";
 import { ENTRIES, PACKAGES } from "./scripts/package/entries.ts";
 import { SLOW_GROUPS } from "./test/support/groups.mjs";
+import { LongestFirst } from "./test/support/longest-first.ts";
 
 const ROOT = fileURLToPath(new URL(".", import.meta.url));
 const WITH_TESTS = [...readdirSync(PACKAGES).map((name) => `packages/${name}`), "test", "tools"];
@@ -102,6 +103,7 @@ export function configFor(folder: string): ViteUserConfig {
     test: {
       // No test imports a Lua file, so watch mode and `--changed` would not find its tests.
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, "**/*.lua"],
+      sequence: { sequencer: LongestFirst },
       projects: [quick, ...slowGroups].map((project) =>
         mergeConfig(project, { root: ROOT, test: { exclude: elsewhere.map((other) => `${other}/**`) } }),
       ),

@@ -6,7 +6,7 @@
  * @property {readonly string[]} [but] - Files among them that do not belong to it.
  * @property {"real" | "virtual"} [time] - Default: `real`.
  * @property {true} [quickToo] - Whether `quick` runs these files too, under virtual time.
- * @property {number} [maxWorkers] - How many files run at once. Default: 2.
+ * @property {number} [maxWorkers] - How many files run at once. Default: 2. More for tests that mostly wait.
  * @property {readonly string[]} [programs] - What npm cannot install. Default: `redis-server`.
  * @property {readonly string[]} [builds] - The tasks of turbo that run before it.
  */
@@ -42,7 +42,6 @@ export const SLOW_GROUPS = {
       "test/once/close.test.ts",
     ],
     quickToo: true,
-    // They spend most of their time waiting for leases and timeouts.
     maxWorkers: 4,
   },
   /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them; the Durable Object; the service's routes. */
@@ -58,6 +57,7 @@ export const SLOW_GROUPS = {
       "test/core/{acl,misuse}.test.ts",
       "test/stores/durable-object/**/*.test.ts",
     ],
+    maxWorkers: 3,
   },
   /** Under virtual time: many seeds, the mutants and models that check the checks, and released versions beside this one. */
   simulation: {
@@ -84,6 +84,7 @@ export const SLOW_GROUPS = {
     ],
     programs: ["redis-server", ...BROWSERS],
     builds: ["build"],
+    maxWorkers: 3,
   },
   /** What developers use: the built packages, `npm start`, the code in the documents, and the programs that measure. */
   tools: {
