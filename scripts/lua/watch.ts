@@ -12,7 +12,8 @@ export function watchScripts(): void {
     try {
       writeScripts();
     } catch (error) {
-      // The message is no TypeScript, so wrangler shows it and holds all requests, in place of serving the earlier Lua.
+      console.error(String(error));
+      // This text does not compile, so wrangler holds all requests and does not serve the earlier Lua.
       writeFileSync(scriptsOfLocks, `The Lua does not link. ${error}\n`);
     }
   });
