@@ -8,7 +8,13 @@ import {
   startRedisCluster,
 } from "../../../packages/dev/testing/node/index.ts";
 import { survey } from "../../../packages/sdk/core/commands/index.ts";
-import { createGuard, createLocks, type Locks, type Store } from "../../../packages/sdk/core/index.ts";
+import {
+  createGuard,
+  createLocks,
+  HoldfastError,
+  type Locks,
+  type Store,
+} from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.ts";
 import { clusterStores, testClients } from "./clients.ts";
 
@@ -64,7 +70,11 @@ describe.each(Object.entries(clusterStores(clients)))("%s on a cluster", (kind, 
     let blockReplies = false;
     const waiting = names.map(async (name) => {
       const store = await make(cluster);
-      const run: Store["run"] = (...args) => (blockReplies ? new Promise(() => {}) : store.run(...args));
+      const run: Store["run"] = async (...args) => {
+        // The poll that follows the subscription may come this late. It must end, as a request to a real store does.
+        if (blockReplies) throw new HoldfastError("unavailable", "the store did not answer.");
+        return store.run(...args);
+      };
       // A lease within the claim window needs no confirmation.
       const options = { waitMs: 15_000, ttlMs: 15_000, claimMs: 15_000 };
       return createLocks({ store: { ...store, run } }).acquire(name, options);
