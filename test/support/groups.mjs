@@ -57,7 +57,6 @@ export const SLOW_GROUPS = {
       "test/core/{acl,misuse}.test.ts",
       "test/stores/durable-object/**/*.test.ts",
     ],
-    maxWorkers: 3,
   },
   /** Under virtual time: many seeds, the mutants and models that check the checks, and released versions beside this one. */
   simulation: {
