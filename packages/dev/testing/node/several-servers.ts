@@ -100,7 +100,9 @@ async function until(holds: () => Promise<boolean>, problem: string): Promise<vo
 }
 
 async function knowsAll({ port }: RedisServer, count: number): Promise<boolean> {
-  const info = await exchange(port, "CLUSTER INFO\r\n");
+  const info = await exchange(port, "CLUSTER INFO\r\nCLUSTER LINKS\r\n");
+  // Until a node knows whose each incoming link is, it drops what is published over that link.
+  if ((info.match(/^from\r$/gm) ?? []).length < count - 1) return false;
   return [
     "cluster_state:ok",
     `cluster_slots_ok:${SLOTS}`,
