@@ -101,7 +101,7 @@ async function until(holds: () => Promise<boolean>, problem: string): Promise<vo
 
 async function knowsAll({ port }: RedisServer, count: number): Promise<boolean> {
   const info = await exchange(port, "CLUSTER INFO\r\nCLUSTER LINKS\r\n");
-  // Until a node knows whose each incoming link is, it drops what is published over that link.
+  // A node drops published messages from an incoming link until it has identified the sender.
   if ((info.match(/^from\r$/gm) ?? []).length < count - 1) return false;
   return [
     "cluster_state:ok",
