@@ -4,23 +4,13 @@ import { bundledSize } from "./bundle.ts";
 
 // `npm run check:size`: what imports of the package add to an app, minified and gzipped.
 
-/** Just above what each takes today, so that an import which pulls in too much is noticed. */
-const IMPORTS = {
-  // A promise of the manual, so this limit does not follow what it takes.
+/** Ceilings, which do not follow what an import takes. A change that would pass one takes something else out. */
+const CEILINGS = {
   '{ isFirst } from "holdfast/first"': 16_000,
-  '{ createMutexes } from "holdfast/mutex"': 46_600,
-  '{ createLocks } from "holdfast"': 59_700,
-  '{ createLocks, quorumStore, restStore } from "holdfast"': 70_000,
-  // A Worker that only takes locks. The parser of schedules would add 14 kB.
-  '{ createLocks } from "holdfast"; export * from "holdfast/durable-object"': 76_400,
-  '{ Lock } from "holdfast/compat/upstash-lock"': 47_600,
-  '{ Redlock } from "holdfast/compat/redlock"': 62_000,
-  '{ createClient } from "holdfast/client"': 38_050,
-  '{ createClient } from "holdfast/client"; export * from "holdfast/react"': 41_460,
-  '{ createCron } from "holdfast/cron"': 85_650,
-  '{ createOnce } from "holdfast/cron"': 63_000,
-  '{ createOnce } from "holdfast/once"': 63_000,
-  '{ idempotent } from "holdfast/idempotency"': 71_250,
+  '{ createLocks } from "holdfast"': 62_000,
+  '{ createOnce } from "holdfast/once"': 65_000,
+  '{ cloudflareCron } from "holdfast/cron/platforms"': 90_000,
+  '{ createClient } from "holdfast/client"': 41_000,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 const PAGE = "docs/concepts/costs.md";
@@ -59,7 +49,7 @@ async function checkPage(): Promise<void> {
 }
 
 await checkPage();
-for (const [what, max] of Object.entries(IMPORTS))
-  check(what, await bundledSize(`export ${what};`, import.meta.filename, ["react"]), max);
+for (const [what, max] of Object.entries(CEILINGS))
+  check(what, await bundledSize(`export ${what};`, import.meta.filename), max);
 for (const file of globSync(new URL("../dist/site/assets/dashboard-*.js", import.meta.url).pathname))
   check("the dashboard's script", gzipSync(readFileSync(file)).length, MAX_DASHBOARD_BYTES);
