@@ -56,6 +56,24 @@ whereVersionsContend("a released version beside the current `once`", (f, version
     }
   });
 
+  it("runs again after a 404 that `remember` has declined, and its own result then stands", async () => {
+    const [{ released, current }, key, again] = [connect(), f.name(), vi.fn()];
+    const notFound = () => new Response(null, { status: 404 });
+    const options = { remember: () => false };
+    await current(key, notFound, options);
+    await current(key, () => Promise.reject(notFound()), options).catch(() => {});
+    expect(await released(key, () => "own")).toMatchObject({ outcome: "ran" });
+    expect(await current(key, again, options)).toEqual({ outcome: "remembered", result: "own" });
+  });
+
+  it("does not run again after a 500 that `remember` has kept", async () => {
+    const [{ released, current }, key, again] = [connect(), f.name(), vi.fn()];
+    await current(key, () => new Response("half done", { status: 500 }), { remember: () => true });
+    // The first releases reject for a stored response.
+    await released(key, again).catch((error) => expect(error.message).toMatch(/too long/));
+    expect(again).not.toHaveBeenCalled();
+  });
+
   it("has its failure shared without the details of an earlier one", async () => {
     const [{ released, current }, key, began] = [connect(), f.name(), gate()];
     await current(key, () => Promise.reject({ code: "earlier" })).catch(() => {});
