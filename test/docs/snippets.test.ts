@@ -81,6 +81,7 @@ const OPTIONS = {
   "@types/deno": { ...BUNDLED, types: ["deno"], lib: [...LIB, "DOM"] },
   "@cloudflare/workers-types": { ...BUNDLED, types: ["@cloudflare/workers-types"] },
   next: { ...BUNDLED, types: ["node"], lib: [...LIB, "DOM"], skipLibCheck: true },
+  ai: { ...BUNDLED, types: ["node"], lib: [...LIB, "DOM"], skipLibCheck: true },
 };
 
 /** What SvelteKit and Nuxt generate in a reader's project. */

@@ -55,6 +55,7 @@ export const SLOW_GROUPS = {
       "test/compat/red*.test.ts",
       "test/core/quorum/*.test.ts",
       "test/core/{acl,misuse}.test.ts",
+      "test/docs/chat-guide.test.ts",
       "test/stores/durable-object/**/*.test.ts",
     ],
   },

@@ -1,0 +1,54 @@
+import type { LanguageModel, UIMessage } from "ai";
+import { MockLanguageModelV4 } from "ai/test";
+
+// What a reader puts around the module of the chat guide, for Node and workerd alike. Its threads and the words of its
+// model come from a server of the test.
+
+interface Guide {
+  answer(thread: object, message: UIMessage, model: LanguageModel): Promise<Response>;
+  stop(threadId: string): Promise<Response>;
+}
+
+async function fetchOk(url: string, init?: RequestInit): Promise<Response> {
+  const response = await fetch(url, init);
+  if (!response.ok) throw new Error(`the test's server answered ${response.status}`);
+  return response;
+}
+
+function modelAt(url: string): LanguageModel {
+  return new MockLanguageModelV4({
+    async doStream({ abortSignal }) {
+      const { body } = await fetchOk(url, { signal: abortSignal ?? null });
+      const id = "text";
+      const toParts = new TransformStream({
+        start: (parts) => parts.enqueue({ type: "text-start", id }),
+        transform: (chunk, parts) =>
+          parts.enqueue({ type: "text-delta", id, delta: new TextDecoder().decode(chunk) }),
+        flush(parts) {
+          parts.enqueue({ type: "text-end", id });
+          const usage = { inputTokens: {}, outputTokens: {} };
+          parts.enqueue({ type: "finish", finishReason: { unified: "stop" }, usage });
+        },
+      });
+      return { stream: (body as ReadableStream).pipeThrough(toParts) };
+    },
+  });
+}
+
+/** A request with a text is a message, and one without is the stop button. */
+export function chatApp({ answer, stop }: Guide, backend: string) {
+  return async (request: Request): Promise<Response> => {
+    const { id, text } = (await request.json()) as { id: string; text?: string };
+    if (text === undefined) return stop(id);
+    const thread = {
+      id,
+      load: async () => (await fetchOk(`${backend}/load/${id}`)).json(),
+      save: (messages: UIMessage[]) =>
+        fetchOk(`${backend}/save/${id}`, { method: "PUT", body: JSON.stringify(messages) }),
+    };
+    const message: UIMessage = { id: text, role: "user", parts: [{ type: "text", text }] };
+    return answer(thread, message, modelAt(`${backend}/model/${id}`)).catch(
+      (error) => new Response(error.code ?? error.message, { status: 500 }),
+    );
+  };
+}

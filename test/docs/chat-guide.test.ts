@@ -1,0 +1,227 @@
+import { readFileSync } from "node:fs";
+import type { ServerResponse } from "node:http";
+import { json } from "node:stream/consumers";
+import { getRequestListener } from "@hono/node-server";
+import type { UIMessage } from "ai";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { bundleApp } from "../support/bundle.ts";
+import { onRealEngine, TOKEN } from "../support/fixture.ts";
+import { type Serving, serve } from "../support/serve.ts";
+import { deployedCompatibility } from "../support/worker.ts";
+import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
+import { chatApp } from "./chat-app.ts";
+import { modulesOf } from "./page-modules.ts";
+
+// The module of the chat guide, as printed, with the real AI SDK, over HTTP.
+
+const PAGE = "docs/guides/chat.md";
+const { path, write } = modulesOf([PAGE]);
+const PATIENCE = { timeout: 20_000, interval: 50 };
+const NAMESPACE = "staging";
+
+type Start = (env: Record<string, string>, backend: string) => Promise<RunningWorker>;
+
+const inNode: Start = async (env, backend) => {
+  for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
+  vi.spyOn(console, "error").mockImplementation(() => {});
+  const app = chatApp(await import(path("chat.ts")), backend);
+  return serve(getRequestListener(app, { overrideGlobalObjects: false }));
+};
+
+const inWorkerd: Start = async (env, backend) => {
+  const page = readFileSync(new URL(`../../${PAGE}`, import.meta.url), "utf8");
+  const [forWorkers = ""] = /^import .* "cloudflare:workers";[^`]+/m.exec(page) ?? [];
+  write("chat-worker.ts", readFileSync(path("chat.ts"), "utf8").replace(/^const locks = .*/m, forWorkers));
+  const main = `import * as guide from "./chat-worker.ts";
+    import { chatApp } from "../chat-app.ts";
+    export default { fetch: chatApp(guide, "${backend}") };`;
+  const modules = new Map([["index.js", await bundleApp(write("worker.js", main), "browser")]]);
+  return startWorkerd({ name: "chat", modules, env, compatibility: await deployedCompatibility() });
+};
+
+interface Thread {
+  messages: UIMessage[];
+  /** The model's answers, which go on until the test ends them. */
+  readonly runs: ServerResponse[];
+  failsOnce: string | undefined;
+}
+
+const threads = new Map<string, Thread>();
+
+const startBackend = () =>
+  serve(async (request, response) => {
+    const [, step, id = ""] = String(request.url).split("/");
+    const thread = threads.get(id) as Thread;
+    if (step === thread.failsOnce) {
+      thread.failsOnce = undefined;
+      response.writeHead(503).end();
+    } else if (step === "model") {
+      thread.runs.push(response);
+      response.write("Hello");
+    } else {
+      if (step === "save") thread.messages = (await json(request)) as UIMessage[];
+      response.end(JSON.stringify(thread.messages));
+    }
+  });
+
+onRealEngine("the chat guide", (f) => {
+  describe.each([
+    ["Node", inNode],
+    ["workerd", inWorkerd],
+  ])("in %s", { timeout: 60_000 }, (_, start) => {
+    let backend: Serving;
+    let app: RunningWorker;
+    beforeAll(async () => {
+      backend = await startBackend();
+      const database = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
+      app = await start({ ...database, HOLDFAST_NAMESPACE: NAMESPACE }, backend.url);
+    }, 60_000);
+    afterAll(async () => {
+      await Promise.all([app.stop(), backend.stop()]);
+      vi.unstubAllEnvs();
+      vi.restoreAllMocks();
+    });
+    const startOutage = () =>
+      f.gateway.faults.inject({ action: "status", status: 503, times: Number.POSITIVE_INFINITY });
+
+    async function channelsLike(pattern: string): Promise<string[]> {
+      const body = JSON.stringify(["PUBSUB", "CHANNELS", pattern]);
+      const reply = await fetch(f.gateway.url, {
+        method: "POST",
+        headers: { authorization: `Bearer ${TOKEN}` },
+        body,
+      });
+      return ((await reply.json()) as { result: string[] }).result;
+    }
+
+    function openChat(failsOnce?: string) {
+      const id = f.name();
+      const thread: Thread = { messages: [], runs: [], failsOnce };
+      threads.set(id, thread);
+      const { locks } = f.client({ namespace: NAMESPACE });
+      const lock = `chat:${id}`;
+      const post = (text?: string) => fetch(app.url, { method: "POST", body: JSON.stringify({ id, text }) });
+      const holder = async () => (await locks.inspect(lock)).holders[0];
+      return {
+        lock,
+        runs: thread.runs,
+        post,
+        holder,
+        send: async (text: string) => follow(await post(text)),
+        follow,
+        stopChannels: () => channelsLike(`*chat-stop*${id}*`),
+        takeLockAway: () => locks.forceRelease(lock),
+        becomesFree: () => vi.waitFor(async () => expect(await holder()).toBeUndefined(), PATIENCE),
+        saved: () =>
+          thread.messages.flatMap(({ parts }) => parts.flatMap((part) => ("text" in part ? part.text : []))),
+      };
+
+      /** Resolves when the model's first word has arrived. */
+      async function follow({ status, body }: Response) {
+        expect(status).toBe(200);
+        const [received, tab] = [[] as Uint8Array[], new AbortController()];
+        const screen = new WritableStream({ write: (chunk) => void received.push(chunk) });
+        const ended = body
+          ?.pipeTo(screen, { signal: tab.signal })
+          .then(() => `${Buffer.concat(received)}`, String);
+        await vi.waitFor(() => expect(`${Buffer.concat(received)}`).toContain("Hello"), PATIENCE);
+        const model = thread.runs.at(-1) as ServerResponse;
+        async function finish() {
+          model.end(" there");
+          expect(await ended).toContain("[DONE]");
+        }
+        return { model, ended, finish, leave: () => tab.abort() };
+      }
+    }
+
+    it("answers one of three messages at once, and the next as soon as that answer has ended", async () => {
+      const chat = openChat();
+      const all = await Promise.all([1, 2, 3].map(() => chat.post("one")));
+      expect(all.map(({ status }) => status).sort()).toEqual([200, 409, 409]);
+      await (await chat.follow(all.find(({ ok }) => ok) as Response)).finish();
+      await (await chat.send("two")).finish();
+      expect(chat.saved()).toEqual(["one", "Hello there", "two", "Hello there"]);
+      expect(chat.runs).toHaveLength(2);
+    });
+
+    it.each(["load", "model"])("reports an error of the step %s, and frees the thread", async (step) => {
+      const chat = openChat(step);
+      expect(await (await chat.post("one")).text()).toMatch(/answered 503|"type":"error"/);
+      await (await chat.send("two")).finish();
+    });
+
+    it.each(["the model breaks off", "saving fails"])(
+      "frees the thread and ends the wait for the stop button if %s",
+      async (trouble) => {
+        const chat = openChat(trouble === "saving fails" ? "save" : undefined);
+        const { model, ended } = await chat.send("one");
+        await vi.waitFor(async () => expect(await chat.stopChannels()).toHaveLength(1), PATIENCE);
+        if (trouble === "saving fails") model.end();
+        else model.destroy();
+        await vi.waitFor(async () => expect(await chat.stopChannels()).toEqual([]), PATIENCE);
+        expect(await ended).not.toContain("[DONE]");
+        await (await chat.send("two")).finish();
+      },
+    );
+
+    it("renews the lock of a slow run after a reload, and saves its whole answer", async () => {
+      const chat = openChat();
+      const { model, leave } = await chat.send("one");
+      leave();
+      model.write(" from");
+      await vi.waitFor(async () => expect((await chat.holder())?.renewedAt).toBeDefined(), PATIENCE);
+      expect((await chat.post("two")).status).toBe(409);
+      model.end(" afar");
+      await chat.becomesFree();
+      expect(chat.saved()).toEqual(["one", "Hello from afar"]);
+    });
+
+    it.each(["open", "reloaded"])("stops only the current run, whose tab is %s", async (tab) => {
+      const chat = openChat();
+      expect((await chat.post()).status).toBe(204);
+      const { model, ended, leave } = await chat.send("one");
+      if (tab === "reloaded") leave();
+      await chat.post();
+      if (tab === "reloaded") await chat.becomesFree();
+      else expect(await ended).toContain('"type":"abort"');
+      await (await chat.send("two")).finish();
+      expect(model.destroyed).toBe(true);
+      expect(chat.saved()).toEqual(["one", "Hello", "two", "Hello there"]);
+    });
+
+    it("stops a run that has lost its lease, and keeps what the next one has saved", async () => {
+      const chat = openChat();
+      const { model, ended } = await chat.send("one");
+      await chat.takeLockAway();
+      await (await chat.send("two")).finish();
+      expect(await ended).not.toContain("[DONE]");
+      await vi.waitFor(() => expect(model.destroyed).toBe(true), PATIENCE);
+      await (await chat.send("three")).finish();
+      expect(chat.saved()).toEqual(["two", "Hello there", "three", "Hello there"]);
+    });
+
+    it("is not kept out by the same thread of another namespace", async () => {
+      const chat = openChat();
+      await using _production = await f.client({ namespace: "production" }).locks.acquire(chat.lock);
+      const run = await chat.send("one");
+      expect(await chat.holder()).toBeDefined();
+      await run.finish();
+    });
+
+    it("delivers and saves an answer during which the database goes down", async () => {
+      const chat = openChat();
+      const run = await chat.send("one");
+      startOutage();
+      await run.finish();
+      expect(chat.saved()).toEqual(["one", "Hello there"]);
+      f.gateway.faults.clear();
+      await chat.becomesFree();
+    });
+
+    it("calls no model while the database is down", async () => {
+      const chat = openChat();
+      startOutage();
+      expect([await (await chat.post("one")).text(), chat.runs]).toEqual(["unavailable", []]);
+    });
+  });
+});
