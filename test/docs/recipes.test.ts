@@ -88,7 +88,7 @@ onEveryEngine("recipes", (f) => {
     expect(refresh).toHaveBeenCalledOnce();
   });
 
-  it("a server that stops during a slow refresh saves the rotated token, and its successor uses that one", async () => {
+  it("a server that stops during a slow refresh saves the rotated token, and its successor needs no refresh", async () => {
     const [stopping, successor] = [await load("rotating-token.ts"), await load("rotating-token.ts")];
     await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
     await f.gateway.command("SET", "crm:refresh-token", "1");
@@ -98,9 +98,15 @@ onEveryEngine("recipes", (f) => {
     });
     const refreshing = stopping.accessToken(exchange).catch(() => {});
     await vi.waitFor(() => expect(exchange).toHaveBeenCalled());
-    const [next] = await Promise.all([successor.accessToken(exchange), stopping.stop(), refreshing]);
-    expect([next, exchange.mock.calls.flat()]).toEqual(["access 2", ["1", "2"]]);
-    expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("3");
+    const next = successor.accessToken(exchange);
+    const until = new AbortController().signal;
+    for (const client of [stopping.once, stopping.locks]) await client.close({ until });
+    expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("2");
+    expect([await refreshing, await next, exchange.mock.calls.flat()]).toEqual([
+      "access 1",
+      "access 1",
+      ["1"],
+    ]);
   });
 
   it("each device of a user keeps its own session, and a request with the old cookie gets the new one", async () => {

@@ -3,7 +3,7 @@ import { describe, expect, expectTypeOf, it, vi } from "vitest";
 import { createLocks, LockLostError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { type Attempt, type Cron, createCron } from "../../packages/sdk/cron/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
-import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
+import { type Closable, createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { restOptions } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
@@ -14,7 +14,7 @@ type Work = (run: Attempt) => unknown;
 /** A client of either kind. Its calls wait for a run of the same task. */
 interface Client {
   run(task: string, work: Work): Promise<unknown>;
-  close(): Promise<void>;
+  readonly close: Closable["close"];
 }
 
 const CLIENTS: Record<string, (options: Options) => Client> = {
@@ -31,6 +31,13 @@ const CLIENTS: Record<string, (options: Options) => Client> = {
 const CLOSED = { code: "invalid-argument", message: expect.stringMatching(/is closed/) };
 
 const aborted = (signal: AbortSignal) => new Promise((resolve) => signal.addEventListener("abort", resolve));
+
+/** `AbortSignal.timeout`, on the time of the test. */
+function after(ms: number): AbortSignal {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), ms);
+  return controller.signal;
+}
 
 /** Resolves when the function has begun. `ended` is the outcome of the call, or its error. */
 async function start(client: Client, task: string, work: Work) {
@@ -57,16 +64,39 @@ onEveryEngine("close()", (f) => {
         createCron({ store: store() }).run({ job, occurrence: "today", ...(signal && { signal }) }, work),
     };
 
-    it.each(Object.entries(RUNS))("lets %s finish, and records it", async (_, run) => {
-      const [locks, task, finish] = [createLocks({ store: store() }), f.name(), gate()];
-      const { signal } = await locks.acquire(f.name());
+    it.each(Object.entries(RUNS))(
+      "keeps that lease until %s has finished and is recorded",
+      async (_, run) => {
+        const [locks, task, finish] = [createLocks({ store: store() }), f.name(), gate()];
+        const { signal, name: held } = await locks.acquire(f.name());
+        const client = { run: (name: string, work: Work) => run(name, work, signal), close: locks.close };
+        const { ended } = await start(client, task, (run) =>
+          finish.opened.then(() => (run.signal.aborted ? "half" : "whole")),
+        );
+        const closed = client.close({ until: after(25_000) });
+        await sleep(6000);
+        expect(await f.client().locks.inspect(held)).toMatchObject({ held: true });
+        finish.open();
+        await closed;
+        expect(await Promise.race([ended, "still running"])).toMatchObject({
+          outcome: "ran",
+          result: "whole",
+          recorded: true,
+        });
+        expect(await f.client().locks.inspect(held)).toMatchObject({ held: false });
+      },
+    );
+
+    it.each(Object.entries(RUNS))("aborts %s before the next leader begins", async (_, run) => {
+      const [locks, election] = [createLocks({ store: store() }), f.name()];
+      const leadership = await locks.election(election).campaign();
+      const signal = AbortSignal.any([leadership.signal, new AbortController().signal]);
       const client = { run: (name: string, work: Work) => run(name, work, signal), close: locks.close };
-      const { ended } = await start(client, task, (run) =>
-        finish.opened.then(() => (run.signal.aborted ? "half" : "whole")),
-      );
-      await client.close();
-      finish.open();
-      expect(await ended).toMatchObject({ outcome: "ran", result: "whole", recorded: true });
+      const started = await start(client, f.name(), (attempt) => aborted(attempt.signal));
+      const closed = client.close();
+      const next = await f.client().locks.election(election).campaign();
+      expect(started.run.signal.aborted).toBe(true);
+      await Promise.all([closed, started.ended, next.resign()]);
     });
 
     it.each(Object.entries(RUNS))("keeps half a result of %s from being recorded", async (_, run) => {
@@ -127,6 +157,66 @@ onEveryEngine("close()", (f) => {
       expect(await waiting).toMatchObject({ outcome: "ran", result: { interrupted: true } });
     });
 
+    it("lets a function finish before `until`, also one that outlasts its TTL, and waits no longer", async () => {
+      const [client, task] = [connect(), f.name()];
+      await start(client, task, ({ signal }) =>
+        sleep(40_000).then(() => (signal.aborted ? "half" : "whole")),
+      );
+      const started = performance.now();
+      await client.close({ until: after(60_000) });
+      expect(performance.now() - started).toBeLessThan(41_000);
+      expect(await runAgain(task)).toMatchObject({ result: "whole" });
+    });
+
+    it.each([0, 1000, 9000])(
+      "ends within a second of an `until` of %i ms, on a silent database",
+      async (ms) => {
+        let isSilent = false;
+        const client = connect((...request) => (isSilent ? new Promise(() => {}) : fetch(...request)));
+        const { run } = await start(client, f.name(), () => new Promise(() => {}));
+        isSilent = true;
+        const started = performance.now();
+        const closed = client.close({ until: ms > 0 ? after(ms) : AbortSignal.abort() }).catch(() => {});
+        await aborted(run.signal);
+        expect(performance.now() - started).toBeGreaterThanOrEqual(ms);
+        await closed;
+        expect(performance.now() - started).toBeLessThan(ms + 1000);
+      },
+    );
+
+    it("stores a result through an outage that ends before `until`", async () => {
+      let downUntil = 0;
+      const client = connect(async (...request) =>
+        Date.now() < downUntil ? new Response("", { status: 503 }) : fetch(...request),
+      );
+      const task = f.name();
+      await start(client, task, () => sleep(1000, "whole"));
+      downUntil = Date.now() + 12_000;
+      await client.close({ until: after(25_000) });
+      downUntil = Number.POSITIVE_INFINITY;
+      expect(await runAgain(task)).toMatchObject({ result: "whole" });
+    });
+
+    it.each(["SIGTERM", 0, null, new Event("pagehide")])(
+      "gives four seconds as a listener that gets %s",
+      async (event) => {
+        const client = connect();
+        const listener: (given: typeof event) => Promise<void> = client.close;
+        // Jest, Mocha and Fastify would wait for a callback otherwise.
+        expect(listener).toHaveLength(0);
+        await start(client, f.name(), ({ signal }) => aborted(signal));
+        const started = performance.now();
+        await listener(event);
+        expect(performance.now() - started).toSatisfy((ms: number) => ms > 3900 && ms < 4500);
+      },
+    );
+
+    it("refuses an `until` that is no signal, and stays open", async () => {
+      const client = connect();
+      await expect(client.close({ until: 25_000 as never })).rejects.toThrow("until must be an AbortSignal");
+      expect(await client.run(f.name(), () => {})).toMatchObject({ outcome: "ran" });
+    });
+
     it("releases the lock of a function that ignores its signal, and does not record its late result", async () => {
       const [client, task, late] = [connect(), f.name(), gate()];
       const { ended, run } = await start(client, task, () => late.opened.then(() => "late"));
@@ -169,7 +259,8 @@ onEveryEngine("close()", (f) => {
           return sleep(50, reply);
         });
         const ended = client.run(task, () => (hasRun = true)).catch((error: unknown) => error);
-        await reached.opened;
+        // The first run of a job also reads some other jobs, so its requests vary in number.
+        await Promise.race([reached.opened, ended]);
         await client.close();
         isGone = true;
         await ended;

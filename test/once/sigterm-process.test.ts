@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { ENTRIES } from "../../scripts/package/entries.ts";
 import { modulesOf } from "../docs/page-modules.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
@@ -22,7 +22,7 @@ const toSource = (_: string, subpath: string) =>
   JSON.stringify(new URL(`../../packages/${ENTRIES[`.${subpath}`]}`, import.meta.url).href);
 write("server.ts", readFileSync(path("stopping-server.ts"), "utf8").replace(/"holdfast([\w/]*)"/g, toSource));
 
-/** Booking ignores its signal, and rotates a refresh token first. The loop over the cart obeys its signal. */
+/** Booking takes a lock, ignores its signal, and rotates a refresh token first. The loop over the cart obeys its signal. */
 const PROGRAM = write(
   "main.ts",
   `import { setTimeout as sleep } from "node:timers/promises";
@@ -32,7 +32,7 @@ const PROGRAM = write(
   const refresh = () => locks.update(tokenKey, (token) => ask("/token/" + token));
   const server = serve(0, async (order) => {
     await once(tokenKey, refresh, { keepForMs: 0 });
-    return ask("/parcel/" + order);
+    return locks.request("order:" + order, () => ask("/parcel/" + order));
   }, Number(drainMs));
   const [app] = server.listeners("request");
   app.get("/report", async (_, response) => {
@@ -42,21 +42,23 @@ const PROGRAM = write(
   server.on("listening", () => console.log(server.address().port));
   async function copyCart(cart, { signal }) {
     const items = [];
-    for (const item of cart.split(",")) if (!signal.aborted) items.push(await sleep(10, item));
+    for (const item of cart.split(",")) items.push(await sleep(10, item, { signal }));
     return items.join();
   }
   while (await locks.update(cartKey, copyCart).catch(() => false));`,
 );
 
 /** Books parcels, and accepts each refresh token once. */
-async function startProvider() {
+async function startProvider(bookingMs = 40) {
   const state = { token: 0, refusedTokens: 0, booked: [] as string[] };
   const server = createServer(async ({ url = "" }, response) => {
     const [, kind, value = ""] = url.split("/");
     if (kind === "parcel") state.booked.push(value);
     else if (value === String(state.token)) state.token++;
     else state.refusedTokens++;
-    response.end(await sleep(40, kind === "parcel" ? `parcel-${value}` : String(state.token)));
+    response.end(
+      await (kind === "parcel" ? sleep(bookingMs, `parcel-${value}`) : sleep(40, String(state.token))),
+    );
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   onTestFinished(() => void server.close());
@@ -72,9 +74,10 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
     const [port] = await once(child.stdout, "data");
     return {
       report: () => fetch(`http://127.0.0.1:${Number(String(port))}/report`),
-      async ship(order: string) {
+      async ship(order: string, signal: AbortSignal | null = null) {
         const response = await fetch(`http://127.0.0.1:${Number(String(port))}/shipments`, {
           method: "POST",
+          signal,
           headers: {
             authorization: "Bearer ann",
             "content-type": "application/json",
@@ -98,6 +101,30 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
     const response = await server.report();
     expect(await Promise.all([response.text(), server.stop()])).toEqual(["whole", undefined]);
   });
+
+  it.each(["waits", "has left"])(
+    "finishes a booking of six seconds whose caller %s, and books it once",
+    async (caller) => {
+      const provider = await startProvider(6000);
+      const [tokenKey, cartKey, order, leaving] = [
+        f.name(),
+        f.name(),
+        crypto.randomUUID(),
+        new AbortController(),
+      ];
+      await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);
+      const server = await startServer(provider.url, tokenKey, cartKey, "0");
+      const first = server.ship(order, leaving.signal).catch(() => "no answer");
+      await vi.waitFor(() => expect(provider.state.booked).toEqual([order]), 30_000);
+      if (caller === "has left") leaving.abort();
+      await server.stop();
+
+      const booked = { status: 201, body: { parcel: `parcel-${order}` } };
+      expect(await first).toEqual(caller === "waits" ? booked : "no answer");
+      expect(await (await startServer(provider.url, tokenKey, cartKey, "0")).ship(order)).toEqual(booked);
+      expect(provider.state.booked).toEqual([order]);
+    },
+  );
 
   it("does each piece of work once and whole, and leaves its successor nothing to wait for", async () => {
     const provider = await startProvider();
@@ -125,7 +152,7 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
         expect(await f.client().locks.inspect(name), moment).toMatchObject({ held: false });
 
       server = await start();
-      expect(await Promise.all(orders.map(server.ship)), moment).toEqual(
+      expect(await Promise.all(orders.map((order) => server.ship(order))), moment).toEqual(
         orders.map((order) => ({ status: 201, body: { parcel: `parcel-${order}` } })),
       );
       expect(provider.state.booked.splice(0).sort(), moment).toEqual(orders.toSorted());

@@ -13,8 +13,10 @@ export interface Client extends Locks, AsyncDisposable {
   /**
    * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`,
    * and watched locks become `unknown`. Call it when the user signs out, and create a new client for the next user.
-   * A running function whose result is stored, as of `once`, first gets up to 4 seconds, as with `close()` of {@link Locks}.
-   * A lease whose JSON was taken is left to its adopter. `await using` does the same. Calling it again has no effect.
+   * A running function whose result is stored, as of `once`, may first finish until the signal `until` aborts.
+   * A lease whose JSON was taken is left to its adopter. Calling it again has no effect.
    */
+  close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
+  /** The same with 4 seconds in place of `until`. `await using` does this. */
   close(): Promise<void>;
 }

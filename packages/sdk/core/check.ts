@@ -62,7 +62,7 @@ export function checkMetadata(metadata: unknown): string {
  * @throws HoldfastError `invalid-argument` unless it is a signal or undefined. Checks the methods instead of the class,
  * since the signal may come from another realm.
  */
-export function checkSignal(signal: unknown): AbortSignal | undefined {
+export function checkSignal(signal: unknown, name = "signal"): AbortSignal | undefined {
   if (signal === undefined) return undefined;
   const { addEventListener, removeEventListener, aborted } = (signal ?? {}) as Partial<AbortSignal>;
   if (
@@ -70,7 +70,7 @@ export function checkSignal(signal: unknown): AbortSignal | undefined {
     typeof removeEventListener !== "function" ||
     typeof aborted !== "boolean"
   )
-    throw invalid("signal must be an AbortSignal.");
+    throw invalid(`${name} must be an AbortSignal.`);
   return completeSignal(signal as AbortSignal);
 }
 

@@ -177,7 +177,10 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
   });
   connection.closable?.(() => {
     const { keeper } = context.current;
-    for (const lease of keeper.ownLeases()) if (!lease.storesResult) lease.revoke({ isClosing: true });
+    for (const lease of keeper.ownLeases().filter(({ storesResult }) => !storesResult)) {
+      lease.askToStop();
+      if (lease.followers === 0) lease.revoke({ isClosing: true });
+    }
     return keeper.ownLeases().map(({ terms }) => terms.claim);
   });
   return {

@@ -103,7 +103,7 @@ function onceOver(context: TaskContext): Once & Closable {
     peek: (key) => peek(context, key),
     // `keys.map(once.forget)` passes an index.
     forget: (key, options) => forget(context, key, typeof options === "number" ? {} : (options ?? {})),
-    close: () => context.open.closing.close(),
+    close: context.open.closing.close,
   };
   // Only a call with `whenRunning` can be skipped.
   return Object.assign(once, methods) as Once & Closable;

@@ -1,9 +1,9 @@
 import type { Background } from "../core/background.ts";
 import { Closing } from "../core/calls/closing.ts";
-import { CLOSE_MS, endLeases, waitWhile } from "../core/calls/wind-down.ts";
+import { endLeases, waitWhile, whenTimeIsUp } from "../core/calls/wind-down.ts";
 import type { Clock } from "../core/clock.ts";
 import { HoldfastError } from "../core/errors.ts";
-import { isHeldLease } from "../core/lease/held-lease.ts";
+import { isHeldLease, LEAVE_MS } from "../core/lease/held-lease.ts";
 import type { LeaseKeeper } from "../core/lease/keeper.ts";
 import type { Lease } from "../core/lease/lease.ts";
 import type { LeaseState } from "../core/lease/lease-state.ts";
@@ -14,17 +14,21 @@ import { perRequest } from "../core/request-scope.ts";
 export interface Closable {
   /**
    * Ends the client, for the end of a process: waiting calls and later ones reject with `invalid-argument`. A running
-   * function gets 4 seconds to finish, and its result is stored. Then its signal aborts, and it gets half a second to clean
-   * up. What it returns after that abort is not recorded as done: its call rejects with a `LockLostError`, and the next
-   * run has `interrupted`. Locks that you have passed stay open. Calling it again has no further effect.
+   * function may finish until the signal `until` aborts, and its result is stored. Then its own signal aborts, and it gets
+   * half a second to clean up. What it returns after that abort is not recorded as done: its call rejects with a
+   * `LockLostError`, and the next run has `interrupted`. Locks that you have passed stay open. Calling it again has no
+   * further effect.
    *
    * @throws HoldfastError `unavailable` when one of the client's own locks could not be released in time, which is less
-   * than 5 seconds. Its lease then expires.
+   * than a second after `until`. Its lease then expires.
    * @example
    * ```ts
-   * process.once("SIGTERM", () => once.close().finally(() => process.exit()));
+   * const until = AbortSignal.timeout(25_000);
+   * for (const client of [once, locks]) await client.close({ until }).catch(console.error);
    * ```
    */
+  close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
+  /** The same with 4 seconds in place of `until`. */
   close(): Promise<void>;
 }
 
@@ -49,15 +53,19 @@ export function createOpenRuns(maker: string, clock: Clock, ownLocks: Closable |
   const current = perRequest(() => ({ count: 0, leases: new Set<LeaseState>() }));
   const keepers = new WeakMap<LeaseState, LeaseKeeper>();
 
-  async function windDown(): Promise<void> {
+  async function windDown(until: AbortSignal | undefined): Promise<void> {
     const open = current();
-    const until = clock.now() + CLOSE_MS;
+    const finishBy = whenTimeIsUp(clock, until);
     const release = (lease: LeaseState) => releaseLater(keepers.get(lease) as LeaseKeeper, lease);
     try {
-      await (ownLocks?.close() ?? endLeases(clock, open.leases, release));
+      await (ownLocks?.close({ until }) ?? endLeases(clock, finishBy, open.leases, release));
     } finally {
       // A start that is not withdrawn would look like a crash to the next process.
-      await waitWhile(clock, until, () => open.count > 0);
+      await waitWhile(
+        clock,
+        () => finishBy() + LEAVE_MS,
+        () => open.count > 0,
+      );
     }
   }
 

@@ -97,7 +97,7 @@ export function createContext<Commands extends LeaseCommands>(
   });
   const closing = new Closing(
     () => invalid("these locks are closed. Create new ones to go on."),
-    async () => windDown(current().keeper),
+    async (until) => windDown(current().keeper, until),
   );
   return {
     clock,

@@ -66,19 +66,21 @@ export interface Mutexes extends AsyncDisposable {
   update(key: string, fn: UpdateFunction, options?: UpdateOptions): Promise<string | null>;
   /**
    * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`, and
-   * signals abort with a `LockLostError` (`taken`). A running function keeps its lock for up to 4 seconds. The signal of
-   * `update` and `transaction` aborts only then, and their function gets another half second to clean up; what it returns
-   * after that abort is not written. All other signals abort at once. Any other lease whose JSON was taken is left to its
-   * adopter, and no longer renewed here. For the end of a process. `await using` does the same. Calling it again has no
-   * further effect.
+   * signals abort with a `LockLostError` (`taken`). A running function keeps its lock until the signal `until` aborts. The
+   * signal of `update` and `transaction` aborts only then, and their function gets another half second to clean up; what it
+   * returns after that abort is not written. All other signals abort at once. Any other lease whose JSON was taken is left
+   * to its adopter, and no longer renewed here. For the end of a process. Calling it again has no further effect.
    *
-   * @throws HoldfastError `unavailable` when a lease could not be released in time, which is less than 5 seconds. The
-   * lease then expires.
+   * @throws HoldfastError `unavailable` when a lease could not be released in time, which is less than a second after
+   * `until`. The lease then expires.
    * @example
    * ```ts
-   * process.once("SIGTERM", () => locks.close().finally(() => process.exit()));
+   * const until = AbortSignal.timeout(25_000);
+   * for (const client of [once, locks]) await client.close({ until }).catch(console.error);
    * ```
    */
+  close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
+  /** The same with 4 seconds in place of `until`. `await using` does this. */
   close(): Promise<void>;
 }
 
@@ -111,7 +113,7 @@ export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
 /** Leaves `update` and `request` out of their bundles. The store must keep values. */
 export function createTaskMutexes(maker: string, options: LocksOptions): TaskMutexes {
   const context = createContext(connectToStore(maker, options, leaseCommandsWithoutValues), options);
-  const close = () => context.closing.close();
+  const { close } = context.closing;
   allowWork({ close }, context);
   return {
     acquire: (name, given) => acquireLock(context, mutexTarget(name), given),
@@ -122,7 +124,7 @@ export function createTaskMutexes(maker: string, options: LocksOptions): TaskMut
 
 /** The exclusive locks of a client. */
 export function mutexes(context: ClientContext): Mutexes {
-  const close = () => context.closing.close();
+  const { close } = context.closing;
   if ("values" in context.commands) allowWork({ close }, context);
   return disposable<Omit<Mutexes, typeof Symbol.asyncDispose>>(
     {

@@ -20,11 +20,16 @@ const CLOSED = "its client was closed";
 const REVOKED = "its client was closed, or has released all of its leases";
 
 /** The reasons of the signals that a `close()` has aborted. Signals that follow such a signal have the same reason. */
-const closeReasons = /* @__PURE__ */ new WeakSet<object>();
+const closeReasons = /* @__PURE__ */ new WeakMap<object, LeaseState>();
 
 /** Whether the `close()` of any client has aborted this signal, itself or through a signal that it follows. */
 export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
   return closeReasons.has(signal?.reason);
+}
+
+/** The lease whose `close()` has aborted this signal, if there is one. */
+export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
+  return closeReasons.get(signal.reason);
 }
 
 /**
@@ -46,6 +51,8 @@ export class LeaseState {
   openWork = 0;
   /** Set while that function is one whose result is stored. `close()` lets it finish before it aborts the signal. */
   storesResult = false;
+  /** The runs of `once` and jobs that were given its signal, and may still finish after `close()` has aborted it. */
+  followers = 0;
   /** The limit of a renewed lease. `isReached`: the latest extension lasts until the limit. */
   maxHold: { readonly deadline: Deadline; isReached: boolean } | undefined;
 
@@ -137,7 +144,7 @@ export class LeaseState {
   lostError(reason: LossReason): LockLostError {
     const cause = reason === "taken" ? this.#stopCause : undefined;
     const error = new LockLostError(this.name, this.fence, reason, cause);
-    if (this.isGivenUp) closeReasons.add(error);
+    if (this.isGivenUp) closeReasons.set(error, this);
     return error;
   }
 

@@ -32,7 +32,9 @@ export class LossSignal {
     if (!this.#controller) {
       this.#controller = new AbortController();
       this.#abortIfLost(this.#controller);
-      guardSignal(this.#controller.signal, () => this.noteAccess());
+      guardSignal(this.#controller.signal, () => {
+        if (this.#lease.stopReason) this.#wasSeen = true;
+      });
     }
     return this.#controller.signal;
   }

@@ -1,28 +1,25 @@
 import { abortWith, onAbort } from "../../core/abort.ts";
-import { FINISH_MS } from "../../core/calls/wind-down.ts";
-import { type Clock, sleep } from "../../core/clock.ts";
-import { isAbortedByClose } from "../../core/lease/lease-state.ts";
+import { closedLeaseOf, type LeaseState } from "../../core/lease/lease-state.ts";
 
 /**
- * Passes the option `signal` on to a running function, until it is stopped. That may be the signal of a lease, which
- * `close()` aborts at once. A function whose result is stored still gets its time to finish.
+ * Passes the option `signal` on to a run, until it is stopped. That may be the signal of a lease, which `close()` aborts
+ * at once. The run still gets its time to finish: `close()` keeps that lease for it, and the run is aborted with its end.
  */
-export function followCaller(
-  clock: Clock,
-  signal: AbortSignal,
-): { readonly signal: AbortSignal; stop(): void } {
+export function followCaller(signal: AbortSignal): { readonly signal: AbortSignal; stop(): void } {
   const followed = new AbortController();
-  const stopped = new AbortController();
   const abort = () => abortWith(followed, signal.reason);
+  let kept: LeaseState | undefined;
   const stopListening = onAbort(signal, () => {
-    if (isAbortedByClose(signal)) sleep(clock, FINISH_MS, stopped.signal).then(abort, () => {});
-    else abort();
+    kept = closedLeaseOf(signal);
+    if (!kept) return abort();
+    kept.followers++;
+    kept.onEnd(abort);
   });
   return {
     signal: followed.signal,
     stop() {
       stopListening();
-      stopped.abort();
+      if (kept) kept.followers--;
     },
   };
 }

@@ -2,16 +2,18 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Mistakes after which a lease still tells the truth about itself, but its caller does not get what it asked for. */
 export const PROMISES: Mistakes = {
-  "core/lease/keeper.ts": {
+  "core/calls/wind-down.ts": {
     "close-releases-what-was-handed-over": {
       what: "close() releases a lease on which its adopter relies.",
-      find: ".filter(({ isHandedOver }) => !isHandedOver)",
-      replace: "",
+      find: "return lease.isHandedOver && !lease.storesResult;",
+      replace: "return false;",
       primitive: "semaphore",
       scene: "busy",
       faults: [],
       seed: 4,
     },
+  },
+  "core/lease/keeper.ts": {
     "one-back-off-for-all-shards": {
       what: "A shard that does not answer delays the renewals on the others.",
       find: "(name) => commands.slotOf(name)",
