@@ -1,13 +1,8 @@
-import { restStore } from "holdfast";
 import { createCron, type Run } from "holdfast/cron";
 import { fromDeno, requireDone } from "holdfast/cron/platforms";
 
-const {
-  UPSTASH_REDIS_REST_URL: url,
-  UPSTASH_REDIS_REST_TOKEN: token,
-  REPORTS_URL = "",
-} = Deno.env.toObject();
-const cron = createCron({ store: restStore({ url, token }), host: "deno" });
+const { REPORTS_URL = "" } = Deno.env.toObject();
+const cron = createCron({ host: "deno" });
 
 const schedule = "* * * * *";
 

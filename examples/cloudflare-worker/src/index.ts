@@ -29,7 +29,9 @@ export default {
 
 /** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
 async function pay(invoice: string, signal: AbortSignal): Promise<string> {
-  const { paid } = (await (await fetch(invoice, { signal })).json()) as { paid: boolean };
+  const state = await fetch(invoice, { signal });
+  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": invoice }, signal });
   if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);

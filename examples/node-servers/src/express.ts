@@ -3,13 +3,13 @@ import { createLocks, LockTimeoutError } from "holdfast";
 import { ioredisStore } from "holdfast/redis/ioredis";
 import { Redis } from "ioredis";
 
-const { REDIS_URL = "redis://127.0.0.1:6379", PAYMENTS_URL, PORT = 3000 } = process.env;
+const { REDIS_URL = "redis://127.0.0.1:6379", HOLDFAST_NAMESPACE, PAYMENTS_URL, PORT = 3000 } = process.env;
 const redis = new Redis(REDIS_URL);
 redis.on("error", console.error);
-const locks = createLocks({ store: ioredisStore(redis) });
+const locks = createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE });
 const app = express();
 
-app.post("/invoices/:id/pay", async (request, response) => {
+app.post("/invoices/:id/pay", async (request, response, next) => {
   const { id } = request.params;
   const gone = new AbortController();
   response.once("close", () => gone.abort()); // a caller that disconnects leaves the queue
@@ -19,7 +19,7 @@ app.post("/invoices/:id/pay", async (request, response) => {
     );
     response.json({ status });
   } catch (error) {
-    if (!(error instanceof LockTimeoutError)) throw error;
+    if (!(error instanceof LockTimeoutError)) return next(error);
     response.status(409).set("retry-after", "2").json({ status: "another request is paying it" });
   }
 });
@@ -27,7 +27,9 @@ app.post("/invoices/:id/pay", async (request, response) => {
 /** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
 async function pay(id: string, signal: AbortSignal): Promise<string> {
   const invoice = `${PAYMENTS_URL}/invoices/${id}`;
-  const { paid } = (await (await fetch(invoice, { signal })).json()) as { paid: boolean };
+  const state = await fetch(invoice, { signal });
+  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
   if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);

@@ -16,7 +16,7 @@ import { createLocks, type Locks, LockTimeoutError } from "holdfast";
 import { ioredisStore } from "holdfast/redis/ioredis";
 import { Redis } from "ioredis";
 
-const { REDIS_URL = "redis://127.0.0.1:6379", PAYMENTS_URL, PORT = 3000 } = process.env;
+const { REDIS_URL = "redis://127.0.0.1:6379", HOLDFAST_NAMESPACE, PAYMENTS_URL, PORT = 3000 } = process.env;
 const redis = new Redis(REDIS_URL);
 redis.on("error", console.error);
 const LOCKS = Symbol("locks");
@@ -47,7 +47,9 @@ class InvoicesController {
 /** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
 async function pay(id: string, signal: AbortSignal): Promise<string> {
   const invoice = `${PAYMENTS_URL}/invoices/${id}`;
-  const { paid } = (await (await fetch(invoice, { signal })).json()) as { paid: boolean };
+  const state = await fetch(invoice, { signal });
+  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
   if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);
@@ -56,7 +58,7 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 
 @Module({
   controllers: [InvoicesController],
-  providers: [{ provide: LOCKS, useValue: createLocks({ store: ioredisStore(redis) }) }],
+  providers: [{ provide: LOCKS, useValue: createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE }) }],
 })
 class AppModule implements OnApplicationShutdown {
   async onApplicationShutdown(): Promise<void> {

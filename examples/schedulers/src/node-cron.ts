@@ -1,10 +1,9 @@
 import { hostname } from "node:os";
-import { restStore } from "holdfast";
 import { createCron, type Run } from "holdfast/cron";
 import { schedule } from "node-cron";
 
-const { UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token, REPORTS_URL = "" } = process.env;
-const cron = createCron({ store: restStore({ url, token }), host: hostname() });
+const { REPORTS_URL = "" } = process.env;
+const cron = createCron({ host: hostname() });
 
 const everySecond = "* * * * * *";
 

@@ -1,11 +1,11 @@
 import { Receiver } from "@upstash/qstash";
-import { restStore } from "holdfast";
 import { createCron } from "holdfast/cron";
 import { answerFor, fromQStash } from "holdfast/cron/platforms";
 
 interface Env {
   readonly UPSTASH_REDIS_REST_URL: string;
   readonly UPSTASH_REDIS_REST_TOKEN: string;
+  readonly HOLDFAST_NAMESPACE?: string;
   readonly QSTASH_CURRENT_SIGNING_KEY: string;
   readonly QSTASH_NEXT_SIGNING_KEY: string;
   readonly REPORTS_URL: string;
@@ -22,8 +22,7 @@ export async function onMessage(request: Request, env: Env): Promise<Response> {
   const signed = await receiver.verify({ signature, body, url: request.url }).catch(() => false);
   if (!signed) return new Response("unauthorized", { status: 401 });
 
-  const store = restStore({ url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN });
-  const outcome = await createCron({ store, host: "qstash" }).run(
+  const outcome = await createCron({ env, host: "qstash" }).run(
     {
       ...fromQStash(request, "report"),
       // This function may take 300 s: at most 60 to wait while another message is processed, the rest to run.
@@ -39,5 +38,6 @@ export async function onMessage(request: Request, env: Env): Promise<Response> {
       if (!answer.ok) throw new Error(`the report was refused: ${answer.status}`);
     },
   );
+  if ("error" in outcome) console.error(outcome.error);
   return answerFor(outcome);
 }

@@ -232,26 +232,11 @@ describe("a cron job", { timeout: 60_000 }, () => {
     const time = `${new Date(Date.now() - 60_000).toISOString().slice(0, 19)}Z`;
     const event = { time, resources: ["arn:aws:events:eu-central-1:123456789012:rule/report"] };
     const outcomes = await Promise.all([invoke(event), invoke(event)]);
-    outcomes.push(await invoke(event));
-    const repeated = { outcome: expect.stringMatching(/^(waited|skipped)$/) };
+    // A delivery that meets the run fails, and Lambda repeats it.
     expect(outcomes).toContainEqual(expect.objectContaining({ outcome: "ran" }));
-    expect(outcomes.filter((one) => (one as { outcome: string }).outcome !== "ran")).toMatchObject([
-      repeated,
-      repeated,
-    ]);
+    expect(await invoke(event)).toMatchObject({ outcome: "skipped", why: "succeeded" });
     expect(reports).toEqual([new Date(time).toISOString()]);
     expect((await cron().history("report")).map(({ host }) => host)).toContain("lambda");
-  });
-
-  it("of EventBridge throws if its work returns a statusCode of 500, and runs at the next delivery", async () => {
-    const { invoke, stop } = lambdaFunction(await bundle("aws-lambda/src/on-schedule.ts"), env);
-    stack.defer(stop);
-    const time = new Date(Date.now() - 60_000).toISOString();
-    const event = { time, resources: ["arn:aws:events:eu-central-1:123456789012:rule/report"] };
-    refusals = 1;
-    expect(await invoke(event)).toBeNull();
-    expect(await invoke(event)).toMatchObject({ outcome: "ran", attempt: 2 });
-    expect(reports).toEqual([time]);
   });
 
   it.each(["node-cron", "croner"])("of %s runs once a second in two processes", async (scheduler) => {

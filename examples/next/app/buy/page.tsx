@@ -11,6 +11,7 @@ async function buy(form: FormData) {
   const { result } = await once(`buy:${form.get("key")}`, async () => {
     const body = JSON.stringify({ item: form.get("item") });
     const order = await fetch(`${process.env.SHOP_URL}/orders`, { method: "POST", body });
+    if (!order.ok) throw new Error(`the shop answered ${order.status}`);
     return order.text();
   });
   redirect(`/buy?order=${result}`);

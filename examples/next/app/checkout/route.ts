@@ -6,6 +6,7 @@ export const POST = idempotent(
     const body = JSON.stringify({ item: (await request.formData()).get("item") });
     idempotentRun(request)?.commit();
     const order = await fetch(`${process.env.SHOP_URL}/orders`, { method: "POST", body });
+    if (!order.ok) throw new Error(`the shop answered ${order.status}`);
     return Response.redirect(`${process.env.SHOP_URL}/thanks/${await order.text()}`, 303);
   },
   {
