@@ -63,8 +63,10 @@ type Respond = (lease: Lease) => Response | Promise<Response>;
 
 function limitHold(options: RequestOptions = {}): RequestOptions {
   checkObject(options, "option");
-  const { ttlMs = 0, renew = { maxHoldMs: Math.max(ttlMs, RESPONSE_HOLD_MS) } } = options;
-  return { ...options, renew };
+  const { ttlMs, renew } = options;
+  if (renew !== undefined) return options;
+  const maxHoldMs = ttlMs !== undefined && ttlMs > RESPONSE_HOLD_MS ? ttlMs : RESPONSE_HOLD_MS;
+  return { ...options, renew: { maxHoldMs } };
 }
 
 /** The body is read inside `request`, which renews the lease, releases it, and tells `waitUntil` and `close()` of the work. */
@@ -100,8 +102,9 @@ function respondUnder(
 
 /** Checks the shape, since some servers replace the global class. */
 function checkResponse(response: Response): Response {
-  const body = response?.body;
-  if (body !== null && typeof body?.getReader !== "function")
+  // Bun forgets the Content-Type of a Blob or a form unless the headers are read before the body.
+  const { headers, body }: Partial<Response> = Object(response);
+  if (!headers || (body !== null && typeof body?.getReader !== "function"))
     throw invalid(
       "the function of lockedResponse must return a Response. For any other result, use request.",
     );
