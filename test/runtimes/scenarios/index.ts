@@ -3,6 +3,7 @@ import { client } from "./client.ts";
 import { first } from "./first.ts";
 import { contend, wakeUp } from "./hand-over.ts";
 import { expire, renew, taken } from "./lease-life.ts";
+import { response } from "./locked-response.ts";
 import { memory } from "./memory.ts";
 import { lazy, type Scenario } from "./scenario.ts";
 import { webLocks } from "./web-locks.ts";
@@ -22,6 +23,7 @@ export const scenarios: readonly Scenario[] = [
   lazy(AWAIT_USING, async () => (await import("./await-using.ts")).awaitUsing),
   errors,
   mutexEntry,
+  response,
   first,
   upstash,
   webLocks,

@@ -1,0 +1,16 @@
+import { lockedResponse } from "holdfast";
+import { equal, type Scenario } from "./scenario.ts";
+
+export const response: Scenario = {
+  name: "lockedResponse",
+  async run({ name, first, second }) {
+    const isHeld = async () => (await second.locks.inspect(name)).held;
+    // Longer than what is read ahead.
+    const file = new Blob([new Uint8Array(3_000_000)], { type: "application/pdf" });
+    const sent = await lockedResponse(first.locks, name, () => new Response(file, { status: 201 }));
+    equal([sent.status, sent.headers.get("content-type")], [201, file.type], "the head");
+    equal(await isHeld(), true, "held while the body is unread");
+    equal((await sent.arrayBuffer()).byteLength, file.size, "the length of the body");
+    equal(await isHeld(), false, "held after the body");
+  },
+};
