@@ -23,6 +23,22 @@ describe.each([
     expect((await once("mail", listNames)).result).toEqual(["once:mail", "released"]);
     expect(await listNames()).toEqual(["released"]);
   });
+
+  it.each([
+    { queue: "tasks", key: "a" },
+    { table: "tasks", key: "a", value: {} },
+    '{"table":"tasks","key":"a"}',
+    { holders: [{}], waiters: [{}] },
+  ])("is the same whatever names, metadata and results contain: %j", async (metadata) => {
+    const options = { store: createStore(), namespace: crypto.randomUUID() };
+    const [locks, cron] = [createLocks(options), createCron(options)];
+    const name = 'tasks","key":';
+    await locks.request(name, { metadata }, () => {});
+    await cron.run({ job: name, occurrence: name, overlap: "allow", metadata }, () => metadata);
+    await createOnce(options)(name, () => metadata);
+    expect((await cron.status()).jobs).toMatchObject([{ job: name, latest: { metadata } }]);
+    expect((await locks.list()).locks).toMatchObject([{ name }]);
+  });
 });
 
 it("finished keys add no page to the list of an object, and its pages miss no lock among them", async () => {

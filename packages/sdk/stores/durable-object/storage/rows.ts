@@ -1,5 +1,5 @@
 import type { Storage } from "../platform.ts";
-import { MAX_PARTS } from "./addresses.ts";
+import { MAX_PARTS, sectionOf } from "./addresses.ts";
 
 // The one SQL table of an object. A record is a text at an address, in as many rows as it needs.
 
@@ -61,12 +61,19 @@ export function writeRecord(
 }
 
 /**
- * Whether a row is the whole record of a task, and has no holder and no waiter. Such records stay for days among those of
+ * SQL for whether a row is the whole record of a task, without holder or waiter. Such records stay for days among those of
  * locks, and an index would add writes to every call. So SQLite finds them by their text, which is far quicker than
  * decoding it. In a pattern, `[[]` stands for `[`.
+ *
+ * Each pattern has a quote after a letter and before a colon, so it matches only the name of a field: in a string, that
+ * quote would be escaped. In the section of tasks, all that users pass is stored as strings. Elsewhere they choose names
+ * of fields too, as in the metadata of a job's runs.
  */
-const IS_FINISHED_TASK = `octet_length(text) < ${PART_LENGTH - 1} AND text GLOB '*tasks","key":*'
-  AND text NOT GLOB '*holders":[[]{*' AND text NOT GLOB '*waiters":[[]{*'`;
+function isFinishedTask(): string {
+  const { start, end } = sectionOf("tasks");
+  return `id >= ${start} AND id < ${end} AND octet_length(text) < ${PART_LENGTH - 1} AND text GLOB '*tasks","key":*'
+    AND text NOT GLOB '*holders":[[]{*' AND text NOT GLOB '*waiters":[[]{*'`;
+}
 
 /** Commands wait while a page of a list is read, so it ends after this many rows. */
 const MAX_PAGE_ROWS = 20_000;
@@ -98,7 +105,7 @@ function readIds(storage: Storage, start: number, end: number, count: number) {
   const [summary] = query<Summary>(
     storage,
     `SELECT count(*) AS count, max(id) AS last, json_group_array(id) FILTER (WHERE is_listed) AS listed FROM (
-      SELECT id, id % ${MAX_PARTS} = 0 AND NOT (${IS_FINISHED_TASK}) AS is_listed
+      SELECT id, id % ${MAX_PARTS} = 0 AND NOT (${isFinishedTask()}) AS is_listed
       FROM holdfast WHERE id >= ? AND id < ? ORDER BY id LIMIT ?)`,
     start,
     end,
