@@ -45,6 +45,11 @@ describe("a run begins with the grant and finishes with the release", () => {
 describe("a run sends separate requests", () => {
   const unknown = versionsDiffer("the Worker", "its Durable Object");
 
+  it("if it has only one attempt", async () => {
+    expect(await commandsOfRun(memoryStore(), { attempts: 1 })).toEqual(SEPARATE);
+    expect(await commandsOfRun(memoryStore(), { attempts: 2 })).toEqual(CARRIED);
+  });
+
   it("to a store of an earlier copy of the package", async () => {
     const { carriedJobCommands: _, ...earlier } = memoryStore() as Store & { carriedJobCommands: unknown };
     expect(await commandsOfRun(earlier)).toEqual(SEPARATE);

@@ -26,26 +26,31 @@ onEveryEngine("cron.run under faults", (f) => {
   });
 
   it.each([
-    ["reply", { action: "status", afterExecuting: true }],
-    ["request", { action: "drop-request" }],
-  ] as const)("P4 if every %s of begin is lost, nothing runs and no attempt is used", async (_, fault) => {
-    const job = f.name();
-    const work: Promise<unknown>[] = [];
-    const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
-    network.fail({ ...fault, times: Number.POSITIVE_INFINITY, when: BEGIN });
-    const fn = vi.fn(() => "done");
-    const run = () => cron.run({ job, occurrence, attempts: 1, ttlMs: 3000 }, fn);
-    await expect(run()).rejects.toMatchObject({ code: "unavailable" });
-    expect(fn).not.toHaveBeenCalled();
-    await Promise.all(work);
-    // A request that arrives after its withdrawal.
-    const late = network.requests.find(({ commands }) => BEGIN(commands, 0));
-    network.clear();
-    await f.deliver(late as NonNullable<typeof late>);
-    expect(await cron.look(job, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
-    expect(await cron.history(job)).toEqual([]);
-    expect(await run()).toMatchObject({ outcome: "ran", attempt: 1 });
-  });
+    ["reply", 1, { action: "status", afterExecuting: true }],
+    ["reply", 2, { action: "status", afterExecuting: true }],
+    ["request", 1, { action: "drop-request" }],
+    ["request", 2, { action: "drop-request" }],
+  ] as const)(
+    "P4 if every %s of begin is lost, nothing runs and no attempt of %i is used",
+    async (_, attempts, fault) => {
+      const job = f.name();
+      const work: Promise<unknown>[] = [];
+      const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
+      network.fail({ ...fault, times: Number.POSITIVE_INFINITY, when: BEGIN });
+      const fn = vi.fn(() => "done");
+      const run = () => cron.run({ job, occurrence, attempts, ttlMs: 3000 }, fn);
+      await expect(run()).rejects.toMatchObject({ code: "unavailable" });
+      expect(fn).not.toHaveBeenCalled();
+      await Promise.all(work);
+      // A request that arrives after its withdrawal.
+      const late = network.requests.find(({ commands }) => BEGIN(commands, 0));
+      network.clear();
+      await f.deliver(late as NonNullable<typeof late>);
+      expect(await cron.look(job, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
+      expect(await cron.history(job)).toEqual([]);
+      expect(await run()).toMatchObject({ outcome: "ran", attempt: 1 });
+    },
+  );
 
   it("a retry that cannot start: the call has the function's error, and lockAtLeastForMs still counts", async () => {
     const options = { job: f.name(), lockAtLeastForMs: 60_000 };
