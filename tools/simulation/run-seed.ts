@@ -117,8 +117,8 @@ export async function runSubject(subject: Subject, options: RunOptions): Promise
     graceMs: AFTERMATH_MS,
     idleMs: AFTERMATH_MS,
     remembered: REMEMBERED,
-    // Clients that may send few requests poll rarely.
-    ...(!habits.sparing && subject.measures),
+    // Clients that may send few requests poll rarely, and let their queue entries expire instead of cancelling them.
+    ...(habits.sparing ? { placesEnd: subject.measures?.placesEnd ?? false } : subject.measures),
     // A shard cannot count the subscribers of the others.
     ...(shards && { skipsDead: false }),
   });

@@ -33,6 +33,14 @@ describe("a seed", () => {
     expect(setTimeout).not.toHaveBeenCalled();
   });
 
+  it("has no leftover where a call with few requests lets its queue entry expire", {
+    timeout: 60_000,
+  }, async () => {
+    expect(
+      told(await runKind(CODE, { seed: 49, primitive: "semaphore", scene: "busy", faults: [] })),
+    ).toEqual([]);
+  });
+
   it.each(PRIMITIVE_NAMES)(
     "without faults: %s serves all waiters in order",
     { timeout: 60_000 },
