@@ -1,6 +1,6 @@
 import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
-import { allJobs } from "../cron/client.ts";
+import { allJobs, BEGIN, cronClient } from "../cron/client.ts";
 import { gate } from "../support/order.ts";
 import {
   isRefusal,
@@ -94,6 +94,23 @@ whereVersionsMeet("a job recorded by another version", (f, { first, second, open
       // The history also has the skipped delivery, if the record's format can hold it.
       const runs = (await after.history(spelled.job)).filter(({ state }) => state !== "skipped");
       expect(runs).toMatchObject([{ state: "succeeded" }]);
+    });
+
+  if (second.name === "current")
+    it("has its missed times reported after a start that was withdrawn", async () => {
+      const options = { job: f.name(), schedule: "0 * * * *", timeZone: "UTC" };
+      const hour = (n: number) => `2026-01-01T0${n}:00:00.000Z`;
+      await cronOf(first).run({ ...options, occurrence: hour(0) }, () => {});
+      const onMissed = vi.fn();
+      const work: Promise<unknown>[] = [];
+      const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
+      network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: BEGIN });
+      await expect(cron.run({ ...options, occurrence: hour(2), ttlMs: 1000 }, () => {})).rejects.toThrow();
+      await Promise.all(work);
+      network.clear();
+      await cron.run({ ...options, occurrence: hour(3), onMissed }, () => {});
+      await Promise.all(work);
+      expect(onMissed.mock.calls).toMatchObject([[[{ occurrence: hour(1) }, { occurrence: hour(2) }]]]);
     });
 
   it("is in the list of jobs", async () => {

@@ -11,6 +11,7 @@ import { limited } from "../clients.ts";
 import type { Code } from "../holdfast.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
 import { createJudge, type Judge } from "./judge.ts";
+import { playOutages } from "./outages.ts";
 import { TASK_KEY } from "./requests.ts";
 import { drawScene, type Scene, type SceneKind, SKEW_MS } from "./scene.ts";
 
@@ -62,7 +63,7 @@ export async function runCronSeed(
     const calls = stops.whole(0, MAX_CALLS);
     time.at(
       stops.between(0, faultsMs),
-      () => void server.stopNext(calls, (command) => command.slice(3).some((word) => TASK_KEY.test(word))),
+      () => void server.stopNext(calls, (command) => command.slice(3).some(isTaskOfScene)),
     );
   }
   const alone = kind === "cron" && scene.overlap !== "allow";
@@ -149,6 +150,7 @@ export async function runCronSeed(
   if (!scene.derived) await sweep();
   const expected = due.map((at) => (kind === "once" ? `key-${at}` : new Date(EPOCH_MS + at).toISOString()));
   for (const task of expected) if (!scene.derived && !judge.hasSucceeded(task)) judge.fail(`${task} is lost`);
+  if (kind === "cron") await finish(playOutages(sdk, simulation, scene, seed, judge.fail));
   await until((kind === "cron" ? JOB_KEPT_MS : KEEP_MS) + SETTLE_MS);
   const left = server.command("KEYS", "*") as string[];
   if (left.length > 0) judge.fail(`${left.length} keys are left: ${left.slice(0, 3).join(" ")}`);
@@ -167,7 +169,6 @@ export async function runCronSeed(
   /** The platform repeats deliveries that were not acknowledged, on a working machine. */
   async function sweep(): Promise<void> {
     const last = join("sweeper");
-    let over = false;
     const pause = (ms: number) =>
       new Promise<void>((resolve) => void last.client.clock.setTimeout(resolve, ms));
     const list = async () => {
@@ -182,11 +183,23 @@ export async function runCronSeed(
         }
       await list();
     };
-    all().finally(() => {
+    await finish(all());
+  }
+
+  /** Lets time pass until a part of the run is over. */
+  async function finish(part: Promise<void>): Promise<void> {
+    let over = false;
+    part.finally(() => {
       over = true;
     });
     await until(SWEEP_MS, () => over);
+    if (!over) judge.fail("deliveries on a working machine have not ended");
   }
+}
+
+/** Stops that are left over must not hit `playOutages`, which has a namespace of its own. */
+function isTaskOfScene(key: string): boolean {
+  return key.startsWith(`${NAMESPACE}:`) && TASK_KEY.test(key);
 }
 
 function termsOf(scene: Scene) {

@@ -40,8 +40,8 @@ export interface CronRunOptions extends CommonOptions {
   readonly skewMs?: number;
   /**
    * How long after a scheduled time the job counts as missed: the usual delay of its scheduler. 1,000 to 86,400,000 ms.
-   * Default: a minute, or twice the delay of its recent runs if they start later. The job keeps it until a run passes
-   * another value.
+   * Default: a minute, or twice the delay of its recent runs if they start later, but by less than an interval of the
+   * schedule. The job keeps it until a run passes another value.
    */
   readonly missedAfterMs?: number;
   /**
@@ -85,7 +85,8 @@ export interface CronRunOptions extends CommonOptions {
   /**
    * Called when a run begins, with the scheduled times that have no success: that of the previous run if it failed or
    * crashed, and those since then at which no run started. It gets the first 100, and knows of pauses of up to 400 days
-   * (90 between runs with ids). Needs `schedule`. It runs beside the job; its errors are ignored.
+   * (90 between runs with ids). Needs `schedule`. It runs beside the job; its errors are ignored. After a retry or a
+   * crash, it may get a time again.
    */
   readonly onMissed?: (missed: readonly Missed[]) => unknown;
   /** Shown in the history. At most 1,024 characters of JSON. Not for secrets. */

@@ -1,7 +1,7 @@
 import { MINUTE_MS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import { MAX_USUAL_DELAY_MS } from "../schedule/derive-time.ts";
-import { parseStored } from "../schedule/schedule.ts";
+import { parseStored, type Schedule } from "../schedule/schedule.ts";
 
 // The rules that the status, `cron.missed` and `onMissed` share, so that they agree.
 
@@ -16,18 +16,31 @@ export function hasStarted(run: RunRecord): boolean {
 }
 
 /** Returns how long after a scheduled time the job counts as missed: its setting, or what its recent runs show. */
-export function allowedDelayMs(history: JobHistory): number {
+export function allowedDelayMs(history: JobHistory, schedule = parseStored(history)): number {
   const { missedAfterMs, runs } = history;
   if (missedAfterMs) return missedAfterMs;
   const latest = runs.find(hasStarted);
   const recent = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
   // Beside runs that have a time, one with an id was started by hand, and says nothing about the scheduler.
-  const schedule = recent.every(({ scheduledAt }) => scheduledAt === null) ? parseStored(history) : undefined;
-  const delaysMs = recent.map(
-    (run) => run.startedAt - (run.scheduledAt ?? schedule?.atOrBefore(runTime(run)) ?? run.startedAt),
-  );
+  const ofIds = recent.every(({ scheduledAt }) => scheduledAt === null) ? parseStored(history) : undefined;
+  const delaysMs = recent
+    .filter((run) => !isCatchUp(run, schedule))
+    .map((run) => run.startedAt - (run.scheduledAt ?? ofIds?.atOrBefore(runTime(run)) ?? run.startedAt));
   const usualMs = Math.max(0, ...delaysMs.filter((ms) => ms <= MAX_USUAL_DELAY_MS));
   return Math.max(2 * usualMs, MINUTE_MS);
+}
+
+/**
+ * Whether a run was late by a whole interval, the one before its time or the one after. It may have been started by hand,
+ * and allowing for such a delay would hide the missed times beside it.
+ */
+function isCatchUp({ scheduledAt, startedAt }: RunRecord, schedule: Schedule | undefined): boolean {
+  if (scheduledAt === null || !schedule) return false;
+  const delayMs = startedAt - scheduledAt;
+  // So short a delay is allowed in any case, which spares most runs the search in the schedule.
+  if (2 * delayMs <= MINUTE_MS) return false;
+  const neighbours = [schedule.atOrBefore(scheduledAt - 1), schedule.after(scheduledAt)];
+  return neighbours.some((at) => at !== undefined && Math.abs(at - scheduledAt) <= delayMs);
 }
 
 /** A run counts for the latest scheduled time up to this moment. For a run with an id, that is when it started. */

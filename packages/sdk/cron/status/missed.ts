@@ -5,9 +5,8 @@ import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task
 import { inParts } from "../../runs/commands/task-reader.ts";
 import type { Context } from "../../runs/context.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
-import type { JobTask } from "../schedule/occurrence.ts";
 import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
-import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
+import { allowedDelayMs, runTime, showsSuccess } from "./due.ts";
 
 /** A scheduled time without a success. */
 export interface Missed {
@@ -38,7 +37,7 @@ const MAX_TIMES = 1000;
 /** The limit of the lock service. */
 const MAX_TASKS_PER_REQUEST = 100;
 /** The most times in a report of `onMissed`, and of `missedTimes`. */
-const MAX_REPORTED = 100;
+export const MAX_REPORTED = 100;
 
 /** `cron.missed`. */
 export async function listMissed(
@@ -59,59 +58,18 @@ export async function listMissed(
       `since is too long ago: more than ${MAX_TIMES} times were scheduled since then. Pass a later one.`,
     );
   const history = await readWholeHistory(context, job);
-  const dueUntil = now - (graceMs ?? allowedDelayMs(history));
+  const dueUntil = now - (graceMs ?? allowedDelayMs(history, schedule));
   const due = times.filter((at) => at <= dueUntil);
-  return withoutSuccess(context, job, due, groupByTime(history.runs, schedule));
+  return withoutSuccess(await readRecords(context, job, due), groupByTime(history.runs, schedule));
 }
 
-/** Returns what `onMissed` reports: the times without a success, from the one that was started before this one. */
-export async function missedBetween(
-  context: Context,
-  job: string,
-  schedule: Schedule,
-  [previousAt, currentAt]: readonly [number, number],
-): Promise<readonly Missed[]> {
-  const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED + 1);
-  // Usually there is only the previous time, and its record shows a success. The history is not needed then.
-  if ((await withoutSuccess(context, job, times, new Map())).length === 0) return [];
-  const { runs } = await readWholeHistory(context, job);
-  return toReport(await withoutSuccess(context, job, times, groupByTime(runs, schedule)), previousAt);
-}
-
-/** The same for a run with an id. The store knows no scheduled time for it, so the history shows the pause. */
-export async function missedBeforeId(
-  context: Context,
-  { job, occurrence }: JobTask,
-  attempt: number,
-  schedule: Schedule,
-): Promise<readonly Missed[]> {
-  const { runs, scheduledSince } = await readWholeHistory(context, job);
-  const started = runs.filter(hasStarted);
-  const index = started.findIndex((run) => run.occurrence === occurrence && run.attempt === attempt);
-  const [current, previous] = [started[index], started[index + 1]];
-  // After a run with a time, this one was started by hand. The next run with a time reports the pause.
-  if (!current || previous?.scheduledAt !== null) return [];
-  const timeOf = (run: RunRecord) => schedule.atOrBefore(runTime(run)) ?? 0;
-  const since = scheduledSince ?? 0;
-  const from = runTime(previous) < since ? since : timeOf(previous) - 1;
-  const times = timesBetween(schedule, from, timeOf(current) - 1, MAX_REPORTED + 1);
-  return toReport(await withoutSuccess(context, job, times, groupByTime(runs, schedule)), timeOf(previous));
-}
-
-/** The previous time was started. If nothing is left of that run, it is too old to tell, and is not reported. */
-function toReport(missed: readonly Missed[], previousAt: number): readonly Missed[] {
-  const isForgotten = ({ scheduledAt, state }: Missed) =>
-    state === "never" && scheduledAt.getTime() === previousAt;
-  return missed.filter((one) => !isForgotten(one)).slice(0, MAX_REPORTED);
-}
-
-function readWholeHistory({ commands }: Context, job: string): Promise<JobHistory> {
+export function readWholeHistory({ commands }: Context, job: string): Promise<JobHistory> {
   return commands.history({ job, limit: TASK_LIMITS.runs.max }, {});
 }
 
 type RunsByTime = ReadonlyMap<number | undefined, readonly RunRecord[]>;
 
-function groupByTime(runs: readonly RunRecord[], schedule: Schedule): RunsByTime {
+export function groupByTime(runs: readonly RunRecord[], schedule: Schedule): RunsByTime {
   const groups = new Map<number | undefined, RunRecord[]>();
   for (const run of runs) {
     const time = schedule.atOrBefore(runTime(run));
@@ -120,18 +78,23 @@ function groupByTime(runs: readonly RunRecord[], schedule: Schedule): RunsByTime
   return groups;
 }
 
-async function withoutSuccess(
+type RecordsByTime = ReadonlyMap<number, TaskRecord | null>;
+
+export async function readRecords(
   { commands }: Context,
   job: string,
   times: readonly number[],
-  runsByTime: RunsByTime,
-): Promise<readonly Missed[]> {
+): Promise<RecordsByTime> {
   const tasks = times.map((at) => ({ job, occurrence: new Date(at).toISOString() }));
   const records: (TaskRecord | null)[] = [];
   for (const part of inParts(tasks, MAX_TASKS_PER_REQUEST))
     records.push(...(await commands.look({ tasks: part, results: false }, {})).records);
-  return times.flatMap((at, i) => {
-    const state = missedState(records[i] ?? null, runsByTime.get(at) ?? []);
+  return new Map(times.map((at, i) => [at, records[i] ?? null]));
+}
+
+export function withoutSuccess(records: RecordsByTime, runsByTime: RunsByTime): readonly Missed[] {
+  return [...records].flatMap(([at, record]) => {
+    const state = missedState(record, runsByTime.get(at) ?? []);
     const scheduledAt = new Date(at);
     return state ? [{ occurrence: scheduledAt.toISOString(), scheduledAt, state }] : [];
   });
@@ -161,7 +124,7 @@ export function missedTimes(history: JobHistory): readonly Date[] {
   const delivered = groupByTime(runs, schedule);
   const from = Math.max(scheduledSince ?? 0, oldest.scheduledAt ?? oldest.startedAt);
   const missed: Date[] = [];
-  let at = schedule.atOrBefore(now - allowedDelayMs(history));
+  let at = schedule.atOrBefore(now - allowedDelayMs(history, schedule));
   while (at !== undefined && at > from && missed.length < MAX_REPORTED) {
     if (!delivered.has(at)) missed.push(new Date(at));
     at = schedule.atOrBefore(at - 1);

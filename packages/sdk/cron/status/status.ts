@@ -34,7 +34,7 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
   const times = parseStored(history);
   const latestRun = runs.find(hasStarted);
   const runState = latestRun ? readState(latestRun, now) : stateWithoutRuns(history);
-  const dueAt = times?.atOrBefore(now - allowedDelayMs(history));
+  const dueAt = times?.atOrBefore(now - allowedDelayMs(history, times));
   const unmetAt = times && runState !== "running" ? findUnmetTime(history, times, dueAt) : undefined;
   const overdue = dueAt !== undefined && unmetAt !== undefined && unmetAt <= dueAt;
   return {

@@ -11,6 +11,47 @@ export const JOBS: Mistakes = {
       seed: 2,
     },
   },
+  "cron/job/carried-requests.ts": {
+    "only-attempt-carried": {
+      what: "A job's only attempt begins with its first request, whose reply may be lost.",
+      find: "plan.ask.attempts === 1",
+      replace: "plan.ask.attempts < 0",
+      primitive: "cron",
+      seed: 1,
+    },
+  },
+  "cron/status/on-missed.ts": {
+    "withdrawn-start-has-reported": {
+      what: "onMissed begins at the latest start, although that was withdrawn.",
+      find: "return hadThisSchedule &&",
+      replace: 'return previous?.state !== "idle" && hadThisSchedule &&',
+      primitive: "cron",
+      seed: 4,
+    },
+    "unanswered-start-has-reported": {
+      what: "onMissed begins at a start that had no reply and could not be withdrawn.",
+      find: 'state === "abandoned" && !error',
+      replace: 'state === "abandoned" && Boolean(error)',
+      primitive: "cron",
+      seed: 1,
+    },
+    "missed-reported-again": {
+      what: "onMissed begins at the oldest run of the history.",
+      find: "reportedAt ?? started.at(-1)",
+      replace: "started.at(-1)",
+      primitive: "cron",
+      seed: 1,
+    },
+  },
+  "cron/status/due.ts": {
+    "catch-up-is-a-delay": {
+      what: "A time that is caught up by hand counts as a delay of the scheduler.",
+      find: "Math.abs(at - scheduledAt) <= delayMs",
+      replace: "at === scheduledAt",
+      primitive: "cron",
+      seed: 1,
+    },
+  },
   "runs/lua/lib/task.lua": {
     "lifetime-last": {
       what: "A new record gets its TTL in a second step.",

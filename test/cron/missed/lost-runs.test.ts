@@ -1,0 +1,173 @@
+import { describe, expect, it } from "vitest";
+import { sleep, systemClock } from "../../../packages/sdk/core/clock.ts";
+import { HoldfastError, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import {
+  type CronRunOptions,
+  createCron,
+  type Missed,
+  missedTimes,
+  storeCommands,
+} from "../../../packages/sdk/cron/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { fails } from "../client.ts";
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 3_600_000;
+const EVERY_MS = 10 * MINUTE_MS;
+const SCHEDULE = "*/10 * * * *";
+
+/** The store records the start of a `slow` or `cut` delivery, which gets no reply. Only a `slow` one can withdraw it. */
+type Fate = "runs" | "fails" | "none" | "slow" | "cut";
+
+/** A job whose scheduled times are numbered from the next full hour. */
+function createJob(store: Store, job: string) {
+  const firstAt = Math.ceil(Date.now() / HOUR_MS) * HOUR_MS;
+  const timeOf = (n: number) => new Date(firstAt + n * EVERY_MS);
+  const numberOf = (time: Date) => (time.getTime() - firstAt) / EVERY_MS;
+  const waitUntil = (n: number) => sleep(systemClock, Math.max(timeOf(n).getTime() - Date.now(), 0));
+  const reports: string[] = [];
+  const onMissed = (missed: readonly Missed[]) =>
+    reports.push(missed.map(({ scheduledAt, state }) => `${numberOf(scheduledAt)} ${state}`).join(", "));
+  /** The requests that have not arrived. */
+  const delayed: (() => Promise<unknown>)[] = [];
+
+  async function deliver(n: number, fate: Fate, more: Partial<CronRunOptions> = {}): Promise<void> {
+    await waitUntil(n);
+    if (fate === "none") return;
+    const isAnswered = fate === "runs" || fate === "fails";
+    const run: Store["run"] = async (script, ...rest) => {
+      const send = () => store.run(script, ...rest);
+      if (isAnswered) return send();
+      if (fate === "slow" || script.name === "acquire-and-begin-job") await send();
+      else delayed.push(send);
+      throw new HoldfastError("unavailable", "no reply");
+    };
+    const options = {
+      job,
+      schedule: SCHEDULE,
+      occurrence: timeOf(n),
+      onMissed,
+      throwOnFailure: false,
+      ...more,
+    };
+    const outcome = createCron({ store: { ...store, run } }).run(
+      options,
+      fate === "fails" ? fails("down") : () => {},
+    );
+    if (isAnswered) await outcome;
+    else await expect(outcome).rejects.toMatchObject({ code: "unavailable" });
+    await sleep(systemClock, MINUTE_MS);
+  }
+
+  async function play(fates: string, optionsOf: (n: number) => Partial<CronRunOptions> = () => ({})) {
+    for (const [n, fate] of fates.split(" ").entries()) await deliver(n, fate as Fate, optionsOf(n));
+    return reports;
+  }
+
+  async function look() {
+    const cron = createCron({ store });
+    const history = await storeCommands(store).history({ job, limit: 50 }, {});
+    const missed = await cron.missed(job, { schedule: history.schedule ?? SCHEDULE, since: timeOf(0) });
+    return {
+      missed: missed.map(({ scheduledAt }) => numberOf(scheduledAt)),
+      gaps: missedTimes(history).map(numberOf).reverse(),
+      overdue: (await cron.status({ prefix: job })).jobs[0]?.overdue,
+    };
+  }
+  return { deliver, play, look, waitUntil, reports, delayed };
+}
+
+onEveryEngine("lost runs", (f) => {
+  describe.each([
+    ["Redis", () => restStore({ url: f.gateway.url, token: TOKEN })],
+    ["the memory store", () => memoryStore()],
+  ])("in %s", (_, createStore) => {
+    const newJob = () => createJob(createStore(), f.name());
+
+    describe.each([
+      ["times", () => ({})],
+      ["ids", (n: number) => ({ occurrence: `message-${n}` })],
+    ])("onMissed of runs with %s", (_, optionsOf) => {
+      it.each([
+        ["runs slow runs runs", ["1 never"]],
+        ["runs none slow runs", ["1 never, 2 never"]],
+        ["fails slow slow none slow runs", ["0 failed, 1 never, 2 never, 3 never, 4 never"]],
+        ["runs none cut runs runs", ["1 never, 2 abandoned"]],
+        ["runs none cut slow runs", ["1 never, 2 abandoned, 3 never"]],
+        ["runs none cut cut runs", ["1 never, 3 abandoned"]],
+        ["runs none fails slow runs", ["1 never", "2 failed, 3 never"]],
+      ])("reports after: %s", async (fates, reports) => {
+        expect(await newJob().play(fates, optionsOf)).toEqual(reports);
+      });
+    });
+
+    it("onMissed reports the first time of a job", async () => {
+      expect(await newJob().play("slow runs")).toEqual(["0 never"]);
+    });
+
+    it("onMissed reports no time from before a change of the schedule", async () => {
+      const optionsOf = (n: number) => (n === 0 ? { schedule: "0 * * * *" } : {});
+      expect(await newJob().play("runs none none slow runs", optionsOf)).toEqual(["3 never"]);
+    });
+
+    it("onMissed reports a withdrawn start whose record has expired", async () => {
+      const brief = () => ({ keepForMs: MINUTE_MS, lockAtMostForMs: MINUTE_MS });
+      expect(await newJob().play("runs none slow runs", brief)).toEqual(["1 never, 2 never"]);
+    });
+
+    it.each(["oldest", "newest"])(
+      "onMissed reports all if withdrawals come late and twice, the %s first",
+      async (order) => {
+        const { play, deliver, delayed, reports } = newJob();
+        await play("runs none cut cut");
+        if (order === "newest") delayed.reverse();
+        for (const send of [...delayed, ...delayed]) await send();
+        await deliver(4, "runs");
+        expect(reports).toEqual(["1 never, 2 never, 3 never"]);
+      },
+    );
+
+    it.each([
+      [2, "1 never, 3 never"],
+      [3, "1 never, 2 never"],
+    ])("onMissed reports the others if time %i is caught up after a withdrawal", async (n, report) => {
+      const { play, deliver, reports } = newJob();
+      await play("runs none none slow");
+      await deliver(n, "runs");
+      await deliver(4, "runs");
+      expect(reports).toEqual([report]);
+    });
+
+    it.each([1, 2, 3])(
+      "catching up time %i of four leaves the others missed, and the job overdue",
+      async (n) => {
+        const { deliver, waitUntil, look } = newJob();
+        await deliver(0, "runs");
+        await waitUntil(4.5);
+        await deliver(n, "runs");
+        const others = [1, 2, 3, 4].filter((other) => other !== n);
+        expect(await look()).toEqual({ missed: others, gaps: others, overdue: true });
+      },
+    );
+
+    it("catching up the last time before a pause of the schedule hides none before it", async () => {
+      const { deliver, waitUntil, look } = newJob();
+      const schedule = "0,10,20 * * * *";
+      await deliver(0, "runs", { schedule });
+      await waitUntil(5);
+      await deliver(2, "runs", { schedule });
+      expect(await look()).toMatchObject({ missed: [1], gaps: [1] });
+    });
+
+    it("a scheduler that is late by less than an interval may be twice as late", async () => {
+      const { deliver, waitUntil, look } = newJob();
+      await waitUntil(0.4);
+      await deliver(0, "runs");
+      await waitUntil(1.7);
+      expect(await look()).toMatchObject({ missed: [], overdue: false });
+      await waitUntil(1.9);
+      expect(await look()).toMatchObject({ missed: [1], overdue: true });
+    });
+  });
+});

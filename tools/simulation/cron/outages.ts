@@ -1,0 +1,116 @@
+import { createRandom, type Simulation } from "../../../packages/dev/testing/simulation/index.ts";
+import { hasCode } from "../../../packages/sdk/core/errors.ts";
+import type { CronRunOptions, Missed } from "../../../packages/sdk/cron/index.ts";
+import type { Code } from "../holdfast.ts";
+import { taskRequest } from "./requests.ts";
+import type { Scene } from "./scene.ts";
+
+// The end of a run of jobs: whole deliveries are lost, and the job must say so. The random faults are over by then,
+// since each of them could excuse a report that did not come.
+
+const JOB = { job: "report", schedule: "*/10 * * * *", timeZone: "UTC" };
+const EVERY_MS = 600_000;
+const TIMES = 16;
+const MAX_CALLS_BEFORE_STOP = 12;
+
+/** What a delivery meets. `slow`: requests are executed, but get no reply. `cut`: the same, and only the first arrives. */
+type Network = "healthy" | "slow" | "cut";
+const FATES = ["healthy", "left out", "left out", "slow", "slow", "cut"] as const;
+
+export async function playOutages(
+  sdk: Code,
+  simulation: Simulation,
+  { overlap }: Scene,
+  seed: number,
+  fail: (text: string) => void,
+): Promise<void> {
+  const { server } = simulation;
+  const random = createRandom(seed, "outages");
+  const client = simulation.addClient("scheduler");
+  const clock = { ...client.clock, wall: () => Math.floor(server.wallMs()) };
+  const pause = (ms: number) => new Promise<void>((resolve) => void clock.setTimeout(resolve, ms));
+
+  function connect(network: Network) {
+    let sent = 0;
+    const fetch: typeof globalThis.fetch = async (...request) => {
+      if (network === "healthy") return client.fetch(...request);
+      if (network === "slow" || sent++ === 0) await (await client.fetch(...request)).text();
+      throw new TypeError("fetch failed");
+    };
+    const store = sdk.restStore({ url: client.url, token: "token", fetch, clock });
+    return sdk.createCron({ store, clock, namespace: "outages" });
+  }
+  const cron = connect("healthy");
+
+  async function deliver(network: Network, options: Partial<CronRunOptions>) {
+    try {
+      return await connect(network).run({ ...JOB, overlap, throwOnFailure: false, ...options }, () => {});
+    } catch (error) {
+      if (network === "healthy" || !hasCode(error, "unavailable"))
+        fail(`a ${network} delivery failed: ${error}`);
+    }
+  }
+
+  async function nextTime(): Promise<string> {
+    const at = (Math.floor(clock.wall() / EVERY_MS) + 1) * EVERY_MS;
+    while (clock.wall() < at) await pause(at - clock.wall());
+    return new Date(at).toISOString();
+  }
+
+  async function checkReports(): Promise<void> {
+    const fates = Array.from({ length: TIMES }, () => random.pick(FATES));
+    const lost: string[] = [];
+    const reported: string[] = [];
+    const onMissed = (missed: readonly Missed[]) => reported.push(...occurrencesOf(missed));
+    for (const fate of ["healthy", ...fates, "healthy"] as const) {
+      const occurrence = await nextTime();
+      if (fate === "slow" && random.chance(0.5))
+        server.stopNext(random.whole(0, MAX_CALLS_BEFORE_STOP), isWithdrawal);
+      if (fate !== "left out") await deliver(fate, { occurrence, onMissed });
+      if (fate !== "healthy") lost.push(occurrence);
+    }
+    await pause(EVERY_MS / 2);
+    for (const occurrence of lost) {
+      const hasBegun = ((await cron.look(JOB.job, occurrence))?.attempt ?? 0) > 0;
+      if (!hasBegun && !reported.includes(occurrence))
+        fail(`${occurrence} never began, and no run reported it`);
+    }
+    for (const [i, occurrence] of reported.entries())
+      if (!lost.includes(occurrence) || reported.indexOf(occurrence) < i)
+        fail(`${occurrence} was reported as missed, although it had run or been reported`);
+  }
+
+  async function checkCatchUp(): Promise<void> {
+    const since = new Date(clock.wall());
+    const times = [await nextTime(), await nextTime(), await nextTime(), await nextTime()];
+    await pause(EVERY_MS / 2);
+    const occurrence = random.pick(times);
+    await deliver("healthy", { occurrence });
+    const missed = occurrencesOf(await cron.missed(JOB.job, { schedule: JOB.schedule, since }));
+    for (const other of times)
+      if (other !== occurrence && !missed.includes(other))
+        fail(`catching up ${occurrence} has hidden ${other}`);
+  }
+
+  async function checkOnlyAttempt(): Promise<void> {
+    const options = { occurrence: await nextTime(), attempts: 1 };
+    await deliver("cut", options);
+    await pause(EVERY_MS / 2);
+    const retry = await deliver("healthy", options);
+    if (retry?.outcome !== "ran") fail(`${options.occurrence} has lost its only attempt without running`);
+  }
+
+  // The scene's lockAtLeastForMs, which the judge expects between any two starts, is over by then.
+  await pause(EVERY_MS);
+  await checkReports();
+  await checkCatchUp();
+  await checkOnlyAttempt();
+}
+
+function isWithdrawal(command: readonly string[]): boolean {
+  return taskRequest(command)?.withdrawnCall !== undefined;
+}
+
+function occurrencesOf(missed: readonly Missed[]): string[] {
+  return missed.map(({ occurrence }) => occurrence);
+}
