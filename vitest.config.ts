@@ -74,7 +74,7 @@ const slowGroups = Object.entries(SLOW_GROUPS).map(
       ...shared,
       name,
       maxWorkers: maxWorkers ?? shared.maxWorkers,
-      include: [...files],
+      include: quickToo && process.env.HOLDFAST_REAL_TIME ? ["test/**/*.test.ts"] : [...files],
       exclude: ["**/node_modules/**", ...but, ...groups.slice(i + 1).flatMap(([, later]) => later.files)],
       provide: { time, programs, builds },
       retry: time === "real" ? SECOND_TRIES_IN_REAL_TIME : 0,

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { argv, env } from "node:process";
-import { GROUPS, IN_REAL_TIME } from "../test/support/groups.mjs";
+import { GROUPS } from "../test/support/groups.mjs";
 import { ROOT, run } from "./workspace.mjs";
 import "./setup.mjs";
 
@@ -14,7 +14,7 @@ if (first === "versions") {
   run("node", "scripts/system-packages.ts", "redis-server");
   run("node", "test/versions/run.ts", ...rest);
 } else if (GROUPS.includes(first)) {
-  vitest("--project", first, ...(first === "timed" ? IN_REAL_TIME : []), ...rest);
+  vitest("--project", first, ...rest);
 } else if (/^[^-]/.test(first) || given.some(isPath)) {
   vitest(...given.map((word) => (isPath(word) ? fromRoot(word) : word)));
 } else {

@@ -22,25 +22,16 @@ const WORKER = "@holdfast/worker#build";
  * @type {Readonly<Record<string, SlowGroup>>}
  */
 export const SLOW_GROUPS = {
-  /** Locks in real time, on a real server. `quick` runs the same files under virtual time. */
+  /** In real time, on a real server: every promise, waiting, a file for each way to use locks, and what starts processes. */
   timed: {
     files: [
-      "test/core/{commands,election,fenced-writes,latch,sharing,waiting}/**/*.test.ts",
-      "test/{http,promises,web-locks}/**/*.test.ts",
-      "test/{core,cron,lua,once,stores}/*.test.ts",
-      "test/first/first.test.ts",
+      "test/{promises,core/waiting}/**/*.test.ts",
+      "test/core/{close,events,latch/waiting,election/campaign,fenced-writes/guard}.test.ts",
+      "test/{stores/store-contract,cron/run,http/requests,web-locks/machines}.test.ts",
+      "test/**/*-process.test.ts",
     ],
-    // Nothing in them depends on time, they would take minutes, or they use a real server in `quick` as well.
-    but: [
-      "test/core/background.test.ts",
-      "test/cron/long-outages.test.ts",
-      "test/lua/scripts.test.ts",
-      "test/promises/p12-{nothing-sent,set-up}.test.ts",
-      "test/core/waiting/timeout-error.test.ts",
-      "test/web-locks/set-up.test.ts",
-      // It would wait for the seconds of `close()` again and again. `sigterm-process.test.ts` closes in real time.
-      "test/once/close.test.ts",
-    ],
+    // Nothing in them depends on time, or they use a real server in `quick` as well.
+    but: ["test/promises/p12-{nothing-sent,set-up}.test.ts", "test/core/waiting/timeout-error.test.ts"],
     quickToo: true,
     maxWorkers: 4,
   },
@@ -108,13 +99,3 @@ export const SLOW_GROUPS = {
 };
 
 export const GROUPS = ["quick", ...Object.keys(SLOW_GROUPS)];
-
-/**
- * What `npm test -- timed` runs: every promise, waiting, and a file for each way to use locks. The group has more files,
- * for whoever changes them: under virtual time, `quick` proves the same with them.
- */
-export const IN_REAL_TIME = [
-  ...["promises/", "core/waiting/", "core/close.", "core/events.", "core/latch/waiting."],
-  ...["core/election/campaign.", "core/fenced-writes/guard.", "stores/store-contract."],
-  ...["cron/run.", "http/requests.", "web-locks/machines."],
-].map((path) => `test/${path}`);

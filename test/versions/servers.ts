@@ -55,7 +55,7 @@ async function passes(name: string, folder: string): Promise<boolean> {
   const child = spawn("npx", ["vitest", "run", "--project", "timed", "-t", "\\[redis-server\\]", ...TESTS], {
     cwd: ROOT,
     stdio: ["ignore", "pipe", "pipe"],
-    env: { ...process.env, PATH, HOLDFAST_REDIS_SERVER: "" },
+    env: { ...process.env, PATH, HOLDFAST_REDIS_SERVER: "", HOLDFAST_REAL_TIME: "1" },
   });
   const output: Buffer[] = [];
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => output.push(data));
