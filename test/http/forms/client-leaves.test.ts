@@ -1,11 +1,14 @@
 import { once } from "node:events";
 import { connect, createServer } from "node:http2";
 import type { AddressInfo } from "node:net";
+import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import express, { type RequestHandler } from "express";
+import { fastify, type RouteHandlerMethod } from "fastify";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/express/index.ts";
+import { idempotent as idempotentRoute } from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/order.ts";
 import { serve } from "../../support/serve.ts";
@@ -93,6 +96,24 @@ describe.concurrent("a stream whose client has left", () => {
     const { body, afterMs } = await leaveAndRetry(stream);
     expect(body).toContain("answer-not-kept");
     expect(afterMs).toBeLessThan(2000 + STALL_MS);
+  });
+
+  async function* endlessRows() {
+    for (;;) yield sleep(20, "row");
+  }
+
+  it.each<[string, RouteHandlerMethod]>([
+    ["returns its reply", async (_, reply) => reply.send(Readable.from(endlessRows()))],
+    ["awaits its reply", async (_, reply) => void (await reply.send(Readable.from(endlessRows())))],
+    ["is not async", (_, reply) => void reply.send(Readable.from(endlessRows()))],
+    ["returns the stream", async () => Readable.from(endlessRows())],
+    ["sends a web stream", async (_, reply) => reply.send(Readable.toWeb(Readable.from(endlessRows())))],
+  ])("does not stay in progress if a handler of Fastify %s", async (_, stream) => {
+    await using app = fastify({ forceCloseConnections: true }).post("/", idempotentRoute(stream, options));
+    const url = await app.listen({ port: 0, host: "127.0.0.1" });
+    const init = { method: "POST", headers: byAnn(), body: "{}" };
+    await (await fetch(url, init)).body?.cancel();
+    expect(await (await fetch(url, init)).json()).toMatchObject({ code: "answer-not-kept" });
   });
 
   async function writeSlowly(response: express.Response): Promise<void> {

@@ -6,6 +6,7 @@ import type { Work } from "../handle-once.ts";
 import { bringsStatus, freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
 import { type Kept, readResponse } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
+import { followAwaitedReply } from "./awaited-reply.ts";
 import { toHeaders } from "./head.ts";
 import { followLastAct } from "./last-act.ts";
 import { overlay } from "./overlay.ts";
@@ -50,7 +51,11 @@ export function followHandler<Given extends object>(
   const lastAct = followLastAct<number | "hang up">();
   let passedOn: { readonly error: unknown } | undefined;
   let isRunning = true;
-  const watched = watchStatus(given, target, give, lastAct.end);
+  const awaitedReply = followAwaitedReply(target);
+  const watched = watchStatus(given, target, give, (callbacks) => {
+    lastAct.end();
+    return awaitedReply.watch(callbacks);
+  });
   const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAct.note("hang up"));
   // Otherwise a destroyed socket is a caller that has left, and a callback may still answer.
   void lastAct.known.then((act) => {
@@ -91,7 +96,7 @@ export function followHandler<Given extends object>(
     }
   }
   const result = run();
-  const ended = result.catch(() => {});
+  const ended = Promise.race([result.catch(() => {}), awaitedReply.stranded]);
 
   /** Rejects if it is not known what the handler has done. */
   async function judge(recorded: Recorded | undefined): Promise<Verdict> {

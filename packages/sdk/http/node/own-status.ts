@@ -9,13 +9,14 @@ import type { ServerResponse } from "node:http";
  *
  * @param given - The framework's response: `target`, or an object that has it as a member.
  * @param onStatus - Called with the handler's status when it sets that, and again when it ends the response.
- * @param onAwait - Called when the handler returns or awaits Fastify's reply, which settles only once it is sent.
+ * @param onAwait - Called when the handler returns or awaits Fastify's reply, which settles only once it is sent. It gets
+ * the arguments of `then`, and returns those to pass on.
  */
 export function watchStatus<Given extends object>(
   given: Given,
   target: ServerResponse,
   onStatus: (status: number) => void,
-  onAwait: () => void,
+  onAwait: (callbacks: unknown[]) => unknown[],
 ): Given {
   const proxies = new Map<unknown, object>([given, target].map((real) => [real, proxyOf(real)]));
   const forHandler = (value: unknown) => proxies.get(value) ?? value;
@@ -40,9 +41,9 @@ export function watchStatus<Given extends object>(
         if (!isMethod(key, value)) return forHandler(value);
         // Node compares `this` with the response that a socket belongs to.
         return function (this: unknown, ...args: unknown[]) {
-          if (key === "then") onAwait();
+          const passed = key === "then" ? onAwait(args) : args;
           const self = this === proxies.get(real) ? real : this;
-          return forHandler(watched(() => value.apply(self, args)));
+          return forHandler(watched(() => value.apply(self, passed)));
         };
       },
     });
