@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
-import { expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createGuard, createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
+import { cloudflareCron, withVercelCron } from "../../packages/sdk/cron/platforms/index.ts";
 import { isFirst } from "../../packages/sdk/first/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -11,30 +12,47 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 const page = readFileSync(new URL("../../docs/guarantees.md", import.meta.url), "utf8");
 const section = page.split("### On a silent database")[1]?.split("\n#")[0] ?? "";
 const SECONDS = new Map(
-  [...section.matchAll(/^\| (.+) \| ([\d.]+) \|/gm)].map(([, row, seconds]) => [row, Number(seconds)]),
+  [...section.matchAll(/^\| (.+) \| ([\d.]+) \| ([\d.]+) \|/gm)].map(([, row, silent, failing]) => [
+    row,
+    { silent: Number(silent), failing: Number(failing) },
+  ]),
 );
 /** A call may end this much before its figure, since the pauses between its tries are random. */
 const JITTER_MS = 400;
+/** Pauses add up to this much less if nothing but the number of tries ends a call. */
+const JITTER_OF_NINE_TRIES_MS = 2800;
 
-/** Clients with the default options, whose requests get no answer from the call of `fallSilent` on. */
-function connect(url: string, name: string) {
-  let silentSince: number | undefined;
-  const send: typeof fetch = (...request) =>
-    silentSince === undefined ? fetch(...request) : new Promise(() => {});
+const OUTAGES = [
+  { name: "is silent", column: "silent", answer: () => new Promise<never>(() => {}) },
+  {
+    name: "resets",
+    column: "failing",
+    answer: () => Promise.reject(new TypeError("fetch failed", { cause: { code: "ECONNRESET" } })),
+  },
+  { name: "answers 503", column: "failing", answer: async () => new Response("", { status: 503 }) },
+] as const;
+
+/** Clients with the default options, whose requests get this answer for `outageMs` from the call of `goDown`. */
+function connect(url: string, name: string, answer: typeof fetch, outageMs = Number.POSITIVE_INFINITY) {
+  let downSince: number | undefined;
+  const send = vi.fn<typeof fetch>((...request) =>
+    downSince === undefined || Date.now() >= downSince + outageMs ? fetch(...request) : answer(...request),
+  );
   const store = restStore({ url, token: TOKEN, fetch: send });
   return {
     name,
     store,
+    send,
     job: { job: name, occurrence: "today" },
     locks: createLocks({ store }),
     guard: createGuard({ store }),
     once: createOnce({ store }),
     cron: createCron({ store }),
-    fallSilent() {
-      silentSince = Date.now();
+    goDown() {
+      downSince = Date.now();
       return "done";
     },
-    silentForMs: () => Date.now() - (silentSince ?? Number.NaN),
+    downForMs: () => Date.now() - (downSince ?? Number.NaN),
   };
 }
 
@@ -43,28 +61,31 @@ type Call = (client: ReturnType<typeof connect>) => Promise<unknown>;
 const work = () => "done";
 const fromTheStart = (...calls: Call[]): Call[] =>
   calls.map((call) => (client) => {
-    client.fallSilent();
+    client.goDown();
     return call(client);
   });
 const afterTheGrant =
   (method: "extend" | "release"): Call =>
-  async ({ locks, name, fallSilent }) => {
+  async ({ locks, name, goDown }) => {
     const lease = await locks.acquire(name);
-    fallSilent();
+    goDown();
     return lease[method]();
+  };
+
+const first: Call = ({ store, name }) => isFirst(name, { forMs: 60_000, store });
+const trigger =
+  (options = {}): Call =>
+  ({ store, name }) => {
+    const controller = { cron: "0 0 * * *", scheduledTime: new Date().setUTCHours(0, 0, 0, 0) };
+    return cloudflareCron(name, work, { store, ...options })(controller, {}, { waitUntil() {} });
   };
 
 const UNAVAILABLE = { reason: { code: "unavailable" } };
 
 /** By the first cell of each row: how its calls settle, and the calls. */
 const ROWS: Record<string, [object, Call[]]> = {
-  "`tryAcquire`, `isFirst`": [
-    UNAVAILABLE,
-    fromTheStart(
-      ({ locks, name }) => locks.tryAcquire(name),
-      ({ store, name }) => isFirst(name, { forMs: 60_000, store }),
-    ),
-  ],
+  "`tryAcquire`": [UNAVAILABLE, fromTheStart(({ locks, name }) => locks.tryAcquire(name))],
+  "`isFirst`": [UNAVAILABLE, fromTheStart(first)],
   "`acquire`, `acquireAll`, `request`, `update`, `once`, a job": [
     UNAVAILABLE,
     fromTheStart(
@@ -74,18 +95,32 @@ const ROWS: Record<string, [object, Call[]]> = {
       ({ locks, name }) => locks.update(name, work),
       ({ once, name }) => once(name, work),
       ({ cron, job }) => cron.run(job, work),
+      ({ cron, job }) => cron.run({ ...job, attempts: 1 }, work),
+      ({ cron, job }) => cron.run({ ...job, maxRequests: 21 }, work),
+      ({ once, name }) => once(name, work, { maxRequests: 21 }),
     ),
   ],
-  "`acquire` with a `waitMs` below 5,000": [
+  "`acquire` with a `waitMs` of 1,000": [
+    UNAVAILABLE,
+    fromTheStart(({ locks, name }) => locks.acquire(name, { waitMs: 1000 })),
+  ],
+  "`acquire` or `once` with a `waitMs` above its `ttlMs`": [
     UNAVAILABLE,
     fromTheStart(
-      ({ locks, name }) => locks.acquire(name, { waitMs: 1 }),
-      ({ locks, name }) => locks.acquire(name, { waitMs: 4999 }),
+      ({ locks, name }) => locks.acquire(name, { waitMs: 120_000 }),
+      ({ once, name }) => once(name, work, { waitMs: 120_000 }),
     ),
   ],
-  "a job with `attempts: 1`": [
-    UNAVAILABLE,
-    fromTheStart(({ cron, job }) => cron.run({ ...job, attempts: 1 }, work)),
+  "`cloudflareCron`": [UNAVAILABLE, fromTheStart(trigger())],
+  "`withVercelCron`": [
+    { value: { status: 503 } },
+    fromTheStart(({ store, name }) => {
+      const headers = { authorization: "Bearer secret", "x-vercel-cron-schedule": "0 0 * * *" };
+      const route = withVercelCron(name, work, { store });
+      vi.stubEnv("CRON_SECRET", "secret");
+      onTestFinished(() => void vi.unstubAllEnvs());
+      return route(new Request(`https://app.test/${name}`, { headers }));
+    }),
   ],
   "`inspect`, `list`, `forceRelease`, `guard.set`": [
     UNAVAILABLE,
@@ -100,18 +135,15 @@ const ROWS: Record<string, [object, Call[]]> = {
   "`release()`": [UNAVAILABLE, [afterTheGrant("release")]],
   "`request`, after your function": [
     { value: "done" },
-    [({ locks, name, fallSilent }) => locks.request(name, fallSilent)],
+    [({ locks, name, goDown }) => locks.request(name, goDown)],
   ],
   "`once` or a job, after your function": [
     { value: { result: "done", recorded: false } },
-    [
-      ({ once, name, fallSilent }) => once(name, fallSilent),
-      ({ cron, job, fallSilent }) => cron.run(job, fallSilent),
-    ],
+    [({ once, name, goDown }) => once(name, goDown), ({ cron, job, goDown }) => cron.run(job, goDown)],
   ],
   "`update`, after your function": [
     { reason: { code: "unknown-outcome" } },
-    [({ locks, name, fallSilent }) => locks.update(name, fallSilent)],
+    [({ locks, name, goDown }) => locks.update(name, goDown)],
   ],
 };
 
@@ -119,14 +151,46 @@ it("has calls for each row of the table", () => {
   expect(Object.keys(ROWS)).toEqual([...SECONDS.keys()]);
 });
 
-onEveryEngine("on a silent database", (fixture) => {
-  it.each(Object.entries(ROWS))("%s takes the time in the table", async (row, [outcome, calls]) => {
-    const statedMs = 1000 * (SECONDS.get(row) ?? Number.NaN);
-    for (const call of calls) {
-      const client = connect(fixture.gateway.url, fixture.name());
-      expect(await Promise.allSettled([call(client)])).toMatchObject([outcome]);
-      expect(client.silentForMs()).toBeLessThanOrEqual(statedMs);
-      expect(client.silentForMs()).toBeGreaterThan(statedMs - JITTER_MS);
-    }
+onEveryEngine("on a database that", (fixture) => {
+  describe.each(OUTAGES)("$name", ({ column, answer }) => {
+    it.each(Object.entries(ROWS))("%s takes the time in the table", async (row, [outcome, calls]) => {
+      const statedMs = 1000 * (SECONDS.get(row)?.[column] ?? Number.NaN);
+      const jitterMs =
+        row === "`cloudflareCron`" && column === "silent" ? JITTER_OF_NINE_TRIES_MS : JITTER_MS;
+      for (const call of calls) {
+        const client = connect(fixture.gateway.url, fixture.name(), answer);
+        expect(await Promise.allSettled([call(client)])).toMatchObject([outcome]);
+        expect(client.downForMs()).toBeLessThanOrEqual(statedMs);
+        expect(client.downForMs()).toBeGreaterThan(statedMs - jitterMs);
+      }
+    });
+  });
+
+  it.each([1, 4999])("is silent, a wait of %i ms still gets five seconds and a last try", async (waitMs) => {
+    const client = connect(fixture.gateway.url, fixture.name(), OUTAGES[0].answer);
+    client.goDown();
+    await expect(client.locks.acquire(client.name, { waitMs })).rejects.toMatchObject(UNAVAILABLE.reason);
+    expect(client.downForMs()).toSatisfy((ms: number) => ms > 5500 - JITTER_MS && ms <= 5500);
+  });
+
+  describe.each([
+    ["isFirst", first, 4400, 8],
+    ["cloudflareCron", trigger(), 9900, 25],
+    ["cloudflareCron with a waitMs", trigger({ waitMs: 60_000 }), 59_900, 25],
+  ])("resets, %s", (_, call, longestMs, maxRequests) => {
+    it.each([1, 1500, longestMs])("outlasts %i ms of that, and goes on soon afterwards", async (outageMs) => {
+      const client = connect(fixture.gateway.url, fixture.name(), OUTAGES[1].answer, outageMs);
+      client.goDown();
+      await call(client);
+      expect(client.downForMs()).toBeLessThan(3 * outageMs + 100);
+    });
+
+    it("leaves a Worker most of its requests", async () => {
+      const client = connect(fixture.gateway.url, fixture.name(), OUTAGES[1].answer);
+      client.goDown();
+      await expect(call(client)).rejects.toMatchObject(UNAVAILABLE.reason);
+      await new Promise((resolve) => setTimeout(resolve, 900_000));
+      expect(client.send.mock.calls.length).toBeLessThanOrEqual(maxRequests);
+    });
   });
 });

@@ -29,6 +29,8 @@ export interface IsFirstOptions extends StoreOption {
 }
 
 const KNOWN = ["forMs", ...STORE_OPTION, "namespace", "signal"];
+/** A Worker has only 50 requests. The last try leaves half a second of the five for its answer. */
+const SPREAD = { tries: 8, overMs: 4500 };
 
 /**
  * Resolves to `true` for the first call with a key, and to `false` for all others within `forMs`. They do not prolong
@@ -60,8 +62,8 @@ export async function isFirst(key: string, options: IsFirstOptions): Promise<boo
 
   signal?.throwIfAborted();
   const request = { key, callId: randomToken(defaultClock(store)), forMs };
-  // It waits for nobody, so it has the retries and the deadline of `tryAcquire`.
-  return await firstCommand(store, namespace)(request, { signal, patienceMs: 0 });
+  // It waits for nobody, so it has the deadline of `tryAcquire`.
+  return await firstCommand(store, namespace)(request, { signal, patienceMs: 0, spread: SPREAD });
 }
 
 /** As for `once`, a key such as `page:null` may be meant. So it is only warned of. */

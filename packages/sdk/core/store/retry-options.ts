@@ -61,18 +61,20 @@ export function scheduleOf(policy: Required<RetryPolicy>, timeoutMs: number, opt
     // Leave time to repeat a request that was lost.
     firstTryMs: isRepeated ? Math.min(firstTryMs, attemptMs(callerMs)) : firstTryMs,
     maxTryMs: timeoutMs,
+    spread: options.spread,
   };
 }
 
 /** Until when a failure is worth trying again, beyond the retries of the policy. */
 export function waitsUntilMs(
-  { retries, maxTryMs }: Schedule,
+  { retries, maxTryMs, spread }: Schedule,
   { patienceMs }: RunOptions,
   failure: { readonly retry: string; readonly otherwise?: unknown },
 ): number {
   if (retries === 0) return 0;
+  const spreadMs = spread?.overMs ?? 0;
   // A server that says it is failing over will be back soon, so a call without a wait of its own waits for that.
-  if (failure.retry === "busy") return patienceMs ?? maxTryMs;
+  if (failure.retry === "busy") return Math.max(patienceMs ?? maxTryMs, spreadMs);
   // An error of the script itself is no outage, and waiting does not mend it.
-  return failure.otherwise ? 0 : (patienceMs ?? 0);
+  return failure.otherwise ? 0 : Math.max(patienceMs ?? 0, spreadMs);
 }

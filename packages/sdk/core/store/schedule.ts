@@ -1,3 +1,5 @@
+import type { RunOptions } from "./store.ts";
+
 // When the tries of a request are sent, and how long each may take. All times count from the start of the request.
 //
 //   |--try--| pause |----try----|  pause  |------try------|--last try--|
@@ -26,6 +28,7 @@ export interface Schedule extends BackOff {
   readonly maxTryMs: number;
   /** How often the request is repeated even if its caller does not wait. */
   readonly retries: number;
+  readonly spread?: RunOptions["spread"];
 }
 
 /** The time limit of a try that is sent at `atMs`. A slow server gets more time with each try. */
@@ -54,11 +57,23 @@ export function pauseMs(schedule: Schedule, failed: FailedTry, random: number): 
   const isAwaited = (askedMs > 0 ? failedAtMs + askedMs : sentAtMs) < waitsUntilMs;
   if (!hasRetries && !isAwaited) return undefined;
 
-  const usualMs = Math.max(jitteredMs(attempt, schedule, random), hasRetries ? 0 : MIN_REPEAT_PAUSE_MS);
+  const usualMs = Math.max(
+    jitteredMs(attempt, schedule, random),
+    hasRetries ? 0 : MIN_REPEAT_PAUSE_MS,
+    isAwaited ? spreadPauseMs(schedule, failed) : 0,
+  );
   const lastTryAtMs = Math.min(waitsUntilMs, schedule.deadlineMs - schedule.lastTryMs);
   const longestMs = sentAtMs < lastTryAtMs ? lastTryAtMs - failedAtMs : usualMs;
   const delayMs = Math.max(Math.min(usualMs, longestMs), askedMs);
   return failedAtMs + delayMs < schedule.deadlineMs && delayMs <= maxPauseMs(schedule) ? delayMs : undefined;
+}
+
+/** The times of the tries that are left grow by one factor, so that a brief fault still costs only a brief pause. */
+function spreadPauseMs({ spread }: Schedule, { attempt, sentAtMs, failedAtMs }: FailedTry): number {
+  if (!spread || attempt >= spread.tries) return 0;
+  const fromMs = Math.max(sentAtMs, 1);
+  const factor = (spread.overMs / fromMs) ** (1 / (spread.tries - attempt));
+  return Math.ceil(fromMs * factor - failedAtMs);
 }
 
 /** A server may ask for a pause of months, which a request without a deadline must not make. */

@@ -1,6 +1,7 @@
 import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { COMMON, parsePlan } from "../../runs/attempt/options.ts";
+import { JOB_START_MS } from "../../runs/attempt/patience.ts";
 import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
 import {
   checkFunction,
@@ -97,7 +98,12 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
       fingerprint,
     },
     lockName: lock === "job" ? jobLock(task.job) : taskLock(task),
-    budget: { ...plan.budget, waiting: maxWaitRequests ?? plan.budget.waiting },
+    budget: {
+      ...plan.budget,
+      waiting: maxWaitRequests ?? plan.budget.waiting,
+      // The default wait of a wrapper is meant for another run, and would put minutes between few tries.
+      ...(origin.waitsUntilNextTime && { outageMs: JOB_START_MS }),
+    },
     waitMs: Math.min(plan.waitMs, longestWaitMs(firing, wallMs)),
     waits: { running: whenRunning === "wait", busy: overlap === "queue" },
     rounds: attempts ?? DEFAULT_ROUNDS,

@@ -4,6 +4,8 @@ import { invalid } from "../../core/errors.ts";
 /** How a call spends `maxRequests`. Without a limit, each share is `Infinity`. */
 export interface RequestBudget {
   readonly waiting: number;
+  /** The time over which the requests for waiting are spread in an outage. Default: the whole wait. */
+  readonly outageMs?: number;
   readonly renewals: number;
   /** Attempts within the call, the first one included. */
   readonly rounds: number;

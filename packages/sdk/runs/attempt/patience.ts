@@ -3,12 +3,18 @@ import type { RunOptions } from "../../core/store/store.ts";
 import type { Plan } from "./plan.ts";
 
 /** Many schedulers deliver only once, so a job outlasts an outage at its start even if it waits for no other run. */
-const JOB_START_MS = 10_000;
+export const JOB_START_MS = 10_000;
 
 /** The options of a request that is of use for `leftMs` more. It is repeated for one TTL at most, within `maxRequests`. */
 export function patienceFor({ ttlMs, budget }: Plan, leftMs: number): RunOptions {
   if (leftMs <= 0) return {};
-  return { patienceMs: Math.min(leftMs, ttlMs), retryWhile: (attempt) => attempt < budget.waiting };
+  const patienceMs = Math.min(leftMs, ttlMs);
+  const { waiting: tries, outageMs = patienceMs } = budget;
+  return {
+    patienceMs,
+    spread: { tries, overMs: Math.min(outageMs, patienceMs) },
+    retryWhile: (attempt) => attempt < tries,
+  };
 }
 
 /** Begins the wait of a call. The returned function gives the options of a request that is sent during that wait. */
