@@ -5,8 +5,6 @@ import { MAX_TTL_MS } from "./problems.ts";
 import { type Sample, total } from "./sample.ts";
 import { CONCURRENCY } from "./timings.ts";
 
-const MOST_ROWS = 8;
-
 /** The report as Markdown, for the terminal and the page. */
 export function reportText(report: LoadReport): string {
   return [
@@ -16,7 +14,6 @@ export function reportText(report: LoadReport): string {
       : `**Problems:**\n\n${report.problems.map((problem) => `- ${problem}`).join("\n")}`,
     ...(report.rates.length > 0 ? [ratesText(report)] : []),
     traffic(report),
-    memoryTable(report),
     trendsText(report),
     restText(report),
   ].join("\n\n");
@@ -70,40 +67,6 @@ function traffic({ requests, answers, database, atRest }: LoadReport): string {
     table,
     `HTTP answers: ${counts(answers)}. Failed cycles: ${counts(atRest.errors)}.`,
   ].join("\n\n");
-}
-
-function memoryTable({ samples, atRest }: LoadReport): string {
-  const step = Math.ceil(samples.length / MOST_ROWS);
-  // Counted from the end, so that the last sample is shown.
-  const shown = samples.filter((_, i) => (samples.length - 1 - i) % step === 0);
-  const digits = (atRest.minutes ?? 0) < 5 ? 1 : 0;
-  const row = (title: string, { processes, engine, cycles }: Sample) => {
-    const { sdk, gateway, engine: engineProcess, workerd } = processes;
-    return [
-      title,
-      figure(total(cycles)),
-      `${megabytes(sdk?.heapUsed)} / ${megabytes(sdk?.rss)}`,
-      `${megabytes(gateway?.heapUsed)} / ${megabytes(gateway?.rss)}`,
-      `${megabytes(workerd?.heapUsed)} / ${megabytes(workerd?.rss)}`,
-      `${megabytes(engine.usedMemory)} / ${megabytes(engineProcess?.rss)}`,
-      figure(engine.keys),
-      figure(engine.streams),
-    ];
-  };
-  const table = markdownTable(
-    [
-      "minute",
-      "cycles",
-      "SDK heap / RSS",
-      "gateway heap / RSS",
-      "service heap / RSS",
-      "engine used / RSS",
-      "keys",
-      "streams",
-    ],
-    [...shown.map((sample) => row(sample.minutes.toFixed(digits), sample)), row("at rest", atRest)],
-  );
-  return `Memory in MB, heaps after a garbage collection and without buffers:\n\n${table}`;
 }
 
 function trendsText({ trends, samples }: LoadReport): string {
