@@ -159,6 +159,16 @@ onEveryEngine("lockedResponse", (f) => {
     expect(await isHeld(name)).toBe(false);
   });
 
+  it.each([{ ttlMs: 600_000 }, { renew: { maxHoldMs: 600_000 } }])(
+    "obeys a client's defaults %j",
+    async (defaults) => {
+      const [{ locks }, began] = [f.client({ defaults }), Date.now()];
+      const response = await lockedResponse(locks, f.name(), () => new Response(new ReadableStream()));
+      await expect(response.text()).rejects.toMatchObject({ reason: "max-hold" });
+      expect(Math.round((Date.now() - began) / 60_000)).toBe(10);
+    },
+  );
+
   it("cancels the source and fails the body when the lease is lost", async () => {
     const { response, name, cancel } = await start();
     await f.client().locks.forceRelease(name);

@@ -3,7 +3,7 @@ import type { LockVerbs } from "../calls/calls.ts";
 import { checkObject } from "../check.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
-import type { RequestOptions } from "../lease/options.ts";
+import { type RequestOptions, USUAL_HOLD_MS } from "../lease/options.ts";
 import { trueLoss } from "../lease/true-loss.ts";
 import type { Mutexes } from "./mutexes.ts";
 import type { Weight } from "./semaphore.ts";
@@ -20,7 +20,7 @@ const USAGE = "lockedResponse(locks, name, options, fn)";
  *
  * A lost lease ends the body with a LockLostError. If the reader has left, an error of the body is logged.
  *
- * @param options - Those of `request`. Without `renew` here, the lease is lost after five minutes, or after a longer `ttlMs`.
+ * @param options - Those of `request`. Without `renew`, the lease is lost after five minutes, or after a longer `ttlMs`.
  * @throws The errors of `request`; LockLostError if the lease was lost before `fn` returned; HoldfastError
  * `invalid-argument` if `fn` returns no `Response`, or one whose body has been read.
  * @example
@@ -61,12 +61,9 @@ export async function lockedResponse(
 
 type Respond = (lease: Lease) => Response | Promise<Response>;
 
-function limitHold(options: RequestOptions = {}): RequestOptions {
+function limitHold(options: RequestOptions = {}): object {
   checkObject(options, "option");
-  const { ttlMs, renew } = options;
-  if (renew !== undefined) return options;
-  const maxHoldMs = ttlMs !== undefined && ttlMs > RESPONSE_HOLD_MS ? ttlMs : RESPONSE_HOLD_MS;
-  return { ...options, renew: { maxHoldMs } };
+  return { ...options, [USUAL_HOLD_MS]: RESPONSE_HOLD_MS };
 }
 
 /** The body is read inside `request`, which renews the lease, releases it, and tells `waitUntil` and `close()` of the work. */

@@ -184,6 +184,9 @@ export const PATIENCE: unique symbol = /* @__PURE__ */ Symbol("patience");
 /** @internal */
 export type WithPatience = AcquireOptions & { readonly [PATIENCE]?: RunOptions };
 
+/** @internal Under this key, a call says for how long it renews if neither it nor its client has `renew`. */
+export const USUAL_HOLD_MS: unique symbol = /* @__PURE__ */ Symbol.for("holdfast.usualHoldMs");
+
 /** @internal Checked, with every default filled in. */
 export type ParsedOptions = {
   readonly [Name in keyof typeof OPTIONS]: ReturnType<(typeof OPTIONS)[Name]>;
@@ -243,6 +246,9 @@ export function parseOptions(
       Object.assign(parsed, { [name]: OPTIONS[name as keyof AcquireOptions](value) });
   parsed.patience = (given as WithPatience)[PATIENCE];
   parsed.metadataJson = checkMetadata(parsed.metadata);
+  const usualHoldMs = (given as { [USUAL_HOLD_MS]?: number })[USUAL_HOLD_MS];
+  if (usualHoldMs && parsed.renew === undefined)
+    parsed.renew = { maxHoldMs: Math.max(usualHoldMs, parsed.ttlMs) };
   parsed.maxHoldMs = maxHold(parsed, renewByDefault);
   return parsed;
 }
