@@ -41,5 +41,9 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
   return "paid";
 }
 
-// Open requests finish and release their locks.
-process.once("SIGTERM", () => server.stop().then(() => process.exit(0)));
+process.once("SIGTERM", async () => {
+  const until = AbortSignal.timeout(25_000);
+  await Promise.race([server.stop(), Bun.sleep(10_000)]); // open requests may finish
+  await locks.close({ until }).catch(console.error);
+  process.exit();
+});

@@ -35,9 +35,10 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 
 // Deno Deploy sends SIGINT and ends the isolate five seconds later.
 Deno.addSignalListener("SIGINT", async () => {
+  const until = AbortSignal.timeout(4000);
   const ended = server.shutdown(); // accepts no more requests, and waits for the open ones
   await Promise.race([ended, new Promise((resolve) => setTimeout(resolve, 3000))]);
-  await locks.close(); // gives back what is still held, and ends the waits
+  await locks.close({ until }).catch(console.error); // gives back what is still held, and ends the waits
   await ended;
   Deno.exit();
 });

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import express from "express";
 import { createLocks, LockTimeoutError } from "holdfast";
 import { ioredisStore } from "holdfast/redis/ioredis";
@@ -37,5 +38,9 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 }
 
 const server = app.listen(Number(PORT), "127.0.0.1");
-// Open requests finish and release their locks before the connection closes.
-process.once("SIGTERM", () => server.close(() => redis.quit()));
+process.once("SIGTERM", async () => {
+  const until = AbortSignal.timeout(25_000);
+  await Promise.race([new Promise((resolve) => server.close(resolve)), sleep(10_000)]); // open requests may finish
+  await locks.close({ until }).catch(console.error);
+  process.exit();
+});

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { fastify } from "fastify";
 import { createLocks, LockTimeoutError } from "holdfast";
 import { ioredisStore } from "holdfast/redis/ioredis";
@@ -38,6 +39,10 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
   return "paid";
 }
 
-app.addHook("onClose", () => redis.quit());
 await app.listen({ port: Number(PORT), host: "127.0.0.1" });
-process.once("SIGTERM", () => app.close());
+process.once("SIGTERM", async () => {
+  const until = AbortSignal.timeout(25_000);
+  await Promise.race([app.close(), sleep(10_000)]); // open requests may finish
+  await locks.close({ until }).catch(console.error);
+  process.exit();
+});

@@ -58,10 +58,15 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 
 @Module({
   controllers: [InvoicesController],
-  providers: [{ provide: LOCKS, useValue: createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE }) }],
+  providers: [
+    { provide: LOCKS, useValue: createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE }) },
+  ],
 })
 class AppModule implements OnApplicationShutdown {
+  @Inject(LOCKS) readonly locks!: Locks;
+
   async onApplicationShutdown(): Promise<void> {
+    await this.locks.close({ until: AbortSignal.timeout(25_000) }).catch(console.error);
     await redis.quit();
   }
 }
