@@ -17,11 +17,9 @@ onEveryEngine("a frequent poll", (f) => {
   let polls: number;
   /** The start of the current minute, which is 58 seconds old when a test begins. */
   let minute: number;
-  /** What the database answers instead of its reply. */
-  let outage: (() => Response) | undefined;
 
   beforeEach(async () => {
-    [polls, outage] = [0, undefined];
+    polls = 0;
     minute = Math.ceil(Date.now() / MINUTE_MS) * MINUTE_MS;
     await sleep(minute + 58_000 - Date.now());
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
@@ -29,10 +27,9 @@ onEveryEngine("a frequent poll", (f) => {
     vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
     vi.stubEnv("POLL_URL", POLL_URL);
     vi.stubEnv("CRON_SECRET", SECRET);
-    vi.spyOn(console, "error").mockImplementation(() => {});
     const toDatabase = fetch;
     vi.stubGlobal("fetch", async (url: string, init?: RequestInit) => {
-      if (url !== POLL_URL) return outage?.() ?? toDatabase(url, init);
+      if (url !== POLL_URL) return toDatabase(url, init);
       polls++;
       return new Response();
     });
@@ -62,16 +59,6 @@ onEveryEngine("a frequent poll", (f) => {
         minute += MINUTE_MS;
         await sleep(MINUTE_MS - 5000);
       }
-    });
-
-    it.each([
-      { cause: "an outage", status: 503, error: "Service Unavailable" },
-      { cause: "a used-up quota", status: 400, error: "ERR max requests limit exceeded. Limit: 500000" },
-    ])("runs despite $cause, and logs it", async ({ status, error }) => {
-      outage = () => Response.json({ error }, { status });
-      await deliver(minute);
-      expect(polls).toBe(1);
-      expect(console.error).toHaveBeenCalledOnce();
     });
 
     it("does not hide a wrong token", async () => {

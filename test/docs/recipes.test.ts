@@ -1,4 +1,5 @@
 import { hash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -166,17 +167,19 @@ onEveryEngine("recipes", (f) => {
     });
   });
 
-  it("a queue consumer logs why it puts a message back", async () => {
-    vi.doMock("cloudflare:workers", () => ({ env: {}, waitUntil() {} }));
+  it("a queue's message outlasts an outage of half an hour, and has a dead letter queue after that", async () => {
+    vi.doMock("cloudflare:workers", () => ({ env: process.env, waitUntil() {} }));
     const logged = vi.spyOn(console, "error").mockImplementation(() => {});
     onTestFinished(() => {
       vi.doUnmock("cloudflare:workers");
       logged.mockRestore();
     });
-    const message = { body: { id: "1", url: "https://mail.test" }, ack: vi.fn(), retry: vi.fn() };
+    const [settings] = JSON.parse(`{${readFileSync(path("queues.jsonc"))}}`).queues.consumers;
+    const message = { body: { id: "1", url: "https://mail.test" }, retry: vi.fn() };
+    startOutage();
     await (await load("consumer.ts")).default.queue({ messages: [message] });
-    expect(String(logged.mock.calls)).toContain("createOnce found no database");
-    expect([message.ack.mock.calls.length, message.retry.mock.calls.length]).toEqual([0, 1]);
+    expect(settings.max_retries * message.retry.mock.lastCall?.[0].delaySeconds).toBeGreaterThan(30 * 60);
+    expect(settings).toHaveProperty("dead_letter_queue");
   });
 
   it("the example for Lambda answers in time if an outage begins during its work", async () => {
@@ -211,7 +214,6 @@ onEveryEngine("recipes", (f) => {
     });
 
     it.each([
-      "ERR max requests limit exceeded",
       "ERR DB capacity quota exceeded",
       "OOM command not allowed when used memory > 'maxmemory'.",
       "MISCONF Errors writing to the AOF file",

@@ -54,6 +54,7 @@ export const SLOW_GROUPS = {
   simulation: {
     files: [
       "packages/dev/testing/simulation/*.test.ts",
+      "test/docs/bad-day/bad-day.test.ts",
       "test/{released,stopped-scripts}/**/*.test.ts",
       "test/stores/memory/{fake-timers,judge/long}.test.ts",
       "test/cron/schedule/{months,wall-times}.test.ts",

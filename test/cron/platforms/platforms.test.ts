@@ -219,6 +219,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     });
 
     it("is retried by QStash after failures, for as long as QStash delivers it", async () => {
+      using _quiet = vi.spyOn(console, "error").mockImplementation(() => {});
       refusals = 4;
       for (const status of [500, 500, 500, 500, 200]) expect(await deliver("msg_4")).toBe(status);
       expect(reports).toEqual(["msg_4"]);

@@ -1,0 +1,166 @@
+import { createHmac } from "node:crypto";
+import { once } from "node:events";
+import { createServer, request as httpRequest, type RequestListener, Server } from "node:http";
+import { duplexPair } from "node:stream";
+import { text } from "node:stream/consumers";
+import { simulateReadableStream } from "ai";
+import { MockLanguageModelV4 } from "ai/test";
+import { createClient } from "../../../packages/sdk/client/index.ts";
+import type { Pasted } from "./paste.ts";
+import { PROVIDER, sleep, work } from "./provider.ts";
+
+// How clients, schedulers and queues call a recipe.
+
+export const SECRET = "a-secret-that-only-this-test-knows";
+export const EVENT = {
+  type: "purchase",
+  id: "42",
+  customer: "ann",
+  thread: "7",
+  item: "book",
+  url: `${PROVIDER}/work`,
+};
+const ctx = { waitUntil() {} };
+
+/** Calls a recipe, always for the same piece of work. It has failed if it throws, or answers with 400 or more. */
+export type Call = (app: Pasted, caller: Caller) => unknown;
+
+/** Each test begins at this time of a new day. */
+export const DAILY = "0 2 * * *";
+export const scheduledAt = () => new Date(new Date().setUTCHours(2, 0, 0, 0));
+
+export class Caller {
+  readonly #gone = new AbortController();
+
+  leave(): void {
+    this.#gone.abort();
+  }
+
+  /** A request with everything that some recipe asks for. */
+  request(path = "/invoices/42/pay", init: RequestInit = {}): Request {
+    const body = JSON.stringify(EVENT);
+    const headers = {
+      authorization: `Bearer ${SECRET}`,
+      "content-type": "application/json",
+      "idempotency-key": "42",
+      "upstash-message-id": "42",
+      "x-signature": createHmac("sha256", SECRET).update(body).digest("hex"),
+      "x-vercel-cron-schedule": DAILY,
+    };
+    const { signal } = this.#gone;
+    return new Request(`https://app.test${path}`, { method: "POST", headers, body, signal, ...init });
+  }
+
+  form(): Request {
+    return this.request("/buy", { headers: {}, body: new URLSearchParams({ key: "42", item: "book" }) });
+  }
+
+  /** Sends that request to a server of Node, over a connection in memory. */
+  async send(target: Server | RequestListener, path = "/invoices/42/pay"): Promise<Response> {
+    const [near, far] = duplexPair();
+    near.once("close", () => far.destroy());
+    (target instanceof Server ? target : createServer(target)).emit("connection", far);
+    const headers = Object.fromEntries(this.request().headers);
+    const { signal } = this.#gone;
+    const sent = httpRequest({ method: "POST", path, headers, signal, createConnection: () => near });
+    const [answer] = await once(sent.end(JSON.stringify(EVENT)), "response");
+    return new Response(await text(answer), { status: answer.statusCode });
+  }
+}
+
+export const get: Call = (app, caller) => app.GET(caller.request("/cron?task=backup"));
+export const post: Call = (app, caller) => app.POST(caller.request(), { params: { id: "42" } });
+export const postForm: Call = (app, caller) => app.POST(caller.form());
+export const action: Call = async (app, caller) => app.buy(await caller.form().formData());
+export const worker: Call = (app, caller) => app.default.fetch(caller.request(), process.env, ctx);
+export const served: Call = (app, caller) => app.registered(caller.request());
+export const listening =
+  (path?: string): Call =>
+  (app, caller) =>
+    caller.send(app.registered, path);
+export const tick: Call = (app) => app.registered({ date: scheduledAt() });
+
+export const withEvent =
+  (name: string): Call =>
+  (app, caller) =>
+    app[name]({ request: caller.request(), locals: { user: { id: "ann" } } });
+
+export const hono =
+  (path: string, init?: RequestInit): Call =>
+  ({ app }, caller) =>
+    app.fetch(caller.request(path, init));
+
+export const trigger: Call = (app) => {
+  const controller = { cron: DAILY, scheduledTime: scheduledAt().getTime() };
+  return app.default.scheduled(controller, { ...process.env, DB: { exec: work } }, ctx);
+};
+
+export const lambda: Call = ({ handler }) => {
+  const timeoutMs = 60_000;
+  const end = Date.now() + timeoutMs;
+  const resources = ["arn:aws:events:eu-central-1:1:rule/report"];
+  const event = { pathParameters: { id: "42" }, time: scheduledAt().toISOString(), resources };
+  const answer = handler(event, { getRemainingTimeInMillis: () => end - Date.now() });
+  return Promise.race([answer, sleep(timeoutMs).then(() => ({ statusCode: 504 }))]);
+};
+
+export const queue: Call = async (app) => {
+  let status = 200;
+  await app.default.queue({ messages: [{ body: EVENT, ack() {}, retry: () => (status = 503) }] });
+  return { status };
+};
+
+/** Each step is on its last try. workflow-recipe.test.ts has the retries. */
+export const workflow: Call = ({ Import }) =>
+  new Import().run({ payload: EVENT }, { do: (...args: Pasted[]) => args.at(-1)() });
+
+export const overService =
+  (name: string): Call =>
+  (app) =>
+    createClient({
+      url: "https://app.test",
+      token: SECRET,
+      fetch: async (url, init) => app[name].fetch(new Request(url, init)),
+    }).request("document:42", work);
+
+/** A candidate that stops after one turn as the leader, or after a minute without one. */
+export const candidate: Call = async ({ lead }) => {
+  const stop = new AbortController();
+  setTimeout(() => stop.abort(), 60_000);
+  let turn: Promise<void> | undefined;
+  await lead(() => (turn = work().finally(() => stop.abort())), stop.signal);
+  return turn ?? { status: 503 };
+};
+
+export const bunRoute: Call = ({ registered }, caller) =>
+  registered.routes["/invoices/:id/pay"].POST(Object.assign(caller.request(), { params: { id: "42" } }));
+
+export const vercelFunction: Call = (app, caller) =>
+  caller.send((request, response) =>
+    app.default(request, response).catch((error: Error) => response.writeHead(500).end(error.message)),
+  );
+
+export const shipment: Call = (app, caller) => {
+  app.server ??= app.serve(3000, () => work().then(() => "parcel"));
+  return caller.send(app.server, "/shipments");
+};
+
+/** The model's run is the work. It begins after the response, so a failure is an event in the stream. */
+export const chat: Call = async ({ answer }, caller) => {
+  const model = new MockLanguageModelV4({
+    async doStream() {
+      await work();
+      const finish = {
+        type: "finish",
+        finishReason: { unified: "stop" },
+        usage: { inputTokens: {}, outputTokens: {} },
+      };
+      return { stream: simulateReadableStream<Pasted>({ chunks: [finish] }) };
+    },
+  });
+  const thread = { id: "7", load: async () => [], save: async () => {} };
+  const response = await answer(thread, { role: "user", parts: [{ type: "text", text: "Hello" }] }, model);
+  const { signal } = caller.request();
+  const events = await text(response.body.pipeThrough(new TransformStream(), { signal }));
+  return { status: events.includes('"type":"error"') ? 500 : response.status };
+};

@@ -1,0 +1,61 @@
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import ts from "typescript-api";
+import { ENTRIES } from "../../../scripts/package/entries.ts";
+import { ROOT, sourcesAt } from "./sources.ts";
+import type { Row } from "./table.ts";
+
+/** The names that a recipe declares at its top level, and its default export. */
+// biome-ignore lint/suspicious/noExplicitAny: it is compiled while the test runs. snippets.test.ts checks its types.
+export type Pasted = any;
+
+/** What a recipe finds around itself: modules that replace the installed ones, and global names. */
+export interface Surroundings {
+  readonly modules: Readonly<Record<string, unknown>>;
+  readonly globals: Readonly<Record<string, unknown>>;
+}
+
+const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
+const LIBRARIES = ["test", "examples/node-servers", "examples/schedulers"].map((path) => join(ROOT, path));
+const require = createRequire(import.meta.url);
+
+/**
+ * Prepares a recipe to be run any number of times, each as if in a new process. Call it before virtual time begins, which
+ * would not wait for its imports.
+ */
+export async function paste(address: string, { edits = {}, start = "" }: Row) {
+  const [source, ...others] = sourcesAt(address);
+  if (!source || others.length > 0) throw new Error(`"${address}" must name exactly one block or file.`);
+  let code = source.code + start;
+  for (const [placeholder, own] of Object.entries(edits)) {
+    if (!code.includes(placeholder)) throw new Error(`${address} no longer has ${placeholder}`);
+    code = code.replace(placeholder, own);
+  }
+
+  const entries: Record<string, unknown> = {};
+  for (const [, name = ""] of code.matchAll(/from "(holdfast[^"]*)"/g)) {
+    const entry = join(ROOT, "packages", `${ENTRIES[name.replace("holdfast", ".")]}`);
+    entries[name] = { __esModule: true, ...(await import(entry)) };
+  }
+  const names = [...code.matchAll(/^(?:const|(?:async )?function) (\w+)/gm)].map(([, name]) => name);
+  const { outputText } = ts.transpileModule(`${code}\nexport { ${names} };`, {
+    fileName: source.file.endsWith(".tsx") ? "recipe.tsx" : "recipe.ts",
+    compilerOptions: {
+      module: ts.ModuleKind.CommonJS,
+      target: ts.ScriptTarget.ES2022,
+      jsx: ts.JsxEmit.ReactJSX,
+      esModuleInterop: true,
+      experimentalDecorators: true,
+      useDefineForClassFields: false,
+    },
+  });
+
+  return async ({ modules, globals }: Surroundings): Promise<Pasted> => {
+    const load = (name: string) =>
+      modules[name] ?? entries[name] ?? require(require.resolve(name, { paths: LIBRARIES }));
+    const scope = { ...globals, require: load, exports: {} };
+    // In a block, so that the recipe may declare a global name again.
+    await new AsyncFunction(...Object.keys(scope), `{${outputText}}`)(...Object.values(scope));
+    return scope.exports;
+  };
+}

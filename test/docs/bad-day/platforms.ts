@@ -1,0 +1,101 @@
+import { Server } from "node:http";
+import { createRequire } from "node:module";
+import { vi } from "vitest";
+import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
+import * as standalone from "../../../packages/sdk/standalone/index.ts";
+import type { Pasted, Surroundings } from "./paste.ts";
+import { askProvider, sleep, work, workWithStatusCode } from "./provider.ts";
+
+const require = createRequire(import.meta.url);
+/** The stricter version: an error that a route does not pass on is an unhandled rejection there. */
+const express = require("express-4");
+
+const ignore = () => {};
+const same = <T>(value: T) => value;
+
+/**
+ * Stands in for the platforms, and for whatever needs a socket, since virtual time would not wait for them.
+ * test/platforms, test/cron/platforms and test/install run the same code on the real ones.
+ *
+ * @param register - Gets the handler or the server that the recipe hands to its platform.
+ */
+export function surroundings(register: (handler: Pasted) => void): Surroundings {
+  const env = { ...process.env };
+  const registerLast = (...args: unknown[]) => register(args.at(-1));
+  // Like the stores that it replaces, it has its database from the code, and so reads no namespace.
+  const ownStore = () => restStore({ url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN });
+  class TcpClient {
+    on = ignore;
+    connect = ignore;
+    close = ignore;
+    quit = ignore;
+  }
+  class Croner {
+    constructor(...args: unknown[]) {
+      registerLast(...args);
+    }
+  }
+  class Receiver {
+    verify = async () => true;
+  }
+  vi.spyOn(Server.prototype, "address").mockReturnValue({ address: "127.0.0.1", family: "IPv4", port: 3000 });
+  vi.spyOn(Server.prototype, "listen").mockImplementation(function (this: Server, ...args: unknown[]) {
+    const onListening = args.at(-1);
+    if (typeof onListening === "function") this.once("listening", () => onListening());
+    register(this);
+    process.nextTick(() => this.emit("listening"));
+    return this;
+  });
+
+  return {
+    modules: {
+      express,
+      ioredis: { Redis: TcpClient },
+      redis: { createClient: () => new TcpClient() },
+      "holdfast/redis/ioredis": { ioredisStore: ownStore },
+      "holdfast/redis/node-redis": { nodeRedisStore: ownStore },
+      "holdfast/durable-object": { durableObjectStore: ownStore },
+      "node:timers/promises": { setTimeout: sleep },
+      "cloudflare:workers": { env, waitUntil: ignore, WorkflowEntrypoint: class {} },
+      "$app/env/private": env,
+      "astro:env/server": { getSecret: (name: string) => env[name] },
+      "@sveltejs/kit": { json: Response.json },
+      "next/navigation": { redirect: ignore },
+      "next/server": { connection: ignore, after: register },
+      "@nestjs/schedule": { Cron: () => ignore, CronExpression: { EVERY_DAY_AT_3AM: "0 03 * * *" } },
+      "@netlify/functions": { schedule: (_schedule: string, handler: unknown) => handler },
+      "@upstash/qstash": { Receiver },
+      "node-cron": { schedule: registerLast },
+      croner: { Cron: Croner },
+      "../your-code.js": {
+        sendDigest: askProvider,
+        sendReminders: workWithStatusCode,
+      },
+      "../_shared/holdfast.js": standalone,
+      "../_shared/your-code.ts": {
+        sendDigest: askProvider,
+        verifiedEvent: (request: Request) => request.json(),
+        supabase: { from: () => ({ insert: () => ({ throwOnError: work }) }) },
+      },
+    },
+    globals: {
+      process: { env, once: ignore },
+      Bun: { env, serve: registerLast },
+      Deno: {
+        env: { toObject: () => env, get: (name: string) => env[name] },
+        serve: registerLast,
+        cron: registerLast,
+        addSignalListener: ignore,
+      },
+      navigator: {},
+      defineEventHandler: same,
+      // What fragments take from the rest of their page, or leave to the reader.
+      idempotent: standalone.idempotent,
+      idempotentRun: standalone.idempotentRun,
+      locks: createLocks(),
+      placeOrder: askProvider,
+      sendReminders: work,
+      work,
+    },
+  };
+}

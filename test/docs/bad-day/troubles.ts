@@ -1,0 +1,108 @@
+import { expect } from "vitest";
+import { Caller } from "./callers.ts";
+import { BREAKDOWN, type Provider, sleep } from "./provider.ts";
+import type { Row } from "./table.ts";
+
+export type DatabaseState = "up" | "down" | "out of quota";
+
+/** One recipe that has been started, with an empty database. */
+export interface Day {
+  readonly row: Row;
+  readonly provider: Provider;
+  /** Resolves to whether the caller was told of a success. */
+  call(caller?: Caller): Promise<boolean>;
+  /** All that was logged, thrown or answered. */
+  reports(): string;
+  setDatabase(state: DatabaseState): void;
+  keys(pattern: string): Promise<unknown>;
+}
+
+type Trouble = (day: Day) => Promise<void>;
+
+/** Longer than any lease of a recipe, unless something still renews it. */
+const LONGEST_LEASE_MS = 11 * 60_000;
+
+const failingWork =
+  (fault: Provider["fault"]): Trouble =>
+  async ({ row, provider, call, reports }) => {
+    provider.fault = fault;
+    expect(await call(), "failed work is answered as a success").toBe(false);
+    if (fault === "throw") expect(reports(), "the cause is swallowed").toContain(BREAKDOWN);
+    await sleep(1000);
+    await call();
+    const isFinal = row.neverRetries === "after a throw" ? fault === "throw" : row.neverRetries;
+    expect(provider.done, "the work of the next try").toBe(isFinal ? 0 : 1);
+  };
+
+const outageBefore =
+  (state: DatabaseState): Trouble =>
+  async ({ row, provider, call, reports, setDatabase }) => {
+    setDatabase(state);
+    expect([await call(), provider.done]).toEqual(row.runsUnlocked ? [true, 1] : [false, 0]);
+    expect(reports(), "the outage is swallowed").not.toBe("");
+    setDatabase("up");
+    if (row.runsUnlocked) return;
+    await sleep(10_000);
+    expect([await call(), provider.done], "the next try").toEqual([true, 1]);
+  };
+
+const outageAfter =
+  (state: DatabaseState): Trouble =>
+  async ({ row, provider, call, setDatabase }) => {
+    provider.afterWork = () => setDatabase(state);
+    expect([await call(), provider.done], "the answer to finished work").toEqual([!row.writesLast, 1]);
+    setDatabase("up");
+    await sleep(LONGEST_LEASE_MS);
+  };
+
+/** After each of them, the runner checks that no work has overlapped or was repeated, and that no lock is left. */
+export const TROUBLES = {
+  "the work throws": failingWork("throw"),
+  "the provider refuses the first request": failingWork("refuse-any"),
+  "the provider refuses the work": failingWork("refuse-work"),
+
+  async "the work is slow"({ row, provider, call }) {
+    provider.workMs = 45_000;
+    // The second caller comes when a lease that nobody renews has ended.
+    const [first] = await Promise.all([call(), sleep(35_000).then(() => call()), sleep(provider.workMs)]);
+    expect(first, "the answer to slow work").toBe(!row.timesOut);
+  },
+
+  async "the caller leaves"({ provider, call }) {
+    const caller = new Caller();
+    const first = call(caller);
+    await sleep(provider.workMs / 2);
+    caller.leave();
+    await Promise.all([first, call(), sleep(provider.workMs)]);
+    expect(provider.done).toBeGreaterThan(0);
+  },
+
+  async "three come at once"({ row, provider, call }) {
+    const doneAtSuccess: number[] = [];
+    await Promise.all([1, 2, 3].map(async () => (await call()) && doneAtSuccess.push(provider.done)));
+    expect(doneAtSuccess).not.toEqual([]);
+    expect(provider.done).toBe(row.runs === "once" || row.skipsDuplicates ? 1 : doneAtSuccess.length);
+    if (!row.skipsDuplicates) expect(doneAtSuccess, "a success before the work is done").not.toContain(0);
+  },
+
+  "the database is down before the work": outageBefore("down"),
+  "the quota is used up before the work": outageBefore("out of quota"),
+  "the database is down after the work": outageAfter("down"),
+  "the quota is used up after the work": outageAfter("out of quota"),
+
+  async "the database is briefly down after the work"({ provider, call, setDatabase }) {
+    provider.afterWork = () => {
+      provider.afterWork = () => {};
+      setDatabase("down");
+      setTimeout(() => setDatabase("up"), 8000);
+    };
+    const [first] = await Promise.all([call(), sleep(20_000)]);
+    expect([first, await call()]).toEqual([true, true]);
+  },
+
+  async "a namespace is set"({ provider, call, keys }) {
+    expect([await call(), provider.done]).toEqual([true, 1]);
+    expect(await keys("holdfast*"), "production's keys").toEqual([]);
+    expect(await keys("staging*")).not.toEqual([]);
+  },
+} satisfies Record<string, Trouble>;
