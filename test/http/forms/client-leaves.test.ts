@@ -98,24 +98,6 @@ describe.concurrent("a stream whose client has left", () => {
     expect(afterMs).toBeLessThan(2000 + STALL_MS);
   });
 
-  async function* endlessRows() {
-    for (;;) yield sleep(20, "row");
-  }
-
-  it.each<[string, RouteHandlerMethod]>([
-    ["returns its reply", async (_, reply) => reply.send(Readable.from(endlessRows()))],
-    ["awaits its reply", async (_, reply) => void (await reply.send(Readable.from(endlessRows())))],
-    ["is not async", (_, reply) => void reply.send(Readable.from(endlessRows()))],
-    ["returns the stream", async () => Readable.from(endlessRows())],
-    ["sends a web stream", async (_, reply) => reply.send(Readable.toWeb(Readable.from(endlessRows())))],
-  ])("does not stay in progress if a handler of Fastify %s", async (_, stream) => {
-    await using app = fastify({ forceCloseConnections: true }).post("/", idempotentRoute(stream, options));
-    const url = await app.listen({ port: 0, host: "127.0.0.1" });
-    const init = { method: "POST", headers: byAnn(), body: "{}" };
-    await (await fetch(url, init)).body?.cancel();
-    expect(await (await fetch(url, init)).json()).toMatchObject({ code: "answer-not-kept" });
-  });
-
   async function writeSlowly(response: express.Response): Promise<void> {
     for (const part of ["one", "two", "three"]) await sleep(1100, response.write(part));
     response.end(".");
@@ -126,6 +108,36 @@ describe.concurrent("a stream whose client has left", () => {
     ["callback", (_, response) => void writeSlowly(response)],
   ])("is replayed whole if its %s takes longer, and never looks for the client", async (_, stream) => {
     expect((await leaveAndRetry(stream)).body).toBe("onetwothree.");
+  });
+});
+
+describe.concurrent("a stream of Fastify whose client has left", () => {
+  async function* endlessRows() {
+    for (;;) yield sleep(20, "row");
+  }
+
+  it.each<[string, RouteHandlerMethod]>([
+    ["returns its reply", async (_, reply) => reply.send(Readable.from(endlessRows()))],
+    ["awaits its reply", async (_, reply) => void (await reply.send(Readable.from(endlessRows())))],
+    ["is not async", (_, reply) => void reply.send(Readable.from(endlessRows()))],
+    ["returns the stream", async () => Readable.from(endlessRows())],
+    ["sends a web stream", async (_, reply) => reply.send(Readable.toWeb(Readable.from(endlessRows())))],
+  ])("does not stay in progress if its handler %s", async (_, stream) => {
+    await using app = fastify({ forceCloseConnections: true }).post("/", idempotentRoute(stream, options));
+    const url = await app.listen({ port: 0, host: "127.0.0.1" });
+    const init = { method: "POST", headers: byAnn(), body: "{}" };
+    await (await fetch(url, init)).body?.cancel();
+    expect(await (await fetch(url, init)).json()).toMatchObject({ code: "answer-not-kept" });
+  });
+
+  it("does not run beside a handler that Fastify has left waiting, whatever `remember` allows", async () => {
+    const stream: RouteHandlerMethod = async (_, reply) => reply.send(Readable.from(endlessRows()));
+    const route = idempotentRoute(stream, { ...options, waitMs: 3000, remember: ({ ok }) => ok });
+    await using app = fastify({ forceCloseConnections: true }).post("/", route);
+    const url = await app.listen({ port: 0, host: "127.0.0.1" });
+    const init = { method: "POST", headers: byAnn(), body: "{}" };
+    await (await fetch(url, init)).body?.cancel();
+    expect((await fetch(url, init)).status).toBe(409);
   });
 });
 

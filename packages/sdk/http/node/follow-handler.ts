@@ -3,7 +3,14 @@ import type { Socket } from "node:net";
 import { endingOf, isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
 import { readUpTo } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
-import { bringsStatus, freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
+import {
+  bringsStatus,
+  freesKey,
+  repeatsAfterCutOff,
+  type StoreRules,
+  type Verdict,
+  verdictAfterCutOff,
+} from "../remember.ts";
 import { type Kept, readResponse } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 import { followAwaitedReply } from "./awaited-reply.ts";
@@ -96,7 +103,10 @@ export function followHandler<Given extends object>(
     }
   }
   const result = run();
-  const ended = Promise.race([result.catch(() => {}), awaitedReply.stranded]);
+  const settled = result.catch(() => {});
+  // Work that a stranded handler has begun may go on, so a key that would be freed stays in progress.
+  const stranded = awaitedReply.stranded.then(() => repeatsAfterCutOff(rules) && settled);
+  const ended = Promise.race([settled, stranded]);
 
   /** Rejects if it is not known what the handler has done. */
   async function judge(recorded: Recorded | undefined): Promise<Verdict> {
