@@ -45,6 +45,18 @@ it.each([
   expect((await service.beside.inspect(awaited)).waiting).toBe(0);
 });
 
+it("close({ until }) keeps the lock of a running function until that has ended", async () => {
+  const [ann, name] = [clientOf("ann"), service.name()];
+  let closed: Promise<void> | undefined;
+  await ann.request(name, async (lease) => {
+    closed = ann.close({ until: new AbortController().signal });
+    expect(await lease.extend()).toBeGreaterThan(0);
+    expect(lease.signal.aborted).toBe(true);
+  });
+  await closed;
+  expect((await service.beside.inspect(name)).holders).toEqual([]);
+});
+
 it("a closed client neither acts nor reads with its token", async () => {
   const name = service.name();
   const network = vi.fn(fetch);

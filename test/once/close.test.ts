@@ -87,6 +87,38 @@ onEveryEngine("close()", (f) => {
       },
     );
 
+    it.each(Object.entries(RUNS))(
+      "lets %s finish although its leader resigns on the signal",
+      async (_, run) => {
+        const [locks, election] = [createLocks({ store: store() }), f.name()];
+        const { signal, resign } = await locks.election(election).campaign();
+        signal.addEventListener("abort", resign);
+        const client = { run: (name: string, work: Work) => run(name, work, signal), close: locks.close };
+        const leader = () => f.client().locks.election(election).leader();
+        const { ended } = await start(client, f.name(), () => sleep(1000).then(leader).then(Boolean));
+        await client.close();
+        expect([await ended, await leader()]).toMatchObject([{ outcome: "ran", result: true }, undefined]);
+      },
+    );
+
+    it.each(Object.entries(RUNS))(
+      "aborts %s at the deadline, although the lease was logged",
+      async (_, run) => {
+        const [locks, begun] = [createLocks({ store: store() }), Promise.withResolvers<AbortSignal>()];
+        const ended = locks.request(f.name(), (lease) => {
+          JSON.stringify(lease);
+          const work: Work = ({ signal }) => {
+            begun.resolve(signal);
+            return aborted(signal);
+          };
+          return run(f.name(), work, lease.signal).catch((error: unknown) => error);
+        });
+        const signal = await begun.promise;
+        await locks.close();
+        expect([signal.aborted, await ended]).toEqual([true, expect.any(LockLostError)]);
+      },
+    );
+
     it.each(Object.entries(RUNS))("aborts %s before the next leader begins", async (_, run) => {
       const [locks, election] = [createLocks({ store: store() }), f.name()];
       const leadership = await locks.election(election).campaign();
@@ -280,6 +312,19 @@ onEveryEngine("close()", (f) => {
     await closed;
     expect([await f.gateway.command("GET", token), other.signal.aborted]).toEqual(["rotated", false]);
     await locks.close();
+  });
+
+  it("lets the function of request clean up under its lock, if an earlier client has used up `until`", async () => {
+    const [locks, begun] = [createLocks({ store: store() }), gate()];
+    const leftMs = locks.request(f.name(), async (lease) => {
+      begun.open();
+      await aborted(lease.signal);
+      await sleep(300);
+      return lease.remainingMs();
+    });
+    await begun.opened;
+    await locks.close({ until: AbortSignal.abort() });
+    expect(await leftMs).toBeGreaterThan(0);
   });
 
   it("begins no further attempt of a job", async () => {

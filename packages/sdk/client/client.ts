@@ -13,10 +13,10 @@ export interface Client extends Locks, AsyncDisposable {
   /**
    * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`,
    * and watched locks become `unknown`. Call it when the user signs out, and create a new client for the next user.
-   * A running function whose result is stored, as of `once`, may first finish until the signal `until` aborts.
+   * A running function may first finish until the signal `until` aborts.
    * A lease whose JSON was taken is left to its adopter. Calling it again has no effect.
    */
   close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
-  /** The same with 4 seconds in place of `until`. `await using` does this. */
+  /** Without `until`, only a function whose result is stored, as of `once`, may finish, within 4 seconds. `await using` does this. */
   close(): Promise<void>;
 }

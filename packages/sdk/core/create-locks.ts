@@ -175,11 +175,11 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
   connection.revocable?.(() => {
     for (const lease of context.current.keeper.ownLeases()) lease.revoke({ isClosing: false });
   });
-  connection.closable?.(() => {
+  connection.closable?.((sparesWork) => {
     const { keeper } = context.current;
     for (const lease of keeper.ownLeases().filter(({ storesResult }) => !storesResult)) {
       lease.askToStop();
-      if (lease.followers === 0) lease.revoke({ isClosing: true });
+      if (lease.followers === 0 && !(sparesWork && lease.openWork > 0)) lease.revoke({ isClosing: true });
     }
     return keeper.ownLeases().map(({ terms }) => terms.claim);
   });

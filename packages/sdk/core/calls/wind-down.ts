@@ -62,6 +62,8 @@ export async function endLeases(
   leases: ReadonlySet<LeaseState>,
   release: (lease: LeaseState) => unknown,
 ): Promise<Moment> {
+  const started = clock.now();
+
   /** Ends the leases that may not stay. Returns whether any stays. */
   function keepOnly(mayStay: (lease: LeaseState) => boolean, { isTimeUp }: { isTimeUp: boolean }): boolean {
     let staysAny = false;
@@ -71,7 +73,7 @@ export async function endLeases(
       if (isTimeUp || !lease.storesResult) lease.askToStop();
       if (mayStay(lease)) {
         staysAny = true;
-      } else if (leases.has(lease)) {
+      } else {
         // The holder must not rely on its lease any more when the release is sent.
         lease.revoke({ isClosing: true });
         release(lease);
@@ -80,8 +82,11 @@ export async function endLeases(
     return staysAny;
   }
 
-  const letFinish = () => keepOnly((lease) => lease.openWork + lease.followers > 0, { isTimeUp: false });
-  const letCleanUp = () => keepOnly((lease) => lease.storesResult || isWriting(lease), { isTimeUp: true });
+  const letFinish = () => keepOnly((lease) => lease.openWork > 0 || lease.followers > 0, { isTimeUp: false });
+  // An earlier client may have used up `until`, so that a function is asked to stop only when its time is up.
+  const cleansUp = (lease: LeaseState) =>
+    lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
+  const letCleanUp = () => keepOnly((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });
   letFinish();
   // Calls take some steps to end: a cancelled wait leaves its queue, and a grant that has arrived becomes a lease.
   await sleep(clock, POLL_MS);
@@ -98,9 +103,9 @@ export async function waitWhile(clock: Clock, end: Moment, condition: () => bool
   while (clock.now() < end() && condition()) await sleep(clock, POLL_MS);
 }
 
-/** A lease that ends with the storing of a result is not shared: its JSON was taken for a log. */
+/** A lease under which a result is going to be stored is not shared: its JSON was taken for a log. */
 function isLeftToAdopter(lease: LeaseState): boolean {
-  return lease.isHandedOver && !lease.storesResult;
+  return lease.isHandedOver && !lease.storesResult && lease.followers === 0;
 }
 
 /** A write that is on its way releases the lease itself. Another release could overtake it. */

@@ -24,9 +24,10 @@ export interface Connection<Commands extends LeaseCommands = LockCommands> {
   readonly revocable?: ((revoke: () => void) => void) | undefined;
   /**
    * @internal Like `revocable`, for the start of `close()`. The function spares the leases of functions whose result is
-   * stored, and returns their claims: `close()` gives those functions their time, and releases their leases itself.
+   * stored, and returns their claims: `close()` gives those functions their time, and releases their leases itself. With
+   * `sparesWork`, it spares those of all running functions.
    */
-  readonly closable?: ((revokeIdle: () => readonly Claim[]) => void) | undefined;
+  readonly closable?: ((revokeIdle: (sparesWork: boolean) => readonly Claim[]) => void) | undefined;
   /** @internal Called when the JSON of a lease is taken. A connection that releases leases itself must leave this one. */
   readonly onHandOver?:
     | ((lease: { readonly names: readonly string[]; readonly claim: Claim }) => void)

@@ -224,6 +224,12 @@ export class LeaseState {
     callOnce(this.#stopListeners);
   }
 
+  /** Records that only its followers still need the lease. `close()` releases it after them. */
+  leaveToClose(): void {
+    this.openWork = 0;
+    this.isHandedOver = false;
+  }
+
   /** Ends the lease for its holder, since its client gives it up. The client must then release it. */
   revoke({ isClosing }: { readonly isClosing: boolean }): void {
     this.#stopCause ??= isClosing ? CLOSED : REVOKED;

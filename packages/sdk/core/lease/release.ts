@@ -18,6 +18,12 @@ const MIN_WORK_MS = 5000;
  * @throws the store's error. If that may be temporary, releasing goes on in the background.
  */
 export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<ReleaseOutcome> {
+  // A listener of the signal may release the lease before the runs that follow it have heard of `close()`.
+  if (lease.isGivenUp) await Promise.resolve();
+  if (lease.followers > 0 && !lease.hasEnded) {
+    lease.leaveToClose();
+    return "lost";
+  }
   const { loss } = lease;
   if (loss) {
     // An expired lease lasts slightly longer on the server. If one of several names was taken, the others are still held.

@@ -5,8 +5,8 @@ export const PROMISES: Mistakes = {
   "core/calls/wind-down.ts": {
     "close-releases-what-was-handed-over": {
       what: "close() releases a lease on which its adopter relies.",
-      find: "return lease.isHandedOver && !lease.storesResult;",
-      replace: "return false;",
+      find: "return lease.isHandedOver &&",
+      replace: "return false &&",
       primitive: "semaphore",
       scene: "busy",
       faults: [],
