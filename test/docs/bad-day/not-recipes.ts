@@ -1,23 +1,12 @@
 /** The code that has no row in the table, by the reason why. */
 export const NOT_RECIPES: Readonly<Record<string, readonly string[]>> = {
   "It only shows what a call answers, and snippets.test.ts runs it.": [
-    "concepts/fencing-tokens.md > second",
     "concepts/occurrences.md > deliver",
-    "concepts/queue.md > counted",
     "start/README.md > charged",
-    "start/which-call.md > withOnce",
     "guides/cron.md > cron.status",
     "guides/fenced-writes.md > paused",
-    "guides/first.md > memoryStore",
-    "guides/idempotency.md > charges++",
-    "guides/idempotency.md > Wrong code",
     "guides/on-call.md",
-    "guides/once.md > once.peek",
-    "guides/once.md > out of stock",
-    "guides/responses.md > Slow down",
-    "guides/sharing.md > video-encoders",
     "guides/sharing.md > countDown",
-    "guides/staging.md > inStaging",
   ],
   "It is for the reader's tests.": [
     "guides/durable-object.md > vitest",
