@@ -104,6 +104,8 @@ onRealEngine("the chat guide", (f) => {
       const holder = async () => (await locks.inspect(lock)).holders[0];
       return {
         lock,
+        id,
+        thread,
         runs: thread.runs,
         post,
         holder,
@@ -149,6 +151,36 @@ onRealEngine("the chat guide", (f) => {
       expect(await (await chat.post("one")).text()).toMatch(/answered 503|"type":"error"/);
       await (await chat.send("two")).finish();
     });
+
+    it("stores a message once that is sent again after an error", async () => {
+      const chat = openChat();
+      await (await chat.send("one")).finish();
+      chat.thread.failsOnce = "model";
+      await (await chat.post("two")).text();
+      await (await chat.send("two")).finish();
+      expect(chat.saved()).toEqual(["one", "Hello there", "two", "Hello there"]);
+    });
+
+    it("answers in a thread that was stopped during a tool call", async () => {
+      const chat = openChat();
+      const call = { type: "tool-weather", toolCallId: "call", state: "input-available", input: {} } as const;
+      chat.thread.messages = [{ id: "stopped", role: "assistant", parts: [call] }];
+      await (await chat.send("two")).finish();
+      expect(chat.saved()).toEqual(["two", "Hello there"]);
+    });
+
+    // A Worker is not told of its shutdown.
+    if (start === inNode)
+      it("saves what a run has written when its server shuts down", async () => {
+        const source = `${readFileSync(path("chat.ts"), "utf8")}\nexport { locks };`;
+        const [chat, guide] = [openChat(), await import(write(`chat-${crypto.randomUUID()}.ts`, source))];
+        const body = JSON.stringify({ id: chat.id, text: "one" });
+        const request = new Request(app.url, { method: "POST", body });
+        const { ended } = await chat.follow(await chatApp(guide, backend.url)(request));
+        await guide.locks.close({ until: AbortSignal.timeout(PATIENCE.timeout) });
+        expect(await ended).toContain("[DONE]");
+        expect([chat.saved(), await chat.holder()]).toEqual([["one", "Hello"], undefined]);
+      });
 
     it.each(["the model breaks off", "saving fails"])(
       "frees the thread and ends the wait for the stop button if %s",

@@ -1,4 +1,4 @@
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { inBothWays, slowly } from "./clients.ts";
 
 const onlySuccesses = { remember: ({ ok }: Response) => ok };
@@ -50,6 +50,18 @@ inBothWays("the option remember of once", (connect, f) => {
     );
     expect(all.map(({ result }) => result.status)).toEqual([404, 404, 404]);
     expect(fn).toHaveBeenCalledTimes(runs);
+  });
+
+  it.each([
+    ["resolves", async () => false],
+    ["rejects", () => Promise.reject(new Error("no body"))],
+  ])("logs a promise that %s as a mistake, and does not repeat the work", async (_, remember) => {
+    const log = vi.spyOn(console, "error").mockImplementation(() => {});
+    onTestFinished(() => log.mockRestore());
+    const key = f.name();
+    const call = () => connect()(key, answer(500), { remember: remember as never });
+    expect([(await call()).outcome, (await call()).outcome]).toEqual(["ran", "remembered"]);
+    expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/remember returned a promise.*500/));
   });
 
   it("must be a function", async () => {

@@ -57,6 +57,13 @@ onEveryEngine("lockedResponse", (f) => {
     expect([(await reader.read()).done, await isHeld(name)]).toEqual([true, false]);
   });
 
+  it("releases before the end although the client releases in the background by default", async () => {
+    const { response, source, name } = await start({}, {}, { defaults: { release: "background" } });
+    source.close();
+    await response.text();
+    expect(await isHeld(name)).toBe(false);
+  });
+
   it("releases before the last byte of a Content-Length", async () => {
     const { response, source, name } = await start({}, { headers: { "content-length": "3" } });
     source.enqueue(bytes("one"));
@@ -222,6 +229,9 @@ onEveryEngine("lockedResponse", (f) => {
       [[locks, "chat", fn, {}], /last argument/],
       [[locks, undefined, {}, fn], /name/],
       [[locks, fn], /name/],
+      [[locks, 42, fn], /name, not .*(42|number)/],
+      [[locks, undefined, fn], /name, not undefined/],
+      [[locks, null, fn], /name, not null/],
       [[locks, "chat", null, fn], /object/],
       [[locks, "chat", "0", fn], /object/],
       [[locks, "chat", { wait: 0 }, fn], /unknown option/],

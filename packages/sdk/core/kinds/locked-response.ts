@@ -21,6 +21,7 @@ const USAGE = "lockedResponse(locks, name, options, fn)";
  * A lost lease ends the body with a LockLostError. If the reader has left, an error of the body is logged.
  *
  * @param options - Those of `request`. Without `renew`, the lease is lost after five minutes, or after a longer `ttlMs`.
+ * The client's `defaults.release` does not apply.
  * @throws The errors of `request`; LockLostError if the lease was lost before `fn` returned; HoldfastError
  * `invalid-argument` if `fn` returns no `Response`, or one whose body has been read.
  * @example
@@ -55,15 +56,23 @@ export async function lockedResponse(
   const fn = args.pop();
   if (typeof fn !== "function")
     throw invalid(`lockedResponse needs a function as its last argument: ${USAGE}.`);
-  const options = limitHold(typeof args.at(-1) === "string" ? {} : (args.pop() as RequestOptions));
+  const type = args[0] === null ? "null" : typeof args[0];
+  if (args.length > 0 && type !== "string" && type !== "object")
+    throw invalid(
+      `lockedResponse needs a string as the name, not ${type}: ${USAGE}. ` +
+        "A semaphore or a side of a read/write lock takes its options in that place.",
+    );
+  const options = withDefaults(typeof args.at(-1) === "string" ? {} : (args.pop() as RequestOptions));
   return await respondUnder((work) => locks.request(...args, options, work), fn as Respond);
 }
 
 type Respond = (lease: Lease) => Response | Promise<Response>;
 
-function limitHold(options: RequestOptions = {}): object {
+function withDefaults(options: RequestOptions = {}): object {
   checkObject(options, "option");
-  return { ...options, [USUAL_HOLD_MS]: RESPONSE_HOLD_MS };
+  // After a release in the background, the reader's next request could find the lock still held.
+  const { release = "await" } = options;
+  return { ...options, release, [USUAL_HOLD_MS]: RESPONSE_HOLD_MS };
 }
 
 /** The body is read inside `request`, which renews the lease, releases it, and tells `waitUntil` and `close()` of the work. */
