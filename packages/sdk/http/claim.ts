@@ -1,5 +1,5 @@
 import type { OnceRun } from "../once/outcome.ts";
-import type { Remember } from "./remember.ts";
+import { freesKey, type Remember } from "./remember.ts";
 import type { IdempotentRun } from "./run.ts";
 
 /** What one wrapper asks for on behalf of one request. */
@@ -37,7 +37,7 @@ export interface Hold extends Claim {
 
 /** One wrapper that remembers a response is enough to keep its key. */
 export function strictestOf(remembers: readonly Remember[]): { readonly remember: Remember } {
-  return { remember: (response) => remembers.some((remember) => remember(response)) };
+  return { remember: (response) => remembers.some((remember) => !freesKey(response, { remember })) };
 }
 
 const holds = /* @__PURE__ */ new WeakMap<IdempotentRun, Hold>();
