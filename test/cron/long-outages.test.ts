@@ -53,6 +53,12 @@ onEveryEngine("a job whose first reply is lost", (f) => {
     },
   );
 
+  it("waits for its reply if it has only one attempt", async () => {
+    const { cron } = await connect(15_000);
+    const outcome = await cron.run({ job: f.name(), occurrence: "today", attempts: 1 }, () => "done");
+    expect(outcome).toMatchObject({ outcome: "ran", result: "done" });
+  });
+
   it("keeps its only attempt, although it can withdraw nothing", async () => {
     const { cron, healthy, settle } = await connect(Number.POSITIVE_INFINITY);
     const delivery = { job: f.name(), occurrence: "today", attempts: 1 };

@@ -95,7 +95,6 @@ const ROWS: Record<string, [object, Call[]]> = {
       ({ locks, name }) => locks.update(name, work),
       ({ once, name }) => once(name, work),
       ({ cron, job }) => cron.run(job, work),
-      ({ cron, job }) => cron.run({ ...job, attempts: 1 }, work),
       ({ cron, job }) => cron.run({ ...job, maxRequests: 21 }, work),
       ({ once, name }) => once(name, work, { maxRequests: 21 }),
     ),
@@ -111,6 +110,10 @@ const ROWS: Record<string, [object, Call[]]> = {
       ({ once, name }) => once(name, work, { waitMs: 120_000 }),
     ),
   ],
+  "a job with `attempts: 1`": [
+    UNAVAILABLE,
+    fromTheStart(({ cron, job }) => cron.run({ ...job, attempts: 1 }, work)),
+  ],
   "`cloudflareCron`": [UNAVAILABLE, fromTheStart(trigger())],
   "`withVercelCron`": [
     { value: { status: 503 } },
@@ -119,6 +122,8 @@ const ROWS: Record<string, [object, Call[]]> = {
       const route = withVercelCron(name, work, { store });
       vi.stubEnv("CRON_SECRET", "secret");
       onTestFinished(() => void vi.unstubAllEnvs());
+      const logged = vi.spyOn(console, "error").mockImplementation(() => {});
+      onTestFinished(() => logged.mockRestore());
       return route(new Request(`https://app.test/${name}`, { headers }));
     }),
   ],

@@ -11,9 +11,4 @@ export const KNOWN_FAILURES: readonly KnownFailure[] = [
     /^expected LockLostError/,
     "close() released a lease at once, and a run that followed its signal worked on beside the next holder.",
   ],
-  [
-    /cron\/long-outages.* > waits for its reply if it has only one attempt|silent-database.* > a job with `attempts: 1`/,
-    /the lock store did not answer|^expected 10500 to be greater than 29600/,
-    "A job's only attempt began with its first request, so a longer outage used it up although the function never ran.",
-  ],
 ];
