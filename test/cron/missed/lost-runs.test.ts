@@ -80,6 +80,31 @@ function createJob(store: Store, job: string) {
 
 onEveryEngine("lost runs", (f) => {
   describe.each([
+    ["times", () => ({})],
+    ["ids", (n: number) => ({ occurrence: `message-${n}` })],
+  ])("an outage just after the start of a run, with %s", (_, optionsOf) => {
+    async function playOutage(outageMs: number) {
+      let isArmed = false;
+      let downUntil = 0;
+      const send: typeof fetch = async (...request) => {
+        if (Date.now() < downUntil) return new Response("", { status: 503 });
+        const response = await fetch(...request);
+        if (isArmed) downUntil ||= Date.now() + outageMs;
+        return response;
+      };
+      const job = createJob(restStore({ url: f.gateway.url, token: TOKEN, fetch: send }), f.name());
+      await job.play("runs none", optionsOf);
+      isArmed = true;
+      await job.deliver(2, "runs", optionsOf(2));
+      return job.reports;
+    }
+
+    it.each([1000, 19_000])("only delays the report if it lasts %i ms", async (outageMs) => {
+      expect(await playOutage(outageMs)).toEqual(["1 never"]);
+    });
+  });
+
+  describe.each([
     ["Redis", () => restStore({ url: f.gateway.url, token: TOKEN })],
     ["the memory store", () => memoryStore()],
   ])("in %s", (_, createStore) => {
@@ -95,15 +120,17 @@ onEveryEngine("lost runs", (f) => {
         ["fails slow slow none slow runs", ["0 failed, 1 never, 2 never, 3 never, 4 never"]],
         ["runs none cut runs runs", ["1 never, 2 abandoned"]],
         ["runs none cut slow runs", ["1 never, 2 abandoned, 3 never"]],
-        ["runs none cut cut runs", ["1 never, 3 abandoned"]],
+        ["runs none cut cut runs", ["1 never, 2 abandoned, 3 abandoned"]],
+        ["runs cut cut cut runs runs", ["1 abandoned, 2 abandoned, 3 abandoned"]],
+        ["runs runs", []],
+        ["slow runs", ["0 never"]],
+        ["slow none runs runs", ["0 never, 1 never"]],
+        ["slow slow runs runs", ["0 never, 1 never"]],
+        ["slow cut runs", ["0 never, 1 abandoned"]],
         ["runs none fails slow runs", ["1 never", "2 failed, 3 never"]],
       ])("reports after: %s", async (fates, reports) => {
         expect(await newJob().play(fates, optionsOf)).toEqual(reports);
       });
-    });
-
-    it("onMissed reports the first time of a job", async () => {
-      expect(await newJob().play("slow runs")).toEqual(["0 never"]);
     });
 
     it("onMissed reports no time from before a change of the schedule", async () => {
@@ -150,6 +177,15 @@ onEveryEngine("lost runs", (f) => {
         expect(await look()).toEqual({ missed: others, gaps: others, overdue: true });
       },
     );
+
+    it("after catching up the newest time, the next one is missed within an interval", async () => {
+      const { deliver, waitUntil, look } = newJob();
+      await deliver(0, "runs");
+      await waitUntil(2.9);
+      await deliver(2, "runs");
+      await waitUntil(4.01);
+      expect(await look()).toEqual({ missed: [1, 3], gaps: [1, 3], overdue: true });
+    });
 
     it("catching up the last time before a pause of the schedule hides none before it", async () => {
       const { deliver, waitUntil, look } = newJob();

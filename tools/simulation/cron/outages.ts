@@ -70,11 +70,8 @@ export async function playOutages(
       if (fate !== "healthy") lost.push(occurrence);
     }
     await pause(EVERY_MS / 2);
-    for (const occurrence of lost) {
-      const hasBegun = ((await cron.look(JOB.job, occurrence))?.attempt ?? 0) > 0;
-      if (!hasBegun && !reported.includes(occurrence))
-        fail(`${occurrence} never began, and no run reported it`);
-    }
+    for (const occurrence of lost)
+      if (!reported.includes(occurrence)) fail(`${occurrence} never ran, and no run reported it`);
     for (const [i, occurrence] of reported.entries())
       if (!lost.includes(occurrence) || reported.indexOf(occurrence) < i)
         fail(`${occurrence} was reported as missed, although it had run or been reported`);

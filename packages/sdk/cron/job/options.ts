@@ -40,7 +40,7 @@ export interface CronRunOptions extends CommonOptions {
   readonly skewMs?: number;
   /**
    * How long after a scheduled time the job counts as missed: the usual delay of its scheduler. 1,000 to 86,400,000 ms.
-   * Default: a minute, or twice the delay of its recent runs if they start later, but by less than an interval of the
+   * Default: a minute, or twice the delay of its recent runs if they start later, up to one interval of the
    * schedule. The job keeps it until a run passes another value.
    */
   readonly missedAfterMs?: number;

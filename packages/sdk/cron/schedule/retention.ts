@@ -5,7 +5,8 @@ import { parseStored, type Schedule, timesBetween } from "./schedule.ts";
 // How long occurrences and jobs are remembered.
 
 const MIN_OCCURRENCE_KEEP_MS = 7 * DAY_MS;
-const LISTED_AS_MISSED_MS = 90 * DAY_MS;
+/** The history of a job with a schedule lasts at least this long after a run. */
+export const LISTED_AS_MISSED_MS = 90 * DAY_MS;
 const TIMES_REMEMBERED = 5;
 
 /**

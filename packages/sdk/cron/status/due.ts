@@ -23,28 +23,27 @@ export function allowedDelayMs(history: JobHistory, schedule = parseStored(histo
   const recent = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
   // Beside runs that have a time, one with an id was started by hand, and says nothing about the scheduler.
   const ofIds = recent.every(({ scheduledAt }) => scheduledAt === null) ? parseStored(history) : undefined;
-  const delaysMs = recent
-    .filter((run) => !isCatchUp(run, schedule))
-    .map((run) => run.startedAt - (run.scheduledAt ?? ofIds?.atOrBefore(runTime(run)) ?? run.startedAt));
-  const usualMs = Math.max(0, ...delaysMs.filter((ms) => ms <= MAX_USUAL_DELAY_MS));
-  return Math.max(2 * usualMs, MINUTE_MS);
+  const allowedMs = recent.map((run) => {
+    const at = run.scheduledAt ?? ofIds?.atOrBefore(runTime(run)) ?? run.startedAt;
+    return allowanceMs(at, run.startedAt - at, schedule);
+  });
+  return Math.max(MINUTE_MS, ...allowedMs);
 }
 
 /**
- * Whether a run was late by a whole interval, the one before its time or the one after. It may have been started by hand,
- * and allowing for such a delay would hide the missed times beside it.
+ * A late run allows twice its delay, up to one interval of the schedule. It may have been started by hand, and more would
+ * hide that the scheduler has stopped. For the same reason, a run that is a whole interval late allows nothing.
  */
-function isCatchUp({ scheduledAt, startedAt }: RunRecord, schedule: Schedule | undefined): boolean {
-  if (scheduledAt === null || !schedule) return false;
-  const delayMs = startedAt - scheduledAt;
-  // So short a delay is allowed in any case, which spares most runs the search in the schedule.
-  if (2 * delayMs <= MINUTE_MS) return false;
-  const neighbours = [schedule.atOrBefore(scheduledAt - 1), schedule.after(scheduledAt)];
-  return neighbours.some((at) => at !== undefined && Math.abs(at - scheduledAt) <= delayMs);
+function allowanceMs(at: number, delayMs: number, schedule: Schedule | undefined): number {
+  // A minute is allowed in any case, which spares most runs the search in the schedule.
+  if (2 * delayMs <= MINUTE_MS || delayMs > MAX_USUAL_DELAY_MS) return 0;
+  const neighbours = [schedule?.atOrBefore(at - 1), schedule?.after(at)].filter((time) => time !== undefined);
+  const intervalMs = Math.min(...neighbours.map((time) => Math.abs(time - at)));
+  return delayMs < intervalMs ? Math.min(2 * delayMs, intervalMs) : 0;
 }
 
 /** A run counts for the latest scheduled time up to this moment. For a run with an id, that is when it started. */
-export function runTime({ scheduledAt, startedAt }: RunRecord): number {
+export function runTime({ scheduledAt, startedAt }: Pick<RunRecord, "scheduledAt" | "startedAt">): number {
   return scheduledAt ?? startedAt + SKEW_MS;
 }
 

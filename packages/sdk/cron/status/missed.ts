@@ -1,5 +1,6 @@
 import { checkKnown, checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
+import type { RunOptions } from "../../core/index.ts";
 import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import { inParts } from "../../runs/commands/task-reader.ts";
@@ -63,8 +64,12 @@ export async function listMissed(
   return withoutSuccess(await readRecords(context, job, due), groupByTime(history.runs, schedule));
 }
 
-export function readWholeHistory({ commands }: Context, job: string): Promise<JobHistory> {
-  return commands.history({ job, limit: TASK_LIMITS.runs.max }, {});
+export function readWholeHistory(
+  { commands }: Context,
+  job: string,
+  options: RunOptions = {},
+): Promise<JobHistory> {
+  return commands.history({ job, limit: TASK_LIMITS.runs.max }, options);
 }
 
 type RunsByTime = ReadonlyMap<number | undefined, readonly RunRecord[]>;
@@ -84,11 +89,12 @@ export async function readRecords(
   { commands }: Context,
   job: string,
   times: readonly number[],
+  options: RunOptions = {},
 ): Promise<RecordsByTime> {
   const tasks = times.map((at) => ({ job, occurrence: new Date(at).toISOString() }));
   const records: (TaskRecord | null)[] = [];
   for (const part of inParts(tasks, MAX_TASKS_PER_REQUEST))
-    records.push(...(await commands.look({ tasks: part, results: false }, {})).records);
+    records.push(...(await commands.look({ tasks: part, results: false }, options)).records);
   return new Map(times.map((at, i) => [at, records[i] ?? null]));
 }
 

@@ -23,8 +23,8 @@ export const JOBS: Mistakes = {
   "cron/status/on-missed.ts": {
     "withdrawn-start-has-reported": {
       what: "onMissed begins at the latest start, although that was withdrawn.",
-      find: "return hadThisSchedule &&",
-      replace: 'return previous?.state !== "idle" && hadThisSchedule &&',
+      find: "reportFrom(history, schedule, earlier, previous ?",
+      replace: 'previous?.state === "idle" ? previousAt : reportFrom(history, schedule, earlier, previous ?',
       primitive: "cron",
       seed: 4,
     },
@@ -37,8 +37,8 @@ export const JOBS: Mistakes = {
     },
     "missed-reported-again": {
       what: "onMissed begins at the oldest run of the history.",
-      find: "reportedAt ?? started.at(-1)",
-      replace: "started.at(-1)",
+      find: "Math.max(...reported)",
+      replace: "Math.min(...reported)",
       primitive: "cron",
       seed: 1,
     },
@@ -46,8 +46,8 @@ export const JOBS: Mistakes = {
   "cron/status/due.ts": {
     "catch-up-is-a-delay": {
       what: "A time that is caught up by hand counts as a delay of the scheduler.",
-      find: "Math.abs(at - scheduledAt) <= delayMs",
-      replace: "at === scheduledAt",
+      find: "delayMs < intervalMs ?",
+      replace: "delayMs > 0 ?",
       primitive: "cron",
       seed: 1,
     },
