@@ -43,7 +43,8 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 
 process.once("SIGTERM", async () => {
   const until = AbortSignal.timeout(25_000);
-  await Promise.race([server.stop(), Bun.sleep(10_000)]); // open requests may finish
+  // Closing the locks aborts running payments, so open requests get nearly all of the time.
+  await Promise.race([server.stop(), Bun.sleep(24_000)]);
   await locks.close({ until }).catch(console.error);
   process.exit();
 });

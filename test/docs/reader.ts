@@ -65,8 +65,10 @@ export function useReader() {
     textOf({ language, line, code }: Block): string {
       // Blank lines, so that errors have the line numbers of the document.
       const lead = language === "sh" ? "" : "\n".repeat(line - 1);
+      const withKey = code.replaceAll("<your key>", TOKEN);
       return (
-        lead + code.replaceAll(/\b(?:127\.0\.0\.1|localhost):(\d+)\b/g, (host, port) => hosts[port] ?? host)
+        lead +
+        withKey.replaceAll(/\b(?:127\.0\.0\.1|localhost):(\d+)\b/g, (host, port) => hosts[port] ?? host)
       );
     },
     /** Runs the file of a snippet in its folder. */

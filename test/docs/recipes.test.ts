@@ -100,14 +100,34 @@ onEveryEngine("recipes", (f) => {
     const refreshing = stopping.accessToken(exchange).catch(() => {});
     await vi.waitFor(() => expect(exchange).toHaveBeenCalled());
     const next = successor.accessToken(exchange);
-    const until = new AbortController().signal;
-    for (const client of [stopping.once, stopping.locks]) await client.close({ until });
+    await stopping.stop();
     expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("2");
     expect([await refreshing, await next, exchange.mock.calls.flat()]).toEqual([
       "access 1",
       "access 1",
       ["1"],
     ]);
+  });
+
+  it("a rotated token that the database has refused is used for the next refresh", async () => {
+    const { accessToken } = await load("rotating-token.ts");
+    await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
+    await f.gateway.command("SET", "crm:refresh-token", "1");
+    const exchange = async (token: string) => ({
+      access_token: "access",
+      refresh_token: String(Number(token) + 1),
+      expires_in: 3600,
+    });
+    const refused = accessToken((token: string) => {
+      const error = "ERR max requests limit exceeded";
+      f.gateway.faults.inject({ action: "status", status: 400, error, times: Number.POSITIVE_INFINITY });
+      return exchange(token);
+    });
+    await expect(refused).rejects.toMatchObject({ code: "refused" });
+    f.gateway.faults.clear();
+    await sleep(60_000);
+    await accessToken(exchange);
+    expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("3");
   });
 
   it("each device of a user keeps its own session, and a request with the old cookie gets the new one", async () => {

@@ -9,8 +9,10 @@ const background: Promise<unknown>[] = [];
 const cron = createCron({ host: "lambda", waitUntil: (work) => void background.push(work) });
 
 export async function handler(event: ScheduledEvent, context: { getRemainingTimeInMillis(): number }) {
+  const waitMs = Math.floor(context.getRemainingTimeInMillis() / 2);
+  const terms = { overlap: "queue", whenRunning: "wait", waitMs } as const;
   try {
-    return requireDone(await cron.run(fromEventBridge(event), report));
+    return requireDone(await cron.run({ ...fromEventBridge(event), ...terms }, report));
   } finally {
     // After a timeout, Lambda would repeat finished work.
     const lastSecond = sleep(context.getRemainingTimeInMillis() - 1000, undefined, { ref: false });

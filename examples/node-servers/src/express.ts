@@ -7,7 +7,7 @@ import { Redis } from "ioredis";
 const { REDIS_URL = "redis://127.0.0.1:6379", HOLDFAST_NAMESPACE, PAYMENTS_URL, PORT = 3000 } = process.env;
 const redis = new Redis(REDIS_URL);
 redis.on("error", console.error);
-const locks = createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE });
+const locks = createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE || "holdfast" });
 const app = express();
 
 app.post("/invoices/:id/pay", async (request, response, next) => {
@@ -40,7 +40,8 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 const server = app.listen(Number(PORT), "127.0.0.1");
 process.once("SIGTERM", async () => {
   const until = AbortSignal.timeout(25_000);
-  await Promise.race([new Promise((resolve) => server.close(resolve)), sleep(10_000)]); // open requests may finish
+  // Closing the locks aborts running payments, so open requests get nearly all of the time.
+  await Promise.race([new Promise((resolve) => server.close(resolve)), sleep(24_000)]);
   await locks.close({ until }).catch(console.error);
   process.exit();
 });

@@ -7,7 +7,7 @@ import { Redis } from "ioredis";
 const { REDIS_URL = "redis://127.0.0.1:6379", HOLDFAST_NAMESPACE, PAYMENTS_URL, PORT = 3000 } = process.env;
 const redis = new Redis(REDIS_URL);
 redis.on("error", console.error);
-const locks = createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE });
+const locks = createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE || "holdfast" });
 const app = fastify({ logger: { level: "error" } });
 
 app.post<{ Params: { id: string } }>("/invoices/:id/pay", async (request, reply) => {
@@ -42,7 +42,8 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 await app.listen({ port: Number(PORT), host: "127.0.0.1" });
 process.once("SIGTERM", async () => {
   const until = AbortSignal.timeout(25_000);
-  await Promise.race([app.close(), sleep(10_000)]); // open requests may finish
+  // Closing the locks aborts running payments, so open requests get nearly all of the time.
+  await Promise.race([app.close(), sleep(24_000)]);
   await locks.close({ until }).catch(console.error);
   process.exit();
 });

@@ -59,7 +59,10 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 @Module({
   controllers: [InvoicesController],
   providers: [
-    { provide: LOCKS, useValue: createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE }) },
+    {
+      provide: LOCKS,
+      useValue: createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE || "holdfast" }),
+    },
   ],
 })
 class AppModule implements OnApplicationShutdown {

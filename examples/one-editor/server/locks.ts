@@ -5,14 +5,14 @@ import { SignJWT } from "jose";
 const {
   UPSTASH_REDIS_REST_URL,
   UPSTASH_REDIS_REST_TOKEN,
-  HOLDFAST_NAMESPACE = "holdfast",
+  HOLDFAST_NAMESPACE,
   LOCK_OPERATOR_KEY = "",
   LOCK_TOKEN_SECRET = "",
 } = process.env;
 
 export const service = lockService({
   redis: { url: UPSTASH_REDIS_REST_URL, token: UPSTASH_REDIS_REST_TOKEN },
-  namespace: HOLDFAST_NAMESPACE,
+  namespace: HOLDFAST_NAMESPACE || "holdfast",
   operatorKey: LOCK_OPERATOR_KEY,
   jwt: [
     {

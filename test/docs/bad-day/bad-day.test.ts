@@ -7,8 +7,9 @@ import { Caller, SECRET, scheduledAt } from "./callers.ts";
 import { type Pasted, paste } from "./paste.ts";
 import { surroundings } from "./platforms.ts";
 import { PROVIDER, Provider, sleep } from "./provider.ts";
+import { Shutdown } from "./shutdown.ts";
 import { type Row, TABLE } from "./table.ts";
-import { type Day, TROUBLES } from "./troubles.ts";
+import { applies, type Day, TROUBLES } from "./troubles.ts";
 
 // Each recipe of the table meets each trouble. An unhandled rejection, which would end a process, fails its test.
 
@@ -34,18 +35,18 @@ onEveryEngine("a bad day", (f) => {
     vi.restoreAllMocks();
   });
 
-  describe.each(recipes)("%s", (_address, row, run) => {
-    const troubles = Object.entries(TROUBLES).filter(([name]) => !(name in (row.spared ?? {})));
+  describe.each(recipes)("%s", (address, row, run) => {
+    const troubles = Object.entries(TROUBLES).filter(([name]) => applies(name, row, address));
 
     it.each(troubles)("%s", async (name, trouble) => {
       const namespace = name === "a namespace is set" ? "staging" : undefined;
-      vi.stubEnv("HOLDFAST_NAMESPACE", namespace);
+      vi.stubEnv("HOLDFAST_NAMESPACE", name === "the namespace is empty" ? "" : namespace);
       const day = await beginDay(f, row, run);
       await trouble(day);
       await sleep(5000);
 
       const { done, mostAtOnce } = day.provider;
-      if (row.runs === "once") expect(done, "the work is repeated").toBeLessThan(2);
+      if (row.runs === "once") expect(done, "the work is repeated").toBeLessThanOrEqual(day.ids.size);
       if (row.runs !== "side by side") expect(mostAtOnce, "the work overlaps").toBeLessThan(2);
       const locks = (await listPages(f.client({ namespace }).locks)).flat();
       expect(
@@ -74,7 +75,8 @@ async function beginDay({ gateway }: Fixture, row: Row, run: Run): Promise<Day> 
   );
 
   const app: Pasted = {};
-  const around = surroundings((registered) => Object.assign(app, { registered }));
+  const shutdown = new Shutdown();
+  const around = surroundings((registered) => Object.assign(app, { registered }), shutdown);
   if (row.call) {
     // Frameworks start between timers, so time must not leap to their time limits.
     const smallSteps = setInterval(() => {}, 100);
@@ -100,10 +102,18 @@ async function beginDay({ gateway }: Fixture, row: Row, run: Run): Promise<Day> 
     }
   }
   const noAnswer = () => sleep(NO_ANSWER_MS).then(() => expect.unreachable("The caller gets no answer."));
+  const ids = new Set<string>();
   return {
     row,
+    ids,
     provider,
-    call: (caller = new Caller()) => Promise.race([call(caller), noAnswer()]),
+    call(caller = new Caller()) {
+      const answer = Promise.race([call(caller), noAnswer()]);
+      ids.add(caller.id);
+      shutdown.calls.push(answer);
+      return answer;
+    },
+    terminate: () => shutdown.terminate(),
     reports: () => reports,
     keys: (pattern) => gateway.command("KEYS", pattern),
     setDatabase(state) {

@@ -5,16 +5,16 @@ import { duplexPair } from "node:stream";
 import { text } from "node:stream/consumers";
 import { simulateReadableStream } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
+import { vi } from "vitest";
 import { createClient } from "../../../packages/sdk/client/index.ts";
 import type { Pasted } from "./paste.ts";
-import { PROVIDER, sleep, work } from "./provider.ts";
+import { askProvider, PROVIDER, sleep, work } from "./provider.ts";
 
 // How clients, schedulers and queues call a recipe.
 
 export const SECRET = "a-secret-that-only-this-test-knows";
 export const EVENT = {
   type: "purchase",
-  id: "42",
   customer: "ann",
   thread: "7",
   item: "book",
@@ -22,7 +22,7 @@ export const EVENT = {
 };
 const ctx = { waitUntil() {} };
 
-/** Calls a recipe, always for the same piece of work. It has failed if it throws, or answers with 400 or more. */
+/** Calls a recipe, for the caller's piece of work. It has failed if it throws, or answers with 400 or more. */
 export type Call = (app: Pasted, caller: Caller) => unknown;
 
 /** Each test begins at this time of a new day. */
@@ -31,19 +31,31 @@ export const scheduledAt = () => new Date(new Date().setUTCHours(2, 0, 0, 0));
 
 export class Caller {
   readonly #gone = new AbortController();
+  /** Names the piece of work, wherever a recipe looks for that. */
+  readonly id: string;
+  readonly scheduledAt: Date | undefined;
+
+  constructor(id = "42", scheduledAt?: Date) {
+    this.id = id;
+    this.scheduledAt = scheduledAt;
+  }
+
+  get event() {
+    return { ...EVENT, id: this.id, order: this.id };
+  }
 
   leave(): void {
     this.#gone.abort();
   }
 
   /** A request with everything that some recipe asks for. */
-  request(path = "/invoices/42/pay", init: RequestInit = {}): Request {
-    const body = JSON.stringify(EVENT);
+  request(path = `/invoices/${this.id}/pay`, init: RequestInit = {}): Request {
+    const body = JSON.stringify(this.event);
     const headers = {
       authorization: `Bearer ${SECRET}`,
       "content-type": "application/json",
-      "idempotency-key": "42",
-      "upstash-message-id": "42",
+      "idempotency-key": this.id,
+      "upstash-message-id": this.id,
       "x-signature": createHmac("sha256", SECRET).update(body).digest("hex"),
       "x-vercel-cron-schedule": DAILY,
     };
@@ -52,24 +64,24 @@ export class Caller {
   }
 
   form(): Request {
-    return this.request("/buy", { headers: {}, body: new URLSearchParams({ key: "42", item: "book" }) });
+    return this.request("/buy", { headers: {}, body: new URLSearchParams({ key: this.id, item: "book" }) });
   }
 
   /** Sends that request to a server of Node, over a connection in memory. */
-  async send(target: Server | RequestListener, path = "/invoices/42/pay"): Promise<Response> {
+  async send(target: Server | RequestListener, path = `/invoices/${this.id}/pay`): Promise<Response> {
     const [near, far] = duplexPair();
     near.once("close", () => far.destroy());
     (target instanceof Server ? target : createServer(target)).emit("connection", far);
     const headers = Object.fromEntries(this.request().headers);
     const { signal } = this.#gone;
     const sent = httpRequest({ method: "POST", path, headers, signal, createConnection: () => near });
-    const [answer] = await once(sent.end(JSON.stringify(EVENT)), "response");
+    const [answer] = await once(sent.end(JSON.stringify(this.event)), "response");
     return new Response(await text(answer), { status: answer.statusCode });
   }
 }
 
 export const get: Call = (app, caller) => app.GET(caller.request("/cron?task=backup"));
-export const post: Call = (app, caller) => app.POST(caller.request(), { params: { id: "42" } });
+export const post: Call = (app, caller) => app.POST(caller.request(), { params: { id: caller.id } });
 export const postForm: Call = (app, caller) => app.POST(caller.form());
 export const action: Call = async (app, caller) => app.buy(await caller.form().formData());
 export const worker: Call = (app, caller) => app.default.fetch(caller.request(), process.env, ctx);
@@ -95,24 +107,38 @@ export const trigger: Call = (app) => {
   return app.default.scheduled(controller, { ...process.env, DB: { exec: work } }, ctx);
 };
 
-export const lambda: Call = ({ handler }) => {
+export const lambda: Call = ({ handler }, caller) => {
   const timeoutMs = 60_000;
   const end = Date.now() + timeoutMs;
   const resources = ["arn:aws:events:eu-central-1:1:rule/report"];
-  const event = { pathParameters: { id: "42" }, time: scheduledAt().toISOString(), resources };
+  const time = (caller.scheduledAt ?? scheduledAt()).toISOString();
+  const event = { pathParameters: { id: caller.id }, time, resources };
   const answer = handler(event, { getRemainingTimeInMillis: () => end - Date.now() });
   return Promise.race([answer, sleep(timeoutMs).then(() => ({ statusCode: 504 }))]);
 };
 
-export const queue: Call = async (app) => {
+export const queue: Call = async (app, caller) => {
   let status = 200;
-  await app.default.queue({ messages: [{ body: EVENT, ack() {}, retry: () => (status = 503) }] });
+  const malformed = { body: null, retry() {} };
+  await app.default.queue({
+    messages: [malformed, { body: caller.event, ack() {}, retry: () => (status = 503) }],
+  });
   return { status };
 };
 
+/** The sender has its 200 already, so only the log shows a failure. Nobody handles a rejection in the background. */
+export const answeredFirst: Call = async ({ answerFirst }, { event }) => {
+  const { calls: errors } = vi.mocked(console.error).mock;
+  const before = errors.length;
+  await new Promise<void>((resolve) =>
+    answerFirst(event, askProvider, (reply: Promise<void>) => void reply.finally(resolve)),
+  );
+  return { status: errors.length > before ? 500 : 200 };
+};
+
 /** Each step is on its last try. workflow-recipe.test.ts has the retries. */
-export const workflow: Call = ({ Import }) =>
-  new Import().run({ payload: EVENT }, { do: (...args: Pasted[]) => args.at(-1)() });
+export const workflow: Call = ({ Import }, caller) =>
+  new Import().run({ payload: caller.event }, { do: (...args: Pasted[]) => args.at(-1)() });
 
 export const overService =
   (name: string): Call =>
@@ -133,7 +159,7 @@ export const candidate: Call = async ({ lead }) => {
 };
 
 export const bunRoute: Call = ({ registered }, caller) =>
-  registered.routes["/invoices/:id/pay"].POST(Object.assign(caller.request(), { params: { id: "42" } }));
+  registered.routes["/invoices/:id/pay"].POST(Object.assign(caller.request(), { params: { id: caller.id } }));
 
 export const vercelFunction: Call = (app, caller) =>
   caller.send((request, response) =>

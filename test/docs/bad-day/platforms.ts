@@ -5,6 +5,7 @@ import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import * as standalone from "../../../packages/sdk/standalone/index.ts";
 import type { Pasted, Surroundings } from "./paste.ts";
 import { askProvider, sleep, work, workWithStatusCode } from "./provider.ts";
+import type { Shutdown } from "./shutdown.ts";
 
 const require = createRequire(import.meta.url);
 /** The stricter version: an error that a route does not pass on is an unhandled rejection there. */
@@ -18,8 +19,9 @@ const same = <T>(value: T) => value;
  * test/platforms, test/cron/platforms and test/install run the same code on the real ones.
  *
  * @param register - Gets the handler or the server that the recipe hands to its platform.
+ * @param shutdown - The signals and the exit of the recipe's process.
  */
-export function surroundings(register: (handler: Pasted) => void): Surroundings {
+export function surroundings(register: (handler: Pasted) => void, shutdown: Shutdown): Surroundings {
   const env = { ...process.env };
   const registerLast = (...args: unknown[]) => register(args.at(-1));
   // Like the stores that it replaces, it has its database from the code, and so reads no namespace.
@@ -31,8 +33,17 @@ export function surroundings(register: (handler: Pasted) => void): Surroundings 
     quit = ignore;
   }
   class Croner {
-    constructor(...args: unknown[]) {
-      registerLast(...args);
+    constructor(_pattern: string, ...args: Pasted[]) {
+      // Without the option `catch`, Croner leaves the rejection unhandled.
+      const onError = args[0].catch ?? ((error: unknown) => void Promise.reject(error));
+      register(() =>
+        args
+          .at(-1)()
+          .catch((error: unknown) => {
+            onError(error);
+            return { status: 500 };
+          }),
+      );
     }
   }
   class Receiver {
@@ -46,6 +57,14 @@ export function surroundings(register: (handler: Pasted) => void): Surroundings 
     process.nextTick(() => this.emit("listening"));
     return this;
   });
+  vi.spyOn(Server.prototype, "close").mockImplementation(function (this: Server, onClosed) {
+    void shutdown.drained().then(() => onClosed?.());
+    return this;
+  });
+  function serveInBun(options: unknown) {
+    register(options);
+    return { stop: shutdown.drained };
+  }
 
   return {
     modules: {
@@ -79,8 +98,8 @@ export function surroundings(register: (handler: Pasted) => void): Surroundings 
       },
     },
     globals: {
-      process: { env, once: ignore },
-      Bun: { env, serve: registerLast },
+      process: { env, once: shutdown.once, exit: shutdown.exit },
+      Bun: { env, serve: serveInBun, sleep },
       Deno: {
         env: { toObject: () => env, get: (name: string) => env[name] },
         serve: registerLast,

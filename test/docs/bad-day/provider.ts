@@ -13,16 +13,17 @@ export class Provider {
   done = 0;
   mostAtOnce = 0;
   #running = 0;
+  readonly #paid = new Set<string>();
 
   fetch(url: string, { method = "GET", signal }: RequestInit = {}): Promise<Response> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       signal?.addEventListener("abort", () => reject(signal.reason));
-      this.#answer(method !== "GET" || url.endsWith("/work")).then(resolve, reject);
+      this.#answer(url, method !== "GET" || url.endsWith("/work")).then(resolve, reject);
     });
   }
 
-  async #answer(isWork: boolean): Promise<Response> {
+  async #answer(url: string, isWork: boolean): Promise<Response> {
     await sleep(10);
     const { fault } = this;
     if (fault && (isWork || fault === "refuse-any")) {
@@ -30,11 +31,12 @@ export class Provider {
       if (fault === "throw") throw new TypeError(BREAKDOWN);
       return Response.json({ error: "temporarily_unavailable" }, { status: 503 });
     }
-    if (!isWork) return Response.json({ paid: this.done > 0 });
+    if (!isWork) return Response.json({ paid: this.#paid.has(url) });
     this.mostAtOnce = Math.max(this.mostAtOnce, ++this.#running);
     await sleep(this.workMs);
     this.#running--;
     this.done++;
+    this.#paid.add(url);
     this.afterWork();
     return Response.json({ access_token: "access", refresh_token: "refresh", expires_in: 3600 });
   }

@@ -10,28 +10,30 @@ export interface Source {
   readonly code: string;
 }
 
-const BLOCK = /^(<!-- file: .*\n)? *```(?:[jt]sx?|javascript|typescript)\n([\s\S]*?)^ *```$/gm;
-const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
+const BLOCK = /^(<!-- file: .*\n)? *```(?:[cm]?[jt]sx?|javascript|typescript)\b.*\n([\s\S]*?)^ *```$/gm;
+export const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
-const blocks = globSync(["README.md", "docs/**/*.md"], {
+export const PAGES = globSync(["README.md", "docs/**/*.md"], {
   cwd: ROOT,
   exclude: ["docs/maintainers/*", "docs/reference/api/*"],
-}).flatMap((file) =>
+});
+const blocks = PAGES.flatMap((file) =>
   [...read(file).matchAll(BLOCK)].flatMap(({ index, input, 1: isExcerpt, 2: code = "" }) =>
     // An excerpt is judged as part of its example.
     isExcerpt ? [] : [{ file, line: input.slice(0, index).split("\n").length, code }],
   ),
 );
-const examples = globSync("examples/**/*.{ts,tsx}", { cwd: ROOT, exclude: ["**/node_modules"] })
+const examples = globSync("examples/**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs}", {
+  cwd: ROOT,
+  exclude: ["**/node_modules", "**/dist"],
+})
   .map((file) => ({ file, line: 1, code: read(file) }))
-  .filter(({ code }) => code.includes('from "holdfast'));
+  .filter(({ code }) => /(?:from |import\(|require\()["'](?:npm:)?holdfast/.test(code));
 
 export const SOURCES: readonly Source[] = [...blocks, ...examples];
 
 /** An address is a path, without `docs/`. After ` > ` may come a text that the block contains. */
 export function sourcesAt(address: string): Source[] {
   const [path = "", text = ""] = address.split(" > ");
-  return SOURCES.filter(
-    ({ file, code }) => file.replace(/^docs\//, "").startsWith(path) && code.includes(text),
-  );
+  return SOURCES.filter(({ file, code }) => file.replace(/^docs\//, "") === path && code.includes(text));
 }

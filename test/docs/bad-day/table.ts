@@ -1,6 +1,8 @@
+import { DAY_MS } from "../../../packages/sdk/runs/check.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import {
   action,
+  answeredFirst,
   bunRoute,
   type Call,
   candidate,
@@ -49,6 +51,14 @@ export interface Row {
   readonly runsUnlocked?: true;
   /** The work ends with a write to the database, so an outage makes it fail. */
   readonly writesLast?: true;
+  /** The time names the piece of work, so another one comes the next day. */
+  readonly isScheduled?: true;
+  /** An occurrence waits for the run of the one before it. */
+  readonly queuesRuns?: true;
+  /** It refuses a call without an id. */
+  readonly requiresId?: true;
+  /** How late a duplicate may come. Default: almost a day. */
+  readonly duplicateAfterMs?: number;
   /** The troubles that do not apply, and why. */
   readonly spared?: Partial<Record<keyof typeof TROUBLES, string>>;
 }
@@ -63,6 +73,8 @@ function rowThatRuns(runs: Row["runs"]) {
   });
 }
 const once = rowThatRuns("once");
+const job: typeof once = (call, ...parts) =>
+  once(call, { isScheduled: true, duplicateAfterMs: 600_000 }, ...parts);
 const inTurn = rowThatRuns("in turn");
 const sideBySide = rowThatRuns("side by side");
 const program = undefined;
@@ -83,6 +95,11 @@ const skipsDuplicates = { skipsDuplicates: true } as const;
 const runsUnlocked = { runsUnlocked: true } as const;
 const writesLast = { writesLast: true, data: { "funds:ada": "100", "crm:refresh-token": "first" } } as const;
 const timesOut = { timesOut: true } as const;
+const requiresId = { requiresId: true } as const;
+const forThreeDays = { duplicateAfterMs: 3 * DAY_MS };
+const briefly = { duplicateAfterMs: 20_000 };
+const oneId = spare("another id", "It is written for one piece of work.");
+const oneToken = { ...oneId, duplicateAfterMs: 58 * 60_000 };
 const inNest = (module: string) => ({
   start: `import { NestFactory } from "@nestjs/core";
     await (await NestFactory.create(${module}, { logger: console })).listen(3000);`,
@@ -99,7 +116,7 @@ const inExpress = edit(
   const handleOnce = ({ id }) => createOnce()(id, work);
   export const app = express().post(`,
 );
-const poll = { ...neverRetries, ...skipsDuplicates, ...runsUnlocked };
+const poll = { ...neverRetries, ...skipsDuplicates, ...runsUnlocked, ...briefly };
 const underLease = workIn("(lease) =>");
 const inCallback = workIn("() =>");
 const inBlock = workIn("async () => {");
@@ -115,15 +132,15 @@ const refresh = async () => (await askProvider()).json();
 // biome-ignore format: a line for each recipe
 export const TABLE: Readonly<Record<string, Row>> = {
   "examples/aws-lambda/src/handler.ts": once(lambda),
-  "examples/aws-lambda/src/on-schedule.ts": once(lambda),
+  "examples/aws-lambda/src/on-schedule.ts": job(lambda, { queuesRuns: true }),
   "examples/bun-server/server.ts": once(bunRoute),
   "examples/cloudflare-worker/src/index.ts": once(worker),
-  "examples/cloudflare-worker/src/scheduled.ts": once(trigger),
-  "examples/deno-deploy/cron.ts": once(tick, edit("* * * * *", DAILY)),
+  "examples/cloudflare-worker/src/scheduled.ts": job(trigger),
+  "examples/deno-deploy/cron.ts": job(tick, edit("* * * * *", DAILY)),
   "examples/deno-deploy/main.ts": once(served),
-  "examples/next/app/buy/page.tsx": once(action),
+  "examples/next/app/buy/page.tsx": once(action, requiresId),
   "examples/next/app/checkout/route.ts": once(postForm, neverRetries),
-  "examples/next/app/cron/report/route.ts": once(get),
+  "examples/next/app/cron/report/route.ts": job(get),
   "examples/next/app/invoices/[id]/pay/route.ts": once(post),
   "examples/next/app/orders/route.ts": once(post, { neverRetries: "after a throw" }),
   "examples/next/app/stock/page.tsx": inTurn((app) => app.Stock(), workIn("async (lease) =>")),
@@ -132,16 +149,16 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "examples/node-servers/src/nest.ts": once(listening(), edit('["error", "warn"]', "console"), edit("app.enableShutdownHooks();", "")),
   "examples/node-servers/src/nest-orders.ts": once(listening("/orders"), inNest("OrdersModule"), workAt("return { order"), neverRetries),
   "examples/one-editor/server/locks.ts": inTurn(overService("service")),
-  "examples/schedulers/src/croner.ts": once(tick, daily, skipsDuplicates),
-  "examples/schedulers/src/node-cron.ts": once(tick, daily, skipsDuplicates),
+  "examples/schedulers/src/croner.ts": job(tick, daily, skipsDuplicates),
+  "examples/schedulers/src/node-cron.ts": job(tick, daily, skipsDuplicates),
   "examples/schedulers/src/qstash.ts": once((app, caller) => app.onMessage(caller.request(), process.env)),
 
   "README.md > locks.request": inTurn(program, underLease),
-  "README.md > cloudflareCron": once(trigger, workIn("async (run) =>")),
+  "README.md > cloudflareCron": job(trigger, workIn("async (run) =>")),
   "concepts/leases.md": inTurn(program, workAt("for (")),
   "start/install.md": inTurn(program, inBlock),
   "start/platforms/aws-lambda.md > createLocks": inTurn(lambda, underLease),
-  "start/platforms/aws-lambda.md > answerOnce": once((app) => app.answerOnce("42", workWithStatusCode)),
+  "start/platforms/aws-lambda.md > answerOnce": once((app, { id }) => app.answerOnce(id, workWithStatusCode), forThreeDays),
   "start/platforms/browser-tab.md > lockService": inTurn(overService("service")),
   "start/platforms/bun-server.md": inTurn(worker, underLease),
   "start/platforms/cloudflare-worker.md": inTurn(worker, underLease),
@@ -149,43 +166,43 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "start/platforms/express.md": inTurn(({ app }, caller) => caller.send(app, "/pay"), underLease),
   "start/platforms/nestjs.md": inTurn(listening("/pay"), inNest("PaymentsModule"), underLease),
   "start/platforms/netlify.md > createLocks": inTurn((app) => app.default(), underLease),
-  "start/platforms/netlify.md > sendDigest": once((app) => app.default()),
-  "start/platforms/netlify.md > sendReminders": once(lambda, edit("0 9 * * *", DAILY)),
+  "start/platforms/netlify.md > sendDigest": job((app) => app.default()),
+  "start/platforms/netlify.md > sendReminders": job(lambda, edit("0 9 * * *", DAILY)),
   "start/platforms/next.md": inTurn(post, underLease),
   "start/platforms/nuxt.md": inTurn((app) => app.default(), underLease),
   "start/platforms/react.md > publish": inTurn((app) => app.publish("42"), workIn("async (lease) =>")),
   "start/platforms/supabase.md > createLocks": inTurn(served, underLease),
   "start/platforms/supabase.md > createOnce": once(served),
-  "start/platforms/supabase.md > createCron": once(served),
+  "start/platforms/supabase.md > createCron": job(served),
   "start/platforms/sveltekit.md > POST": inTurn(post, underLease),
 
-  "guides/cron.md > fire()": once((app) => app.fire(), inBlock, skipsDuplicates),
-  "guides/cron.md > missedAfterMs": once(get),
-  "guides/cron/cloudflare.md > isFirst": once(trigger, poll),
-  "guides/cron/cloudflare.md > addTotals": once(trigger, edit("0 3 * * *", DAILY)),
-  "guides/cron/node.md > @Cron": once((app) => new app.ReportService().sendReports(), inBlock, skipsDuplicates),
-  "guides/cron/node.md > sync()": once((app) => app.sync(), inBlock, skipsDuplicates, neverRetries),
-  "guides/cron/vercel.md > sent: 3": once(get, workAt("return Response")),
-  "guides/cron/vercel.md > findTask": once(get),
-  "guides/cron/vercel.md > isFirst": once(get, poll, spare("the work is slow", "A slow poll may meet the next one.")),
-  "guides/cron/vercel.md > after(": once(async (app, caller) => (await get(app, caller)) && app.registered()),
-  "guides/cron/vercel.md > REPORTS_URL": once(get),
-  "guides/cron/vercel.md > fromVercel": once((app) => app.cleanUp({ name: "cleanup", scheduledAt: scheduledAt() }), inBlock),
-  "guides/cron/vercel-frameworks.md > res.end": once(vercelFunction, workAt("res.end")),
-  "guides/cron/vercel-frameworks.md > sveltejs": once(withEvent("GET")),
-  "guides/cron/vercel-frameworks.md > astro": once(withEvent("GET")),
-  "guides/cron/vercel-frameworks.md > H3Event": once((app, caller) => app.default({ req: caller.request() })),
-  "guides/cron/vercel-frameworks.md > hono": once(hono("/cron/reminders", { method: "GET", body: null }), ownHono),
+  "guides/cron.md > fire()": job((app) => app.fire(), inBlock, skipsDuplicates),
+  "guides/cron.md > missedAfterMs": job(get),
+  "guides/cron/cloudflare.md > isFirst": job(trigger, poll),
+  "guides/cron/cloudflare.md > addTotals": job(trigger, edit("0 3 * * *", DAILY)),
+  "guides/cron/node.md > @Cron": job((app) => new app.ReportService().sendReports(), inBlock, skipsDuplicates),
+  "guides/cron/node.md > sync()": job((app) => app.sync(), inBlock, skipsDuplicates, neverRetries, briefly),
+  "guides/cron/vercel.md > sent: 3": job(get, workAt("return Response")),
+  "guides/cron/vercel.md > findTask": job(get),
+  "guides/cron/vercel.md > isFirst": job(get, poll, spare("the work is slow", "A slow poll may meet the next one.")),
+  "guides/cron/vercel.md > after(": job(async (app, caller) => (await get(app, caller)) && app.registered()),
+  "guides/cron/vercel.md > REPORTS_URL": job(get),
+  "guides/cron/vercel.md > fromVercel": job((app) => app.cleanUp({ name: "cleanup", scheduledAt: scheduledAt() }), inBlock),
+  "guides/cron/vercel-frameworks.md > res.end": job(vercelFunction, workAt("res.end")),
+  "guides/cron/vercel-frameworks.md > sveltejs": job(withEvent("GET")),
+  "guides/cron/vercel-frameworks.md > astro": job(withEvent("GET")),
+  "guides/cron/vercel-frameworks.md > H3Event": job((app, caller) => app.default({ req: caller.request() })),
+  "guides/cron/vercel-frameworks.md > hono": job(hono("/cron/reminders", { method: "GET", body: null }), ownHono),
 
   "guides/chat.md > streamText": inTurn(chat),
   "guides/debounce.md": sideBySide((app) => app.debounce("index", 1000, work), skipsDuplicates),
   "guides/double-click.md > formData()": once(postForm, workAt('console.log("ordering"'), neverRetries),
   "guides/double-click.md > _request": once(post, workIn("async (_request: Request) =>"), neverRetries),
-  "guides/double-click.md > createOnce": once(action, workIn("async () =>")),
-  "guides/durable-object.md > cloudflareCron": once(trigger, workAt('console.log("sending'), noNamespace),
+  "guides/double-click.md > createOnce": once(action, workIn("async () =>"), requiresId),
+  "guides/durable-object.md > cloudflareCron": job(trigger, workAt('console.log("sending'), noNamespace),
   "guides/durable-object.md > handleEvent": once(worker, workAt('console.log("handling'), noNamespace),
   "guides/durable-object.md > getLocks": inTurn((app) => app.getLocks().request("42", work), noNamespace),
-  "guides/first.md > warnOfFullDisk": once((app) => app.warnOfFullDisk("web"), workAt("mails++"), neverRetries, skipsDuplicates),
+  "guides/first.md > warnOfFullDisk": once((app, { id }) => app.warnOfFullDisk(id), workAt("mails++"), neverRetries, skipsDuplicates, briefly),
   "guides/idempotency.md > ordering": once(post, workAt('console.log("ordering"'), neverRetries),
   "guides/idempotency.md > ExecutionContext": once(worker, neverRetries),
   "guides/idempotency.md > locals": once(withEvent("POST"), neverRetries),
@@ -194,14 +211,14 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "guides/idempotency.md > scopedKey": once(post),
   "guides/leader.md": inTurn(candidate),
   "guides/limit-concurrency.md": sideBySide((app) => app.callPartner(EVENT.url)),
-  "guides/locks.md > function pay": once((app) => app.pay("43"), workAt("paid.add")),
+  "guides/locks.md > function pay": once((app, { id }) => app.pay(`new-${id}`), workAt("paid.add")),
   "guides/locks.md > exportData": inTurn((app, caller) => app.exportData(caller.request()), inCallback),
   "guides/locks.md > payments.example": inTurn(program),
   "guides/locks.md > tryAcquire": inTurn(program, edit('locks.tryAcquire("report:2026-11")', "work()")),
   "guides/locks.md > adopt": inTurn(program, workAt("console.log")),
   "guides/locks.md > bookParcel": once(shipment, neverRetries, writesLast),
-  "guides/once.md > chargeOrder": once((app) => app.chargeOrder("42"), inBlock),
-  "guides/queue-consumer.md": once(queue),
+  "guides/once.md > chargeOrder": once((app, { id }) => app.chargeOrder(id), inBlock),
+  "guides/queue-consumer.md": once(queue, requiresId),
   "guides/region.md": inTurn((app) => app.sell("lamp"), workAt("});\n}")),
   "guides/sharing.md > readWrite": inTurn(program, edit('console.log("writing alone")', "work()")),
   "guides/sharing.md > acquireAll": inTurn(program, workAt("console.log")),
@@ -213,11 +230,11 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "guides/stores.md > ioredisStore": inTurn(program, inCallback, keptOpen),
   "guides/stores.md > nodeRedisStore": inTurn(program, inCallback, keptOpen),
   "guides/stores.md > createStore": inTurn(({ locks }) => locks.update("42", () => work().then(() => "new")), ownDatabase, writesLast),
-  "guides/token-refresh.md > callApi": once((app) => app.accessToken(refresh)),
-  "guides/token-refresh.md > refreshSession": once((app) => app.refreshSession("cookie", work)),
-  "guides/token-refresh.md > type Exchange": once((app) => app.accessToken(refresh), writesLast),
+  "guides/token-refresh.md > callApi": once((app) => app.accessToken(refresh), oneToken),
+  "guides/token-refresh.md > refreshSession": once((app, { id }) => app.refreshSession(id, work), requiresId, briefly),
+  "guides/token-refresh.md > type Exchange": once((app) => app.accessToken(refresh), writesLast, oneToken),
   "guides/transactions.md > transfer": inTurn((app) => app.transfer("ada", "bob", 1), workIn("([funds]) => {"), writesLast),
-  "guides/transactions.md > ticket": once(program, edit("([assignee])", "async ([assignee])"), workAt("return ["), writesLast),
+  "guides/transactions.md > ticket": once(program, edit("([assignee])", "async ([assignee])"), workAt("return ["), writesLast, oneId),
   "guides/transactions.md > seat": inTurn((app) => app.book("ada", "1A", 1), workIn("([owner, funds]) => {"), writesLast),
   "guides/transactions.md > mayTry": inTurn((app) => app.mayTry("ada"), workIn("([[now], [count, endsAt]]) => {"), writesLast),
   "guides/update.md > addToCart": inTurn((app) => app.addToCart("42", "book"), workIn("(cart) =>"), writesLast),
@@ -225,16 +242,17 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "guides/update.md > freeAll": inTurn((app) => app.hold("1A", "ada"), workIn("(current) => {"), writesLast),
   "guides/update.md > withdraw": inTurn((app) => app.withdraw("ada", 1), workIn("(funds) => {"), writesLast),
   "guides/web-locks.md": inTurn(({ manager }) => manager.request("42", work)),
-  "guides/webhook.md > isSigned": once(post),
+  "guides/webhook.md > isSigned": once(post, forThreeDays, requiresId),
   "guides/webhook.md > checkSignature": once(({ app }, caller) => caller.send(app, "/webhook"), inExpress),
-  "guides/webhook.md > answerOnce": once((app) => app.answerOnce("42", askProvider)),
-  "guides/webhook.md > replyOnce": once((app) => app.replyOnce(EVENT, askProvider)),
+  "guides/webhook.md > answerOnce": once((app, { id }) => app.answerOnce(id, askProvider), forThreeDays, requiresId),
+  "guides/webhook.md > replyOnce": once((app, { event }) => app.replyOnce(event, askProvider), requiresId),
+  "guides/webhook.md > answerFirst": once(answeredFirst),
   "guides/without-the-lock.md": inTurn((app) => app.lockedIfPossible("42", work), runsUnlocked),
   "guides/workflow-lock.md": inTurn(workflow),
 
   "guides/migrating/README.md": inTurn(program, workAt("console.log")),
   "guides/migrating/own-lock.md > syncing": inTurn(program, inBlock),
-  "guides/migrating/own-lock.md > welcome": once((app) => app.welcome(9), workAt("sentTo.push")),
+  "guides/migrating/own-lock.md > welcome": once((app, { id }) => app.welcome(id), workAt("sentTo.push")),
   "guides/migrating/redis-semaphore.md": inTurn(({ locks }) => locks.request("42", work), keptOpen),
   "guides/migrating/redlock-universal.md": inTurn(program, workAt('console.log("transferring"'), keptOpen),
   "guides/migrating/redlock.md": inTurn(program, workAt("console.log"), noNamespace),

@@ -1,6 +1,8 @@
-import { expect } from "vitest";
+import { expect, vi } from "vitest";
+import { DAY_MS } from "../../../packages/sdk/runs/check.ts";
 import { Caller } from "./callers.ts";
 import { BREAKDOWN, type Provider, sleep } from "./provider.ts";
+import { sourcesAt } from "./sources.ts";
 import type { Row } from "./table.ts";
 
 export type DatabaseState = "up" | "down" | "out of quota";
@@ -9,6 +11,10 @@ export type DatabaseState = "up" | "down" | "out of quota";
 export interface Day {
   readonly row: Row;
   readonly provider: Provider;
+  /** The pieces of work that callers have asked for. */
+  readonly ids: ReadonlySet<string>;
+  /** Sends SIGTERM, and resolves when the process exits. */
+  terminate(): Promise<void>;
   /** Resolves to whether the caller was told of a success. */
   call(caller?: Caller): Promise<boolean>;
   /** All that was logged, thrown or answered. */
@@ -55,6 +61,17 @@ const outageAfter =
     await sleep(LONGEST_LEASE_MS);
   };
 
+const spoiledReply =
+  (body: string, status: number): Trouble =>
+  async ({ provider, call }) => {
+    provider.afterWork = () => {
+      const send = fetch;
+      const spoil: typeof fetch = (...request) => send(...request).then(() => new Response(body, { status }));
+      vi.stubGlobal("fetch", vi.fn(send).mockImplementationOnce(spoil));
+    };
+    expect([await call(), provider.done]).toEqual([true, 1]);
+  };
+
 /** After each of them, the runner checks that no work has overlapped or was repeated, and that no lock is left. */
 export const TROUBLES = {
   "the work throws": failingWork("throw"),
@@ -85,6 +102,39 @@ export const TROUBLES = {
     if (!row.skipsDuplicates) expect(doneAtSuccess, "a success before the work is done").not.toContain(0);
   },
 
+  async "another id"({ row, provider, call }) {
+    await call();
+    if (row.isScheduled) await sleep(DAY_MS);
+    expect([await call(new Caller("43")), provider.done]).toEqual([true, 2]);
+  },
+
+  async "a late duplicate"({ row, provider, call }) {
+    await call();
+    await sleep(row.duplicateAfterMs ?? DAY_MS - 60_000);
+    expect([await call(), provider.done]).toEqual([true, 1]);
+  },
+
+  async "the id is missing"({ provider, call }) {
+    expect([await call(new Caller("")), provider.done]).toEqual([false, 0]);
+  },
+
+  async "the next occurrence comes during the run"({ provider, call }) {
+    provider.workMs = 10_000;
+    await sleep(55_000);
+    const next = sleep(5000).then(() => call(new Caller("43", new Date())));
+    expect([await call(), await next, provider.done]).toEqual([true, true, 2]);
+  },
+
+  async "the server is asked to stop"({ provider, call, terminate }) {
+    provider.workMs = 20_000;
+    const answer = call();
+    await sleep(1000);
+    await terminate();
+    expect([provider.done, await answer]).toEqual([1, true]);
+  },
+
+  "a reply is cut off": spoiledReply('{"r', 200),
+  "the database answers 429": spoiledReply('{"error":"Slow down"}', 429),
   "the database is down before the work": outageBefore("down"),
   "the quota is used up before the work": outageBefore("out of quota"),
   "the database is down after the work": outageAfter("down"),
@@ -105,4 +155,24 @@ export const TROUBLES = {
     expect(await keys("holdfast*"), "production's keys").toEqual([]);
     expect(await keys("staging*")).not.toEqual([]);
   },
+
+  async "the namespace is empty"({ provider, call }) {
+    expect([await call(), provider.done]).toEqual([true, 1]);
+  },
 } satisfies Record<string, Trouble>;
+
+/** Some troubles test a promise that only some recipes make. */
+export function applies(trouble: string, row: Row, address: string): boolean {
+  const contains = (text: string) => sourcesAt(address).some(({ code }) => code.includes(text));
+  const conditions: Record<string, boolean> = {
+    "another id": row.runs === "once",
+    "a late duplicate": row.runs === "once",
+    "the id is missing": row.requiresId === true,
+    "the next occurrence comes during the run": row.queuesRuns === true,
+    "the server is asked to stop": contains("SIGTERM"),
+    "a reply is cut off": contains("createStore"),
+    "the database answers 429": contains("createStore"),
+    "the namespace is empty": contains("HOLDFAST_NAMESPACE"),
+  } satisfies Partial<Record<keyof typeof TROUBLES, boolean>>;
+  return (conditions[trouble] ?? true) && !(trouble in (row.spared ?? {}));
+}
