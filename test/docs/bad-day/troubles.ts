@@ -134,7 +134,7 @@ export const TROUBLES = {
   },
 
   "a reply is cut off": spoiledReply('{"r', 200),
-  "the database answers 429": spoiledReply('{"error":"Slow down"}', 429),
+  "the database answers 429": spoiledReply('{"message":"Too Many Requests"}', 429),
   "the database is down before the work": outageBefore("down"),
   "the quota is used up before the work": outageBefore("out of quota"),
   "the database is down after the work": outageAfter("down"),
