@@ -1,6 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, expectTypeOf, it, vi } from "vitest";
-import { createLocks, LockLostError, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import {
+  createLocks,
+  type LeaseJSON,
+  LockLostError,
+  type Locks,
+  restStore,
+} from "../../packages/sdk/core/index.ts";
 import { type Attempt, type Cron, createCron } from "../../packages/sdk/cron/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { type Closable, createOnce, type Once } from "../../packages/sdk/once/index.ts";
@@ -116,6 +122,29 @@ onEveryEngine("close()", (f) => {
         const signal = await begun.promise;
         await locks.close();
         expect([signal.aborted, await ended]).toEqual([true, expect.any(LockLostError)]);
+      },
+    );
+
+    it.each(Object.entries(RUNS))(
+      "leaves a lease to its adopter, although %s outlasts the deadline",
+      async (_, run) => {
+        const [locks, handedOver, finish] = [
+          createLocks({ store: store() }),
+          Promise.withResolvers<LeaseJSON>(),
+          gate(),
+        ];
+        const ended = locks.request(f.name(), (lease) => {
+          const work = () => {
+            handedOver.resolve(lease.toJSON());
+            return finish.opened;
+          };
+          return run(f.name(), work, lease.signal).catch(() => {});
+        });
+        const adopted = f.client().locks.adopt(await handedOver.promise);
+        await locks.close();
+        expect(await adopted.extend()).toBeGreaterThan(0);
+        finish.open();
+        await ended;
       },
     );
 

@@ -179,7 +179,8 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
     const { keeper } = context.current;
     for (const lease of keeper.ownLeases().filter(({ storesResult }) => !storesResult)) {
       lease.askToStop();
-      if (lease.followers === 0 && !(sparesWork && lease.openWork > 0)) lease.revoke({ isClosing: true });
+      if (lease.followers.size === 0 && !(sparesWork && lease.openWork > 0))
+        lease.revoke({ isClosing: true });
     }
     return keeper.ownLeases().map(({ terms }) => terms.claim);
   });

@@ -68,6 +68,7 @@ export async function endLeases(
   function keepOnly(mayStay: (lease: LeaseState) => boolean, { isTimeUp }: { isTimeUp: boolean }): boolean {
     let staysAny = false;
     for (const lease of [...leases]) {
+      if (isTimeUp) lease.abortFollowers();
       if (isLeftToAdopter(lease) && !mayStay(lease)) continue;
       // This comes first, since only the abort shows whether a run follows the signal.
       if (isTimeUp || !lease.storesResult) lease.askToStop();
@@ -82,7 +83,8 @@ export async function endLeases(
     return staysAny;
   }
 
-  const letFinish = () => keepOnly((lease) => lease.openWork > 0 || lease.followers > 0, { isTimeUp: false });
+  const letFinish = () =>
+    keepOnly((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
   // An earlier client may have used up `until`, so that a function is asked to stop only when its time is up.
   const cleansUp = (lease: LeaseState) =>
     lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
@@ -103,9 +105,9 @@ export async function waitWhile(clock: Clock, end: Moment, condition: () => bool
   while (clock.now() < end() && condition()) await sleep(clock, POLL_MS);
 }
 
-/** A lease under which a result is going to be stored is not shared: its JSON was taken for a log. */
+/** A lease that ends with the storing of a result is not shared: its JSON was taken for a log. */
 function isLeftToAdopter(lease: LeaseState): boolean {
-  return lease.isHandedOver && !lease.storesResult && lease.followers === 0;
+  return lease.isHandedOver && !lease.storesResult;
 }
 
 /** A write that is on its way releases the lease itself. Another release could overtake it. */

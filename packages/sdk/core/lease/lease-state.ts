@@ -51,8 +51,8 @@ export class LeaseState {
   openWork = 0;
   /** Set while that function is one whose result is stored. `close()` lets it finish before it aborts the signal. */
   storesResult = false;
-  /** The runs of `once` and jobs that were given its signal, and may still finish after `close()` has aborted it. */
-  followers = 0;
+  /** Each aborts a run of `once` or a job that was given its signal, and may finish although `close()` has aborted that. */
+  readonly followers: Set<() => void> = new Set();
   /** The limit of a renewed lease. `isReached`: the latest extension lasts until the limit. */
   maxHold: { readonly deadline: Deadline; isReached: boolean } | undefined;
 
@@ -224,6 +224,11 @@ export class LeaseState {
     callOnce(this.#stopListeners);
   }
 
+  abortFollowers(): void {
+    for (const abort of this.followers) abort();
+    this.followers.clear();
+  }
+
   /** Records that only its followers still need the lease. `close()` releases it after them. */
   leaveToClose(): void {
     this.openWork = 0;
@@ -268,6 +273,7 @@ export class LeaseState {
 
   #notifyEnd(): void {
     this.#timer.clear();
+    this.abortFollowers();
     callOnce(this.#endListeners);
     callOnce(this.#stopListeners);
   }

@@ -20,7 +20,7 @@ const MIN_WORK_MS = 5000;
 export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<ReleaseOutcome> {
   // A listener of the signal may release the lease before the runs that follow it have heard of `close()`.
   if (lease.isGivenUp) await Promise.resolve();
-  if (lease.followers > 0 && !lease.hasEnded) {
+  if (lease.followers.size > 0) {
     lease.leaveToClose();
     return "lost";
   }

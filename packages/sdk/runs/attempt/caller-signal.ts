@@ -3,7 +3,7 @@ import { closedLeaseOf, type LeaseState } from "../../core/lease/lease-state.ts"
 
 /**
  * Passes the option `signal` on to a run, until it is stopped. That may be the signal of a lease, which `close()` aborts
- * at once. The run still gets its time to finish: `close()` keeps that lease for it, and the run is aborted with its end.
+ * at once. The run still gets its time to finish: `close()` keeps that lease for it, and aborts it when the time is up.
  */
 export function followCaller(signal: AbortSignal): { readonly signal: AbortSignal; stop(): void } {
   const followed = new AbortController();
@@ -11,15 +11,14 @@ export function followCaller(signal: AbortSignal): { readonly signal: AbortSigna
   let kept: LeaseState | undefined;
   const stopListening = onAbort(signal, () => {
     kept = closedLeaseOf(signal);
-    if (!kept) return abort();
-    kept.followers++;
-    kept.onEnd(abort);
+    if (kept && !kept.hasEnded) kept.followers.add(abort);
+    else abort();
   });
   return {
     signal: followed.signal,
     stop() {
       stopListening();
-      if (kept) kept.followers--;
+      kept?.followers.delete(abort);
     },
   };
 }
