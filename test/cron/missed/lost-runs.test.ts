@@ -83,7 +83,7 @@ onEveryEngine("lost runs", (f) => {
     ["times", () => ({})],
     ["ids", (n: number) => ({ occurrence: `message-${n}` })],
   ])("an outage just after the start of a run, with %s", (_, optionsOf) => {
-    async function playOutage(outageMs: number) {
+    async function playOutage(outageMs: number, next = 2) {
       let isArmed = false;
       let downUntil = 0;
       const send: typeof fetch = async (...request) => {
@@ -95,9 +95,13 @@ onEveryEngine("lost runs", (f) => {
       const job = createJob(restStore({ url: f.gateway.url, token: TOKEN, fetch: send }), f.name());
       await job.play("runs none", optionsOf);
       isArmed = true;
-      await job.deliver(2, "runs", optionsOf(2));
+      await job.deliver(next, "runs", optionsOf(next));
       return job.reports;
     }
+
+    it("loses none of more times than one script reads", async () => {
+      expect(String(await playOutage(4000, 61)).match(/never/g)).toHaveLength(60);
+    });
 
     it.each([1000, 19_000])("only delays the report if it lasts %i ms", async (outageMs) => {
       expect(await playOutage(outageMs)).toEqual(["1 never"]);

@@ -3,7 +3,7 @@ import { invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
 import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
-import { inParts } from "../../runs/commands/task-reader.ts";
+import { inParts, TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
 import type { Context } from "../../runs/context.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
 import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
@@ -35,8 +35,6 @@ export interface MissedOptions {
 }
 
 const MAX_TIMES = 1000;
-/** The limit of the lock service. */
-const MAX_TASKS_PER_REQUEST = 100;
 /** The most times in a report of `onMissed`, and of `missedTimes`. */
 export const MAX_REPORTED = 100;
 
@@ -93,7 +91,8 @@ export async function readRecords(
 ): Promise<RecordsByTime> {
   const tasks = times.map((at) => ({ job, occurrence: new Date(at).toISOString() }));
   const records: (TaskRecord | null)[] = [];
-  for (const part of inParts(tasks, MAX_TASKS_PER_REQUEST))
+  // One script at a time, since several would use up the tries of a report side by side.
+  for (const part of inParts(tasks, TASKS_PER_SCRIPT))
     records.push(...(await commands.look({ tasks: part, results: false }, options)).records);
   return new Map(times.map((at, i) => [at, records[i] ?? null]));
 }

@@ -11,7 +11,7 @@ import { sendScript } from "./send-script.ts";
 import type { Task } from "./task-commands.ts";
 
 /** A long script is stopped, and each task costs one command. */
-const TASKS_PER_SCRIPT = 50;
+export const TASKS_PER_SCRIPT = 50;
 
 /** What is known of a run's lock. `kind` is "unused" or missing if the database does not know the name. */
 export interface LockState {
