@@ -146,11 +146,14 @@ onRealEngine("the chat guide", (f) => {
       expect(chat.runs).toHaveLength(2);
     });
 
-    it.each(["load", "model"])("reports an error of the step %s, and frees the thread", async (step) => {
-      const chat = openChat(step);
-      expect(await (await chat.post("one")).text()).toMatch(/answered 503|"type":"error"/);
-      await (await chat.send("two")).finish();
-    });
+    it.each(["load", "save", "model"])(
+      "reports an error of the step %s, and frees the thread",
+      async (step) => {
+        const chat = openChat(step);
+        expect(await (await chat.post("one")).text()).toMatch(/answered 503|"type":"error"/);
+        await (await chat.send("two")).finish();
+      },
+    );
 
     it("stores a message once that is sent again after an error", async () => {
       const chat = openChat();
@@ -158,6 +161,13 @@ onRealEngine("the chat guide", (f) => {
       chat.thread.failsOnce = "model";
       await (await chat.post("two")).text();
       await (await chat.send("two")).finish();
+      expect(chat.saved()).toEqual(["one", "Hello there", "two", "Hello there"]);
+    });
+
+    it("keeps the later turns if a stale tab sends an earlier message again", async () => {
+      const chat = openChat();
+      for (const text of ["one", "two"]) await (await chat.send(text)).finish();
+      expect((await chat.post("one")).status).toBe(409);
       expect(chat.saved()).toEqual(["one", "Hello there", "two", "Hello there"]);
     });
 
@@ -185,9 +195,10 @@ onRealEngine("the chat guide", (f) => {
     it.each(["the model breaks off", "saving fails"])(
       "frees the thread and ends the wait for the stop button if %s",
       async (trouble) => {
-        const chat = openChat(trouble === "saving fails" ? "save" : undefined);
+        const chat = openChat();
         const { model, ended } = await chat.send("one");
         await vi.waitFor(async () => expect(await chat.stopChannels()).toHaveLength(1), PATIENCE);
+        chat.thread.failsOnce = trouble === "saving fails" ? "save" : undefined;
         if (trouble === "saving fails") model.end();
         else model.destroy();
         await vi.waitFor(async () => expect(await chat.stopChannels()).toEqual([]), PATIENCE);
@@ -200,6 +211,7 @@ onRealEngine("the chat guide", (f) => {
       const chat = openChat();
       const { model, leave } = await chat.send("one");
       leave();
+      expect(chat.saved()).toEqual(["one"]);
       model.write(" from");
       await vi.waitFor(async () => expect((await chat.holder())?.renewedAt).toBeDefined(), PATIENCE);
       expect((await chat.post("two")).status).toBe(409);
@@ -229,7 +241,7 @@ onRealEngine("the chat guide", (f) => {
       expect(await ended).not.toContain("[DONE]");
       await vi.waitFor(() => expect(model.destroyed).toBe(true), PATIENCE);
       await (await chat.send("three")).finish();
-      expect(chat.saved()).toEqual(["two", "Hello there", "three", "Hello there"]);
+      expect(chat.saved()).toEqual(["one", "two", "Hello there", "three", "Hello there"]);
     });
 
     it("is not kept out by the same thread of another namespace", async () => {

@@ -130,6 +130,17 @@ onEveryEngine("recipes", (f) => {
     expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("3");
   });
 
+  it("the refresh token stays in use if the provider sends no new one", async () => {
+    const { accessToken, once } = await load("rotating-token.ts");
+    await f.gateway.command("SET", "crm:refresh-token", "1");
+    for (const _ of [1, 2]) {
+      await once.forget("token:crm");
+      expect(
+        await accessToken(async (sent: string) => ({ access_token: `for ${sent}`, expires_in: 3600 })),
+      ).toBe("for 1");
+    }
+  });
+
   it("each device of a user keeps its own session, and a request with the old cookie gets the new one", async () => {
     const processes = [await load("cookie-token.ts"), await load("cookie-token.ts")];
     // Hashing takes real time, for which virtual time does not wait.
