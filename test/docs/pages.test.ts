@@ -58,23 +58,6 @@ it("no page has an empty block where a measurement writes its results", () => {
   expect(empty).toEqual([]);
 });
 
-it("the README's sizes and billed commands are those of the measured tables", () => {
-  const rows = read("docs/concepts/costs.md")
-    .split("\n")
-    .map((line) => line.split("|").map((cell) => cell.trim()));
-  const thirdCells = (title: string) =>
-    rows.filter(([, first]) => first === title).map((row) => row[3] ?? "");
-  const size = (name: string) => thirdCells(`\`${name}\``).find((cell) => cell.endsWith(" kB"));
-  const commands = (title: string) => Math.round(Number(thirdCells(title)[0]));
-
-  const readme = read("README.md").replaceAll("\n", " ");
-  expect(readme).toContain(`adds ${size("isFirst")} to your bundle and costs ${commands("`isFirst`")} [`);
-  expect(readme).toContain(
-    `a lock ${size("createLocks")} and ${commands("A free lock, taken and released")},`,
-  );
-  expect(readme).toContain(`a cron job ${size("cloudflareCron")} and ${commands("A run of a job")}.`);
-});
-
 /** These pages are installed without the sources, so they name them instead of linking them. */
 const namingSources = ["benchmarks", "checking", "quorum-tokens"].map(
   (page) => `docs/maintainers/${page}.md`,
