@@ -133,7 +133,7 @@ onEveryEngine("close()", (f) => {
           Promise.withResolvers<LeaseJSON>(),
           gate(),
         ];
-        const ended = locks.request(f.name(), (lease) => {
+        const ended = locks.request(f.name(), async (lease) => {
           const work = () => {
             handedOver.resolve(lease.toJSON());
             return finish.opened;
