@@ -9,11 +9,8 @@ import { redisSemaphore, redlock, redlockUniversal, upstashLock, verrou } from "
 import { contention, inversions } from "./scenarios/contention.ts";
 import { CONTENDED, FREE } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";
-import { manyLeases } from "./scenarios/many-leases.ts";
-import { scriptTime } from "./scenarios/script-time.ts";
 import { serverCpu } from "./scenarios/server-cpu.ts";
 import { sizes } from "./scenarios/sizes.ts";
-import { overhead, uncontended } from "./scenarios/uncontended.ts";
 import { tables, tablesWithSpread } from "./table.ts";
 
 const tcp = redisServerPath() !== null;
@@ -54,24 +51,6 @@ describe("each scenario runs once", () => {
   const value = (rows: readonly Row[], metric: string, peer = holdfast.name) =>
     rows.find((row) => row.metric === metric && row.peer === peer)?.median;
 
-  it("measures uncontended pairs of every library", async () => {
-    const rows = await rowsOf((bench) => uncontended(bench, 0, peers, 3));
-    for (const { name } of peers) {
-      // Another library polls once more.
-      expect(value(rows, "requests", name), name).toBe(name.startsWith("redlock-universal") ? 3 : 2);
-      expect(value(rows, "billed", name), name).toBeGreaterThanOrEqual(4);
-      expect(value(rows, "latency p50", name), name).toBeGreaterThan(0);
-    }
-  });
-
-  it("compares the SDK with a plain fetch of the same requests", async () => {
-    await network.call("resetMeter");
-    const rows = await rowsOf((bench) => overhead(bench, 0, 4));
-    expect(value(rows, "SDK ÷ bare fetch")).toBeGreaterThan(0);
-    // Two pairs to warm up, one of them recorded. Then four of each, with the same number of commands.
-    expect((await network.call("meter")).billedCommands).toBeGreaterThanOrEqual(8 * 7);
-  });
-
   it.each(["one", "each"] as const)("measures contention, with a client for %s", async (clients) => {
     const small = { waiters: 4, holdMs: 5, spacingMs: 0, clients };
     const rows = await rowsOf((bench) => contention(bench, 4, small, peers));
@@ -95,26 +74,10 @@ describe("each scenario runs once", () => {
     expect(value(rows, "told after the expiry", upstashLock().name)).toBeNull();
   });
 
-  it("measures processes that renew many leases", async () => {
-    const keepers = [holdfast, ...(tcp ? [redisSemaphore, redlock] : [])];
-    const task = { leases: 20, ttlMs: 5000, forMs: 2000 };
-    const rows = await rowsOf((bench) => manyLeases(bench, task, keepers));
-    for (const { name } of keepers) {
-      expect(value(rows, "lost", name), name).toBe(0);
-      expect(value(rows, "CPU", name), name).toBeGreaterThan(0);
-    }
-  });
-
   it.each([...FREE, ...CONTENDED])("measures the costs of $what", async (work) => {
     const rows = await rowsOf((bench) => costPerItem(bench, "cost", [3], [work]));
     expect(value(rows, "requests", `${work.what}: 3`)).toBeGreaterThanOrEqual(1);
     expect(value(rows, "billed", `${work.what}: 3`)).toBeGreaterThan(1);
-  });
-
-  it.runIf(tcp)("reads each script's time from the server", async () => {
-    const rows = await rowsOf((bench) => scriptTime(bench, [5], 2));
-    expect(new Set(rows.map((row) => row.peer)).size).toBe(4);
-    for (const row of rows) expect(row.median, row.metric).toBeGreaterThan(0);
   });
 
   it.runIf(tcp)("compares the server's time for a free lock with that of the book's lock", async () => {

@@ -39,7 +39,7 @@ export function begin(
 }
 
 /** The libraries that support the current engine. */
-export function reachable({ network }: Bench, peers: readonly Peer[]): Peer[] {
+function reachable({ network }: Bench, peers: readonly Peer[]): Peer[] {
   return peers.filter((peer) => !peer.tcp || network.tcpPort !== undefined);
 }
 

@@ -7,20 +7,14 @@ import { objectCounts } from "./object/counts.ts";
 import { objectGrants, objectHandover } from "./object/times.ts";
 import { holdfast, holdfastPolling, holdfastShort, type Peer } from "./peers/peer.ts";
 import { redisSemaphore, redlock, redlockUniversal, upstashLock, verrou } from "./peers/rivals.ts";
-import { overNodes } from "./quorum/conditions.ts";
 import { type ContentionScenario, contention } from "./scenarios/contention.ts";
 import { CONTENDED, FREE } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";
-import { manyLeases } from "./scenarios/many-leases.ts";
-import { scriptTime } from "./scenarios/script-time.ts";
 import { serverCpu } from "./scenarios/server-cpu.ts";
 import { sizes } from "./scenarios/sizes.ts";
-import { overhead, uncontended } from "./scenarios/uncontended.ts";
 
 const overTcp: readonly Peer[] = [redisSemaphore, redlock, redlockUniversal, verrou];
 const mutexes: readonly Peer[] = [holdfast, upstashLock(), ...overTcp];
-/** Those that renew leases and report losses. */
-const keepers: readonly Peer[] = [holdfast, redisSemaphore, redlock];
 
 const twenty: ContentionScenario = { waiters: 20, holdMs: 20, spacingMs: 0, clients: "each" };
 
@@ -55,16 +49,8 @@ export const DEFAULT_PARTS: Parts = {
   },
 };
 
-/** All parts, which `--only` selects. The others are for looking into one thing, and only print their tables. */
+/** All parts, which `--only` selects. `growth` only prints its table. */
 export const PARTS: Parts = {
   ...DEFAULT_PARTS,
-  async pair(bench) {
-    await uncontended(bench, 0, mutexes, 100);
-    await overhead(bench, 0, 100);
-    await overhead(bench, 20, 20);
-  },
-  scripts: (bench) => scriptTime(once(bench), [10, 1000], 50),
-  leases: (bench) => manyLeases(bench, { leases: 1000, ttlMs: 30_000, forMs: 20_000 }, keepers),
   growth: (bench) => costPerItem(bench, "for each of them", [10, 1000], WORKS),
-  quorum: overNodes,
 };

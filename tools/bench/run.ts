@@ -10,7 +10,6 @@ import { roundTripTables } from "./edge/round-trips.ts";
 import { type EngineName, startNetwork } from "./network.ts";
 import { objectCountTable } from "./object/counts.ts";
 import { DEFAULT_PARTS, PARTS } from "./plan.ts";
-import { quorumTables } from "./quorum/workload.ts";
 import { tables, tablesWithSpread } from "./table.ts";
 
 // `npm run bench`: compares locks. Writes bench/results.json.
@@ -26,7 +25,6 @@ const LAYOUTS: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
   "marketplace-loopback": tablesWithSpread,
   object: objectCountTable,
   "object-times": tablesWithSpread,
-  quorum: quorumTables,
 };
 const BY_DEFAULT = Object.keys(DEFAULT_PARTS);
 const ON_REQUEST = Object.keys(PARTS).filter((name) => !BY_DEFAULT.includes(name));
@@ -37,7 +35,7 @@ const USAGE = `Usage: npm run bench -- [options]
                       others: ${ON_REQUEST.join(", ")}
   --docs              also update the tables in docs/maintainers/benchmarks.md
   --engine <name>     redis-server (default), or embedded: the gateway's own Valkey, without the libraries that
-                      need TCP, the marketplace and script times
+                      need TCP, the marketplace and the server's CPU
   --help              this text
 `;
 const RESULTS = new URL("../../bench/results.json", import.meta.url);

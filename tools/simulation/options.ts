@@ -1,7 +1,6 @@
 import { parseArgs } from "node:util";
 import { FAULT_KINDS, type FaultKind } from "../../packages/dev/testing/simulation/index.ts";
 import { KINDS, type Kind, PRIMITIVE_NAMES } from "./primitives.ts";
-import { RIVAL_NAMES, type RivalName } from "./rivals/list.ts";
 import { SCENE_NAMES, type SceneName } from "./scenes.ts";
 
 export interface SimulateOptions {
@@ -15,12 +14,8 @@ export interface SimulateOptions {
   readonly mutants: boolean;
   /** Runs only this mutant. */
   readonly mutant: string | undefined;
-  /** Another lock; undefined for ours. */
-  readonly subject: RivalName | undefined;
   readonly jobs: number;
 }
-
-const HOLDFAST = "holdfast";
 
 export const USAGE = `npm run simulate -- [options]
 
@@ -32,7 +27,6 @@ export const USAGE = `npm run simulate -- [options]
   --faults LIST    all (default), none, or some of: ${FAULT_KINDS.join(", ")}
   --mutants        test each deliberate bug in the scripts and the SDK, and show which seed finds it
   --mutant NAME    the same for one of these bugs
-  --subject S      holdfast (default), or another library, as a mutex: ${RIVAL_NAMES.join(", ")}
   --jobs N         parallel runs, each on its own core (default 1)`;
 
 /** @throws Error that describes the invalid argument. */
@@ -47,16 +41,11 @@ export function parseOptions(args: readonly string[]): SimulateOptions | "help" 
       faults: { type: "string", default: "all" },
       mutants: { type: "boolean", default: false },
       mutant: { type: "string" },
-      subject: { type: "string", default: HOLDFAST },
       jobs: { type: "string", default: "1" },
       help: { type: "boolean", default: false },
     },
   });
   if (values.help) return "help";
-  const chosen = oneOf("--subject", values.subject, [HOLDFAST, ...RIVAL_NAMES]);
-  const subject = chosen === HOLDFAST ? undefined : chosen;
-  if (subject && (values.mutants || (values.primitive ?? "mutex") !== "mutex"))
-    throw new Error(`${subject} supports neither --mutants nor other kinds of locks than a mutex.`);
   return {
     seeds: whole("--seeds", values.seeds, 1, 10_000_000),
     from: whole("--from", values.from, 0, Number.MAX_SAFE_INTEGER),
@@ -65,7 +54,6 @@ export function parseOptions(args: readonly string[]): SimulateOptions | "help" 
     faults: faultList(values.faults),
     mutants: values.mutants || values.mutant !== undefined,
     mutant: values.mutant,
-    subject,
     jobs: whole("--jobs", values.jobs, 1, 64),
   };
 }

@@ -95,7 +95,7 @@ export function failure(result: RunResult, repeat: string): string {
 }
 
 /** All events of the operations in a violation, with the faults of their clients and of the server. */
-export function story(history: readonly HistoryEvent[], { at, ops }: Pick<Violation, "at" | "ops">): string {
+function story(history: readonly HistoryEvent[], { at, ops }: Pick<Violation, "at" | "ops">): string {
   const begins = history.filter((event) => event.type === "invoked" && ops.includes(event.op));
   const clients = new Set(begins.map((event) => (event.type === "invoked" ? event.client : "")));
   const part = history.filter(

@@ -3,15 +3,13 @@ import * as cron from "../../packages/sdk/cron/index.ts";
 import { runCronSeed } from "./cron/run-cron-seed.ts";
 import type { Code } from "./holdfast.ts";
 import { runQuorumSeed } from "./quorum/run-quorum-seed.ts";
-import { runRival } from "./rivals/index.ts";
 import { type RunOptions, type RunResult, runSeed } from "./run-seed.ts";
 
 export const CODE: Code = { ...core, ...cron };
 
 /** Runs a seed of any kind. */
 export function runKind(code: Code, options: RunOptions): Promise<RunResult> {
-  const { primitive, subject } = options;
-  if (subject) return runRival(subject, options);
+  const { primitive } = options;
   if (primitive === "quorum") return runQuorumSeed(code, options);
   if (primitive === "cron" || primitive === "once") return runCronSeed(code, { ...options, primitive });
   return runSeed(code, options);

@@ -16,7 +16,6 @@ import { asHistory } from "./faults-in-history.ts";
 import { type Code, holdfast } from "./holdfast.ts";
 import { type Kind, PRIMITIVE_NAMES } from "./primitives.ts";
 import { createRecorder } from "./recorder.ts";
-import type { RivalName } from "./rivals/list.ts";
 import { drawSceneName, SCENES, type Scene, type SceneName } from "./scenes.ts";
 import { shardOf } from "./shards.ts";
 import type { Subject } from "./subject.ts";
@@ -24,8 +23,6 @@ import { isValueKey } from "./updates.ts";
 
 export interface RunOptions {
   readonly seed: number;
-  /** Another lock. Default: ours. */
-  readonly subject?: RivalName;
   /** Default: selected by the seed. */
   readonly primitive?: Kind;
   /** For locks on one database. Default: selected by the seed. */
@@ -76,8 +73,7 @@ export async function runSeed(sdk: Code, options: RunOptions): Promise<RunResult
   }
 }
 
-/** The same for any lock under test. */
-export async function runSubject(subject: Subject, options: RunOptions): Promise<RunResult> {
+async function runSubject(subject: Subject, options: RunOptions): Promise<RunResult> {
   const { seed, faults = FAULT_KINDS, without } = options;
   const random = createRandom(seed, "run");
   const { primitive, sceneName } = drawKind(options);
@@ -105,7 +101,7 @@ export async function runSubject(subject: Subject, options: RunOptions): Promise
     primitive,
     scene,
     recorder,
-    settleMs: (subject.settleMs ?? SETTLE_MS) + longestMs,
+    settleMs: SETTLE_MS + longestMs,
     maxEvents: MAX_EVENTS,
   });
   // Anyone who still waits now has waited for too long.

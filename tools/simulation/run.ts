@@ -3,7 +3,6 @@ import { simulateMutants } from "./mutants/simulate-mutants.ts";
 import { parseOptions, type SimulateOptions, USAGE } from "./options.ts";
 import { runAll } from "./pool.ts";
 import { add, failure, newTotals, summary, timingNote } from "./report.ts";
-import { simulateRival } from "./rivals/simulate-rival.ts";
 import { CODE, runKind } from "./run-kind.ts";
 import type { RunOptions } from "./run-seed.ts";
 import { gravestOf, isOfSafety } from "./safety.ts";
@@ -24,7 +23,6 @@ try {
   process.exitCode = 2;
 }
 if (options === "help") process.stdout.write(`${USAGE}\n`);
-else if (options?.subject) await simulateRival(options.subject, options);
 else if (options) process.exitCode = (await (options.mutants ? simulateMutants : simulate)(options)) ? 0 : 1;
 
 async function simulate({ seeds, from, primitive, scene, faults, jobs }: SimulateOptions): Promise<boolean> {

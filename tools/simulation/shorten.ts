@@ -2,7 +2,7 @@ import type { Violation } from "../../packages/dev/testing/history/index.ts";
 import type { InjectedFault } from "../../packages/dev/testing/simulation/index.ts";
 import type { RunOptions, RunResult } from "./run-seed.ts";
 
-export function firstOf({ violations }: RunResult, promise: string): Violation | undefined {
+function firstOf({ violations }: RunResult, promise: string): Violation | undefined {
   return violations.find((violation) => violation.promise === promise);
 }
 

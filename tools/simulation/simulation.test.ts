@@ -3,7 +3,6 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { checkHistory, linearizable } from "../../packages/dev/testing/history/index.ts";
 import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
 import { PRIMITIVE_NAMES } from "./primitives.ts";
-import { RIVAL_NAMES } from "./rivals/list.ts";
 import { CODE, runKind } from "./run-kind.ts";
 import { SCENE_NAMES } from "./scenes.ts";
 import { told } from "./seeds.ts";
@@ -59,8 +58,7 @@ describe("a seed", () => {
 
 const document = await readFile(new URL("../../docs/maintainers/simulation.md", import.meta.url), "utf8");
 
-it("docs/maintainers/simulation.md lists every fault, scene and other lock", () => {
+it("docs/maintainers/simulation.md lists every fault and scene", () => {
   const rows = [...FAULT_KINDS, ...SCENE_NAMES].filter((kind) => !document.includes(`\n| \`${kind}\` | `));
   expect(rows).toEqual([]);
-  expect(RIVAL_NAMES.filter((name) => !document.includes(`--subject ${name}`))).toEqual([]);
 });

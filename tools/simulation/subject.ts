@@ -7,8 +7,6 @@ import type { Habits } from "./scenes.ts";
 
 /** The lock that a run tests. */
 export interface Subject {
-  /** How long calls may take to end after the faults. Default: the limit for ours. */
-  readonly settleMs?: number;
   /** Settings of its checks, beside those of every lock. */
   readonly measures?: CheckOptions;
   connect(joining: Joining): Library;

@@ -1,4 +1,4 @@
-import { type Command, Redis, type RedisOptions } from "ioredis";
+import { type Command, Redis } from "ioredis";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import manifest from "../../package.json" with { type: "json" };
 import type { Network } from "../network.ts";
@@ -48,14 +48,13 @@ export class CountedRedis extends Redis {
 }
 
 /** A client that has yet to connect. */
-export function redisAt(port: number, options: RedisOptions = {}): CountedRedis {
+export function redisAt(port: number): CountedRedis {
   const redis = new CountedRedis({
     port,
     host: "127.0.0.1",
     lazyConnect: true,
     enableReadyCheck: false,
     disableClientInfo: true,
-    ...options,
   });
   // It reconnects by itself. Without a listener it prints every error.
   redis.on("error", () => {});
