@@ -1,0 +1,31 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+const numbersIn = (text: string) =>
+  (text.match(/\d[\d,.]*/g) ?? []).map((found) => Number(found.replaceAll(",", "")));
+const figuresOf = (row: string) => row.split("|").slice(2, -1).map(numbersIn);
+
+/** The figures in each cell of a row, in the first table of the benchmarks after this text. */
+function measured(table: string, row: string): number[][] {
+  const lines = read("docs/maintainers/benchmarks.md").split(table)[1]?.split("\n") ?? [];
+  return figuresOf(lines.find((line) => line.startsWith(`| ${row}`)) ?? "");
+}
+
+it("the README's comparison has the figures of the benchmarks", () => {
+  const [table = ""] = /^\|.*@upstash\/lock.*\n(\|.*\n)+/m.exec(read("README.md")) ?? [];
+  const stated = table
+    .split("\n")
+    .map((row) => figuresOf(row).flat())
+    .filter((figures) => figures.length > 0);
+  const busy = measured("RTT 50 ms", "the same by 20");
+  const sizes = ["holdfast (every kind)", "@upstash/lock"].flatMap((row) =>
+    measured("bench: size", row).flat(),
+  );
+  const expected = [
+    busy.map(([, requests]) => requests),
+    measured("RTT 50 ms", "a free lock").map(([, , billed]) => billed),
+    sizes.map((bytes) => bytes / 1000),
+  ];
+  expect(stated).toEqual(expected.map((row) => row.map((figure) => Math.round(Number(figure)))));
+});
