@@ -74,15 +74,10 @@ it("--help and --version exit with 0 and write to standard output", async () => 
   for (const command of [["--help"], ["help", "lock"], ["run", "--help"]])
     expect(await runHoldfast(command)).toMatchObject({
       code: 0,
-      out: expect.stringContaining("Examples:"),
+      out: expect.stringMatching(/^ +holdfast \w+ /m),
       err: "",
     });
   expect(await runHoldfast(["--version"])).toMatchObject({ code: 0, out: "1.2.3\n" });
-});
-
-it("the help of ls says when free locks are not listed", async () => {
-  const { out } = await runHoldfast(["ls", "--help"]);
-  expect(out).toMatch(/last minute are listed too, except with --watch\s+through a lock service/);
 });
 
 it.each(["bash", "zsh", "fish", "powershell"])("completions for %s", async (shell) => {

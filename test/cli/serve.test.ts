@@ -107,7 +107,7 @@ it("with a REST URL, it shares its locks with other clients of the database", as
 it("with redis://, it connects directly to the server, and the documented rights are sufficient", async () => {
   const page = readFileSync(new URL("../../docs/guides/service/README.md", import.meta.url), "utf8");
   const rules = /^ACL SETUSER service on >TOKEN (.+)$/m.exec(page)?.[1]?.split(" ") ?? [];
-  const more = /Over `redis:\/\/`, `holdfast serve` also needs `(.+)`/.exec(page)?.[1]?.split(" ") ?? [];
+  const more = /`(\+\w[^`]*)`/.exec(page)?.[1]?.split(" ") ?? [];
   await using redis = await startRedisServer();
   const admin = new Redis(redis.url);
   await admin.call("ACL", "SETUSER", "service", "on", ">secret", ...rules, ...more);

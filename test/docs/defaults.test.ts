@@ -82,16 +82,14 @@ it.each<[string, Value]>([
   expect(documentedFor(name)[0]).toBe(String(value));
 });
 
-it("an option with two defaults names each for the right call", () => {
-  const commentOf = (name: string) => options.find((option) => option.name === name)?.comment;
-  const written = (value: number) => value.toLocaleString("en");
-  expect(commentOf("CronHandlerOptions.lockAtMostForMs")).toContain(
-    `${written(TRIGGER_LIMIT_MS)} (${TRIGGER_LIMIT_MS / 60_000} min) on Cloudflare, and ` +
-      `${written(LOCK_AT_MOST_FOR_MS)} (${LOCK_AT_MOST_FOR_MS / 60_000} min) on Vercel`,
-  );
-  expect(commentOf("OnceOptions.maxResultLength")).toContain(
-    `, ${written(oncePlan.maxResultLength)} for \`once\``,
-  );
+it.each([
+  ["CronHandlerOptions.lockAtMostForMs", "Cloudflare", [TRIGGER_LIMIT_MS, TRIGGER_LIMIT_MS / 60_000]],
+  ["CronHandlerOptions.lockAtMostForMs", "Vercel", [LOCK_AT_MOST_FOR_MS, LOCK_AT_MOST_FOR_MS / 60_000]],
+  ["OnceOptions.maxResultLength", "`once`", [oncePlan.maxResultLength]],
+])("%s has two defaults, and names the right one for %s", (name, call, values) => {
+  const clauses = options.find((option) => option.name === name)?.comment.split(/[,;.] | and /) ?? [];
+  const figures = clauses.flatMap((clause) => (clause.includes(call) && clause.match(/\d[\d,]*/g)) || []);
+  expect(figures).toEqual(values.map((value) => value.toLocaleString("en")));
 });
 
 it("a semaphore's call takes the documented weight", async () => {

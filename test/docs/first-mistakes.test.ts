@@ -6,8 +6,8 @@ import { onRealEngine, TOKEN } from "../support/fixture.ts";
 // The usual mistakes of beginners. docs/reference/errors.md must explain the exact error texts.
 
 const page = await readFile(new URL("../../docs/reference/errors.md", import.meta.url), "utf8");
-const [, section = ""] = /^## The first minutes\n([\s\S]*?)^## /m.exec(page) ?? [];
-const documented = [...section.matchAll(/^\| `(.+?)` \|/gm)].map(([, text = ""]) => text);
+const table = page.split("\n\n").find((part) => part.includes("| `found no database` |")) ?? "";
+const documented = [...table.matchAll(/^\| `(.+?)` \|/gm)].map(([, text = ""]) => text);
 
 onRealEngine("mistakes of beginners", (f) => {
   const store = (options: Partial<RestStoreOptions>) =>

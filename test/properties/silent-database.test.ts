@@ -10,10 +10,11 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 // The table of "On a silent database" in docs/guarantees.md, row by row. The figures are read from the page.
 
 const page = readFileSync(new URL("../../docs/guarantees.md", import.meta.url), "utf8");
-const section = page.split("### On a silent database")[1]?.split("\n#")[0] ?? "";
+/** A row is known by the code and the figures of its first cell. */
+const keyOf = (cell = "") => cell.match(/`.+?`|\d+/g)?.join(" ");
 const SECONDS = new Map(
-  [...section.matchAll(/^\| (.+) \| ([\d.]+) \| ([\d.]+) \|/gm)].map(([, row, silent, failing]) => [
-    row,
+  [...page.matchAll(/^\| (.+) \| ([\d.]+) \| ([\d.]+) \|/gm)].map(([, row, silent, failing]) => [
+    keyOf(row),
     { silent: Number(silent), failing: Number(failing) },
   ]),
 );
@@ -153,13 +154,13 @@ const ROWS: Record<string, [object, Call[]]> = {
 };
 
 it("has calls for each row of the table", () => {
-  expect(Object.keys(ROWS)).toEqual([...SECONDS.keys()]);
+  expect(Object.keys(ROWS).map(keyOf)).toEqual([...SECONDS.keys()]);
 });
 
 onEveryEngine("on a database that", (fixture) => {
   describe.each(OUTAGES)("$name", ({ column, answer }) => {
     it.each(Object.entries(ROWS))("%s takes the time in the table", async (row, [outcome, calls]) => {
-      const statedMs = 1000 * (SECONDS.get(row)?.[column] ?? Number.NaN);
+      const statedMs = 1000 * (SECONDS.get(keyOf(row))?.[column] ?? Number.NaN);
       const jitterMs =
         row === "`cloudflareCron`" && column === "silent" ? JITTER_OF_NINE_TRIES_MS : JITTER_MS;
       for (const call of calls) {

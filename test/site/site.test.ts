@@ -120,9 +120,7 @@ describe("in Chromium", () => {
         ),
       );
     expect(Math.min(...colours)).toBeGreaterThan(2);
-    expect(await page.getByRole("link", { name: "one user edits at a time" }).getAttribute("href")).toContain(
-      "guides/one-editor",
-    );
+    expect(await page.locator('.VPContent a[href*="guides/one-editor"]').count()).toBeGreaterThan(0);
   });
 
   it.each([360, 1280])("none of its code is cut off at a width of %i px", async (width) => {
@@ -191,8 +189,8 @@ describe("in Chromium", () => {
     expect(links.filter((link) => !link?.startsWith(`${BASE}reference/`))).toEqual([]);
     expect(await page.locator(".pager-link.next").getAttribute("href")).toContain("api/once");
     const sidebar = page.locator(".VPSidebar");
-    expect(await sidebar.getByText("Cron jobs").isVisible()).toBe(true);
-    expect(await sidebar.getByText("Deprecated names").isVisible()).toBe(false);
+    expect(await sidebar.locator('a[href$="api/cron.html"]').isVisible()).toBe(true);
+    expect(await sidebar.locator('a[href$="api/deprecated.html"]').isVisible()).toBe(false);
   });
 
   it("follows the reader's choice of dark or light", async () => {

@@ -2,7 +2,7 @@ import { Miniflare } from "miniflare";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { documented } from "../../../tools/support/markdown.ts";
 
-const [shown = ""] = documented("guides/fenced-writes.md", "Durable Objects", "js");
+const [shown = ""] = documented("guides/fenced-writes.md", "js");
 
 /** The class from the documentation, over HTTP: `POST /<method>/<id>` with the arguments as JSON. */
 const worker = `${shown}

@@ -206,7 +206,7 @@ onEveryEngine("fenced writes: keys with other data", (f) => {
   );
 });
 
-const [table = "", update = "", upsert = ""] = documented("guides/fenced-writes.md", "SQL", "sql");
+const [table = "", update = "", upsert = ""] = documented("guides/fenced-writes.md", "sql");
 
 onEveryEngine("fenced writes: the SQL from the documentation", (f) => {
   /** A table, its two ways to write, and two holders of one lock: one that was paused, and its successor. */
