@@ -9,6 +9,10 @@ import { bundleLibraries, CALLS, type EdgeLibrary, startEdgeWorker, UPSTASH_LOCK
 
 /** Time for a release in the background, and for the compiler's threads. */
 const SETTLE_MS = 100;
+const STARTS = 3;
+
+/** workerd loads its modules while it starts, so the time to load one is what it adds to the start of this Worker. */
+const EMPTY: EdgeLibrary = { name: "empty", code: "export default { fetch: () => Response.json({}) };" };
 
 /** Which requests are measured. */
 interface Requests {
@@ -19,6 +23,8 @@ interface Requests {
 
 /** Milliseconds for each request. */
 interface CpuTimes {
+  /** To compile and evaluate the module, before any request. */
+  readonly load: number;
   readonly first: number;
   readonly warm: number;
   readonly idle: number;
@@ -32,7 +38,8 @@ export async function workerCpu(bench: Bench, count: number): Promise<void> {
   await loadScripts(bench.network, libraries, requests);
   await inTurns(bench.runs, libraries, async (library) => {
     const add = begin(bench, "CPU of a Worker's request with a free lock", library.name);
-    const { first, warm, idle } = await measure(bench.network, library, requests);
+    const { load, first, warm, idle } = await measure(bench.network, library, requests);
+    add("load", "ms", load);
     add("first", "ms", first);
     add("warm", "ms", warm);
     add("without a lock", "ms", idle);
@@ -51,10 +58,12 @@ export async function callCpu(bench: Bench, count: number): Promise<void> {
     const times = new Map<string, CpuTimes>();
     for (const library of libraries) times.set(library.name, await measure(bench.network, library, requests));
     const theirs = times.get(UPSTASH_LOCK) as CpuTimes;
-    for (const [name, { first, warm }] of times) {
+    for (const [name, { load, first, warm }] of times) {
       const add = begin(bench, "CPU of a Worker's request with one call", name);
+      add("load", "ms", load);
       add("first", "ms", first);
       add("warm", "ms", warm);
+      add("load and first, as a ratio", "times", (load + first) / (theirs.load + theirs.first));
       add("first, as a ratio", "times", first / theirs.first);
       add("warm, as a ratio", "times", warm / theirs.warm);
     }
@@ -75,11 +84,30 @@ async function loadScripts(
   }
 }
 
+/** The CPU time of a new workerd until it is ready. */
+async function startMs(network: Network, library: EdgeLibrary): Promise<number> {
+  const others = childProcesses();
+  await using _worker = await startEdgeWorker(network, library);
+  return cpuMs(childProcesses().filter((pid) => !others.includes(pid)));
+}
+
+/** Compares the least of several starts, since a start varies by more than a small module takes. */
+export async function loadMs(network: Network, library: EdgeLibrary): Promise<number> {
+  const empty: number[] = [];
+  const loaded: number[] = [];
+  for (let i = 0; i < STARTS; i++) {
+    empty.push(await startMs(network, EMPTY));
+    loaded.push(await startMs(network, library));
+  }
+  return Math.min(...loaded) - Math.min(...empty);
+}
+
 async function measure(
   network: Network,
   library: EdgeLibrary,
   { use, nextName, count }: Requests,
 ): Promise<CpuTimes> {
+  const load = await loadMs(network, library);
   const others = childProcesses();
   await using worker = await startEdgeWorker(network, library);
   const workerd = childProcesses().filter((pid) => !others.includes(pid));
@@ -94,7 +122,7 @@ async function measure(
   await cpuMsEach(idle, 20);
   const first = await cpuMsEach(call, 1);
   await cpuMsEach(call, count);
-  return { first, warm: await cpuMsEach(call, count), idle: await cpuMsEach(idle, count) };
+  return { load, first, warm: await cpuMsEach(call, count), idle: await cpuMsEach(idle, count) };
 }
 
 function threadFiles(pid: string, file: string): string[] {

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
-import { type Bench, createMeasurements } from "../bench.ts";
+import { type Bench, createMeasurements, type Row } from "../bench.ts";
 import { type Network, startNetwork } from "../network.ts";
-import { callCpu, workerCpu } from "./cpu.ts";
+import { callCpu, loadMs, workerCpu } from "./cpu.ts";
 import { bundleLibraries } from "./edge-worker.ts";
 import { roundTrips, roundTripTables } from "./round-trips.ts";
 
@@ -13,6 +13,13 @@ beforeAll(async () => {
 afterAll(() => network[Symbol.asyncDispose]());
 
 const newBench = (): Bench => ({ network, measurements: createMeasurements(), runs: 1, progress: () => {} });
+
+/** The time to load is a difference, which noise can make negative in a single run. It has a test of its own. */
+function expectTimes(rows: readonly Row[]): void {
+  for (const { peer, metric, median } of rows)
+    if (metric.startsWith("load")) expect(median, `${peer}: ${metric}`).toBeTypeOf("number");
+    else expect(median, `${peer}: ${metric}`).toBeGreaterThan(0);
+}
 
 it("measures six uses of three libraries in workerd", { timeout: 120_000 }, async () => {
   const bench = newBench();
@@ -32,12 +39,24 @@ it("a Worker gets the functions of a lock in parentheses, so that V8 compiles th
     expect(holdfast?.code).toMatch(new RegExp(`${name} = \\((async )?function `));
 });
 
+it.runIf(process.platform === "linux")(
+  "the time to load has what a module computes",
+  { timeout: 120_000 },
+  async () => {
+    const code = `
+    let sum = 0;
+    for (let i = 0; i < 20_000_000; i++) sum += Math.sin(sum + i);
+    export default { fetch: () => Response.json(sum) };`;
+    expect(await loadMs(network, { name: "slow", code })).toBeGreaterThan(50);
+  },
+);
+
 it.runIf(process.platform === "linux")("measures the CPU time of workerd", { timeout: 120_000 }, async () => {
   const bench = newBench();
   await workerCpu(bench, 3);
   const rows = bench.measurements.rows();
-  expect(rows).toHaveLength(3 * 3);
-  for (const row of rows) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
+  expect(rows).toHaveLength(3 * 4);
+  expectTimes(rows);
 });
 
 it.runIf(process.platform === "linux")(
@@ -47,7 +66,7 @@ it.runIf(process.platform === "linux")(
     const bench = newBench();
     await callCpu(bench, 3);
     const rows = bench.measurements.rows();
-    expect(rows).toHaveLength(4 * 4);
-    for (const row of rows) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);
+    expect(rows).toHaveLength(4 * 6);
+    expectTimes(rows);
   },
 );
