@@ -250,6 +250,68 @@ describe("the guide", { timeout: 120_000 }, () => {
     await vi.waitFor(async () => expect(await call()).toMatch(/^fencing token \d{16}$/m), PATIENCE);
   });
 
+  it("a move to another namespace repeats no key and shares no lock, also while two deployments run", async () => {
+    const project = await createProject({
+      ...filesOf("wrangler.jsonc", "src/move.ts"),
+      "src/index.ts": `
+        import { createGuard, createLocks } from "holdfast";
+        import { durableObjectStore } from "holdfast/durable-object";
+        import { createOnce } from "holdfast/once";
+        import { onceInBoth } from "./move.ts";
+        export { HoldfastObject } from "holdfast/durable-object";
+        let runs = 0;
+        let holders = 0;
+        export default {
+          async fetch(request, env, ctx) {
+            const [, kind, deployment, key] = new URL(request.url).pathname.split("/");
+            const store = durableObjectStore(env.HOLDFAST);
+            const old = { store, waitUntil: (work) => ctx.waitUntil(work) };
+            const moved = { ...old, namespace: "tenant-1" };
+            const work = () => scheduler.wait(20).then(() => ++runs);
+            async function write({ fence }) {
+              const others = holders++;
+              await scheduler.wait(20);
+              const { outcome } = await createGuard({ store }).set(key, "paid", { fence });
+              holders--;
+              return { result: { others, isStale: outcome === "stale" } };
+            }
+            const calls = {
+              once: {
+                old: () => createOnce(old)(key, work),
+                both: () => onceInBoth(createOnce(moved), createOnce(old), key, work),
+                new: () => createOnce(moved)(key, work),
+              },
+              lock: {
+                old: () => createLocks(old).request(key, write),
+                both: () => createLocks(moved).request(key, calls.lock.old),
+                new: () => createLocks(moved).request(key, write),
+              },
+            };
+            return Response.json((await calls[kind][deployment]()).result);
+          },
+        };`,
+    });
+    const { host } = await startWranglerDev(project);
+    const call = async (path: string) => (await fetch(`http://${host}/${path}`)).json();
+    /** Sends twenty keys, and returns the number of the run that has answered each. */
+    const deliver = (deployment: string, batch: string) =>
+      Promise.all(Array.from({ length: 20 }, (_, i) => call(`once/${deployment}/${batch}-${i}`)));
+
+    const finished = await deliver("old", "finished");
+    expect(await deliver("both", "finished")).toEqual(finished);
+    expect(await deliver("new", "finished")).toEqual(finished);
+    for (const other of ["old", "new"]) {
+      const [ours, theirs] = await Promise.all([deliver("both", other), deliver(other, other)]);
+      expect(ours, `beside the ${other} deployment`).toEqual(theirs);
+      const writes = await Promise.all(
+        ["both", other, "both", other].map((name) => call(`lock/${name}/invoice`)),
+      );
+      expect(writes).toEqual(Array(4).fill({ others: 0, isStale: false }));
+    }
+    // Sixty keys have run so far. Without the recipe, the next one runs twice.
+    expect([await call("once/old/last"), await call("once/new/last")]).toEqual([61, 62]);
+  });
+
   it("a binding that is wrapped for a location takes locks", async () => {
     const project = await createProject({
       ...filesOf("wrangler.jsonc", "src/location.ts"),

@@ -122,6 +122,11 @@ const inCallback = workIn("() =>");
 const inBlock = workIn("async () => {");
 const daily = edit("* * * * * *", DAILY);
 const noNamespace = spare("a namespace is set", "The page says that it reads none.");
+const twoNamespaces = {
+  start: `import { createOnce } from "holdfast/once";
+    export const newOnce = createOnce({ namespace: "tenant-1" });
+    export const oldOnce = createOnce();`,
+};
 const ownDatabase = {
   edits: { '"http://127.0.0.1:8079"': "process.env.UPSTASH_REDIS_REST_URL", "local-token": TOKEN },
 };
@@ -202,6 +207,7 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "guides/durable-object.md > cloudflareCron": job(trigger, workAt('console.log("sending'), noNamespace),
   "guides/durable-object.md > handleEvent": once(worker, workAt('console.log("handling'), noNamespace),
   "guides/durable-object.md > getLocks": inTurn((app) => app.getLocks().request("42", work), noNamespace),
+  "guides/durable-object.md > onceInBoth": once((app, { id }) => app.onceInBoth(app.newOnce, app.oldOnce, id, work), twoNamespaces, forThreeDays, noNamespace),
   "guides/first.md > warnOfFullDisk": once((app, { id }) => app.warnOfFullDisk(id), workAt("mails++"), neverRetries, skipsDuplicates, briefly),
   "guides/idempotency.md > ordering": once(post, workAt('console.log("ordering"'), neverRetries),
   "guides/idempotency.md > ExecutionContext": once(worker, neverRetries),
