@@ -34,11 +34,15 @@ export async function objectCounts(bench: Bench): Promise<void> {
     }
 }
 
-/** One table, with a line for each scenario and store. */
+/**
+ * One table, with a line for each scenario and store. It leaves the bill to tools/costs/steady: the job here is new, so
+ * it does not yet pay Upstash for trimming its history.
+ */
 export function objectCountTable(rows: readonly Row[]): string {
   const lineOf = ({ scenario, peer }: Row) => `${scenario}: ${peer}`;
+  const counts = rows.filter(({ metric }) => metric !== "billed commands" && metric !== "$ per million");
   return section(
     "for each call",
-    grid(rows, lineOf, ({ metric }) => metric),
+    grid(counts, lineOf, ({ metric }) => metric),
   );
 }

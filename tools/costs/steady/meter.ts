@@ -45,13 +45,16 @@ export async function withMeter<T>(measure: (env: Env, count: Count) => Promise<
       async (work) => {
         const before = await read();
         await work();
-        const after = await read();
-        return { requests: after.requests - before.requests, commands: after.commands - before.commands };
+        return difference(await read(), before);
       },
     );
   } finally {
     await gateway.close();
   }
+}
+
+export function difference(more: Usage, less: Usage): Usage {
+  return { requests: more.requests - less.requests, commands: more.commands - less.commands };
 }
 
 export function scaled({ requests, commands }: Usage, factor: number): Usage {

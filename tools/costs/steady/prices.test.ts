@@ -1,27 +1,11 @@
-import { globSync, readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { globSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
+import { expectFigures, ROOT, read } from "../figures.ts";
 import { measureEditor } from "./running.ts";
 import { freeEveryMinutes, measurePrices, type Prices, priceTable, rounded } from "./table.ts";
 
 // After a change of a price, this writes the new figures into the pages:
 //   npx vitest run --project tools tools/costs/steady --update
-
-const ROOT = new URL("../../../", import.meta.url);
-const read = (page: string) => readFileSync(new URL(page, ROOT), "utf8");
-
-/** Expects these figures in the groups of the pattern. A space in the pattern also matches a line break. */
-async function expectFigures(page: string, pattern: RegExp, ...figures: readonly string[]): Promise<void> {
-  const written = read(page);
-  const places =
-    new RegExp(pattern.source.replaceAll(" ", "\\s"), "dm").exec(written)?.indices?.slice(1) ?? [];
-  expect(places, `${page} must have ${pattern}`).toHaveLength(figures.length);
-  const measured = places.reduceRight(
-    (text, [start, end] = [0, 0], i) => text.slice(0, start) + figures[i] + text.slice(end),
-    written,
-  );
-  await expect(measured).toMatchFileSnapshot(fileURLToPath(new URL(page, ROOT)));
-}
 
 let prices: Prices;
 beforeAll(async () => {
@@ -36,8 +20,23 @@ test("the table of docs/concepts/costs.md has the costs in the steady state", as
 const CRON_GUIDES = ["docs/guides/cron.md", ...globSync("docs/guides/cron/*.md", { cwd: ROOT })];
 
 test.each(CRON_GUIDES)("%s says from which frequency a job leaves the free tier", async (page) => {
-  await expectFigures(page, /more often than every (\d+) minutes/, String(freeEveryMinutes(prices)));
+  await expectFigures(
+    page,
+    /more often than every (\d+) minutes/,
+    String(freeEveryMinutes(prices.eachMinute.run)),
+  );
 });
+
+test.each(["cron.md", "cron/node.md", "cron/command-line.md"])(
+  "docs/guides/%s also says it for three servers",
+  async (page) => {
+    await expectFigures(
+      `docs/guides/${page}`,
+      /three (?:servers|machines)\D+(\d+) minutes/,
+      String(freeEveryMinutes(prices.threeServers)),
+    );
+  },
+);
 
 test("the README has the sizes and the prices of docs/concepts/costs.md", async () => {
   const costs = read("docs/concepts/costs.md");

@@ -1,6 +1,7 @@
 import { createClient } from "../../../packages/sdk/client/index.ts";
 import { LockStore } from "../../../packages/sdk/client/react/lock-store.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/check.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
@@ -12,6 +13,8 @@ import { scaled, sleep, type Usage, withMeter } from "./meter.ts";
 /** More than a job's history keeps, so that the measured runs have to trim it. */
 const EARLIER_RUNS = TASK_LIMITS.runs.max + 20;
 const MEASURED_RUNS = 60;
+/** Long enough to meet the duplicates, and too short for a renewal. */
+export const SHORT_WORK_MS = 1000;
 
 /** The average cost of a run of a job that fires every `everyMs`, and the cost of a duplicate delivery. */
 export function measureJob(
@@ -35,6 +38,31 @@ export function measureJob(
     const duplicate = await count(deliver);
     if (runs !== EARLIER_RUNS + MEASURED_RUNS) throw new Error(`The job ${cron} has run ${runs} times.`);
     return { run, duplicate };
+  });
+}
+
+/**
+ * The average cost of an occurrence of a five-minute job that several servers fire. Each keeps its client, and all but
+ * the first find the job running.
+ */
+export function measureServers(servers: number, workMs: number): Promise<Usage> {
+  return withMeter(async (env, count) => {
+    const clients = Array.from({ length: servers }, () => createCron({ env }));
+    const everyMs = 5 * MINUTE_MS;
+    async function fire(times: number, durationMs: number): Promise<void> {
+      for (let i = 0; i < times; i++) {
+        await sleep(everyMs - (Date.now() % everyMs));
+        const outcomes = await Promise.all(
+          clients.map((cron) =>
+            cron.run({ job: "report", schedule: "*/5 * * * *" }, () => sleep(durationMs)),
+          ),
+        );
+        const runs = outcomes.filter(({ outcome }) => outcome === "ran").length;
+        if (runs !== 1) throw new Error(`An occurrence has run ${runs} times.`);
+      }
+    }
+    await fire(EARLIER_RUNS, SHORT_WORK_MS);
+    return scaled(await count(() => fire(MEASURED_RUNS, workMs)), 1 / MEASURED_RUNS);
   });
 }
 

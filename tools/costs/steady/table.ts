@@ -3,8 +3,8 @@ import { markdownTable } from "../../support/markdown.ts";
 import { MONTH_MS } from "../month.ts";
 import { FREE_COMMANDS, upstashPrice } from "../prices.ts";
 import * as calls from "./calls.ts";
-import { scaled, type Usage } from "./meter.ts";
-import { measureEditor, measureJob, measureLeader } from "./running.ts";
+import { difference, scaled, type Usage } from "./meter.ts";
+import { measureEditor, measureJob, measureLeader, measureServers, SHORT_WORK_MS } from "./running.ts";
 
 export type Prices = Awaited<ReturnType<typeof measurePrices>>;
 
@@ -20,6 +20,9 @@ export async function measurePrices() {
     eachMinute: await measureJob("* * * * *", MINUTE_MS),
     eachFiveMinutes: await measureJob("*/5 * * * *", 5 * MINUTE_MS),
     eachHour: await measureJob("0 * * * *", HOUR_MS),
+    oneServer: await measureServers(1, SHORT_WORK_MS),
+    threeServers: await measureServers(3, SHORT_WORK_MS),
+    longWork: await measureServers(1, 2 * MINUTE_MS),
     leader: await measureLeader(),
     editor: await measureEditor(true),
   };
@@ -42,10 +45,16 @@ export function priceTable(prices: Prices): string {
       callRow("`idempotent`", request.fresh),
       callRow("`idempotent`, a duplicate", request.repeated),
       callRow("A run of a job", eachMinute.run),
-      callRow("A run of a job, a duplicate", eachMinute.duplicate),
+      callRow("A duplicate after that run", eachMinute.duplicate),
+      callRow(
+        "A duplicate during that run",
+        scaled(difference(prices.threeServers, prices.oneServer), 1 / 2),
+      ),
       monthRow("`isFirst` each minute", first.fresh, MINUTE_MS),
       monthRow("a job each minute", eachMinute.run, MINUTE_MS),
       monthRow("a job every five minutes", prices.eachFiveMinutes.run, 5 * MINUTE_MS),
+      monthRow("that job on three servers", prices.threeServers, 5 * MINUTE_MS),
+      monthRow("that job with two-minute runs", prices.longWork, 5 * MINUTE_MS),
       monthRow("a job each hour", prices.eachHour.run, HOUR_MS),
       monthRow("a leader", prices.leader, HOUR_MS),
       monthRow("an editor that is never closed", prices.editor, HOUR_MS),
@@ -53,10 +62,11 @@ export function priceTable(prices: Prices): string {
   );
 }
 
-function callRow(what: string, { requests, commands }: Usage): string[] {
+function callRow(what: string, usage: Usage): string[] {
+  const [requests, commands] = [Math.round(usage.requests), Math.round(usage.commands)];
   const covered = `${(Math.floor(FREE_COMMANDS / commands / 1000) * 1000).toLocaleString("en")} calls`;
   const price = `$${upstashPrice(commands * 1_000_000).toFixed(0)} a million`;
-  return [what, withOneDecimal(requests), withOneDecimal(commands), covered, price];
+  return [what, String(requests), String(commands), covered, price];
 }
 
 /** `usage` repeats every `everyMs`. */
@@ -69,9 +79,8 @@ function monthRow(what: string, usage: Usage, everyMs: number): string[] {
 }
 
 /** The fewest whole minutes between two runs with which a job stays within the free tier. */
-export function freeEveryMinutes({ eachMinute }: Prices): number {
-  return Math.ceil((eachMinute.run.commands * MONTH_MS) / MINUTE_MS / FREE_COMMANDS);
+export function freeEveryMinutes(occurrence: Usage): number {
+  return Math.ceil((occurrence.commands * MONTH_MS) / MINUTE_MS / FREE_COMMANDS);
 }
 
-const withOneDecimal = (count: number) => count.toLocaleString("en", { maximumFractionDigits: 1 });
 export const rounded = (count: number) => count.toLocaleString("en", { maximumSignificantDigits: 2 });
