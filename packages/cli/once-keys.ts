@@ -5,12 +5,12 @@ import type { CronCommands } from "@holdfast/sdk/cron";
 import {
   type ClientInternals,
   clientInternals,
+  type ExplainedKey,
+  explainKey,
   type ForgetAsk,
   type Forgetting,
   forgetKey,
   hasCode,
-  inspectKey,
-  type KeyReport,
   NOT_FORGOTTEN,
   randomToken,
 } from "@holdfast/sdk/internal";
@@ -20,7 +20,7 @@ import { EXIT, Failure } from "./failure.ts";
 /** The keys of `once`, in the same place as the locks. */
 export interface OnceKeys {
   /** Returns those of the keys that are not free. */
-  inspect(keys: readonly string[], options?: { withResult: boolean }): Promise<KeyReport[]>;
+  inspect(keys: readonly string[], options?: { withResult: boolean }): Promise<ExplainedKey[]>;
   /** Forgets a key, or only the attempt with this fencing token. The lock service records the reason. */
   forget(key: string, reason: string, fence: number | undefined): Promise<Forgetting>;
   /** Whether the API key may read this lock, or its key. Trying it would put a refusal into the audit. */
@@ -65,7 +65,7 @@ export function keysInService(client: Client): OnceKeys {
 
 function inspectWith(commands: CronCommands): OnceKeys["inspect"] {
   return async (keys, options) => {
-    const found = await Promise.all(keys.map((key) => inspectKey(commands, key, options)));
+    const found = await Promise.all(keys.map((key) => explainKey(commands, key, options)));
     return found.filter((report) => report !== undefined);
   };
 }

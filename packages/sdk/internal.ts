@@ -40,19 +40,18 @@ export { deliver } from "./cron/job/deliver.ts";
 export type { Origin } from "./cron/job/origin.ts";
 export { occurrenceByHand } from "./cron/schedule/occurrence.ts";
 export { allowedDelayMs } from "./cron/status/due.ts";
+export { type ExplainedKey, explainKey, type ReadableResult } from "./http/explain-key.ts";
 export { matchedEntries } from "./http/hono/follow/router.ts";
 export { takeBody } from "./http/hono/take-body.ts";
+export { mayBeRequestKey, outlineOf } from "./http/outline.ts";
 export { possibleOnceKeys } from "./http/request-key.ts";
 export { replay, type StoredResponse } from "./http/stored-response.ts";
 export {
   canBeKey,
   type Forgetting,
   forgetKey,
-  inspectKey,
-  type KeyReport,
   keyOfLock,
   keysMeantBy,
-  MEANINGS,
   NOT_FORGOTTEN,
 } from "./once/operating.ts";
 export { failuresKey, isTaskLock } from "./runs/commands/keys.ts";

@@ -55,6 +55,24 @@ describe.each([
     expect((await run(["inspect", key, "--result"])).out).toContain('"card 4242"');
   });
 
+  it("inspect does not call a remembered key free, and shows a body as text", async () => {
+    const key = service.name();
+    await once()(key, () => Response.json({ error: "no such order" }, { status: 404 }));
+    const { out } = await run(["inspect", key, "--result"]);
+    expect(out).not.toMatch(/\bfree\b/);
+    expect(out).toMatch(/^BODY +\{"error":"no such order"\}$/m);
+  });
+
+  it("inspect says what the retry of a request gets whose handler has thrown", async () => {
+    const key = service.name();
+    const handler = idempotent((_request: Request) => Promise.reject(new Error("no card reader")), {
+      store: store(),
+    });
+    const headers = { authorization: "ann", "idempotency-key": key };
+    await expect(handler(new Request("https://shop.test/", { method: "POST", headers }))).rejects.toThrow();
+    expect((await run(["inspect", "--request", key], "ann")).out).toMatch(/STATE +interrupted.*409/);
+  });
+
   it("break forgets a key only with --forget", async () => {
     const key = service.name();
     await once()(key, () => 1);

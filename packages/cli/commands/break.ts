@@ -75,8 +75,8 @@ function breakName(name: string, options: BreakOptions): Promise<void> {
     if (fences?.length) return print("Nothing was broken: that lease has ended already.");
     print(printable(`"${name}" was not held.`));
     // This is only advice, so its failure must not change the exit code.
-    for (const { key, state } of await findKeys(once, name).catch(() => []))
-      if (state === "remembered")
+    for (const { key, state, retryStatus } of await findKeys(once, name).catch(() => []))
+      if (state === "remembered" || retryStatus !== undefined)
         printMessage(`once remembers the key "${printable(key)}". To let it run again, pass it to --forget.`);
   });
 }

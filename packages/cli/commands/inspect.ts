@@ -1,6 +1,12 @@
 import { HoldfastError, type Inspection } from "@holdfast/sdk";
 import { taskLock } from "@holdfast/sdk/cron";
-import { canBeKey, type KeyReport, keyOfLock, keysMeantBy, possibleOnceKeys } from "@holdfast/sdk/internal";
+import {
+  canBeKey,
+  type ExplainedKey,
+  keyOfLock,
+  keysMeantBy,
+  possibleOnceKeys,
+} from "@holdfast/sdk/internal";
 import type { Command } from "commander";
 import { type Connection, connected } from "../connect.ts";
 import { usage } from "../failure.ts";
@@ -68,7 +74,7 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
     hasWarned = true;
   }
 
-  async function read(): Promise<{ lock: Inspection; reports: KeyReport[] }> {
+  async function read(): Promise<{ lock: Inspection; reports: ExplainedKey[] }> {
     const lock = await locks.inspect(isOnlyKey ? ownLock : name);
     const reports = await findKeys(once, name, options.result).catch((error: unknown) => {
       // The lock is still shown to a Redis user who may only read locks, and if only the service's nodes answer.
@@ -86,12 +92,18 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
     options,
     read,
     ({ lock, reports }) => ({ ...lockJson(lock), ...(reports.length > 0 && { once: reports.map(keyJson) }) }),
-    ({ lock, reports }) => [lockText(lock), ...reports.map(keyText)].join("\n\n"),
+    ({ lock, reports }) => nameText(lock, reports),
   );
 }
 
+/** Beside a key, a lock that nobody holds or waits for is left out: "free" would read as if the next call ran. */
+function nameText(lock: Inspection, reports: readonly ExplainedKey[]): string {
+  const showsLock = reports.length === 0 || lock.held || lock.waiting > 0;
+  return [...reports.map(keyText), ...(showsLock ? [lockText(lock)] : [])].join("\n\n");
+}
+
 /** Returns the keys of `once` that a name may mean, as far as the API key allows them. */
-export async function findKeys(once: OnceKeys, name: string, withResult = false): Promise<KeyReport[]> {
+export async function findKeys(once: OnceKeys, name: string, withResult = false): Promise<ExplainedKey[]> {
   const allowed: string[] = [];
   for (const key of keysMeantBy(name)) if (await once.mayRead(taskLock({ once: key }))) allowed.push(key);
   return once.inspect(allowed, { withResult });

@@ -1,8 +1,8 @@
-import { type KeyReport, MEANINGS } from "@holdfast/sdk/internal";
+import type { ExplainedKey } from "@holdfast/sdk/internal";
 import { moment, printable, span } from "./text.ts";
 
 /** A key of `once` in the output of `--json`, whose format is stable. */
-export function keyJson({ key, state, attempts, fence, error, result, ...times }: KeyReport): object {
+export function keyJson({ key, state, attempts, fence, error, result, ...times }: ExplainedKey): object {
   const [startedAt, endedAt, keptUntil] = [times.startedAt, times.endedAt, times.keptUntil].map((ms) =>
     ms === null ? null : moment(ms),
   );
@@ -10,17 +10,18 @@ export function keyJson({ key, state, attempts, fence, error, result, ...times }
 }
 
 /** One line for each thing that is known, since keys and errors are too long for columns. */
-export function keyText(report: KeyReport): string {
+export function keyText(report: ExplainedKey): string {
   const lines = {
     "ONCE KEY": report.key,
-    STATE: `${report.state}. ${MEANINGS[report.state]}`,
+    STATE: `${report.state}. ${report.meaning}`,
     STARTED: when(report.startedAt),
     ENDED: when(report.endedAt),
     ATTEMPTS: report.attempts,
     FENCE: report.fence,
     "KEPT UNTIL": when(report.keptUntil),
     "LAST ERROR": report.error,
-    RESULT: report.result === undefined ? null : (report.result ?? "-"),
+    RESULT: report.result === undefined ? null : (report.readable?.text ?? "-"),
+    BODY: report.readable?.body ?? null,
   };
   return Object.entries(lines)
     .filter(([, value]) => value !== null)

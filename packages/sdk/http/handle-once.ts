@@ -15,7 +15,7 @@ import { Problem, problemFor, responseToDisconnected } from "./problem.ts";
 import { repeatsAfterCutOff, type StoreRules, type Verdict } from "./remember.ts";
 import type { RequestHead } from "./request.ts";
 import type { IdempotentRun } from "./run.ts";
-import { INTERRUPTED, maxStoredLength, replay, type StoredResponse } from "./stored-response.ts";
+import { INTERRUPTED, maxStoredLength, replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
 import { briefly, withTimeout } from "./time-limit.ts";
 
 // A request with a key is a call of `once`, whose result is the stored response.
@@ -57,9 +57,6 @@ interface Means {
 
 /** Thrown inside `once` to free the key. */
 class NothingDone extends Error {}
-
-/** Stands for a response that the lock service could not take. Its status is not known. */
-const TOO_LARGE: StoredResponse = { status: 0, notKept: "too-large" };
 
 /** 128 bits. Some providers allow a key only 36 characters. */
 const SCOPED_KEY_LENGTH = 32;

@@ -79,13 +79,16 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
 /** Stored if the handler has begun, but its response is not known. Only legacy builds return the status. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
+/** Stands for a response that the lock service could not take. Its status is not known. */
+export const TOO_LARGE: StoredResponse = { status: 0, notKept: "too-large" };
+
 /** Stored in place of an inner wrapper's response, which may be meant for fewer callers than this key has. */
 export function withheld({ status }: { readonly status: number }): Kept {
   return { status, notKept: "withheld", mayHaveWorked: true };
 }
 
 /** @throws Problem 409 if the response was not stored. */
-export async function replay(kept: StoredResponse, request: RequestHead): Promise<Response> {
+export async function replay(kept: StoredResponse, request: Pick<RequestHead, "headers">): Promise<Response> {
   const { version = 1 } = kept as { readonly version?: unknown };
   if (version !== 1)
     throw new Problem(

@@ -34,6 +34,8 @@ export const jobRoutes = {
     responses: { 200: json(tasks.forgetKeyAnswer, "Whether the key was forgotten, or why not.") },
   }),
   lookAtTasks: route("post", "/v1/tasks/look", "lookAtTasks", "Read the records of occurrences", {
+    description:
+      "The body and the headers of a response of `idempotent` also need `locks:acquire` or `locks:admin`. Without those, or with `details` alone, its `result` has `redacted: true` in their place.",
     ...needs("locks:read", "Jobs"),
     request: { body: body(tasks.lookBody) },
     responses: { 200: json(tasks.lookAnswer, "The record of each task; null for unknown tasks.") },

@@ -18,6 +18,11 @@ function hasScope({ scopes }: Principal, scope: Scope): boolean {
   return scopes.includes(scope) || (scope === "locks:take-over" && scopes.includes("locks:admin"));
 }
 
+/** Whether the principal gets the body and the headers of a response that `idempotent` has stored. */
+export function mayReadResponses(principal: Principal): boolean {
+  return hasScope(principal, "locks:acquire") || hasScope(principal, "locks:admin");
+}
+
 /** A token that is accepted only because clocks may differ still gets a stream of this length. */
 const MIN_STREAM_MS = 1000;
 

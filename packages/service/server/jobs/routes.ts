@@ -11,6 +11,7 @@ import { findLocksOfRuns } from "../instance/run-locks.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { noteInUse } from "../locks/usage.ts";
 import { unprocessable } from "../problem.ts";
+import { lookAs } from "./look.ts";
 
 /** A key can use a task if its prefixes allow the name of the task's lock (`cron:<job>…`, `once:<key>`). */
 export const jobHandlers = {
@@ -49,7 +50,7 @@ export const jobHandlers = {
     const jobs = tasks.map((task) => JSON.stringify("once" in task ? [task.once] : task.job));
     if (new Set(jobs).size > 1)
       throw unprocessable([{ field: "tasks", detail: "must all belong to one job." }]);
-    return c.json(await cronCommands(c).look({ tasks, results, details }, timeLimits()), 200);
+    return c.json(await lookAs(c.var.principal, cronCommands(c), { tasks, results, details }), 200);
   },
   job: async (c, { params: { job }, query: { limit } }) => {
     checkName(c, jobPrefix(job));

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { idempotent } from "../../../../packages/sdk/http/index.ts";
+import { idempotent, onceKeyOfRequest } from "../../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
 import { SOON, test } from "../scene.ts";
 
@@ -51,10 +51,25 @@ test("a key that begins to run while the dialog is open is not forgotten", async
   await page.getByRole("button", { name: "Forget…" }).click();
   await once("mail:7", async () => {
     await page.getByRole("button", { name: "Forget the key" }).click();
-    await page.getByText("so nothing was forgotten").waitFor();
+    expect(await page.getByText("so nothing was forgotten").getAttribute("data-tone")).toBe("warn");
+    await visit.look("once-not-forgotten");
     await expect.poll(() => page.getByRole("button", { name: "Forget…" }).isDisabled(), SOON).toBe(true);
   });
   expect(await once.peek("mail:7")).toMatchObject({ state: "remembered" });
+});
+
+test("a request whose handler has thrown shows what its retry gets", async ({ scene, visit, page }) => {
+  const handler = idempotent((_request: Request) => Promise.reject(new Error("no card reader")), {
+    store: scene.store,
+  });
+  const headers = { authorization: "ann", "idempotency-key": "order-8" };
+  await expect(handler(new Request("https://shop.test/", { method: "POST", headers }))).rejects.toThrow();
+  await visit.signIn(await scene.makeKey("locks:read"));
+  await page.getByRole("link", { name: "Once" }).click();
+  await page.getByLabel("The whole key").fill(await onceKeyOfRequest("ann", "order-8"));
+  await page.getByText("Interrupted", { exact: true }).waitFor();
+  await page.getByText("the status 409").waitFor();
+  await visit.look("once-interrupted");
 });
 
 test("a request is found without its caller leaving the tab, and only admins can forget it", async ({
@@ -76,6 +91,8 @@ test("a request is found without its caller leaving the tab, and only admins can
   await page.getByLabel("Caller").fill("Bearer s3cret");
   await page.getByRole("button", { name: "Find" }).click();
   await page.getByText("Remembered", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Show the stored result" }).click();
+  await page.getByText("locks:acquire or locks:admin").waitFor();
   await visit.lookAtSizes("once-request");
   expect([...sent, page.url(), await page.content()].join()).not.toContain("s3cret");
   expect(await page.getByRole("button", { name: "Forget…" }).count()).toBe(0);

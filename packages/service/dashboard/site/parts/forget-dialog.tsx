@@ -1,5 +1,5 @@
 import { systemClock } from "@holdfast/sdk";
-import { type Forgetting, type KeyReport, NOT_FORGOTTEN, randomToken } from "@holdfast/sdk/internal";
+import { type ExplainedKey, type Forgetting, randomToken } from "@holdfast/sdk/internal";
 import { useMemo } from "preact/hooks";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
@@ -7,9 +7,9 @@ import { Text } from "./text.tsx";
 
 interface Props {
   readonly session: Session;
-  readonly report: KeyReport;
+  readonly report: ExplainedKey;
   readonly onClose: () => void;
-  readonly onAnswered: (message: string) => void;
+  readonly onAnswered: (answer: Forgetting) => void;
 }
 
 /** Forgets only the attempt that was shown: the key can run again while the user types, and that result must stay. */
@@ -24,9 +24,7 @@ export function ForgetDialog({ session, report: { key, fence }, onClose, onAnswe
       fence,
       ...(reason !== "" && { reason }),
     });
-    onAnswered(
-      state === "forgotten" ? "The key was forgotten. Its next call runs again." : NOT_FORGOTTEN[state],
-    );
+    onAnswered(state);
   };
   return (
     <FormDialog title="Forget this key?" verb="Forget the key" danger send={forget} onClose={onClose}>

@@ -6,7 +6,7 @@ import { Text } from "./text.tsx";
 
 const SCOPES: readonly (readonly [Scope, string])[] = [
   ["locks:acquire", "acquire and release locks"],
-  ["locks:read", "read locks"],
+  ["locks:read", "read locks and stored results"],
   ["locks:take-over", "take a lock away from its holder"],
   ["locks:admin", "break locks, manage keys"],
 ];
@@ -54,6 +54,11 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
         </span>
         <textarea name="prefixes" rows={2} spellcheck={false} />
       </label>
+      <p class="muted small">
+        With <code>locks:read</code>, a key for all names can read every result of once. Their names begin
+        with <code>once:</code>, so prefixes such as <code>document:</code> and <code>cron:</code> keep them
+        out.
+      </p>
       <div class="fields">
         <label>
           <span>Lease, seconds</span>

@@ -1,4 +1,9 @@
-import { type KeyReport, MEANINGS } from "@holdfast/sdk/internal";
+import {
+  type ExplainedKey,
+  type Forgetting,
+  NOT_FORGOTTEN,
+  type ReadableResult,
+} from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
@@ -44,13 +49,11 @@ function Cards({ session, keys, version, children }: Props) {
     if (loaded.current !== version) reports.poke();
     loaded.current = version;
   }, [version]);
-  const forgetting = useSignal<KeyReport | null>(null);
-  const resultText = useSignal("");
+  const forgetting = useSignal<ExplainedKey | null>(null);
+  const answer = useSignal<Forgetting | null>(null);
   return (
     <>
-      <p class="said" role="status">
-        {resultText.value}
-      </p>
+      <ForgetAnswer answer={answer.value} />
       <Trouble error={reports.error.value} />
       {reports.data.value?.length === 0 && children}
       {reports.data.value?.map((report) => (
@@ -66,9 +69,9 @@ function Cards({ session, keys, version, children }: Props) {
           session={session}
           report={forgetting.value}
           onClose={() => (forgetting.value = null)}
-          onAnswered={(text) => {
+          onAnswered={(state) => {
             forgetting.value = null;
-            resultText.value = text;
+            answer.value = state;
             reports.poke();
           }}
         />
@@ -77,16 +80,39 @@ function Cards({ session, keys, version, children }: Props) {
   );
 }
 
-const STATES: Readonly<Record<KeyReport["state"], readonly [word: string, mark: MarkOf]>> = {
+function ForgetAnswer({ answer }: { answer: Forgetting | null }) {
+  if (answer === null || answer === "forgotten")
+    return (
+      <p class="said" role="status">
+        {answer && "The key was forgotten. Its next call runs again."}
+      </p>
+    );
+  return (
+    <p class="notice" data-tone="warn" role="status">
+      {NOT_FORGOTTEN[answer]}
+    </p>
+  );
+}
+
+const STATES: Readonly<Record<ExplainedKey["state"], readonly [word: string, mark: MarkOf]>> = {
   remembered: ["Remembered", RUN_MARKS.succeeded],
   running: ["Running", RUN_MARKS.running],
   failed: ["Failed", RUN_MARKS.failed],
   interrupted: ["Interrupted", RUN_MARKS.abandoned],
 };
 
-function Card({ session, report, onForget }: { session: Session; report: KeyReport; onForget: () => void }) {
-  const { key, state, attempts, startedAt, endedAt, keptUntil, error, fence } = report;
+function Card({
+  session,
+  report,
+  onForget,
+}: {
+  session: Session;
+  report: ExplainedKey;
+  onForget: () => void;
+}) {
+  const { key, state, attempts, startedAt, endedAt, keptUntil, error, fence, meaning, retryStatus } = report;
   const [word, mark] = STATES[state];
+  const retryFails = retryStatus !== undefined && retryStatus >= 400;
   return (
     <section class="card once-key" aria-label="A key of once">
       <div class="lock-head">
@@ -106,10 +132,10 @@ function Card({ session, report, onForget }: { session: Session; report: KeyRepo
           </button>
         )}
       </div>
-      <p>{MEANINGS[state]}</p>
+      <p>{meaning}</p>
       <dl class="facts">
         <Fact name="State">
-          <State mark={mark} text={word} />
+          <State mark={retryFails ? RUN_MARKS.abandoned : mark} text={word} />
         </Fact>
         <Time name="Started" at={startedAt} />
         <Time name="Ended" at={endedAt} />
@@ -141,12 +167,18 @@ function Time({ name, at }: { name: string; at: number | null }) {
 
 /** A result may contain a customer's data, so it is not even loaded before somebody asks for it. */
 function StoredResult({ session, of }: { session: Session; of: string }) {
-  const result = useSignal<string | null | undefined>(undefined);
+  const result = useSignal<ReadableResult | null | undefined>(undefined);
   const { wrong, busy, submit } = useSending(async () => {
-    result.value = (await loadKey(session, of, { withResult: true }))?.result ?? null;
+    result.value = (await loadKey(session, of, { withResult: true }))?.readable ?? null;
   });
   if (result.value === null) return <p class="muted">No result is stored.</p>;
-  if (result.value !== undefined) return <Metadata value={result.value} />;
+  if (result.value !== undefined)
+    return (
+      <>
+        <Metadata value={result.value.text} />
+        {result.value.body !== undefined && <Metadata value={result.value.body} />}
+      </>
+    );
   return (
     <form onSubmit={submit}>
       <button type="submit" disabled={busy}>

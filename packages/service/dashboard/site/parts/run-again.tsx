@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { RunManyAgainAnswer } from "../../../protocol/index.ts";
 import { listWays, type Way } from "../state/run-now.ts";
-import type { Run } from "../state/runs.ts";
+import { headline, type Run } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
 import { plural } from "./format.ts";
@@ -76,7 +76,7 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
                   <strong>{RESULT_TEXTS[findResult(run)?.state ?? "unchanged"]}</strong>
                 ) : (
                   <span class="muted small">
-                    <Text value={(run.error ?? run.state).split("\n")[0] ?? ""} />
+                    <Text value={headline(run.error ?? run.state)} />
                   </span>
                 )}
               </span>

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { now } from "../api/clock.ts";
-import { isLatestRun, listFailures, type Run, tookMs } from "../state/runs.ts";
+import { headline, isLatestRun, listFailures, type Run, tookMs } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { age, count, duration } from "./format.ts";
 import { RUN_MARKS, State } from "./marks.tsx";
@@ -94,7 +94,7 @@ function Took({ run }: { run: Run }) {
 
 function Details({ run: { error, metadata } }: { run: Run }) {
   if (error === null && metadata === null) return null;
-  const [first = ""] = (error ?? "").split("\n");
+  const first = headline(error ?? "");
   const cut = error !== null && (error !== first || first.length > SHORT);
   return (
     <>

@@ -1,5 +1,5 @@
 import { taskLock } from "@holdfast/sdk/cron";
-import { hasCode, inspectKey, type KeyReport } from "@holdfast/sdk/internal";
+import { type ExplainedKey, explainKey, hasCode } from "@holdfast/sdk/internal";
 import { mayName } from "../../../protocol/allowed-names.ts";
 import { ApiError } from "../api/client.ts";
 import type { Session } from "./session.ts";
@@ -13,9 +13,9 @@ export async function loadKey(
   { api }: Session,
   key: string,
   options?: { withResult: boolean },
-): Promise<KeyReport | undefined> {
+): Promise<ExplainedKey | undefined> {
   try {
-    return await inspectKey({ look: (ask) => api.send("POST", "/v1/tasks/look", ask) }, key, options);
+    return await explainKey({ look: (ask) => api.send("POST", "/v1/tasks/look", ask) }, key, options);
   } catch (error) {
     // A newer version has written the record.
     throw hasCode(error, "refused") ? new ApiError(409, error.code, error.message) : error;

@@ -17,6 +17,13 @@ const full = { error: "Error: no space left\n    at backup" };
 test.each([
   ["an old success", true, [run("succeeded", 10)], "missed", /^nothing has run for 90 s: check/],
   ["a failure", true, [run("failed", 20, full), run("succeeded", 10)], "failed", /^Error: no space left$/],
+  [
+    "an error that begins with an empty line",
+    false,
+    [run("failed", 20, { error: "Error: \n\n  Invalid call \r\nmore" })],
+    "failed",
+    /^Error: Invalid call$/,
+  ],
   ["a skipped delivery after it", false, [run("skipped", 30), run("failed", 20, full)], "failed", /no space/],
   ["a killed process", false, [run("abandoned", 20)], "abandoned", /^a run was cut off/],
   ["a run that is due and succeeded", false, [run("succeeded", 10)], "succeeded", undefined],

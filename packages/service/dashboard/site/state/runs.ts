@@ -59,11 +59,20 @@ export function isInTrouble(job: Job): boolean {
   return job.overdue || hasFailed(stateOfJob(job)) || Boolean(job.error);
 }
 
+/** The first line of an error that says something. Prisma's messages, for one, begin with an empty line after the name. */
+export function headline(error: string): string {
+  const [first = "", second] = error
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
+  return second !== undefined && /^\S+:$/.test(first) ? `${first} ${second}` : first;
+}
+
 /** Returns the problem in words. An error comes first, since missed runs can follow from it. */
 export function describeProblem(job: Job, ago: (at: number) => string): string | undefined {
   if (!isInTrouble(job)) return undefined;
   const { lastSucceededAt, runs = [], error = findLatest(runs)?.error } = job;
-  if (error) return error.split("\n")[0];
+  if (error) return headline(error);
   const state = stateOfJob(job);
   if (state !== "missed") return state === "failed" ? "a run failed without an error" : "a run was cut off";
   return lastSucceededAt === null

@@ -1,0 +1,107 @@
+import { inspectKey, type KeyReport, MEANINGS } from "../once/operating.ts";
+import type { CronCommands, TaskRecord } from "../runs/commands/task-commands.ts";
+import { isResponse } from "../runs/results/response-rule.ts";
+import { decodeResult } from "../runs/results/result.ts";
+import { mayBeRequestKey, type Outline, outlineOf } from "./outline.ts";
+import { Problem } from "./problem.ts";
+import { replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
+
+// What the command line and the dashboard say about a key. For `once`, a request has succeeded as soon as anything is
+// stored for it, even the note that it was cut off. So `replay`, which answers the retry, is asked here too.
+
+export interface ExplainedKey extends KeyReport {
+  /** What the next call gets, in whole sentences. */
+  readonly meaning: string;
+  /** Set for a request that does not run again. */
+  readonly retryStatus?: number;
+  /** Set if a result was asked for and is stored. */
+  readonly readable?: ReadableResult;
+}
+
+export interface ReadableResult {
+  /** The result, without `body`. */
+  readonly text: string;
+  /** The body of a response, if that is text. */
+  readonly body?: string;
+}
+
+/** After a crash, nothing is stored until the first retry, whose options are not known here. */
+const CUT_OFF =
+  "The request was cut off, so its effects are not known. A retry gets the status 409, unless the option remember lets it run again.";
+
+/** Returns `undefined` for a key that is free. */
+export async function explainKey(
+  commands: Pick<CronCommands, "look">,
+  key: string,
+  { withResult = false } = {},
+): Promise<ExplainedKey | undefined> {
+  let record: TaskRecord | null | undefined;
+  const look: CronCommands["look"] = async (ask, options) => {
+    let found = await commands.look(ask, options);
+    // The lock service sends an outline unasked. A database or a legacy service only has the whole response.
+    if (!ask.results && lacksResponse(key, found.records[0]))
+      found = await commands.look({ ...ask, results: true }, options);
+    [record] = found.records;
+    return found;
+  };
+  const report = await inspectKey({ look }, key, { withResult });
+  if (!report || !record) return undefined;
+  const explained = { ...report, meaning: MEANINGS[report.state] };
+  if (report.state === "interrupted" && mayBeRequestKey(key)) return { ...report, meaning: CUT_OFF };
+  if (report.state !== "remembered") return explained;
+  const isDropped = lacksResponse(key, record) && !record.remembered;
+  const outline = isDropped ? TOO_LARGE : outlineOf(key, record.result);
+  return {
+    ...explained,
+    ...(outline && (await explainRetry(outline))),
+    ...(report.result && { readable: await makeReadable(report.result, record.once?.resultTypes, outline) }),
+  };
+}
+
+function lacksResponse(key: string, record: TaskRecord | null | undefined): boolean {
+  return mayBeRequestKey(key) && record?.state === "succeeded" && record.result === null;
+}
+
+async function explainRetry(
+  outline: Outline,
+): Promise<Pick<ExplainedKey, "state" | "meaning" | "retryStatus">> {
+  try {
+    const { status } = await replayPlain({ ...outline, headers: [] });
+    const meaning = `A retry does not run, and gets the stored response with the status ${status}.`;
+    return { state: "remembered", retryStatus: status, meaning };
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+    return {
+      state: outline.notKept === "interrupted" ? "interrupted" : "remembered",
+      retryStatus: error.status,
+      meaning: `A retry does not run, and gets the status ${error.status}: "${error.message}"`,
+    };
+  }
+}
+
+/** A request without `Accept-Encoding` gets a compressed body decompressed. */
+function replayPlain(stored: StoredResponse): Promise<Response> {
+  return replay(stored, { headers: new Headers() });
+}
+
+const REDACTED =
+  "To see the body and the headers of this response, your key also needs locks:acquire or locks:admin.";
+
+async function makeReadable(
+  json: string,
+  types: string | undefined,
+  outline: Outline | undefined,
+): Promise<ReadableResult> {
+  try {
+    const { status, headers, redacted } = JSON.parse(json);
+    if (outline && redacted) return { text: REDACTED };
+    const result = decodeResult(json, types);
+    const response = outline ? await replayPlain(result as StoredResponse) : result;
+    if (!isResponse(response) || response.body === null) return { text: json };
+    const body = new TextDecoder("utf-8", { fatal: true }).decode(await response.arrayBuffer());
+    return { text: JSON.stringify({ status, headers }), body };
+  } catch {
+    // A binary body, or a result that is no whole response, is shown as it is stored.
+    return { text: json };
+  }
+}

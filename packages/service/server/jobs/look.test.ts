@@ -1,0 +1,143 @@
+import { gzipSync } from "node:zlib";
+import { restStore } from "@holdfast/sdk";
+import { type CronCommands, storeCommands } from "@holdfast/sdk/cron";
+import { idempotent, onceKeyOfRequest } from "@holdfast/sdk/idempotency";
+import { explainKey } from "@holdfast/sdk/internal";
+import { createOnce } from "@holdfast/sdk/once";
+import { expect, test } from "vitest";
+import type { CreatedKey, Scope } from "../../protocol/index.ts";
+import { complete, lockApp, testService } from "../test-service.ts";
+
+const service = testService();
+const PRIVATE = "elm-street";
+const answer = (status = 200) => new Response(PRIVATE, { status, headers: { location: `/${PRIVATE}` } });
+
+async function shop(handler: () => Response) {
+  const options = service.options();
+  const { app, call } = lockApp(options);
+  const connection = { store: restStore(options.redis), namespace: options.namespace };
+  const wrapped = idempotent((_request: Request) => handler(), { ...connection, maxAnswerBytes: 1024 });
+  const headers = { authorization: "Bearer ann", "idempotency-key": "order-7" };
+  async function keyWith(...scopes: Scope[]) {
+    const { key: token } = await call<CreatedKey>("POST", "/v1/keys", { label: "on call", scopes });
+    const look: CronCommands["look"] = (ask) =>
+      call("POST", "/v1/tasks/look", ask, { authorization: `Bearer ${token}` });
+    return { token, look };
+  }
+  return {
+    app,
+    keyWith,
+    key: await onceKeyOfRequest("Bearer ann", "order-7"),
+    once: createOnce(connection),
+    database: storeCommands(connection.store, connection.namespace),
+    send: (body = "") => wrapped(new Request("https://shop.test/", { method: "POST", headers, body })),
+  };
+}
+
+test.each<[Scope[], boolean]>([
+  [[], false],
+  [["locks:take-over"], false],
+  [["locks:acquire"], true],
+  [["locks:admin"], true],
+])("locks:read with %j gets a stored response: %s", async (scopes, isAllowed) => {
+  const { key, send, keyWith } = await shop(answer);
+  await send();
+  const caller = await keyWith("locks:read", ...scopes);
+  const tasks = [{ once: key }, { once: key }];
+  for (const results of [true, false])
+    for (const details of [true, false]) {
+      const found = JSON.stringify(await caller.look({ tasks, results, details }, {}));
+      expect(found.includes(PRIVATE)).toBe(isAllowed && results);
+    }
+  expect((await explainKey(caller, key, { withResult: true }))?.readable).toMatchObject(
+    isAllowed ? { body: PRIVATE } : { text: expect.stringContaining("locks:admin") },
+  );
+});
+
+test("a reader gets no response from the copy that a correction leaves, from a forgotten key or from another route", async () => {
+  const { app, key, once, send, keyWith } = await shop(() => answer(422));
+  await send("wrong");
+  const { result } = (await once.peek(key)) as { result: { fingerprint: string } };
+  await send("corrected");
+  const { token, look } = await keyWith("locks:read");
+  const read = async (name: string) =>
+    JSON.stringify(await look({ tasks: [{ once: name }], results: true }, {}));
+  const copy = `${key}:${result.fingerprint}`;
+  expect(JSON.stringify(await once.peek(copy))).toContain(PRIVATE);
+  expect(await read(copy)).not.toContain(PRIVATE);
+  for (const path of ["locks", `locks/once:${key}`, "jobs", `jobs/${key}`, "history", "stuck", "overview"])
+    expect(await complete(app, "GET", `/v1/${path}`, { token })).toMatchObject({
+      status: 200,
+      text: expect.not.stringContaining(PRIVATE),
+    });
+  await once.forget(key);
+  expect(await read(key)).not.toContain(PRIVATE);
+});
+
+test("results of once stay readable, also under a key that looks like a request's", async () => {
+  const { key, once, keyWith } = await shop(answer);
+  const reader = await keyWith("locks:read");
+  const explain = (name: string) => explainKey(reader, name, { withResult: true });
+  await once(key, () => ({ status: 200, page: 1 }));
+  expect((await explain(key))?.readable).toEqual({ text: '{"status":200,"page":1}' });
+  for (const name of ["text", `${key}:text`]) {
+    await once(name, () => answer());
+    expect((await explain(name))?.readable?.body).toBe(PRIVATE);
+  }
+  await once("binary", () => new Response(Uint8Array.of(255)));
+  expect((await explain("binary"))?.readable).toEqual({ text: expect.stringContaining("/w==") });
+});
+
+function fail(): never {
+  throw new Error("no card reader");
+}
+
+test.each([
+  ["a success", () => answer(201), "remembered"],
+  ["a 500", () => answer(500), "remembered"],
+  ["an error", fail, "interrupted"],
+  ["a large response", () => new Response("x".repeat(2000)), "remembered"],
+  [
+    "a stream",
+    () => new Response("data: 1\n\n", { headers: { "content-type": "text/event-stream" } }),
+    "remembered",
+  ],
+])("after %s, an operator is told the status that a retry gets", async (_, handler, state) => {
+  const { key, send, keyWith, database } = await shop(handler);
+  await send().then(
+    (response) => response.text(),
+    () => {},
+  );
+  const { status } = await send();
+  for (const commands of [database, await keyWith("locks:read")]) {
+    const explained = await explainKey(commands, key);
+    expect(explained).toMatchObject({
+      state,
+      retryStatus: status,
+      meaning: expect.stringContaining(`${status}`),
+    });
+    expect(JSON.stringify(explained)).not.toContain(PRIVATE);
+  }
+});
+
+test("a compressed body is shown as text", async () => {
+  const headers = { "content-encoding": "gzip" };
+  const { key, send, database } = await shop(
+    () => new Response(new Uint8Array(gzipSync(PRIVATE)), { headers }),
+  );
+  await send();
+  expect((await explainKey(database, key, { withResult: true }))?.readable?.body).toBe(PRIVATE);
+});
+
+test("a request that has crashed is explained before its first retry", async () => {
+  const { key, send, database } = await shop(answer);
+  await send();
+  const look: CronCommands["look"] = async (ask, options) => {
+    const { now, records } = await database.look(ask, options);
+    return { now, records: records.map((record) => record && { ...record, state: "abandoned" as const }) };
+  };
+  expect(await explainKey({ look }, key)).toMatchObject({
+    state: "interrupted",
+    meaning: expect.stringContaining("409"),
+  });
+});
