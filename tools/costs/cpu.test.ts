@@ -18,9 +18,7 @@ test("the Worker's page has the CPU times of the benchmark", async () => {
     recordedMs("cpu", "holdfast", column),
     ...["once", "cloudflareCron", "isFirst"].map((call) => recordedMs("call-cpu", call, column)),
   ];
-  await expectFigures(
-    "docs/start/platforms/cloudflare-worker.md",
-    /(\d+) ms for a lock\D+(\d+) for `once`\D+(\d+) for a job\D+(\d+) for \[`isFirst`\D+(\d+) ms/,
-    ...[...timesOf("first"), Math.max(...timesOf("warm"))].map(String),
-  );
+  const freePlanMs = 10;
+  const figures = [freePlanMs, ...timesOf("first"), Math.max(...timesOf("warm"))];
+  await expectFigures("docs/start/platforms/cloudflare-worker.md", "#cpu-and-size", /\d+/g, figures);
 });

@@ -5,19 +5,18 @@ import { expect } from "vitest";
 export const ROOT = new URL("../../", import.meta.url);
 export const read = (page: string) => readFileSync(new URL(page, ROOT), "utf8");
 
-/** Expects these figures in the groups of the pattern. A space in the pattern also matches a line break. */
+/** Expects the matches of `form` to be these figures, in the paragraphs that have a certain link or name. */
 export async function expectFigures(
   page: string,
-  pattern: RegExp,
-  ...figures: readonly string[]
+  landmark: string,
+  form: RegExp,
+  figures: readonly unknown[],
 ): Promise<void> {
-  const written = read(page);
-  const places =
-    new RegExp(pattern.source.replaceAll(" ", "\\s"), "dm").exec(written)?.indices?.slice(1) ?? [];
-  expect(places, `${page} must have ${pattern}`).toHaveLength(figures.length);
-  const measured = places.reduceRight(
-    (text, [start, end] = [0, 0], i) => text.slice(0, start) + figures[i] + text.slice(end),
-    written,
-  );
+  let found = 0;
+  const measured = read(page)
+    .split("\n\n")
+    .map((text) => (text.includes(landmark) ? text.replaceAll(form, () => String(figures[found++])) : text))
+    .join("\n\n");
+  expect(found, `${page}: the number of figures ${form} beside ${landmark}`).toBe(figures.length);
   await expect(measured).toMatchFileSnapshot(fileURLToPath(new URL(page, ROOT)));
 }
