@@ -37,7 +37,7 @@ end
 -- Returns the latch, or nil and the reply that refuses the name.
 local function read_latch()
   local values = redis.pcall('HMGET', key, 'count', 'left', 'keep', attempt_field)
-  if values.err then return read_other_type() end
+  if type(values) ~= 'table' or values.err then return read_other_type() end
   local stored_count, left, keep, first_reply = unpack(values)
   if stored_count and left and keep then
     local latch = { count = tonumber(stored_count), left = tonumber(left), ttl_ms = tonumber(keep) }

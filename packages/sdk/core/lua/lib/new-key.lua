@@ -2,6 +2,7 @@
 -- may be stopped between a write and PEXPIRE, and only RESTORE creates such a key together with its TTL.
 -- There are no empty keys, so it is restored with a placeholder.
 local Form = require('locks.form')
+local Reply = require('locks.reply')
 
 local NewKey = {}
 
@@ -15,8 +16,7 @@ local HASH_DUMP = '\004\001\001' .. HASH_PLACEHOLDER .. '\000\006\000\187\107\22
 
 -- Returns false if the key exists, or the server refuses RESTORE. The TTL is then set after the write.
 local function restore(key, ttl_ms, dump)
-  local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump)
-  return not reply.err
+  return Reply.is_ok(redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump))
 end
 
 -- `...`: the arguments of ZADD after the key. Returns the reply of ZADD.

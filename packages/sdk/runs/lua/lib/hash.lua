@@ -3,6 +3,7 @@
 -- A record has a `format`; 1 if it is missing. Later versions may add fields, which this version keeps. If
 -- they change the meaning of a field or key, they increase the format, and this version leaves it alone.
 local Form = require('locks.form')
+local Reply = require('locks.reply')
 
 local Hash = {}
 
@@ -48,8 +49,9 @@ function Hash.read(key, fields)
     names[i] = field.stored_as
   end
   local values = redis.pcall('HMGET', key, 'format', unpack(names))
-  if values.err then
-    if string.find(values.err, 'WRONGTYPE', 1, true) then return nil end
+  -- A success is a list, with false for a missing field.
+  if type(values) ~= 'table' or values[1] == nil then
+    if Reply.has_code(values, 'WRONGTYPE') then return nil end
     -- Any other error must reach the client. Repeating the command with `call` raises it unchanged.
     values = redis.call('HMGET', key, 'format', unpack(names))
   end

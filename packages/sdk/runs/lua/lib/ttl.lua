@@ -1,6 +1,7 @@
 -- A script can be stopped after any command. So that no key stays for ever, each gets its TTL before it is
 -- written to.
 local Form = require('locks.form')
+local Reply = require('locks.reply')
 
 local Ttl = {}
 
@@ -23,22 +24,20 @@ local function create_without_restore(key, dump, ttl_ms)
   end
   -- Only newer servers have HSETEX.
   local reply = redis.pcall('HSETEX', key, 'PX', Form.digits(ttl_ms), 'FIELDS', '1', '-', '')
-  local is_error = type(reply) == 'table'
-  if is_error then redis.call('HSET', key, '-', '') end
+  if reply ~= 1 then redis.call('HSET', key, '-', '') end
 end
 
 -- Creates the key with a TTL. `dump`: Ttl.HASH or Ttl.SET. Returns false if the key exists, or if the server
 -- refuses RESTORE.
 function Ttl.try_create(key, dump, ttl_ms)
-  local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump)
-  return not reply.err
+  return Reply.is_ok(redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump))
 end
 
 -- Creates a key with a TTL, on any server. If the key exists, it only gets the TTL.
 function Ttl.create(key, dump, ttl_ms)
   local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump)
-  if not reply.err then return end
-  local exists = string.find(reply.err, 'BUSYKEY', 1, true) ~= nil
+  if Reply.is_ok(reply) then return end
+  local exists = Reply.has_code(reply, 'BUSYKEY')
   if not exists then create_without_restore(key, dump, ttl_ms) end
   redis.call('PEXPIRE', key, Form.digits(ttl_ms))
 end

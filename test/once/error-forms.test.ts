@@ -1,0 +1,28 @@
+import { describe, expect, it, vi } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { createOnce } from "../../packages/sdk/once/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/other-lua.ts";
+
+onEveryEngine("a server whose scripts get errors in another form", (f) => {
+  describe.each(ERROR_FORMS)("as %s", (form) => {
+    /** @param failing - A command that `pcall` always fails to run. */
+    function newStore(failing: string) {
+      const call = new RegExp(`(?<=pcall\\(['"])${failing}\\b`, "g");
+      const change = (source: string) => withErrorsAs(form)(source.replace(call, "UNKNOWN"));
+      return changingScripts(restStore({ url: f.gateway.url, token: TOKEN }), change);
+    }
+
+    it.each(["nothing", "RESTORE", "HMGET"])("runs a key and a job once if %s fails", async (failing) => {
+      const [store, name] = [newStore(failing), f.name()];
+      const [pay, report] = [vi.fn(() => "paid"), vi.fn()];
+      for (let delivery = 0; delivery < 3; delivery++) {
+        expect(await createOnce({ store })(name, pay)).toMatchObject({ result: "paid" });
+        await createCron({ store }).run({ job: name, occurrence: "first" }, report);
+      }
+      expect(pay).toHaveBeenCalledOnce();
+      expect(report).toHaveBeenCalledOnce();
+    });
+  });
+});

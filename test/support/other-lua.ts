@@ -1,0 +1,30 @@
+import { createHash } from "node:crypto";
+import { KEY_LOCKING, type Store } from "../../packages/sdk/core/store/index.ts";
+
+const sha1 = (text: string) => createHash("sha1").update(text).digest("hex");
+
+/** Returns a store that changes each script, so that Redis runs it as another server might. */
+export function changingScripts(store: Store, change: (source: string) => string): Store {
+  return {
+    ...store,
+    run(script, ...rest) {
+      const source = change(script.source);
+      const digests = { digest: sha1(source), keyLockingDigest: sha1(KEY_LOCKING + source) };
+      return store.run({ ...script, source, ...digests }, ...rest);
+    },
+  };
+}
+
+/** What another engine's `redis.pcall` might return for the error `text`, as Lua. */
+export const ERROR_FORMS = ["text", "{ error = text }", "false", "nil"];
+
+export const withErrorsAs = (form: string) => (source: string) =>
+  `
+  local real = redis
+  local redis = { call = real.call, sha1hex = real.sha1hex, pcall = function(...)
+    local reply = real.pcall(...)
+    local text = type(reply) == 'table' and reply.err
+    if text then return ${form} end
+    return reply
+  end }
+  ${source}`;
