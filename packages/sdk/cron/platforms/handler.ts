@@ -13,7 +13,7 @@ import type { Origin } from "../job/origin.ts";
 import type { Outcome } from "../job/outcome.ts";
 import { parseRun } from "../job/parse-run.ts";
 import type { JobContext } from "../job/requests.ts";
-import { abortBeforeLimit } from "./time-limit.ts";
+import { abortBeforeLimit, type TimeLimit } from "./time-limit.ts";
 
 // What the handlers of Cloudflare and Vercel share.
 
@@ -116,6 +116,8 @@ interface Firing {
   readonly origin: Origin;
   /** Aborts when another attempt would be of no use. */
   readonly giveUp?: AbortSignal;
+  /** The time that this delivery has left, if the platform says so. */
+  readonly knownLimit?: TimeLimit | undefined;
 }
 
 /** Runs one delivery. */
@@ -136,30 +138,32 @@ export function createHandler(
   if (typeof fn !== "function")
     throw invalid(`${maker} needs a name and a function: ${maker}("report", fn).`);
   const given = checkOptions(maker, options);
-  // With times of its own, the app may have another limit.
-  const limitMs =
-    given.lockAtMostForMs === undefined && given.waitMs === undefined ? usualLimitMs : undefined;
+  // With a wait of its own, the app may have another limit.
+  const usualLimit =
+    given.waitMs === undefined ? { ms: usualLimitMs, setting: "lockAtMostForMs" } : undefined;
   const defaults = {
     // Neither platform can be relied on to deliver again, so a delivery that gave way would be lost.
     overlap: "queue",
     whenRunning: "wait",
-    // After a longer wait, a run that takes as long as the one before it would not end within the limit.
-    waitMs: limitMs === undefined ? MINUTE_MS : limitMs / 2,
+    waitMs: MINUTE_MS,
     ...(given.attempts !== undefined && { backoff: { firstMs: 1000 } }),
   } as const;
   // A delivery makes the same checks, but it may come at night.
   const { schedule } = parseRun({ job, ...defaults, ...ANY_FIRING, ...usualRun, ...given }, 0, {});
   checkClient(maker, options);
 
-  return async ({ client, run, origin, giveUp }, work) => {
+  return async ({ client, run, origin, giveUp, knownLimit }, work) => {
     const context = createContext(maker, client, options);
-    const limit = abortBeforeLimit(context.clock, limitMs, given.signal);
+    const timeLimit = given.lockAtMostForMs === undefined ? (knownLimit ?? usualLimit) : undefined;
+    const limit = abortBeforeLimit(context.clock, timeLimit, given.signal);
     const { signal, stop } = abortedBy(limit.signal, giveUp);
     // A prefix such as `CRON_TZ=` replaces the platform's time zone, as the option `timeZone` does.
     const zone = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
     const call: CronRunOptions = {
       job,
       ...defaults,
+      // After a longer wait, a run that takes as long as the one before it would not end within the limit.
+      ...(timeLimit && { waitMs: Math.floor(timeLimit.ms / 2) }),
       ...run,
       ...zone,
       ...given,

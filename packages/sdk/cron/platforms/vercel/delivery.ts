@@ -12,13 +12,14 @@ import {
 import { answerJson, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { hasSecret, readSecrets, refuseCaller } from "./caller.ts";
+import { findTimeLimit } from "./deadline.ts";
 import type { Exchange } from "./exchange.ts";
 import { describeFiring } from "./firing.ts";
 import { findJobName, type JobName, refuseNameless } from "./job-name.ts";
 
 /** Vercel ends a function after five minutes, unless it sets `maxDuration`. */
 const USUAL_LIMIT_MS = 5 * MINUTE_MS;
-/** A route cannot read its `maxDuration`. Its lock must not end before the function does, whatever that is. */
+/** The lock must not end before the function does, whatever its `maxDuration` is. */
 export const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
 
 const ADVICE =
@@ -65,6 +66,7 @@ export function createDelivery<Args extends unknown[]>(
       run: { ...platform.run, ...run },
       origin,
       giveUp: giveUp.signal,
+      knownLimit: findTimeLimit(),
     };
     const outcome = await handle(firing, (attempt) => attemptWork(exchange, () => work(attempt), giveUp));
     // The answer does not contain the error.

@@ -21,8 +21,9 @@ import { watchNext } from "./watch-next.ts";
  * response, the route answers as {@link answerFor} does. If the database cannot be used, the answer is a 503 or a 500
  * that says why.
  *
- * `run.signal` aborts 5 seconds before Vercel's usual limit of 5 minutes, unless you set `lockAtMostForMs` (default 30
- * minutes) or `waitMs`. The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
+ * `run.signal` aborts up to 5 seconds before the function's deadline, unless you set `lockAtMostForMs` (default 30
+ * minutes). If Vercel names no deadline, 5 minutes are assumed, unless you set `waitMs`.
+ * The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
  * daily job under `crons`, and 2 for the others there.
  *
  * @param job - The job's name. A route that serves several tasks passes a function, which gets the route's arguments

@@ -1,0 +1,17 @@
+import { MAX_TIMER_MS } from "../../../core/clock.ts";
+import type { TimeLimit } from "../time-limit.ts";
+
+interface Globals {
+  readonly [requestContext: symbol]: { get?(): { readonly deadline?: string } | undefined } | undefined;
+}
+
+/**
+ * Returns the time until Vercel ends the current request, if it says so. `getDeadline()` of `@vercel/functions` reads
+ * the same field.
+ */
+export function findTimeLimit(): TimeLimit | undefined {
+  const context = (globalThis as unknown as Globals)[Symbol.for("@vercel/request-context")]?.get?.();
+  const remainingMs = new Date(context?.deadline ?? Number.NaN).getTime() - Date.now();
+  // This code still runs, so a deadline in the past is not enforced.
+  return remainingMs > 0 ? { ms: Math.min(remainingMs, MAX_TIMER_MS), setting: "maxDuration" } : undefined;
+}
