@@ -9,6 +9,11 @@ interface Globals {
   readonly document?: unknown;
 }
 
+/** False in Deno 1, which Supabase runs with `deno_version = 1`. */
+export function hasProcess(): boolean {
+  return (globalThis as Globals).process !== undefined;
+}
+
 /** The variables of this process. Empty in a browser, and in a Worker without `nodejs_compat`. */
 export function processVariables(): object {
   const { process } = globalThis as Globals;

@@ -121,6 +121,19 @@ describe("a call that fails", () => {
   });
 });
 
+it("a reached spending cap is refused with the reason quota", async () => {
+  const cause = objectError("Exceeded the account's spending cap for Durable Objects.", { overloaded: true });
+  const store = durableObjectStore({
+    idFromName: String,
+    get: () => ({ fetch: () => Promise.reject(cause) }),
+  });
+  await expect(createOnce({ store })("key", () => {})).rejects.toMatchObject({
+    code: "refused",
+    reason: "quota",
+    message: expect.stringContaining(`${cause.message} Raise the cap.`),
+  });
+});
+
 describe("a used-up allowance of the free plan", () => {
   const usedUp = (what: string, flags = {}) =>
     objectError(`Exceeded allowed ${what} in Durable Objects free tier.`, flags);

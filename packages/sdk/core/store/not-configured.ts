@@ -1,5 +1,12 @@
 import { type HoldfastError, invalid } from "../errors.ts";
-import { detectPlatform, type Platform, processVariables, readVariable, variableNames } from "../platform.ts";
+import {
+  detectPlatform,
+  hasProcess,
+  type Platform,
+  processVariables,
+  readVariable,
+  variableNames,
+} from "../platform.ts";
 import { isHttpUrl, UPSTASH_VARIABLES } from "./variables.ts";
 
 const HOW_TO_SET: Readonly<Record<Platform, string>> = {
@@ -47,6 +54,10 @@ export function notConfigured(problem: string): HoldfastError {
 export function foundNoDatabase(maker: string, env: object | undefined): HoldfastError {
   if (hasObjectBinding(env))
     return invalid(`${maker} found no database, but the binding HOLDFAST. ${adviseObject(maker)}`);
+  if (env === undefined && detectPlatform() === "deno" && !hasProcess())
+    return invalid(
+      `${maker} found no database, since this Deno has no process.env. Pass Deno.env.toObject() as the option env.`,
+    );
   const sentences = [
     `${maker} found no database: ${UPSTASH_VARIABLES.url} and ${UPSTASH_VARIABLES.token} are not set.`,
     env === undefined &&

@@ -28,7 +28,7 @@ export function redact(line: string, sent: readonly string[]): string {
     .join(" ")
     .replace(/…( …)+/g, "…")
     .slice(0, MAX_SHOWN_LENGTH)
-    .trim();
+    .trimEnd();
 }
 
 /** A shorter token, such as the "x" of a test, occurs in most texts by coincidence, so it is not searched for. */

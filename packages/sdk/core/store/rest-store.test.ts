@@ -76,6 +76,26 @@ describe("restStore", () => {
     expect(sent).toHaveLength(1);
   });
 
+  describe.each([200, 400, 403, 429])("with HTTP %i", (status) => {
+    it.each([
+      "ERR This database has reached current Fixed plan limits.",
+      "ERR This database has been suspended for exceeding the defined budget limit.",
+      "Your database has been temporarily rate-limited",
+      "ERR max requests limit exceeded. Limit: 500000, Usage: 500000.",
+    ])("reports a used-up plan in the server's words: %s", async (error) => {
+      const { run } = storeOver([() => Response.json({ error }, { status })]);
+      const message = expect.stringContaining(error.replace("ERR ", ""));
+      expect(await run()).toMatchObject({ error: { code: "refused", reason: "quota", message } });
+    });
+  });
+
+  it.each([400, 401, 403, 413, 429, 503])("keeps the words of HTTP %i, without secrets", async (status) => {
+    const line = "OOM ask support about Bearer secret-token and 'argument'";
+    const { run } = storeOver([() => Response.json({ error: line }, { status })]);
+    const { error } = (await run()) as { error: Error };
+    expect(error.message).toContain("OOM ask support about Bearer … and …");
+  });
+
   it("respects Retry-After in seconds and as a date", async () => {
     const later = new Date(Date.now() + 3000).toUTCString();
     const { run, retries } = storeOver([

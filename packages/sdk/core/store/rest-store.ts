@@ -14,7 +14,7 @@ import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
 import { foundNoDatabase, notConfigured } from "./not-configured.ts";
-import { withoutToken } from "./redact.ts";
+import { redact, withoutToken } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
 import { isQuotaError } from "./server-error.ts";
@@ -133,7 +133,7 @@ function storeAt(
       if ("retry" in answer) return [answer];
       headers["upstash-sync-token"] =
         answer.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];
-      return withoutToken(decode(answer, timing.clock, commands.length, hasPath), token);
+      return decode(answer, timing.clock, commands, token, hasPath);
     },
     host,
     opensConnections: true,
@@ -156,25 +156,30 @@ const PATH_AS_COMMAND = /^ERR (unknown command (?!.?eval)|wrong number of argume
 function decode(
   { status, headers, text }: Answer,
   clock: Clock,
-  count: number,
+  commands: readonly (readonly string[])[],
+  token: string,
   hasPath: boolean,
 ): readonly SendOutcome[] {
-  const replies = restReplies(parseJson(text), count);
+  const decoded = restReplies(parseJson(text), commands.length);
+  const replies = decoded && withoutToken(decoded, token);
   const [first] = replies ?? [];
-  if (replies && first && "error" in first && isQuotaError(first.error)) return replies;
-  if (status === 413) return [{ error: "ERR max request size exceeded" }];
+  const line = first && "error" in first ? first.error : "";
+  if (replies && line && isQuotaError(line)) return replies;
+  // Only the protocol's error is quoted. Any other body may be the page of a proxy, which can repeat the request.
+  const describe = () => `HTTP ${status}${line && ` (${redact(line, [token, ...commands.flat()])})`}`;
+  if (status === 413) return [{ error: `ERR max request size exceeded: ${describe()}` }];
   if (status === 429 || status >= 500)
     return [
       {
         retry: "status",
-        text: `HTTP ${status}`,
+        text: describe(),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       },
     ];
   if (status === 401 || status === 403)
-    throw new HoldfastError("unauthorized", `the store answered HTTP ${status}: check the REST token.`);
+    throw new HoldfastError("unauthorized", `the store answered ${describe()}: check the REST token.`);
 
-  if (hasPath && first && "error" in first && PATH_AS_COMMAND.test(first.error))
+  if (hasPath && PATH_AS_COMMAND.test(line))
     throw new HoldfastError(
       "refused",
       "the store takes the path of the URL for a command: remove everything after the host.",

@@ -81,6 +81,19 @@ const RULES: readonly Rule[] = [
     advice: "the plan has no requests left; change the plan or wait for its next period",
   },
   {
+    beginning: /^This database has (reached current Fixed plan|been suspended for exceeding)/,
+    code: "refused",
+    reason: "quota",
+    advice: "change the plan or raise its budget",
+  },
+  {
+    beginning: /^Your database has been temporarily rate-limited/,
+    code: "refused",
+    reason: "quota",
+    advice: "check the plan's limits and its budget",
+    retry: "status",
+  },
+  {
     beginning: /^max (request|single record) size/,
     code: "refused",
     reason: "too-large",
@@ -115,12 +128,12 @@ const RULES: readonly Rule[] = [
 /** The text that Redis 6.2 and Upstash put before the error of a command in a script, and the generic code ERR. */
 const WRAPPING = /^(ERR )?(Error running script[^:]*: (@?user_script: ?\d+: )*-?(ERR )?)?/;
 
-/** Finds the rule for an error line, and the text that it matched. */
-function classify(line: string): (Rule & { readonly match: string }) | undefined {
+/** Finds the rule for an error line, the text that it matched, and the rest of the line. */
+function classify(line: string): (Rule & { readonly match: string; readonly rest: string }) | undefined {
   const bare = line.replace(WRAPPING, "");
   for (const rule of RULES) {
     const found = rule.beginning.exec(bare);
-    if (found) return { ...rule, match: found[0] };
+    if (found) return { ...rule, match: found[0], rest: bare.slice(found[0].length) };
   }
   return undefined;
 }
@@ -173,21 +186,22 @@ function missingRight(line: string): string {
 /**
  * Converts a server's error line to an error that says what to do and contains nothing that was sent.
  *
- * @param sent - The keys and arguments of the command. If they are given, the error shows the rest of an unknown line.
+ * @param sent - The keys and arguments of the command. If they are given, the error shows the rest of the line.
  */
 export function serverError(script: string, line: string, sent?: readonly string[]): HoldfastError {
   const failed = `the script "${script}" failed`;
   const rule = classify(line);
   if (!rule) {
-    const text = sent && redact(line, sent);
+    const text = sent && redact(line.trim(), sent);
     const what = text ? `the server said "${text}"` : "unknown error";
     return new HoldfastError(
       "unavailable",
       `${failed} (${what}): check the database with npx holdfast doctor.`,
     );
   }
-  const { match, code, reason, advice, retry } = rule;
-  const message = advice ? `${failed} (${match}): ${advice}.` : `${failed} (NOPERM): ${missingRight(line)}.`;
+  const { match, rest, code, reason, advice, retry } = rule;
+  const words = sent ? match + redact(rest, sent) : match;
+  const message = advice ? `${failed} (${words}): ${advice}.` : `${failed} (NOPERM): ${missingRight(line)}.`;
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
   // Upstash refuses a reply that is too large in the same words as a request, but after the script has run.
   if (retry === "status" || reason === "too-large") return new UnacknowledgedError(code, message, { reason });

@@ -50,9 +50,14 @@ interface ObjectError extends Error {
   readonly durableObjectReset?: boolean;
 }
 
-/** Whether one of the free plan's daily allowances is used up: of requests, of rows or of active time. */
+/** The free plan has daily allowances of requests, of rows and of active time. */
+const FREE_TIER = /Exceeded allowed .* free tier/i;
+const SPENDING_CAP = /Exceeded the account's spending cap/i;
+
+/** Whether an allowance of the free plan is used up, or the money that a paid account may spend. */
 export function isQuotaFailure(error: unknown): boolean {
-  return /Exceeded allowed .* free tier/i.test(String(Object(error).message ?? error));
+  const message = String(Object(error).message ?? error);
+  return FREE_TIER.test(message) || SPENDING_CAP.test(message);
 }
 
 /**
@@ -63,12 +68,13 @@ export function isQuotaFailure(error: unknown): boolean {
 export function readFailure(cause: unknown): TryFailure {
   const { message = String(cause), retryable, overloaded, durableObjectReset } = Object(cause) as ObjectError;
   const text = `the Durable Object failed: ${message.replace(/\.$/, "")}`;
-  // Before the marks: it lasts for the rest of the day, even if the runtime has also reset the object.
-  if (isQuotaFailure(cause))
-    throw new HoldfastError("refused", `${text}. Change the plan, or wait for its next day at 00:00 UTC.`, {
-      cause,
-      reason: "quota",
-    });
+  // Before the marks: a retry would fail too, even if the runtime has also reset the object.
+  if (isQuotaFailure(cause)) {
+    const advice = SPENDING_CAP.test(message)
+      ? "Raise the cap"
+      : "Change the plan, or wait for its next day at 00:00 UTC";
+    throw new HoldfastError("refused", `${text}. ${advice}.`, { cause, reason: "quota" });
+  }
   if (overloaded) throw overloadError({ cause });
   // The runtime tells these only by their texts.
   if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))

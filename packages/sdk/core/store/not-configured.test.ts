@@ -1,0 +1,11 @@
+import { expect, it, vi } from "vitest";
+import { foundNoDatabase } from "./not-configured.ts";
+
+it("names the option env in a Deno without process, unless it was given", () => {
+  vi.stubGlobal("Deno", {}).stubGlobal("process", undefined);
+  const [without, given] = [undefined, {}].map((env) => foundNoDatabase("createOnce", env).message);
+  vi.unstubAllGlobals();
+  expect(without).toContain("Deno.env.toObject() as the option env");
+  expect(without).not.toContain("not set");
+  expect(given).toContain("not set");
+});
