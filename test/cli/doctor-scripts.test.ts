@@ -1,12 +1,15 @@
 import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
+import { firstDuplicate, jobDuplicate, onceDuplicate } from "../../packages/cli/doctor/checks/duplicates.ts";
 import { lifetimes, PAYLOADS } from "../../packages/cli/doctor/checks/lifetimes.ts";
+import { scriptErrors } from "../../packages/cli/doctor/checks/script-errors.ts";
 import { scriptMemory } from "../../packages/cli/doctor/checks/script-memory.ts";
 import { type Database, restDatabase } from "../../packages/cli/doctor/database.ts";
 import { examine } from "../../packages/cli/doctor/examine.ts";
 import type { Check } from "../../packages/cli/doctor/finding.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
+import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/other-lua.ts";
 
 onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) => {
   /** Runs a check on Redis, with each of its scripts changed as another server would run it. */
@@ -14,11 +17,33 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
     const real = restDatabase(f.gateway.url, TOKEN);
     const ask: Database["ask"] = ([name = "", source = "", ...rest], limitMs) =>
       real.ask([name, name === "EVAL" ? change(source) : source, ...rest], limitMs);
+    const newStore = async () => changingScripts(await real.newStore(), change);
     const options = { namespace: "holdfast", scriptLimit: false, signal: new AbortController().signal };
-    const { findings, keysLeft } = await examine({ ...real, ask }, [which], options);
+    const { findings, keysLeft } = await examine({ ...real, ask, newStore }, [which], options);
     expect(keysLeft).toBe(0);
     return findings[0];
   }
+
+  it.each(ERROR_FORMS)("it is an error if a failed command returns %s", async (form) => {
+    expect(await check(scriptErrors, withErrorsAs(form))).toMatchObject({
+      status: "problem",
+      severity: "error",
+    });
+  });
+
+  it.each([onceDuplicate, jobDuplicate, firstDuplicate])(
+    "it is an error if a duplicate runs: $id",
+    async (which) => {
+      const forgetting = (source: string) => `
+      if redis.call('TYPE', KEYS[1]).ok == 'string' and #KEYS == 1 then redis.call('DEL', KEYS[1]) end
+      for _, key in ipairs(KEYS) do
+        if redis.pcall('HGET', key, 'state') == 'succeeded' then redis.call('DEL', unpack(KEYS)) end
+      end
+      ${source}`;
+      const found = expect.stringContaining("2 times");
+      expect(await check(which, forgetting)).toMatchObject({ status: "problem", severity: "error", found });
+    },
+  );
 
   /** Replaces the RESTORE of one payload with this Lua expression. */
   const restoring = (dump: string, instead: string) => (source: string) =>

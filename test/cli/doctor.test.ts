@@ -12,6 +12,7 @@ import {
   startReplicatedRedis,
 } from "../../packages/dev/testing/node/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { createCron } from "../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { serve } from "../support/serve.ts";
 import { startTcpProxy } from "../support/tcp-proxy.ts";
@@ -61,6 +62,18 @@ onRealEngine("holdfast doctor over REST", (f) => {
     expect([freeRequests, Math.round(Number(handOverRequests))]).toEqual([2, 3]);
     expect(checks.cost?.data?.freeCommands).toBeGreaterThan(5);
     expect(await f.gateway.command("DBSIZE")).toBe(0);
+  });
+
+  it("leaves the application's list of jobs as it was, also in the longest namespace", async () => {
+    const namespace = "n".repeat(64);
+    const cron = createCron({ store: restStore({ url: f.gateway.url, token: TOKEN }), namespace });
+    await cron.run({ job: f.name(), occurrence: "first" }, () => {});
+    await cron.close();
+    const list = () => f.gateway.command("ZRANGE", `${namespace}:jobs:{all}:names`, "0", "-1");
+    const before = await list();
+    expect(before).not.toEqual([]);
+    expect((await examine({ rest: f.gateway.url }, "--namespace", namespace)).statuses.jobs).toBe("fine");
+    expect(await list()).toEqual(before);
   });
 
   it("counts billed commands like the server", async () => {
@@ -155,6 +168,14 @@ describe("holdfast doctor with problems", () => {
     });
   });
 
+  it("a used-up plan is not blamed on the token", async () => {
+    const error = "ERR This database has reached current Fixed plan limits.";
+    await using stopped = await serve((_, answer) => answer.writeHead(403).end(JSON.stringify({ error })));
+    const { checks, statuses } = await examine({ rest: stopped.url });
+    expect(checks.connection).toMatchObject({ severity: "error", cure: expect.stringContaining("plan") });
+    expect(Object.values(statuses)).not.toContain("not-allowed");
+  });
+
   it("a web page is reported as not being Redis", async () => {
     await using page = await serve((_, answer) => answer.end("<!doctype html>"));
     const { checks } = await examine({ rest: page.url });
@@ -246,6 +267,10 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
       eviction: "not-allowed",
       replicas: "not-allowed",
       list: "not-allowed",
+      "script-errors": "fine",
+      once: "fine",
+      "is-first": "fine",
+      jobs: "not-allowed",
     });
     expect(out).not.toMatch(/a-secret|documented|127\.0/);
   });

@@ -5,7 +5,7 @@ import type { Store } from "../../packages/sdk/core/index.ts";
 
 /** The most billed commands of `npm run verify`: a twentieth of a month of Upstash's free plan. */
 export const MAX_COMMANDS = 25_000;
-/** Set aside for `holdfast doctor`, which uses about 200, and for the clean-up's search, which uses at most 200. */
+/** Set aside for `holdfast doctor`, which uses about 300, and for the clean-up's search, which uses at most 200. */
 export const RESERVED_COMMANDS = 1000;
 /** What one try of a script counts as, with sending its source and deleting its keys. */
 const PER_SCRIPT = 15;

@@ -39,6 +39,8 @@ it("runs doctor and the contract within its limit, and leaves the database as it
   const { code, output } = await verify().ended;
   expect(code, output).toBe(0);
   expect(output).toContain("Locks work with this database.");
+  for (const check of ["once", "jobs", "is-first"])
+    expect(output).toMatch(new RegExp(`^${check} +fine `, "m"));
   expect(output).toMatch(/Tests +\d{2,} passed/);
   expect(output).not.toContain(TOKEN);
   expect(await keys()).toEqual(OWN_KEYS);

@@ -2,11 +2,13 @@ import type { Command } from "commander";
 import { listenToSignals } from "../child/signals.ts";
 import { type ConnectOptions, openDatabase } from "../connect.ts";
 import { commands, hashing, keyLocking, listing, scripts } from "../doctor/checks/commands.ts";
+import { firstDuplicate, jobDuplicate, onceDuplicate } from "../doctor/checks/duplicates.ts";
 import { cost, handOver } from "../doctor/checks/hand-over.ts";
 import { lifetimes } from "../doctor/checks/lifetimes.ts";
 import { requestSize, scriptLimit } from "../doctor/checks/limits.ts";
 import { replicas, slots } from "../doctor/checks/nodes.ts";
 import { readRegions } from "../doctor/checks/read-regions.ts";
+import { scriptErrors } from "../doctor/checks/script-errors.ts";
 import { scriptMemory } from "../doctor/checks/script-memory.ts";
 import { clock, connection, eviction } from "../doctor/checks/server.ts";
 import { channels, wakeUps } from "../doctor/checks/wake-ups.ts";
@@ -23,6 +25,7 @@ const CHECKS: readonly Check[] = [
   connection,
   scripts,
   commands,
+  scriptErrors,
   lifetimes,
   hashing,
   channels,
@@ -38,6 +41,9 @@ const CHECKS: readonly Check[] = [
   scriptLimit,
   wakeUps,
   handOver,
+  onceDuplicate,
+  jobDuplicate,
+  firstDuplicate,
   cost,
 ];
 
@@ -47,7 +53,7 @@ interface DoctorOptions extends ConnectOptions {
 }
 
 const EXAMPLES = `
-It takes a few seconds, at most 20, and about 70 requests (200 billed commands). It deletes everything that it writes, and
+It takes a few seconds, at most 20, and about 100 requests (300 billed commands). It deletes everything that it writes, and
 the report holds no token, password or address. Exit code 0: locks work here; 1: something has to be changed.
 
 Examples:

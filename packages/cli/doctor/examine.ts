@@ -69,8 +69,10 @@ export async function examine(
   try {
     if (first) await examineOne(first);
     if (first && findings.get(first)?.status === "unknown") checkMs = SILENT_CHECK_MS;
-    await Promise.all(others.filter(({ alone }) => !alone).map(examineOne));
-    for (const check of others.filter(({ alone }) => alone)) await examineOne(check);
+    const isConnected = first && findings.get(first)?.status === "fine";
+    const possible = others.filter(({ needsConnection }) => isConnected || !needsConnection);
+    await Promise.all(possible.filter(({ alone }) => !alone).map(examineOne));
+    for (const check of possible.filter(({ alone }) => alone)) await examineOne(check);
   } finally {
     keysLeft = await workspace.clear();
     clearInterval(awake);

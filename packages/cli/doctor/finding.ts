@@ -1,4 +1,5 @@
 import type { Store } from "@holdfast/sdk";
+import { findRefusalReason } from "@holdfast/sdk/internal";
 import type { Database } from "./database.ts";
 
 /**
@@ -36,8 +37,14 @@ export function problem(severity: Severity, found: string, cure: string, data?: 
   return { status: "problem", severity, found, cure, ...(data && { data }) };
 }
 
+/** Whether the plan or its budget is used up. Upstash may say so with the HTTP status of a wrong token. */
+function isUsedUp(error: string): boolean {
+  return findRefusalReason(error.replace(/^HTTP \d+: /, "")) === "quota";
+}
+
 /** Classifies an error. Servers use different texts, also inside scripts. */
 export function classifyRefusal(error: string): "not-allowed" | "not-supported" | "unknown" {
+  if (isUsedUp(error)) return "unknown";
   if (/NOPERM|NOAUTH|WRONGPASS|Unauthorized|^HTTP 40[13]|ACL failure|user executing the script/i.test(error))
     return "not-allowed";
   if (/unknown .*command|not (?:available|supported|implemented)|unsupported|no such command/i.test(error))
@@ -54,6 +61,8 @@ export function refused(
   effect = "",
 ): Finding {
   const status = classifyRefusal(error);
+  if (isUsedUp(error))
+    return { status, severity, found: error, cure: "Change the plan or raise its budget." };
   const advice = (status === "not-allowed" && missingRight(error, namespace)) || cures[status];
   const cure = [advice, effect].filter(Boolean).join(" ");
   return { status, severity, found: error, ...(cure && { cure }) };
@@ -101,6 +110,8 @@ export interface Check {
   readonly alone?: true;
   /** True if locks also work without it. */
   readonly optional?: true;
+  /** True if it is left out when the connection has failed, since its result would only mislead. */
+  readonly needsConnection?: true;
   /** An error makes the result `unknown`. */
   run(context: Context): Promise<Finding>;
 }

@@ -1,8 +1,8 @@
 import { type Check, success } from "../finding.ts";
 
 /**
- * Locks are safe with read regions and replicas, but the application's own reads under a lock may be stale. Neither the
- * regions of a database nor the application's client can be seen from here, so the report always says what to do.
+ * Locks are safe with replicas, but the application's own reads under a lock may be stale. Neither the
+ * replicas of a database nor the application's client can be seen from here, so the report always says what to do.
  */
 export const readRegions: Check = {
   id: "read-regions",
@@ -11,8 +11,8 @@ export const readRegions: Check = {
     const found = "locks use the primary; your own reads under a lock may come from a replica that is behind";
     const cure =
       database.over === "REST"
-        ? "If the database has read regions, use locks.update, or read with the @upstash/redis client that you gave to upstashStore(redis)."
-        : "If the database has read regions or replicas that answer reads, use locks.update, or read from the primary.";
+        ? "Use locks.update, or read with the @upstash/redis client that you gave to upstashStore(redis)."
+        : "Use locks.update, or read from the primary.";
     return { ...success(found), cure };
   },
 };

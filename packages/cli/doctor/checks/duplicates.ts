@@ -1,0 +1,83 @@
+import { HoldfastError, type Store } from "@holdfast/sdk";
+import { createCron } from "@holdfast/sdk/cron";
+import { isFirst } from "@holdfast/sdk/first";
+import { createOnce } from "@holdfast/sdk/once";
+import { type Check, type Context, type Finding, problem, success } from "../finding.ts";
+
+/** Short, so that the keys expire soon if they cannot be deleted. */
+const TIMES = { keepForMs: 60_000, lockAtMostForMs: 10_000 };
+
+/** Delivers the same work at each call, with a new client, as another server would. */
+type Deliver = (context: Context, store: Store, work: () => void) => Promise<unknown>;
+
+export const onceDuplicate = checkDuplicate(
+  "once",
+  "once",
+  ({ namespace, name, keep, signal }, store, work) =>
+    createOnce({ store, namespace, waitUntil: keep })(name("once"), work, { ...TIMES, signal }),
+);
+
+export const jobDuplicate = checkDuplicate(
+  "jobs",
+  "a job",
+  ({ namespace, name, keep, signal }, store, work) => {
+    const job = { ...TIMES, job: name("job"), occurrence: "only", signal };
+    return createCron({ store, namespace, waitUntil: keep }).run(job, work);
+  },
+);
+
+export const firstDuplicate = checkDuplicate("is-first", "isFirst", async (context, store, work) => {
+  const { namespace, name, signal } = context;
+  if (await isFirst(name("first"), { forMs: TIMES.keepForMs, store, namespace, signal })) work();
+});
+
+/** Whether two deliveries run the work once. Locks can work on a server on which that fails. */
+function checkDuplicate(id: string, feature: string, deliver: Deliver): Check {
+  return {
+    id,
+    optional: true,
+    needsConnection: true,
+    async run(context) {
+      const store = await newSeparateStore(context);
+      let runs = 0;
+      const work = () => void runs++;
+      try {
+        await deliver(context, store, work);
+        await deliver(context, store, work);
+      } catch (error) {
+        if (!(error instanceof HoldfastError)) throw error;
+        return describeFailure(context, feature, error);
+      }
+      if (runs === 1) return success(`${feature} skips a duplicate`);
+      return problem(
+        "error",
+        `with ${feature}, two deliveries ran the work ${runs} times`,
+        `Do not rely on ${feature} with this database. Use Redis 6.2 or newer, or Valkey.`,
+      );
+    },
+  };
+}
+
+/**
+ * Returns a store that gives each key a prefix within the namespace. A job adds itself to the list of all jobs, and the
+ * clean-up deletes each key that was used. That must not be the application's list.
+ */
+async function newSeparateStore({ namespace, name, newStore }: Context): Promise<Store> {
+  const store = await newStore();
+  const separate = (key: string) => `${namespace}:${name("runs")}:${key}`;
+  return {
+    ...store,
+    run: (script, keys, args, options) => store.run(script, keys.map(separate), args, options),
+  };
+}
+
+function describeFailure({ database }: Context, feature: string, error: HoldfastError): Finding {
+  if (error.code !== "unauthorized")
+    return { status: "unknown", severity: "error", found: database.clean(error.message) };
+  return {
+    status: "not-allowed",
+    severity: "warning",
+    found: `${feature} was not checked, since the token or user lacks a right`,
+    cure: `To use ${feature}, allow what docs/guides/stores.md and docs/guides/cron.md list.`,
+  };
+}
