@@ -1,4 +1,4 @@
-// A database with read regions answers a read from a replica, which may be behind. Each reply has a sync token, and a
+// A paid database can answer a read from a replica, which may be behind. Each reply has a sync token, and a
 // request that sends it back sees at least the state of that reply. So the reply that grants a lock lets the client's
 // next reads see what the holder before it wrote.
 

@@ -26,7 +26,7 @@ export type UpstashStoreOptions = StoreTiming;
  * Replies are read as the server sent them, with any options of the client. Waiters are notified over an event stream
  * with the same URL and token. If the client has its own requester (`new Redis({ request })`), they poll.
  *
- * On a database with read regions, a holder that reads with this client sees what the holder before it wrote, unless the
+ * Even if a replica answers, a holder that reads with this client sees what the holder before it wrote, unless the
  * client has `readYourWrites: false`. For that, a waiter confirms even a short lease, which costs it a round trip.
  *
  * The client's own `signal` does not abort requests of locks, because releases must get through.
