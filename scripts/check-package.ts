@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** What the code and the types of `npm install holdfast` may take on the disk. */
-const MAX_BYTES = 5_655_000;
+const MAX_BYTES = 5_500_000;
 /** The same for the manual and its examples. */
 const MAX_MANUAL_BYTES = 1_100_000;
 

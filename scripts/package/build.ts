@@ -6,6 +6,7 @@ import { type OutputOptions, type Plugin, rolldown } from "rolldown";
 import { minifySync } from "rolldown/utils";
 import { build as viteBuild } from "vite";
 import { writeScripts } from "../lua/generate.ts";
+import { builtSdk } from "./built-sdk.ts";
 import { compiledAtLoad } from "./compiled-at-load.ts";
 import { NOT_USERS_CODE, writeDeclarations } from "./declarations.ts";
 import {
@@ -87,7 +88,7 @@ mkdirSync(DIST, { recursive: true });
 // A build without types leaves those of an earlier one.
 for (const entry of readdirSync(DIST)) if (/\.c?js$|^node_modules$/.test(entry)) rmSync(join(DIST, entry));
 await Promise.all([
-  bundle("esm", sourcesOf(everywhere), "neutral"),
+  bundle("esm", { ...sourcesOf(everywhere), internal: "sdk/internal.ts" }, "neutral"),
   // Apart from the others, since bundled libraries for Node bring imports of its modules into shared files.
   bundle("esm", { ...sourcesOf([...FOR_NODE]), ...PROGRAMS }, "node"),
   bundle("cjs", sourcesOf(cjs), "node"),
@@ -111,7 +112,8 @@ async function bundle(
   output: OutputOptions = {},
 ): Promise<void> {
   const extension = format === "esm" ? "js" : "cjs";
-  const installed = platform === "neutral" || format === "cjs" ? USERS_OWN : USERS_OWN_WITH_PROGRAMS;
+  const hasPrograms = platform === "node" && format === "esm";
+  const installed = hasPrograms ? USERS_OWN_WITH_PROGRAMS : USERS_OWN;
   const build = await rolldown({
     input: Object.fromEntries(
       Object.entries(sources).map(([name, source]) => [name, join(PACKAGES, source)]),
@@ -124,6 +126,7 @@ async function bundle(
     plugins: [
       installed.includes("zod") && usersZod,
       platform === "neutral" && compiledAtLoad,
+      hasPrograms && builtSdk,
       ownVersion,
       oneLanguage,
       notices.plugin,
