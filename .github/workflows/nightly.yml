@@ -1,5 +1,5 @@
-# What takes too long for a merge, or must not stop one: all mutants, seeds that have never run, and the tests in real
-# time without a second try. Each failure prints the seed that repeats it.
+# What takes too long for a merge, or must not stop one: all mutants, seeds that have never run, the tests in real
+# time without a second try, and the audit of the bundled libraries. A failed test prints the seed that repeats it.
 name: nightly
 on:
   schedule:
@@ -13,6 +13,13 @@ jobs:
     with:
       no-second-try: true
       property-seed: ${{ github.run_number }}
+  audit:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: npx --yes "$(jq --raw-output .packageManager package.json)" audit --prod --filter "./packages/*"
   simulate:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
