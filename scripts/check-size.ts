@@ -31,7 +31,7 @@ async function checkPage(): Promise<void> {
   const together = {
     what: "all together",
     program: imports.map(({ program }) => program).join(""),
-    kB: /^\| All of these together \| \| (\d+) kB \|$/m.exec(page)?.[1],
+    kB: /^\| [^|]+ \| \| (\d+) kB \|$/m.exec(page)?.[1],
   };
   const rows = [...imports, together];
   if (together.kB === undefined || rows.length !== page.match(/kB \|$/gm)?.length)
