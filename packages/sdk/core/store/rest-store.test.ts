@@ -80,7 +80,6 @@ describe("restStore", () => {
     it.each([
       "ERR This database has reached current Fixed plan limits.",
       "ERR This database has been suspended for exceeding the defined budget limit.",
-      "Your database has been temporarily rate-limited",
       "ERR max requests limit exceeded. Limit: 500000, Usage: 500000.",
     ])("reports a used-up plan in the server's words: %s", async (error) => {
       const { run } = storeOver([() => Response.json({ error }, { status })]);
@@ -89,11 +88,28 @@ describe("restStore", () => {
     });
   });
 
-  it.each([400, 401, 403, 413, 429, 503])("keeps the words of HTTP %i, without secrets", async (status) => {
+  it.each([400, 401, 403, 413, 429])("keeps the words of HTTP %i, without secrets", async (status) => {
     const line = "OOM ask support about Bearer secret-token and 'argument'";
     const { run } = storeOver([() => Response.json({ error: line }, { status })]);
     const { error } = (await run()) as { error: Error };
     expect(error.message).toContain("OOM ask support about Bearer … and …");
+  });
+
+  it("does not quote the 502 of a proxy", async () => {
+    const error = "cannot connect to redis://default:hunter2pw@db.internal:6379";
+    const { run } = storeOver([() => Response.json({ error }, { status: 502 })]);
+    expect(await run()).toMatchObject({ error: { message: expect.not.stringContaining("hunter2pw") } });
+  });
+
+  it("takes a temporary rate limit for an outage, and waits as it asks", async () => {
+    const error = "Your database has been temporarily rate-limited";
+    const { run, retries } = storeOver([
+      () => Response.json({ error }, { status: 429, headers: { "retry-after": "1" } }),
+    ]);
+    expect(await run()).toMatchObject({
+      error: { code: "unavailable", message: expect.stringContaining(error) },
+    });
+    expect(retries[0]).toMatchObject({ delayMs: 1000 });
   });
 
   it("respects Retry-After in seconds and as a date", async () => {

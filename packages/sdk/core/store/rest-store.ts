@@ -172,7 +172,8 @@ function decode(
     return [
       {
         retry: "status",
-        text: describe(),
+        // The 5xx of a proxy may name the address of its database, with the password.
+        text: status === 429 ? describe() : `HTTP ${status}`,
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       },
     ];

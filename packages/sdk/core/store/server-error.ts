@@ -87,13 +87,6 @@ const RULES: readonly Rule[] = [
     advice: "change the plan or raise its budget",
   },
   {
-    beginning: /^Your database has been temporarily rate-limited/,
-    code: "refused",
-    reason: "quota",
-    advice: "check the plan's limits and its budget",
-    retry: "status",
-  },
-  {
     beginning: /^max (request|single record) size/,
     code: "refused",
     reason: "too-large",
