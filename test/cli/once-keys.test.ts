@@ -71,6 +71,8 @@ describe.each([
     const headers = { authorization: "ann", "idempotency-key": key };
     await expect(handler(new Request("https://shop.test/", { method: "POST", headers }))).rejects.toThrow();
     expect((await run(["inspect", "--request", key], "ann")).out).toMatch(/STATE +interrupted.*409/);
+    const { out } = await run(["inspect", "--request", key, "--json"], "ann");
+    expect(out).toMatch(/"state": ?"remembered"/);
   });
 
   it("break forgets a key only with --forget", async () => {

@@ -2,11 +2,31 @@ import type { ExplainedKey } from "@holdfast/sdk/internal";
 import { moment, printable, span } from "./text.ts";
 
 /** A key of `once` in the output of `--json`, whose format is stable. */
-export function keyJson({ key, state, attempts, fence, error, result, ...times }: ExplainedKey): object {
+export function keyJson({
+  key,
+  state,
+  attempts,
+  fence,
+  error,
+  result,
+  retryStatus,
+  ...times
+}: ExplainedKey): object {
   const [startedAt, endedAt, keptUntil] = [times.startedAt, times.endedAt, times.keptUntil].map((ms) =>
     ms === null ? null : moment(ms),
   );
-  return { key, state, attempts, fence, startedAt, endedAt, keptUntil, error, result };
+  // Scripts read `remembered` as "does not run again", which also holds for a request that was cut off.
+  return {
+    key,
+    state: retryStatus === undefined ? state : "remembered",
+    attempts,
+    fence,
+    startedAt,
+    endedAt,
+    keptUntil,
+    error,
+    result,
+  };
 }
 
 /** One line for each thing that is known, since keys and errors are too long for columns. */
