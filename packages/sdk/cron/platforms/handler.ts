@@ -13,7 +13,7 @@ import type { Origin } from "../job/origin.ts";
 import type { Outcome } from "../job/outcome.ts";
 import { parseRun } from "../job/parse-run.ts";
 import type { JobContext } from "../job/requests.ts";
-import { abortBeforeLimit, type TimeLimit } from "./time-limit.ts";
+import { abortBeforeLimit, type TimeLimit, waitWithin } from "./time-limit.ts";
 
 // What the handlers of Cloudflare and Vercel share.
 
@@ -43,7 +43,8 @@ interface PlatformOptions {
   readonly whenRunning?: "skip" | "wait";
   /**
    * How long `queue` and `wait` wait. 0 to 2,147,483,647 ms. Default: until the next time of the schedule, and at most
-   * half of the platform's time limit, or a minute if you set `lockAtMostForMs`. If you set either option, keep their
+   * half of the platform's time limit (up to 85 % of one that is shorter than usual),
+   * or a minute if you set `lockAtMostForMs`. If you set either option, keep their
    * sum below that limit.
    */
   readonly waitMs?: number;
@@ -138,9 +139,9 @@ export function createHandler(
   if (typeof fn !== "function")
     throw invalid(`${maker} needs a name and a function: ${maker}("report", fn).`);
   const given = checkOptions(maker, options);
-  // With a wait of its own, the app may have another limit.
-  const usualLimit =
-    given.waitMs === undefined ? { ms: usualLimitMs, setting: "lockAtMostForMs" } : undefined;
+  // With times of its own, the app has chosen its limit.
+  const hasOwnTimes = given.lockAtMostForMs !== undefined || given.waitMs !== undefined;
+  const usualLimit = { ms: usualLimitMs, setting: "lockAtMostForMs" };
   const defaults = {
     // Neither platform can be relied on to deliver again, so a delivery that gave way would be lost.
     overlap: "queue",
@@ -154,7 +155,7 @@ export function createHandler(
 
   return async ({ client, run, origin, giveUp, knownLimit }, work) => {
     const context = createContext(maker, client, options);
-    const timeLimit = given.lockAtMostForMs === undefined ? (knownLimit ?? usualLimit) : undefined;
+    const timeLimit = hasOwnTimes ? undefined : (knownLimit ?? usualLimit);
     const limit = abortBeforeLimit(context.clock, timeLimit, given.signal);
     const { signal, stop } = abortedBy(limit.signal, giveUp);
     // A prefix such as `CRON_TZ=` replaces the platform's time zone, as the option `timeZone` does.
@@ -162,8 +163,7 @@ export function createHandler(
     const call: CronRunOptions = {
       job,
       ...defaults,
-      // After a longer wait, a run that takes as long as the one before it would not end within the limit.
-      ...(timeLimit && { waitMs: Math.floor(timeLimit.ms / 2) }),
+      ...(timeLimit && { waitMs: waitWithin(timeLimit, usualLimitMs) }),
       ...run,
       ...zone,
       ...given,

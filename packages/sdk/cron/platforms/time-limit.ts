@@ -7,11 +7,22 @@ const STOP_MS = 5000;
 /** A function with a short limit needs most of it for its work. */
 const MAX_STOP_SHARE = 0.1;
 
+/** A wait ends before the abort, so that its delivery is answered with the reason. */
+const MAX_WAIT_SHARE = 0.85;
+
 /** When the platform ends a delivery. */
 export interface TimeLimit {
   readonly ms: number;
   /** The setting that gives the work more time. */
   readonly setting: string;
+}
+
+/**
+ * How long a delivery waits for another run. After half of the limit, a run that takes as long as the one before it would
+ * not end in time. A short limit does not halve the wait, since a delivery that gives up is lost.
+ */
+export function waitWithin({ ms }: TimeLimit, usualLimitMs: number): number {
+  return Math.floor(Math.min(Math.max(ms, usualLimitMs) / 2, ms * MAX_WAIT_SHARE));
 }
 
 /**

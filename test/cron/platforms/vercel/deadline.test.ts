@@ -16,7 +16,6 @@ it.each<[string | undefined, CronHandlerOptions, number, string]>([
   ["2027-01-01T03:13:20Z", {}, 795, "maxDuration"],
   ["2027-01-01T03:02:00.001Z", {}, 115, "maxDuration"],
   ["2027-01-01T03:00:10Z", {}, 9, "maxDuration"],
-  ["2027-01-01T03:02:00Z", { waitMs: 1000 }, 115, "maxDuration"],
   ["2027-01-01T03:00:10Z", { lockAtMostForMs: 20_000 }, 20, "LockLostError"],
   ["2027-01-01T02:00:00Z", {}, 295, "lockAtMostForMs"],
   ["soon", {}, 295, "lockAtMostForMs"],
@@ -37,4 +36,21 @@ it.each<[string | undefined, CronHandlerOptions, number, string]>([
   await answer;
   expect(((await abortedAt) - began) / 1000).toBeCloseTo(seconds, 0);
   expect(String(signal.reason)).toContain(text);
+});
+
+it.each<[CronHandlerOptions, number]>([
+  [{}, 7000],
+  [{ waitMs: 9900 }, 9500],
+])("with ten seconds and %j, work of %i ms succeeds for its duplicate too", async (options, workMs) => {
+  const work = vi.fn(async ({ signal }: { signal: AbortSignal }) => {
+    await new Promise((resolve) => setTimeout(resolve, workMs));
+    signal.throwIfAborted();
+  });
+  const route = vercelCron("report", work, { ...options, env, store: memoryStore() });
+  vi.stubGlobal(Symbol.for("@vercel/request-context"), { get: () => ({ deadline: "2027-01-01T03:00:10Z" }) });
+  const answers = [1, 2].map(() => route(new Request("https://app.example/cron", { headers })));
+  await vi.waitFor(() => expect(work).toHaveBeenCalled(), { interval: 1, timeout: 30_000 });
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(await Promise.all(answers)).toMatchObject([{ status: 200 }, { status: 200 }]);
+  expect(work).toHaveBeenCalledOnce();
 });

@@ -22,7 +22,7 @@ import { watchNext } from "./watch-next.ts";
  * that says why.
  *
  * `run.signal` aborts up to 5 seconds before the function's deadline, unless you set `lockAtMostForMs` (default 30
- * minutes). If Vercel names no deadline, 5 minutes are assumed, unless you set `waitMs`.
+ * minutes) or `waitMs`. If Vercel names no deadline, 5 minutes are assumed.
  * The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
  * daily job under `crons`, and 2 for the others there.
  *
