@@ -1,5 +1,5 @@
--- Reads the replies of `redis.pcall`. Upstash has a Lua engine of its own, and does not document the form of an
--- error there. So ask whether a command has succeeded: a reply without `err` may still be a failure.
+-- Reads the replies of `redis.pcall`. Upstash has a Lua engine of its own, and does not document the form
+-- of an error there. So ask whether a command has succeeded: a reply without `err` may still be a failure.
 
 local Reply = {}
 
