@@ -23,9 +23,10 @@ it("the README's comparison has the figures of the benchmarks", () => {
     measured("bench: size", row).flat(),
   );
   const expected = [
-    busy.map(([, requests]) => requests),
+    busy.map(([, requests = 0]) => Math.round(requests)),
+    busy.map(([roundTrips]) => roundTrips),
     measured("RTT 50 ms", "a free lock").map(([, , billed]) => billed),
-    sizes.map((bytes) => bytes / 1000),
+    sizes.map((bytes) => Math.round(bytes / 1000)),
   ];
-  expect(stated).toEqual(expected.map((row) => row.map((figure) => Math.round(Number(figure)))));
+  expect(stated).toEqual(expected);
 });
