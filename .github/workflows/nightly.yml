@@ -19,7 +19,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: npx --yes "$(jq --raw-output .packageManager package.json)" audit --prod --filter "./packages/*"
+      - run: npx --yes "$(node --print 'require("./package.json").packageManager')" audit --prod --filter "./packages/*"
   simulate:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
