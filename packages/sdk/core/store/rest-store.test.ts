@@ -95,11 +95,14 @@ describe("restStore", () => {
     expect(error.message).toContain("OOM ask support about Bearer … and …");
   });
 
-  it("does not quote the 502 of a proxy", async () => {
-    const error = "cannot connect to redis://default:hunter2pw@db.internal:6379";
-    const { run } = storeOver([() => Response.json({ error }, { status: 502 })]);
-    expect(await run()).toMatchObject({ error: { message: expect.not.stringContaining("hunter2pw") } });
-  });
+  it.each([401, 403, 413, 429, 502])(
+    "does not quote a password in the HTTP %i of a proxy",
+    async (status) => {
+      const error = "cannot connect to redis://default:hunter2pw@db.internal:6379";
+      const { run } = storeOver([() => Response.json({ error }, { status })]);
+      expect(await run()).toMatchObject({ error: { message: expect.not.stringContaining("hunter2pw") } });
+    },
+  );
 
   it("takes a temporary rate limit for an outage, and waits as it asks", async () => {
     const error = "Your database has been temporarily rate-limited";

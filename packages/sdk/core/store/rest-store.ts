@@ -166,14 +166,18 @@ function decode(
   const line = first && "error" in first ? first.error : "";
   if (replies && line && isQuotaError(line)) return replies;
   // Only the protocol's error is quoted. Any other body may be the page of a proxy, which can repeat the request.
-  const describe = () => `HTTP ${status}${line && ` (${redact(line, [token, ...commands.flat()])})`}`;
+  // A proxy's own error may name the address of its database, with the password.
+  const isQuoted =
+    line !== "" &&
+    status < 500 &&
+    !line.split(" ").some((word) => word.includes("://") && word.includes("@"));
+  const describe = () => `HTTP ${status}${isQuoted ? ` (${redact(line, [token, ...commands.flat()])})` : ""}`;
   if (status === 413) return [{ error: `ERR max request size exceeded: ${describe()}` }];
   if (status === 429 || status >= 500)
     return [
       {
         retry: "status",
-        // The 5xx of a proxy may name the address of its database, with the password.
-        text: status === 429 ? describe() : `HTTP ${status}`,
+        text: describe(),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       },
     ];
