@@ -43,7 +43,7 @@ interface PlatformOptions {
   readonly whenRunning?: "skip" | "wait";
   /**
    * How long `queue` and `wait` wait. 0 to 2,147,483,647 ms. Default: until the next time of the schedule, and at most
-   * half of the platform's time limit (up to 85 % of one that is shorter than usual),
+   * half of the platform's time limit (nearly all of one below 2.5 minutes),
    * or a minute if you set `lockAtMostForMs`. If you set either option, keep their
    * sum below that limit.
    */

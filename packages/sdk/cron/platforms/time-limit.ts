@@ -2,13 +2,8 @@ import { abortedBy } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
 
-/** For the function to stop, and for its end to be recorded. */
-const STOP_MS = 5000;
-/** A function with a short limit needs most of it for its work. */
-const MAX_STOP_SHARE = 0.1;
-
-/** A wait ends before the abort, so that its delivery is answered with the reason. */
-const MAX_WAIT_SHARE = 0.85;
+/** For the function to stop, and for its end to be recorded. A short limit is needed almost whole for the work. */
+const stopMs = (limitMs: number) => Math.min(5000, limitMs / 60);
 
 /** When the platform ends a delivery. */
 export interface TimeLimit {
@@ -19,10 +14,11 @@ export interface TimeLimit {
 
 /**
  * How long a delivery waits for another run. After half of the limit, a run that takes as long as the one before it would
- * not end in time. A short limit does not halve the wait, since a delivery that gives up is lost.
+ * not end in time. A short limit does not halve the wait, since a delivery that gives up is lost. It ends just
+ * before the abort, so that no run begins then.
  */
 export function waitWithin({ ms }: TimeLimit, usualLimitMs: number): number {
-  return Math.floor(Math.min(Math.max(ms, usualLimitMs) / 2, ms * MAX_WAIT_SHARE));
+  return Math.floor(Math.min(Math.max(ms, usualLimitMs) / 2, ms - 2 * stopMs(ms)));
 }
 
 /**
@@ -40,7 +36,7 @@ export function abortBeforeLimit(
   const message =
     `the platform is about to end this delivery, after ${limit.ms} ms. Shorten the work, or if the platform allows ` +
     `more time, raise ${limit.setting}.`;
-  sleep(clock, limit.ms - Math.min(STOP_MS, limit.ms * MAX_STOP_SHARE), stopped.signal).then(
+  sleep(clock, limit.ms - stopMs(limit.ms), stopped.signal).then(
     () => timeUp.abort(new HoldfastError("timeout", message)),
     () => {},
   );

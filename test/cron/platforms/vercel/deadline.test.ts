@@ -14,13 +14,13 @@ afterEach(() => void vi.useRealTimers().unstubAllGlobals().restoreAllMocks());
 
 it.each<[string | undefined, CronHandlerOptions, number, string]>([
   ["2027-01-01T03:13:20Z", {}, 795, "maxDuration"],
-  ["2027-01-01T03:02:00.001Z", {}, 115, "maxDuration"],
-  ["2027-01-01T03:00:10Z", {}, 9, "maxDuration"],
+  ["2027-01-01T03:02:00.001Z", {}, 118, "maxDuration"],
+  ["2027-01-01T03:00:10Z", {}, 9.8, "maxDuration"],
   ["2027-01-01T03:00:10Z", { lockAtMostForMs: 20_000 }, 20, "LockLostError"],
   ["2027-01-01T02:00:00Z", {}, 295, "lockAtMostForMs"],
   ["soon", {}, 295, "lockAtMostForMs"],
   [undefined, {}, 295, "lockAtMostForMs"],
-])("with the deadline %s and %j, the signal aborts after %i s", async (deadline, options, seconds, text) => {
+])("with the deadline %s and %j, the signal aborts after %d s", async (deadline, options, seconds, text) => {
   const began = Date.now();
   const started = Promise.withResolvers<AbortSignal>();
   const work = ({ signal }: { signal: AbortSignal }) => {
@@ -39,8 +39,8 @@ it.each<[string | undefined, CronHandlerOptions, number, string]>([
 });
 
 it.each<[CronHandlerOptions, number]>([
-  [{}, 7000],
-  [{ waitMs: 9900 }, 9500],
+  [{}, 9300],
+  [{ waitMs: 9990 }, 9900],
 ])("with ten seconds and %j, work of %i ms succeeds for its duplicate too", async (options, workMs) => {
   const work = vi.fn(async ({ signal }: { signal: AbortSignal }) => {
     await new Promise((resolve) => setTimeout(resolve, workMs));
