@@ -193,8 +193,11 @@ export function serverError(script: string, line: string, sent?: readonly string
     );
   }
   const { match, rest, code, reason, advice, retry } = rule;
-  const words = sent ? match + redact(rest, sent) : match;
-  const message = advice ? `${failed} (${words}): ${advice}.` : `${failed} (NOPERM): ${missingRight(line)}.`;
+  // The code stays alone in its brackets, where other copies of this package look for it.
+  const words = sent && rest ? ` The server said "${match}${redact(rest, sent)}".` : "";
+  const message = advice
+    ? `${failed} (${match}): ${advice}.${words}`
+    : `${failed} (NOPERM): ${missingRight(line)}.`;
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
   // Upstash refuses a reply that is too large in the same words as a request, but after the script has run.
   if (retry === "status" || reason === "too-large") return new UnacknowledgedError(code, message, { reason });
