@@ -53,6 +53,8 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
   }
   // It would link the Lua and build the package of the release.
   writeFileSync(join(folder, "test/support/prepare-group.ts"), "export default () => {};\n");
+  // It would install the libraries of the release over today's.
+  writeFileSync(join(folder, "scripts/setup.mjs"), "");
   rmSync(join(folder, "node_modules"));
   symlinkSync(RELEASED_LIBRARIES, join(folder, "packages/node_modules"));
   for (const owner of [".", "test", ...globSync("examples/*/", { cwd: folder })]) {
