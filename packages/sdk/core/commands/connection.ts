@@ -27,7 +27,7 @@ export interface Connection<Commands extends LeaseCommands = LockCommands> {
    * stored, and returns their claims: `close()` gives those functions their time, and releases their leases itself. With
    * `sparesWork`, it spares those of all running functions.
    */
-  readonly closable?: ((revokeIdle: (sparesWork: boolean) => readonly Claim[]) => void) | undefined;
+  readonly closable?: ((revokeIdle: (sparesWork?: boolean) => readonly Claim[]) => void) | undefined;
   /** @internal Called when the JSON of a lease is taken. A connection that releases leases itself must leave this one. */
   readonly onHandOver?:
     | ((lease: { readonly names: readonly string[]; readonly claim: Claim }) => void)
