@@ -95,19 +95,18 @@ describe("restStore", () => {
     expect(error.message).toContain("OOM ask support about Bearer … and …");
   });
 
-  it.each([401, 403, 413, 429, 502])(
-    "does not quote a password in the HTTP %i of a proxy",
-    async (status) => {
-      const error = "cannot connect to redis://default:hunter2pw@db.internal:6379";
+  describe.each([200, 400, 401, 403, 413, 429, 502])("in the HTTP %i of a proxy", (status) => {
+    it.each(["cannot connect to", "WRONGPASS for"])("does not quote the password after %s", async (words) => {
+      const error = `${words} redis://default:hunter2pw@db.internal:6379`;
       const { run } = storeOver([() => Response.json({ error }, { status })]);
       expect(await run()).toMatchObject({ error: { message: expect.not.stringContaining("hunter2pw") } });
-    },
-  );
+    });
+  });
 
-  it("takes a temporary rate limit for an outage, and waits as it asks", async () => {
+  it.each([200, 400, 403, 429])("waits out a temporary rate limit with HTTP %i", async (status) => {
     const error = "Your database has been temporarily rate-limited";
     const { run, retries } = storeOver([
-      () => Response.json({ error }, { status: 429, headers: { "retry-after": "1" } }),
+      () => Response.json({ error }, { status, headers: { "retry-after": "1" } }),
     ]);
     expect(await run()).toMatchObject({
       error: { code: "unavailable", message: expect.stringContaining(error) },

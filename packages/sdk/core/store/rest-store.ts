@@ -14,10 +14,10 @@ import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
 import { foundNoDatabase, notConfigured } from "./not-configured.ts";
-import { redact, withoutToken } from "./redact.ts";
+import { withoutToken } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
-import { isQuotaError } from "./server-error.ts";
+import { isQuotaError, serverWords } from "./server-error.ts";
 import type { Store } from "./store.ts";
 import { traitsOf } from "./traits.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./variables.ts";
@@ -148,6 +148,8 @@ function storeAt(
 
 /** The errors of Upstash if the URL has a path, which it takes for the beginning of the command. */
 const PATH_AS_COMMAND = /^ERR (unknown command (?!.?eval)|wrong number of arguments|failed to parse)/i;
+/** Upstash does not document the status of this error. */
+const RATE_LIMITED = /^(ERR )?Your database has been temporarily rate-limited/;
 
 /**
  * Returns the reply to each command, or a single outcome if the whole request was refused. `hasPath`: whether the URL
@@ -166,14 +168,11 @@ function decode(
   const line = first && "error" in first ? first.error : "";
   if (replies && line && isQuotaError(line)) return replies;
   // Only the protocol's error is quoted. Any other body may be the page of a proxy, which can repeat the request.
-  // A proxy's own error may name the address of its database, with the password.
-  const isQuoted =
-    line !== "" &&
-    status < 500 &&
-    !line.split(" ").some((word) => word.includes("://") && word.includes("@"));
-  const describe = () => `HTTP ${status}${isQuoted ? ` (${redact(line, [token, ...commands.flat()])})` : ""}`;
+  const isQuoted = line !== "" && status < 500;
+  const describe = () =>
+    `HTTP ${status}${isQuoted ? ` (${serverWords(line, [token, ...commands.flat()])})` : ""}`;
   if (status === 413) return [{ error: `ERR max request size exceeded: ${describe()}` }];
-  if (status === 429 || status >= 500)
+  if (status === 429 || status >= 500 || RATE_LIMITED.test(line))
     return [
       {
         retry: "status",

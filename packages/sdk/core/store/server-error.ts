@@ -176,6 +176,14 @@ function missingRight(line: string): string {
   return `the token or user has no right to ${(kind === "command" && name) || `a ${kind}`}; use one with full access, or the ACL of docs/guides/stores.md`;
 }
 
+/** What an error may quote of a server's line. A proxy may name the address of its database there, with the password. */
+export function serverWords(line: string, sent: readonly string[]): string {
+  const withoutLogin = line.replace(/\S+/g, (word) =>
+    word.includes("://") && word.includes("@") ? "…" : word,
+  );
+  return redact(withoutLogin, sent);
+}
+
 /**
  * Converts a server's error line to an error that says what to do and contains nothing that was sent.
  *
@@ -185,7 +193,7 @@ export function serverError(script: string, line: string, sent?: readonly string
   const failed = `the script "${script}" failed`;
   const rule = classify(line);
   if (!rule) {
-    const text = sent && redact(line.trim(), sent);
+    const text = sent && serverWords(line.trim(), sent);
     const what = text ? `the server said "${text}"` : "unknown error";
     return new HoldfastError(
       "unavailable",
@@ -194,7 +202,7 @@ export function serverError(script: string, line: string, sent?: readonly string
   }
   const { match, rest, code, reason, advice, retry } = rule;
   // The code stays alone in its brackets, where other copies of this package look for it.
-  const words = sent && rest ? ` The server said "${match}${redact(rest, sent)}".` : "";
+  const words = sent && rest ? ` The server said "${match}${serverWords(rest, sent)}".` : "";
   const message = advice
     ? `${failed} (${match}): ${advice}.${words}`
     : `${failed} (NOPERM): ${missingRight(line)}.`;
