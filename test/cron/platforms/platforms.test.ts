@@ -233,9 +233,13 @@ describe("a cron job", { timeout: 60_000 }, () => {
     const time = `${new Date(Date.now() - 60_000).toISOString().slice(0, 19)}Z`;
     const event = { time, resources: ["arn:aws:events:eu-central-1:123456789012:rule/report"] };
     const outcomes = await Promise.all([invoke(event), invoke(event)]);
-    // A delivery that meets the run fails, and Lambda repeats it.
+    outcomes.push(await invoke(event));
+    const repeated = { outcome: expect.stringMatching(/^(waited|skipped)$/) };
     expect(outcomes).toContainEqual(expect.objectContaining({ outcome: "ran" }));
-    expect(await invoke(event)).toMatchObject({ outcome: "skipped", why: "succeeded" });
+    expect(outcomes.filter((one) => (one as { outcome: string }).outcome !== "ran")).toMatchObject([
+      repeated,
+      repeated,
+    ]);
     expect(reports).toEqual([new Date(time).toISOString()]);
     expect((await cron().history("report")).map(({ host }) => host)).toContain("lambda");
   });
