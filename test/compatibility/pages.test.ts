@@ -38,8 +38,22 @@ function pagesOf(commit: string) {
     .filter(({ snippets }) => snippets.length > 0);
 }
 
+/** A page runs on an empty database, so the same examples in a later release would prove nothing more. */
+function changedPagesOfReleases() {
+  const seen = new Set<string>();
+  return RELEASES.map((commit) => ({
+    commit,
+    pages: pagesOf(commit).filter(({ snippets }) => {
+      const examples = JSON.stringify(snippets.map(({ language, code, note }) => [language, code, note]));
+      const isNew = !seen.has(examples);
+      seen.add(examples);
+      return isNew;
+    }),
+  })).filter(({ pages }) => pages.length > 0);
+}
+
 const reader = useReader();
-const releases = RELEASES.map((commit) => ({ commit, pages: pagesOf(commit) }));
+const releases = changedPagesOfReleases();
 let project: Awaited<ReturnType<typeof upgradedProject>>;
 
 beforeAll(async () => {

@@ -24,6 +24,9 @@ const readAll = (pattern: string | string[], cwd: string) =>
     .map((file) => readFileSync(join(cwd, file), "utf8"))
     .join("\n");
 
+/** For each program. Reading them starts a process for each command, so all releases share one reading. */
+const callsToday: Record<string, string[]> = {};
+
 const without = (all: Set<string>, others: Set<string>) => [...all].filter((line) => !others.has(line));
 
 async function openApiOf(module: string) {
@@ -67,7 +70,8 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
     "%s has every command and flag",
     async (file) => {
       const before = await callsInHelp(await buildProgram(commit, file));
-      const today = await callsInHelp(installed(file));
+      callsToday[file] ??= await callsInHelp(installed(file));
+      const today = callsToday[file];
       const gone: string[] = [];
       for (const call of before)
         if (!today.includes(call) && !(await accepts(installed(file), call))) gone.push(call);
