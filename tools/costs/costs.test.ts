@@ -56,8 +56,8 @@ describe("the costs of one lock in docs/concepts/costs.md", () => {
 
   it.each([
     ["Holdfast", holdfast, /A free lock, taken and released +\| +2 \| +(\d+) \|/],
-    ["@upstash/lock", upstashLock(), /(\d+)\D+`@upstash\/lock`/],
-    ["redlock", redlock, /(\d+)\D+redlock/],
+    ["@upstash/lock", upstashLock(), /^\|[^|]*@upstash\/lock[^|]*\| +(\d+) \|$/m],
+    ["redlock", redlock, /^\|[^|]*redlock[^|]*\| +(\d+) \|$/m],
   ])("%s", async (_name, { connect }, figure) => {
     /** Takes a free lock with a new client, as a function at the edge does, and releases it. */
     const lockOnce = async () => {
