@@ -9,7 +9,7 @@ import { bundleLibraries, CALLS, type EdgeLibrary, startEdgeWorker, UPSTASH_LOCK
 
 /** Time for a release in the background, and for the compiler's threads. */
 const SETTLE_MS = 100;
-const STARTS = 3;
+const STARTS_FOR_EACH_RUN = 2;
 
 /** workerd loads its modules while it starts, so the time to load one is what it adds to the start of this Worker. */
 const EMPTY: EdgeLibrary = { name: "empty", code: "export default { fetch: () => Response.json({}) };" };
@@ -23,8 +23,6 @@ interface Requests {
 
 /** Milliseconds for each request. */
 interface CpuTimes {
-  /** To compile and evaluate the module, before any request. */
-  readonly load: number;
   readonly first: number;
   readonly warm: number;
   readonly idle: number;
@@ -36,10 +34,11 @@ export async function workerCpu(bench: Bench, count: number): Promise<void> {
   const libraries = await bundleLibraries();
   const requests: Requests = { use: "locked", nextName: newName, count };
   await loadScripts(bench.network, libraries, requests);
+  const loadMs = await measureLoading(bench, libraries);
   await inTurns(bench.runs, libraries, async (library) => {
     const add = begin(bench, "CPU of a Worker's request with a free lock", library.name);
-    const { load, first, warm, idle } = await measure(bench.network, library, requests);
-    add("load", "ms", load);
+    const { first, warm, idle } = await measure(bench.network, library, requests);
+    add("load", "ms", loadMs(library.name));
     add("first", "ms", first);
     add("warm", "ms", warm);
     add("without a lock", "ms", idle);
@@ -54,16 +53,21 @@ export async function callCpu(bench: Bench, count: number): Promise<void> {
   let minute = Math.floor(Date.now() / 60_000) - libraries.length * (bench.runs + 1) * (2 * count + 1);
   const requests: Requests = { use: "call", nextName: () => String(++minute), count };
   await loadScripts(bench.network, libraries, requests);
+  const loadMs = await measureLoading(bench, libraries);
   for (let round = 0; round < bench.runs; round++) {
     const times = new Map<string, CpuTimes>();
     for (const library of libraries) times.set(library.name, await measure(bench.network, library, requests));
     const theirs = times.get(UPSTASH_LOCK) as CpuTimes;
-    for (const [name, { load, first, warm }] of times) {
+    for (const [name, { first, warm }] of times) {
       const add = begin(bench, "CPU of a Worker's request with one call", name);
-      add("load", "ms", load);
+      add("load", "ms", loadMs(name));
       add("first", "ms", first);
       add("warm", "ms", warm);
-      add("load and first, as a ratio", "times", (load + first) / (theirs.load + theirs.first));
+      add(
+        "load and first, as a ratio",
+        "times",
+        (loadMs(name) + first) / (loadMs(UPSTASH_LOCK) + theirs.first),
+      );
       add("first, as a ratio", "times", first / theirs.first);
       add("warm, as a ratio", "times", warm / theirs.warm);
     }
@@ -91,15 +95,20 @@ async function startMs(network: Network, library: EdgeLibrary): Promise<number> 
   return cpuMs(childProcesses().filter((pid) => !others.includes(pid)));
 }
 
-/** Compares the least of several starts, since a start varies by more than a small module takes. */
-export async function loadMs(network: Network, library: EdgeLibrary): Promise<number> {
-  const empty: number[] = [];
-  const loaded: number[] = [];
-  for (let i = 0; i < STARTS; i++) {
-    empty.push(await startMs(network, EMPTY));
-    loaded.push(await startMs(network, library));
-  }
-  return Math.min(...loaded) - Math.min(...empty);
+/**
+ * The milliseconds to compile and evaluate each module, by its name. A start varies by more than a small module takes, so
+ * this compares the fastest of many.
+ */
+export async function measureLoading(
+  { network, runs }: Bench,
+  libraries: readonly EdgeLibrary[],
+): Promise<(name: string) => number> {
+  const fastest = new Map<string, number>();
+  const fastestMs = (name: string) => fastest.get(name) ?? Number.POSITIVE_INFINITY;
+  await inTurns(runs * STARTS_FOR_EACH_RUN, [EMPTY, ...libraries], async (library) => {
+    fastest.set(library.name, Math.min(fastestMs(library.name), await startMs(network, library)));
+  });
+  return (name) => fastestMs(name) - fastestMs(EMPTY.name);
 }
 
 async function measure(
@@ -107,7 +116,6 @@ async function measure(
   library: EdgeLibrary,
   { use, nextName, count }: Requests,
 ): Promise<CpuTimes> {
-  const load = await loadMs(network, library);
   const others = childProcesses();
   await using worker = await startEdgeWorker(network, library);
   const workerd = childProcesses().filter((pid) => !others.includes(pid));
@@ -122,7 +130,7 @@ async function measure(
   await cpuMsEach(idle, 20);
   const first = await cpuMsEach(call, 1);
   await cpuMsEach(call, count);
-  return { load, first, warm: await cpuMsEach(call, count), idle: await cpuMsEach(idle, count) };
+  return { first, warm: await cpuMsEach(call, count), idle: await cpuMsEach(idle, count) };
 }
 
 function threadFiles(pid: string, file: string): string[] {

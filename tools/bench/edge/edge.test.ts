@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
 import { type Bench, createMeasurements, type Row } from "../bench.ts";
 import { type Network, startNetwork } from "../network.ts";
-import { callCpu, loadMs, workerCpu } from "./cpu.ts";
+import { callCpu, measureLoading, workerCpu } from "./cpu.ts";
 import { bundleLibraries } from "./edge-worker.ts";
 import { roundTrips, roundTripTables } from "./round-trips.ts";
 
@@ -47,7 +47,8 @@ it.runIf(process.platform === "linux")(
     let sum = 0;
     for (let i = 0; i < 20_000_000; i++) sum += Math.sin(sum + i);
     export default { fetch: () => Response.json(sum) };`;
-    expect(await loadMs(network, { name: "slow", code })).toBeGreaterThan(50);
+    const loadMs = await measureLoading(newBench(), [{ name: "slow", code }]);
+    expect(loadMs("slow")).toBeGreaterThan(50);
   },
 );
 
