@@ -9,6 +9,7 @@ const LONG = [
   "test/install/workspace.test.ts",
   "test/service/dashboard/dashboard.test.ts",
   "test/stores/memory/judge/long.test.ts",
+  "tools/simulation/mutants/mutants.test.ts",
 ];
 
 /** In a fresh clone, Vitest knows no durations and orders files by size. A long one that starts last then runs alone. */

@@ -59,7 +59,7 @@ export const JOBS: Mistakes = {
       replace:
         "if not exists then\n    redis.call('HSET', task.key, '-', '')\n    redis.call('PEXPIRE', task.key, ttl_ms)\n  end",
       primitive: "cron",
-      seed: 1,
+      seed: 4,
     },
     "result-lost": {
       what: "The result is not stored.",
@@ -144,7 +144,7 @@ export const JOBS: Mistakes = {
       find: "if Task.is_running_for(task, call_id) then",
       replace: "if task.state == 'running' then",
       primitive: "cron",
-      seed: 1,
+      seed: 19,
     },
   },
   "once/lua/acquire-and-begin.lua": {
