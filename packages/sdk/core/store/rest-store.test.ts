@@ -103,6 +103,23 @@ describe("restStore", () => {
     });
   });
 
+  describe.each([400, 401, 403, 413, 429])("a renamed error with HTTP %i", (status) => {
+    it.each([
+      "redis://db:6379?password=hunter",
+      "default:hunter@db",
+      "host=db auth=hunter",
+      "password hunter",
+      '"a hunter b"',
+    ])("is quoted only up to %s", async (value) => {
+      const { run } = storeOver([
+        () => Response.json({ error: `WRONGPASS cannot use ${value}` }, { status }),
+      ]);
+      const { error } = (await run()) as { error: Error };
+      expect(error.message).toContain("WRONGPASS cannot use …");
+      expect(error.message).not.toContain("hunter");
+    });
+  });
+
   it.each([200, 400, 403, 429])("waits out a temporary rate limit with HTTP %i", async (status) => {
     const error = "Your database has been temporarily rate-limited";
     const { run, retries } = storeOver([

@@ -176,12 +176,22 @@ function missingRight(line: string): string {
   return `the token or user has no right to ${(kind === "command" && name) || `a ${kind}`}; use one with full access, or the ACL of docs/guides/stores.md`;
 }
 
-/** What an error may quote of a server's line. A proxy may name the address of its database there, with the password. */
+/** A word or a number of a sentence, unless it announces a secret. */
+const SENTENCE_WORD = /^\(?(?!password|pwd|secret)([a-z-]+('[st])?|\d+|…)?[).,:;!?]*$/i;
+
+/**
+ * What a renamed error keeps of the server's line: its beginning, for as long as that is plain sentences. A proxy may
+ * go on with the login of its database, in any form.
+ */
 export function serverWords(line: string, sent: readonly string[]): string {
-  const withoutLogin = line.replace(/\S+/g, (word) =>
-    word.includes("://") && word.includes("@") ? "…" : word,
-  );
-  return redact(withoutLogin, sent);
+  const words = redact(line, sent).split(" ");
+  const end = words.findIndex((word) => !SENTENCE_WORD.test(word));
+  return (end < 0 ? words : [...words.slice(0, end), "…"]).join(" ");
+}
+
+/** An unknown error needs its details, such as the line of a script, but no address with a login. */
+function withoutLogin(line: string): string {
+  return line.replace(/\S+/g, (word) => (word.includes("://") && word.includes("@") ? "…" : word));
 }
 
 /**
@@ -193,7 +203,7 @@ export function serverError(script: string, line: string, sent?: readonly string
   const failed = `the script "${script}" failed`;
   const rule = classify(line);
   if (!rule) {
-    const text = sent && serverWords(line.trim(), sent);
+    const text = sent && redact(withoutLogin(line.trim()), sent);
     const what = text ? `the server said "${text}"` : "unknown error";
     return new HoldfastError(
       "unavailable",
