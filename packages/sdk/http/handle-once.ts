@@ -55,7 +55,7 @@ interface Means {
   readonly settings: CheckedOptions;
 }
 
-/** Thrown inside `once` to free the key. */
+/** Thrown inside `once` to free the key. Operators read its message as the last error of that key. */
 class NothingDone extends Error {}
 
 /** 128 bits. Some providers allow a key only 36 characters. */
@@ -78,7 +78,7 @@ export async function handleOnce(
     waiting.stop();
     if (run.interrupted && !repeatsAfterCutOff(strictestOf(claim.remembers))) return INTERRUPTED;
     // The caller will try again.
-    if (isAnswered()) throw new NothingDone();
+    if (isAnswered()) throw new NothingDone("the request was answered before its handler began.");
     const hold: Hold = {
       ...claim,
       run,
@@ -96,7 +96,7 @@ export async function handleOnce(
     );
     started.resolve(work);
     const stored = settle(hold, await work.verdict, fingerprints.canonical);
-    if (!stored) throw new NothingDone();
+    if (!stored) throw new NothingDone("the handler gave no response to remember.");
     return stored;
   }
 

@@ -72,6 +72,26 @@ test("a request whose handler has thrown shows what its retry gets", async ({ sc
   await visit.look("once-interrupted");
 });
 
+test("the last error of a key is readable, also after an empty line or a response that was not kept", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  const { store } = scene;
+  const failing = () => Promise.reject(new Error("\r\nno such table \r\n"));
+  await expect(createOnce({ store })("query:9", failing)).rejects.toThrow();
+  const handler = idempotent((_request: Request) => new Response(null, { status: 503 }), { store });
+  const headers = { authorization: "ann", "idempotency-key": "order-503" };
+  await handler(new Request("https://shop.test/", { method: "POST", headers }));
+  await visit.signIn();
+  await page.getByRole("link", { name: "Once" }).click();
+  const error = () => page.locator(".once-key pre").textContent();
+  await page.getByLabel("The whole key").fill("query:9");
+  await expect.poll(error, SOON).toBe("Error:\nno such table");
+  await page.getByLabel("The whole key").fill(await onceKeyOfRequest("ann", "order-503"));
+  await expect.poll(error, SOON).toMatch(/^Error: .*response/);
+});
+
 test("a request is found without its caller leaving the tab, and only admins can forget it", async ({
   scene,
   visit,

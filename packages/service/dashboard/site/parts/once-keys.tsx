@@ -14,7 +14,7 @@ import { useSending } from "./dialog.tsx";
 import { ForgetDialog } from "./forget-dialog.tsx";
 import { count } from "./format.ts";
 import { type MarkOf, RUN_MARKS, State } from "./marks.tsx";
-import { Metadata, Text } from "./text.tsx";
+import { ErrorText, Metadata, Text } from "./text.tsx";
 import { At, FromNow } from "./values.tsx";
 import { Fact, Trouble } from "./view.tsx";
 
@@ -145,7 +145,7 @@ function Card({
       {error !== null && (
         <div>
           <p class="muted small">Last error</p>
-          <Metadata value={error} />
+          <ErrorText error={error} />
         </div>
       )}
       {state === "remembered" && <StoredResult session={session} of={key} key={fence} />}

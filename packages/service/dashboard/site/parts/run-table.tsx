@@ -5,7 +5,7 @@ import type { Session } from "../state/session.ts";
 import { age, count, duration } from "./format.ts";
 import { RUN_MARKS, State } from "./marks.tsx";
 import { RunAgainDialog } from "./run-again.tsx";
-import { Metadata, Text } from "./text.tsx";
+import { ErrorText, Text } from "./text.tsx";
 import { At } from "./values.tsx";
 import { Table, useFolded } from "./view.tsx";
 
@@ -108,7 +108,7 @@ function Details({ run: { error, metadata } }: { run: Run }) {
           <summary>
             {cut ? (metadata === null ? "Whole error" : "Whole error, metadata") : "Metadata"}
           </summary>
-          {cut && <Metadata value={error} />}
+          {cut && <ErrorText error={error} />}
           {metadata !== null && <Metadata value={metadata} />}
         </details>
       )}

@@ -35,6 +35,12 @@ export function Metadata({ value }: { value: unknown }) {
   );
 }
 
+/** Space at the end of a line means something in a name or a value, but not in an error. */
+export function ErrorText({ error }: { error: string }) {
+  const lines = error.trimEnd().split("\n");
+  return <Metadata value={lines.map((line) => line.trimEnd()).join("\n")} />;
+}
+
 const ONE_LINE = 90;
 
 export function MetadataLine({ value }: { value: unknown }) {

@@ -80,8 +80,8 @@ export function LockView({ session, name }: { session: Session; name: string }) 
       <Loaded from={now}>
         {(lock) => (
           <>
-            <Summary lock={lock} />
             {mayBeKey(lock) && <OnceKeys session={session} keys={keysMeantBy(name)} version={lock.held} />}
+            <Summary lock={lock} />
             <div class="lock-now">
               <section class="card" aria-labelledby="holders">
                 <h2 id="holders">{lock.capacity > 1 || lock.holders.length > 1 ? "Holders" : "Holder"}</h2>
