@@ -278,7 +278,7 @@ describe("the guide", { timeout: 120_000 }, () => {
             const calls = {
               once: {
                 old: () => createOnce(old)(key, work),
-                both: () => onceInBoth(createOnce(moved), createOnce(old), key, work),
+                both: async () => ({ result: await onceInBoth(createOnce(moved), createOnce(old), key, work) }),
                 new: () => createOnce(moved)(key, work),
               },
               lock: {
