@@ -5,7 +5,7 @@ import type { Session } from "../state/session.ts";
 import { age, count, duration } from "./format.ts";
 import { RUN_MARKS, State } from "./marks.tsx";
 import { RunAgainDialog } from "./run-again.tsx";
-import { ErrorText, Text } from "./text.tsx";
+import { ErrorText, Metadata, Text } from "./text.tsx";
 import { At } from "./values.tsx";
 import { Table, useFolded } from "./view.tsx";
 
