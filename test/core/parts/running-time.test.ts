@@ -23,6 +23,8 @@ function inWorker(behindMs: number, stepMs: number) {
     ...systemClock,
     now: () => nowMs,
     wall: () => nowMs,
+    // The pauses decide whether the clock catches up just as a try ends, which fails a call that does not wait.
+    randomBytes: (length) => new Uint8Array(length).fill(128),
     setTimeout(fire, ms) {
       const dueMs = nowMs + ms;
       const fireOnTime = () => {
@@ -43,8 +45,8 @@ function inWorker(behindMs: number, stepMs: number) {
     nowMs = Math.max(nowMs, Math.min(nowMs + stepMs, behindMs));
     return [{ retry: "network" }];
   };
-  async function run() {
-    const running = createStore({ send }, { clock }).run(SCRIPT, [], [], { patienceMs: 0 });
+  async function run(patienceMs = 0) {
+    const running = createStore({ send }, { clock }).run(SCRIPT, [], [], { patienceMs });
     const [reply] = await Promise.all([running, vi.runAllTimersAsync()]);
     return reply;
   }
@@ -60,6 +62,11 @@ it.each([
     expect(await inWorker(25_000, stepMs).run()).toBe(1);
   },
 );
+
+it("gets an answer for a call that waits, whenever the clock catches up within 30 seconds", async () => {
+  for (let behindMs = 0; behindMs <= 30_000; behindMs += ROUND_TRIP_MS)
+    await expect(inWorker(behindMs, 50).run(10_000), `after ${behindMs} ms`).resolves.toBe(1);
+});
 
 it("gives up in a Worker whose clock never catches up", async () => {
   const { run, requests } = inWorker(1e9, 50);
