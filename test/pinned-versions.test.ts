@@ -1,0 +1,20 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+
+// What `pnpm update -r --latest` moves or leaves behind without a word.
+
+const manifestIn = (folder: string) =>
+  JSON.parse(readFileSync(new URL(`../${folder}/package.json`, import.meta.url), "utf8"));
+
+test.each([
+  ["test", "ioredis", "the store supports it, and ioredis-6 is there for the newer one"],
+  ["test", "redis", "the store supports it, and redis-6 is there for the newer one"],
+  ["tools", "ioredis", "the figures of other lock libraries were measured with it"],
+])("%s/package.json keeps %s at version 5", (folder, name, reason) => {
+  const { dependencies, devDependencies } = manifestIn(folder);
+  expect({ ...dependencies, ...devDependencies }[name], `put version 5 back: ${reason}`).toMatch(/^5\./);
+});
+
+test("packageManager in package.json names the pnpm of the toolchain", () => {
+  expect(manifestIn(".").packageManager).toBe(`pnpm@${manifestIn("node_modules/pnpm").version}`);
+});
