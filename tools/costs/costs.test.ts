@@ -55,7 +55,7 @@ describe("the costs of one lock in docs/concepts/costs.md", () => {
   afterAll(() => network[Symbol.asyncDispose]());
 
   it.each([
-    ["Holdfast", holdfast, /A free lock, taken and released +\| +2 \| +(\d+) \|/],
+    ["Holdfast", holdfast, /^\|[^|]*Holdfast[^|]*\| +(\d+) \|$/m],
     ["@upstash/lock", upstashLock(), /^\|[^|]*@upstash\/lock[^|]*\| +(\d+) \|$/m],
     ["redlock", redlock, /^\|[^|]*redlock[^|]*\| +(\d+) \|$/m],
   ])("%s", async (_name, { connect }, figure) => {

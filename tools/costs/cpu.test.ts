@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
-import { expectFigures, read } from "./figures.ts";
+import { read } from "./figures.ts";
 
-// Times depend on the machine, so the users' page is compared with the recorded benchmark. After a new one:
-//   npx vitest run --project tools tools/costs/cpu --update
+// Times depend on the machine, so the users' page is compared with the recorded benchmark.
 
 /** The median in a table of the benchmarks' page, in whole milliseconds. */
 function recordedMs(part: string, row: string, column: string): number {
@@ -13,12 +12,16 @@ function recordedMs(part: string, row: string, column: string): number {
   return Math.round(Number.parseFloat(cell ?? ""));
 }
 
-test("the Worker's page has the CPU times of the benchmark", async () => {
-  const timesOf = (column: string) => [
-    recordedMs("cpu", "holdfast", column),
-    ...["once", "cloudflareCron", "isFirst"].map((call) => recordedMs("call-cpu", call, column)),
-  ];
-  const freePlanMs = 10;
-  const figures = [freePlanMs, ...timesOf("first"), Math.max(...timesOf("warm"))];
-  await expectFigures("docs/start/platforms/cloudflare-worker.md", "#cpu-and-size", /\d+/g, figures);
+test.each([
+  ["isFirst", "call-cpu", "isFirst"],
+  ["locks.request", "cpu", "holdfast"],
+  ["once", "call-cpu", "once"],
+  ["cloudflareCron", "call-cpu", "cloudflareCron"],
+])("the Worker's page has the benchmark's CPU times of %s", (call, part, row) => {
+  const lines = read("docs/start/platforms/cloudflare-worker.md").split("\n");
+  const stated = lines.find((line) => line.startsWith("|") && line.includes(`\`${call}\``));
+  expect(stated?.match(/\d+/g)?.map(Number)).toEqual([
+    recordedMs(part, row, "first"),
+    recordedMs(part, row, "warm"),
+  ]);
 });
