@@ -26,8 +26,8 @@ export const CLIENT: Mistakes = {
   "core/store/rest-store.ts": {
     "server-trouble-is-an-answer": {
       what: "A request is not repeated after HTTP 5xx.",
-      find: "if (status === 429 || status >= 500)",
-      replace: "if (status === 429)",
+      find: "status === 429 || status >= 500",
+      replace: "status === 429",
       faults: ["status"],
     },
     "garbage-is-no": {
