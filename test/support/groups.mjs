@@ -49,7 +49,7 @@ export const SLOW_GROUPS = {
       "test/docs/chat-guide.test.ts",
       "test/stores/durable-object/**/*.test.ts",
     ],
-    maxWorkers: 3,
+    maxWorkers: 4,
   },
   /** Under virtual time: many seeds, the mutants and models that check the checks, and released versions beside this one. */
   simulation: {
