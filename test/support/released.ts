@@ -25,7 +25,16 @@ const CACHE = join(RELEASED_LIBRARIES, ".released");
 const SOURCES = join(ROOT, "node_modules/.released");
 
 /** The commits of all releases, the oldest first. Add each new one, and never remove one that people may still run. */
-const COMMITS = ["b1fa972", "7429ad0", "9f9c896a", "8a7264d5", "a89e7559", "4bda6a2b", "3c334bc0"];
+const COMMITS = [
+  "b1fa972",
+  "7429ad0",
+  "9f9c896a",
+  "8a7264d5",
+  "a89e7559",
+  "4bda6a2b",
+  "3c334bc0",
+  "319a71ff",
+];
 
 /** What a program imports from one release: a module for each part, with its import paths then and now. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {

@@ -22,10 +22,6 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     "/workerd.",
     "/durable-object.",
   ],
-  "up to 3c334bc0 they depend on chance or on the machine's speed, unlike today's files of these names": [
-    "/running-time.",
-    "/service/many.",
-  ],
   "they test the repository or the sources of the scripts": [
     "test/docs/",
     "test/support/",
