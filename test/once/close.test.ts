@@ -356,6 +356,29 @@ onEveryEngine("close()", (f) => {
     expect(await leftMs).toBeGreaterThan(0);
   });
 
+  it.each([1, 3])("rejects as closed if a job with %i attempts hasn't started yet", async (attempts) => {
+    // Load the scripts first, so that every run below sends the same requests.
+    await createCron({ store: store() }).run({ job: f.name(), occurrence: "today", attempts }, () => {});
+    // Close the client while the reply to each request in turn is in flight.
+    for (let last = 1, hasRun = false; !hasRun; last++) {
+      let requests = 0;
+      const cron = createCron({
+        store: store(async (url, init) => {
+          const reply = await fetch(url, init);
+          if (++requests === last) void cron.close();
+          await sleep(1);
+          init?.signal?.throwIfAborted();
+          return reply;
+        }),
+      });
+      const ended = await cron
+        .run({ job: f.name(), occurrence: "today", attempts }, () => (hasRun = true))
+        .catch((error: unknown) => error);
+      if (!hasRun) expect(ended, `request ${last}`).toMatchObject(CLOSED);
+      await cron.close();
+    }
+  });
+
   it("begins no further attempt of a job", async () => {
     const cron = createCron({ store: store() });
     const work = vi.fn(() => Promise.reject(new Error("the provider is down")));

@@ -78,6 +78,8 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
       } catch (error) {
         // The store may have started the attempt all the same. It would count, although the function never ran.
         withdraw(context, (options) => finish(WITHDRAWN, options));
+        // `close()` also ends the lease, but `lost` would wrongly tell the caller that its function ran.
+        signal?.throwIfAborted();
         throw error;
       }
     },
