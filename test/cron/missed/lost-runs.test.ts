@@ -135,6 +135,18 @@ onEveryEngine("lost runs", (f) => {
       ])("reports after: %s", async (fates, reports) => {
         expect(await newJob().play(fates, optionsOf)).toEqual(reports);
       });
+
+      it.each([
+        ["cut runs", ["121 abandoned"]],
+        ["cut none runs", ["121 abandoned", "122 never"]],
+        ["cut none cut runs", ["121 abandoned", "123 abandoned"]],
+      ])("keeps the newest failures in a full report, after a long pause and: %s", async (fates, newest) => {
+        const reports = await newJob().play(`runs ${"none ".repeat(120)}${fates}`, optionsOf);
+        const times = reports.flatMap((report) => report.split(", "));
+        expect(times).toHaveLength(100);
+        expect(times[0]).toBe("1 never");
+        expect(times.slice(-newest.length)).toEqual(newest);
+      });
     });
 
     it("onMissed reports no time from before a change of the schedule", async () => {

@@ -86,7 +86,7 @@ export interface CronRunOptions extends CommonOptions {
    * Called when a run begins, with the scheduled times that have no success: that of the previous run if it failed or
    * crashed, and those since then at which no run started. It gets the first 100, and knows of pauses of up to 400 days
    * (90 between runs with ids). Needs `schedule`. It runs beside the job; its errors are ignored. After a retry or a
-   * crash, it may get a time again.
+   * crash, it may get a time again. If a report is full, crashed runs and the times since the previous run take priority.
    */
   readonly onMissed?: (missed: readonly Missed[]) => unknown;
   /** Shown in the history. At most 1,024 characters of JSON. Not for secrets. */

@@ -50,7 +50,8 @@ export async function missedBetween(
   });
   // If nothing is left of the previous time, it is too old to tell, and is not reported.
   const from = reportFrom(history, schedule, earlier, previous ? previousAt : previousAt + 1);
-  return missedIn(context, job, schedule, runs, [from, currentAt], patience);
+  const candidates = timesToReport(schedule, earlier, { from, previousAt, currentAt });
+  return missedIn(context, job, schedule, runs, candidates, patience);
 }
 
 /** The report of a run with an id. The store knows no scheduled time for it, so the history shows the pause. */
@@ -72,7 +73,25 @@ export async function missedBeforeId(
   const earlier = started.slice(index + 1).filter((run) => run.scheduledAt === null && runTime(run) >= since);
   const currentAt = timeOf(current, schedule);
   const from = reportFrom(history, schedule, earlier, currentAt);
-  return missedIn(context, job, schedule, runs, [from, currentAt], patience);
+  const previousAt = previous ? timeOf(previous, schedule) : currentAt;
+  const candidates = timesToReport(schedule, earlier, { from, previousAt, currentAt });
+  return missedIn(context, job, schedule, runs, candidates, patience);
+}
+
+/**
+ * The scheduled times to check, most important first, because a report has a size limit. The times since the previous run
+ * have never been reported. Older ones may have been, by a run that then crashed.
+ */
+function timesToReport(
+  schedule: Schedule,
+  earlier: readonly RunRecord[],
+  { from, previousAt, currentAt }: Record<"from" | "previousAt" | "currentAt", number>,
+): number[] {
+  // One more than a report holds, since the first time may have succeeded.
+  const max = MAX_REPORTED + 1;
+  const since = (at: number) => timesBetween(schedule, Math.max(at, from) - 1, currentAt - 1, max);
+  const started = earlier.map((run) => timeOf(run, schedule)).filter((at) => at > from && at < currentAt);
+  return [...new Set([...since(previousAt), ...started, ...since(from)])].slice(0, max);
 }
 
 async function missedIn(
@@ -80,12 +99,13 @@ async function missedIn(
   job: string,
   schedule: Schedule,
   runs: readonly RunRecord[],
-  [from, currentAt]: readonly [number, number],
+  times: readonly number[],
   patience: RunOptions,
 ): Promise<readonly Missed[]> {
-  const times = timesBetween(schedule, from - 1, currentAt - 1, MAX_REPORTED + 1);
   const records = await readRecords(context, job, times, patience);
-  return withoutSuccess(records, groupByTime(runs, schedule)).slice(0, MAX_REPORTED);
+  return withoutSuccess(records, groupByTime(runs, schedule))
+    .slice(0, MAX_REPORTED)
+    .sort((one, other) => +one.scheduledAt - +other.scheduledAt);
 }
 
 /** The next run takes this report as made, so its requests must outlast an outage. */
