@@ -568,6 +568,9 @@ importers:
       chokidar:
         specifier: 6.0.1
         version: 6.0.1
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
       ioredis:
         specifier: 'catalog:'
         version: 6.0.0(supports-color@10.2.2)

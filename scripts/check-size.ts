@@ -1,5 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { gzipSync } from "node:zlib";
+import { buildSync } from "esbuild";
 import { bundledSize } from "./bundle.ts";
 
 // `npm run check:size`: what imports of the package add to an app, minified and gzipped.
@@ -11,6 +13,10 @@ const CEILINGS = {
   '{ createOnce } from "holdfast/once"': 65_000,
   '{ cloudflareCron } from "holdfast/cron/platforms"': 90_000,
   '{ createClient } from "holdfast/client"': 41_000,
+  // These send no script, so they must not include the 17 kB of job scripts.
+  '{ fromVercel } from "holdfast/cron/platforms"': 18_000,
+  '{ jobStatus, missedTimes } from "holdfast/cron"': 18_000,
+  '{ createCronOver } from "holdfast/cron"': 37_000,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 const PAGE = "docs/concepts/costs.md";
@@ -22,29 +28,48 @@ function check(what: string, size: number, max: number): void {
   if (size > max) process.exitCode = 1;
 }
 
-/** Compares the table of sizes in the manual with what its imports take. */
+/** The gzipped size in bytes with Wrangler's default settings: esbuild, with `keepNames` and without `minify`. */
+function unminifiedSize(program: string): number {
+  const { outputFiles } = buildSync({
+    stdin: { contents: program, resolveDir: dirname(import.meta.dirname) },
+    bundle: true,
+    format: "esm",
+    keepNames: true,
+    write: false,
+    // The paths in tsconfig.json would resolve the package to its sources instead of its build.
+    tsconfigRaw: {},
+  });
+  return gzipSync(outputFiles[0]?.contents ?? "").length;
+}
+
+function checkStated(what: string, statedKb: string | undefined, bytes: number): void {
+  const kB = bytes / 1000;
+  const isTrue = Math.abs(Number(statedKb) - kB) <= kB * PAGE_TOLERANCE;
+  console.log(
+    `${isTrue ? "ok" : "FAILED"}: ${PAGE}: ${what}: stated ${statedKb} kB, measured ${Math.round(kB)} kB`,
+  );
+  if (!isTrue) process.exitCode = 1;
+}
+
+/** Compares the manual's table of sizes with the measured sizes. */
 async function checkPage(): Promise<void> {
   const page = readFileSync(new URL(`../${PAGE}`, import.meta.url), "utf8");
-  const imports = [...page.matchAll(/^\| `(\w+)` \| `([\w/-]+)` \| (\d+) kB \|$/gm)].map(
-    ([, name, entry, kB]) => ({ what: name, program: `export { ${name} } from "${entry}";`, kB }),
+  const imports = [...page.matchAll(/^\| `(\w+)` \| `([\w/-]+)` \| (\d+) kB \| (\d+) kB \|$/gm)].map(
+    ([, name, entry, ...kB]) => ({ what: name, program: `export { ${name} } from "${entry}";`, kB }),
   );
   const together = {
     what: "all together",
     program: imports.map(({ program }) => program).join(""),
-    kB: /^\| [^|]+ \| \| (\d+) kB \|$/m.exec(page)?.[1],
+    kB: /^\| [^|]+ \| \| (\d+) kB \| (\d+) kB \|$/m.exec(page)?.slice(1) ?? [],
   };
   const rows = [...imports, together];
-  if (together.kB === undefined || rows.length !== page.match(/kB \|$/gm)?.length)
+  if (together.kB.length === 0 || rows.length !== page.match(/kB \|$/gm)?.length)
     throw new Error(
-      `${PAGE}: a row of the table of sizes is missing, or has another form than this check reads.`,
+      `${PAGE}: a row in the table of sizes is missing or isn't in the format that this check reads.`,
     );
   for (const { what, program, kB } of rows) {
-    const measured = (await bundledSize(program, import.meta.filename)) / 1000;
-    const isTrue = Math.abs(Number(kB) - measured) <= measured * PAGE_TOLERANCE;
-    console.log(
-      `${isTrue ? "ok" : "FAILED"}: ${PAGE}: ${what}: says ${kB} kB, takes ${Math.round(measured)} kB`,
-    );
-    if (!isTrue) process.exitCode = 1;
+    checkStated(`${what}, minified`, kB[0], await bundledSize(program, import.meta.filename));
+    checkStated(`${what}, not minified`, kB[1], unminifiedSize(program));
   }
 }
 
