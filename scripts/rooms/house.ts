@@ -51,7 +51,7 @@ export const HOUSE: Readonly<Record<string, Room>> = {
       "status",
       "job",
       ". platforms",
-      "platforms/cloudflare platforms/vercel",
+      "platforms/cloudflare platforms/eventbridge platforms/qstash platforms/vercel",
       "platforms/index.ts",
     ],
   },

@@ -55,6 +55,14 @@ export function answerJson(status: number, body: object, headers: Record<string,
   return Response.json(body, { status, headers: { ...NO_STORE, ...headers } });
 }
 
+/** Frameworks answer a rejection with an empty 500. Other errors, such as a redirect, are meant for the framework. */
+export function answerOwnError(job: string, error: unknown): Response {
+  if (!(error instanceof HoldfastError)) throw error;
+  console.error(`holdfast: ${job} failed:`, error);
+  const { code, message } = error;
+  return answerJson(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
+}
+
 /** The work is done, so a result that JSON cannot express must not turn the answer into an error. */
 function asJson(result: unknown): object {
   try {

@@ -1,30 +1,8 @@
-import { readVariable } from "../../../core/platform.ts";
-import { hasBearerToken } from "../secret.ts";
-
 // Whether a request may start a job. Only `CRON_SECRET` decides that, since anybody can send Vercel's other headers.
 
 const FUNCTION_TARGET =
   'A Vercel schedule with the target "function" never sends the secret: give the schedule a "path" instead, or call ' +
   "cron.run with fromVercel inside handleSchedule.";
-
-/**
- * Returns the forms of `CRON_SECRET` in the first of these places that has it, or none if it is not set. If it was
- * pasted with its quotes, Vercel sends it with them, and a shell that reads the same line sends it without.
- */
-export function readSecrets(places: readonly object[]): string[] {
-  for (const variables of places) {
-    const meant = readVariable(variables, "CRON_SECRET");
-    if (!meant) continue;
-    const { CRON_SECRET: stored } = variables as { readonly CRON_SECRET?: unknown };
-    return typeof stored === "string" && stored.trim() !== meant ? [meant, stored.trim()] : [meant];
-  }
-  return [];
-}
-
-export async function hasSecret(headers: Headers, secrets: readonly string[]): Promise<boolean> {
-  const matches = await Promise.all(secrets.map((secret) => hasBearerToken(headers, secret)));
-  return matches.includes(true);
-}
 
 /** Answers a request without the secret. The cause goes to the log only, since the caller may be anybody. */
 export function refuseCaller(maker: string, headers: Headers, secrets: readonly string[]): Response {

@@ -1,5 +1,4 @@
 import { createBackground } from "../../../core/background.ts";
-import { HoldfastError } from "../../../core/index.ts";
 import { processVariables, readVariable } from "../../../core/platform.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
 import {
@@ -9,10 +8,11 @@ import {
   mayBeTimeout,
   UndoneWork,
 } from "../../../runs/results/response-rule.ts";
-import { answerJson, answerWithAdvice } from "../answers.ts";
+import { answerOwnError, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
-import { hasSecret, readSecrets, refuseCaller } from "./caller.ts";
-import { findTimeLimit } from "./deadline.ts";
+import { hasSecret, readSecrets } from "../secret.ts";
+import { findTimeLimit } from "../vercel-deadline.ts";
+import { refuseCaller } from "./caller.ts";
 import type { Exchange } from "./exchange.ts";
 import { describeFiring } from "./firing.ts";
 import { findJobName, type JobName, refuseNameless } from "./job-name.ts";
@@ -110,12 +110,4 @@ async function attemptWork(
 function errorForStatus(head: { status: number }): Error {
   const message = `the handler answered with the status ${head.status}.`;
   return mayBeTimeout(head.status) ? new Error(message) : new UndoneWork(message, head);
-}
-
-/** Frameworks answer a rejection with an empty 500. Other errors, such as a redirect, are meant for the framework. */
-function answerOwnError(job: string, error: unknown): Response {
-  if (!(error instanceof HoldfastError)) throw error;
-  console.error(`holdfast: ${job} failed:`, error);
-  const { code, message } = error;
-  return answerJson(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
 }

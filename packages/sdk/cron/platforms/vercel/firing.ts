@@ -1,7 +1,7 @@
-import { sha256 } from "../../../core/digest.ts";
 import type { CronRunOptions } from "../../job/options.ts";
 import type { Origin } from "../../job/origin.ts";
 import { occurrenceByHand } from "../../schedule/occurrence.ts";
+import { fitTrigger } from "../trigger.ts";
 import type { WebRequest } from "./exchange.ts";
 import { findLongestDelayMs, fromVercel, readScheduleName } from "./occurrence.ts";
 
@@ -9,9 +9,6 @@ import { findLongestDelayMs, fromVercel, readScheduleName } from "./occurrence.t
 
 /** Returns the text of a variable, or "" if it is not set. */
 export type ReadVariable = (name: string) => string;
-
-/** The trigger becomes part of an occurrence's name, whose length is limited. */
-const MAX_TRIGGER_LENGTH = 48;
 
 /** @param schedule - The option of that name. */
 export async function describeFiring(
@@ -41,11 +38,9 @@ function withoutTime(
 }
 
 /** Schedules with the same expression differ in their name; the older cron jobs, in their path and query. */
-async function nameTrigger({ url, headers }: WebRequest, secrets: readonly string[]): Promise<string> {
+function nameTrigger({ url, headers }: WebRequest, secrets: readonly string[]): Promise<string> {
   const { pathname, search } = new URL(url);
-  const name = readScheduleName(headers) ?? pathname + withoutSecret(search, secrets);
-  if (name.length <= MAX_TRIGGER_LENGTH) return name;
-  return (await sha256(name)).slice(0, MAX_TRIGGER_LENGTH);
+  return fitTrigger(readScheduleName(headers) ?? pathname + withoutSecret(search, secrets));
 }
 
 /** Many routes also take the secret in their query. It says who calls, not what has fired, and must not reach a log. */

@@ -1,4 +1,4 @@
-import { invalid } from "../../core/errors.ts";
+import { invalid } from "../../../core/errors.ts";
 
 /**
  * An event of an EventBridge rule, or the input of an EventBridge Scheduler schedule (see

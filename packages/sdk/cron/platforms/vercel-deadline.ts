@@ -1,5 +1,5 @@
-import { MAX_TIMER_MS } from "../../../core/clock.ts";
-import type { TimeLimit } from "../time-limit.ts";
+import { MAX_TIMER_MS } from "../../core/clock.ts";
+import type { TimeLimit } from "./time-limit.ts";
 
 interface Globals {
   readonly [requestContext: symbol]: { get?(): { readonly deadline?: string } | undefined } | undefined;

@@ -1,4 +1,4 @@
-import { invalid } from "../../core/errors.ts";
+import { invalid } from "../../../core/errors.ts";
 
 /**
  * Identifies the run of a QStash request. The job is the schedule, the occurrence is the message, whose id is the same
