@@ -325,9 +325,6 @@ importers:
 
   examples/schedulers:
     dependencies:
-      '@upstash/qstash':
-        specifier: 2.12.0
-        version: 2.12.0
       croner:
         specifier: 11.0.1
         version: 11.0.1
@@ -445,6 +442,9 @@ importers:
       hono:
         specifier: 'catalog:'
         version: 4.13.19
+      jose:
+        specifier: 'catalog:'
+        version: 6.2.17
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -619,6 +619,9 @@ importers:
       '@hono/node-server':
         specifier: 'catalog:'
         version: 2.1.8(hono@4.13.19)
+      '@types/aws-lambda':
+        specifier: 8.10.165
+        version: 8.10.165
       '@types/express':
         specifier: 5.0.5
         version: 5.0.5
@@ -634,6 +637,9 @@ importers:
       '@upstash/lock':
         specifier: 0.2.1
         version: 0.2.1(typescript@5.9.3)
+      '@upstash/qstash':
+        specifier: 2.12.0
+        version: 2.12.0
       '@upstash/redis':
         specifier: 'catalog:'
         version: 1.39.0
@@ -1964,6 +1970,9 @@ packages:
     resolution: {integrity: sha512-jPN+YTn5XkP7OY8Wh2qhdbF4XuBCFjIJDAwse2Vp3hHVCxGnosnKYr4bf7Mm1qECxWdeipFObb9WMhA3fvhEAA==}
     cpu: [arm64]
     os: [win32]
+
+  '@types/aws-lambda@8.10.165':
+    resolution: {integrity: sha512-zV/gCSRMFsLEmU/IjbDSP62ASJYKQx2CGR1nuwUFJapA3kDYdB1xQ9JUkUDo+N0Mx9j69qTJK6i41ZpGvILvQQ==}
 
   '@types/body-parser@1.19.6':
     resolution: {integrity: sha512-HLFeCYgz89uk22N5Qg3dvGvsv46B8GLvKKo1zKG4NybA8U2DiEO3w9lqGg29t/tfLRJpJ6iQxnVw4OnB7MoM9g==}
@@ -5465,6 +5474,8 @@ snapshots:
 
   '@turbo/windows-arm64@2.11.14':
     optional: true
+
+  '@types/aws-lambda@8.10.165': {}
 
   '@types/body-parser@1.19.6':
     dependencies:

@@ -10,6 +10,7 @@ import { modulesOf } from "./page-modules.ts";
 const { path } = modulesOf(["docs/guides/cron.md", "docs/guides/cron/vercel.md"]);
 const tasks = await import(path("tasks-route.ts"));
 const digest = await import(path("stand-in-route.ts"));
+const { cleanUp } = await import(path("clean-up.ts"));
 
 const API_URL = "https://api.test";
 const SECRET = "0123456789abcdef";
@@ -56,6 +57,18 @@ onEveryEngine("the recipe for", (f) => {
     expect(work).toEqual(["/backup", "/cleanup"]);
     const { jobs } = await createCron().status();
     expect(jobs.map(({ job }) => job).sort()).toEqual(["backup", "cleanup"]);
+  });
+
+  it("a private function runs once for each tenant whose schedule has the same name", async () => {
+    await goTo(midnight);
+    const outcomes: string[] = [];
+    for (const namespace of ["tenant-a", "tenant-b", "default", "tenant-a"]) {
+      const run = { name: "digest", namespace, executionId: namespace, scheduledAt: new Date(midnight) };
+      outcomes.push((await cleanUp(run)).outcome);
+    }
+    expect(outcomes).toEqual(["ran", "ran", "ran", "skipped"]);
+    const { jobs } = await createCron().status();
+    expect(jobs.map(({ job }) => job).sort()).toEqual(["digest", "tenant-a/digest", "tenant-b/digest"]);
   });
 
   describe("a second schedule", () => {

@@ -46,7 +46,10 @@ export const TOPICS: readonly Topic[] = [
     file: "cron",
     title: "Cron jobs",
     sources: ["sdk/cron/"],
-    first: ["cloudflareCron", "withVercelCron", "CronHandlerOptions", "ScheduledRun"],
+    first: [
+      ...["cloudflareCron", "withVercelCron", "withQStash", "withEventBridge"],
+      ...["CronHandlerOptions", "QStashOptions", "ScheduledRun"],
+    ],
   },
   {
     file: "stores",

@@ -1,5 +1,4 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
@@ -7,9 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
-import { SignJWT } from "jose";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import { onMessage } from "../../../examples/schedulers/src/qstash.ts";
 import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
@@ -20,6 +17,7 @@ import { serve } from "../../support/serve.ts";
 import { distantHour } from "../../support/stalls.ts";
 import { deployedCompatibility } from "../../support/worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";
+import { BODY, KEYS, type MessageOptions, message } from "./qstash/message.ts";
 
 // The cron jobs of examples/, each on its platform, as shown in docs/guides/cron/.
 
@@ -177,52 +175,38 @@ describe("a cron job", { timeout: 60_000 }, () => {
   });
 
   describe("of QStash", () => {
-    const keys = { QSTASH_CURRENT_SIGNING_KEY: "sig_current", QSTASH_NEXT_SIGNING_KEY: "sig_next" };
-    const url = "https://app.example/report";
-
-    /** Delivers a message as QStash does (docs.upstash.com/qstash/features/security). Returns the status. */
-    async function deliver(
-      id: string,
-      { key = keys.QSTASH_CURRENT_SIGNING_KEY, body = "{}", signed = "{}" } = {},
-    ): Promise<number> {
-      const token = new SignJWT({ body: createHash("sha256").update(signed).digest("base64url") })
-        .setProtectedHeader({ alg: "HS256" })
-        .setIssuer("Upstash")
-        .setSubject(url)
-        .setJti(id)
-        .setNotBefore("-5 s")
-        .setExpirationTime("5 min");
-      const headers = {
-        "upstash-signature": key && (await token.sign(Buffer.from(key))),
-        "upstash-message-id": id,
-        "upstash-schedule-id": "scd_1",
-      };
-      const request = new Request(url, { method: "POST", headers, body });
-      return (await onMessage(request, { ...env, ...keys } as never)).status;
+    /** Sends duplicates, forgeries, and a message that fails at first. Two messages succeed. */
+    async function deliverMessages(url: string): Promise<void> {
+      const deliver = async (id: string, options: MessageOptions = {}) =>
+        (await fetch(await message(id, { url: `${url}?task=a%20b`, ...options }))).status;
+      for (const flaw of [{ key: "sig_other" }, { claims: { body: "" } }, { claims: { sub: url } }])
+        expect(await deliver("msg_1", flaw)).toBe(401);
+      expect(await Promise.all([1, 2, 3].map(() => deliver("msg_1")))).toEqual([200, 200, 200]);
+      expect(await deliver("msg_1", { key: KEYS.QSTASH_NEXT_SIGNING_KEY })).toBe(200);
+      refusals = 2;
+      for (const status of [500, 500, 200, 200]) expect(await deliver("msg_2")).toBe(status);
     }
 
-    it("runs once per message, although it is delivered several times, with either signing key", async () => {
-      const statuses = await Promise.all(Array.from({ length: 5 }, () => deliver("msg_1")));
-      // Deliveries during the run are told to retry. Later ones find nothing to do.
-      expect(new Set(statuses)).toEqual(new Set([200, 503]));
-      expect(await deliver("msg_1", { key: keys.QSTASH_NEXT_SIGNING_KEY })).toBe(200);
-      expect(await deliver("msg_2")).toBe(200);
+    it("runs once per message as a Worker's fetch handler", async () => {
+      const modules = new Map([["index.js", await bundleApp(example("schedulers/src/qstash.ts"))]]);
+      const compatibility = await deployedCompatibility(pathToFileURL(`${example("cloudflare-worker")}/`));
+      const worker = await startWorkerd({
+        name: "reports",
+        modules,
+        compatibility,
+        env: { ...env, ...KEYS },
+      });
+      stack.defer(worker.stop);
+      await deliverMessages(`${worker.url}/report`);
       expect(reports).toEqual(["msg_1", "msg_2"]);
-      const { jobs } = await cron().status();
-      expect(jobs.map(({ job }) => job)).toEqual(["scd_1"]);
+      expect((await cron().status()).jobs).toMatchObject([{ job: "report" }]);
     });
 
-    it("refuses a message without a valid signature", async () => {
-      for (const wrong of [{ key: "" }, { key: "sig_other" }, { body: '{"a":1}' }])
-        expect(await deliver("msg_3", wrong)).toBe(401);
-      expect(reports).toEqual([]);
-    });
-
-    it("is retried by QStash after failures, for as long as QStash delivers it", async () => {
-      using _quiet = vi.spyOn(console, "error").mockImplementation(() => {});
-      refusals = 4;
-      for (const status of [500, 500, 500, 500, 200]) expect(await deliver("msg_4")).toBe(status);
-      expect(reports).toEqual(["msg_4"]);
+    it("runs once per message as a Next.js route", async () => {
+      const app = await startApp("next", "next", ["start", "-H", "127.0.0.1"], { ...env, ...KEYS });
+      stack.defer(app.stop);
+      await deliverMessages(`${app.url}/qstash/report`);
+      expect(reports).toEqual([BODY, BODY]);
     });
   });
 
@@ -232,14 +216,9 @@ describe("a cron job", { timeout: 60_000 }, () => {
     stack.defer(stop);
     const time = `${new Date(Date.now() - 60_000).toISOString().slice(0, 19)}Z`;
     const event = { time, resources: ["arn:aws:events:eu-central-1:123456789012:rule/report"] };
-    const outcomes = await Promise.all([invoke(event), invoke(event)]);
-    outcomes.push(await invoke(event));
-    const repeated = { outcome: expect.stringMatching(/^(waited|skipped)$/) };
-    expect(outcomes).toContainEqual(expect.objectContaining({ outcome: "ran" }));
-    expect(outcomes.filter((one) => (one as { outcome: string }).outcome !== "ran")).toMatchObject([
-      repeated,
-      repeated,
-    ]);
+    const results = await Promise.all([invoke(event), invoke(event)]);
+    results.push(await invoke(event));
+    expect(results).toEqual(Array(3).fill({ sent: new Date(time).toISOString() }));
     expect(reports).toEqual([new Date(time).toISOString()]);
     expect((await cron().history("report")).map(({ host }) => host)).toContain("lambda");
   });

@@ -46,9 +46,6 @@ export function surroundings(register: (handler: Pasted) => void, shutdown: Shut
       );
     }
   }
-  class Receiver {
-    verify = async () => true;
-  }
   vi.spyOn(Server.prototype, "address").mockReturnValue({ address: "127.0.0.1", family: "IPv4", port: 3000 });
   vi.spyOn(Server.prototype, "listen").mockImplementation(function (this: Server, ...args: unknown[]) {
     const onListening = args.at(-1);
@@ -83,7 +80,6 @@ export function surroundings(register: (handler: Pasted) => void, shutdown: Shut
       "next/server": { connection: ignore, after: register },
       "@nestjs/schedule": { Cron: () => ignore, CronExpression: { EVERY_DAY_AT_3AM: "0 03 * * *" } },
       "@netlify/functions": { schedule: (_schedule: string, handler: unknown) => handler },
-      "@upstash/qstash": { Receiver },
       "node-cron": { schedule: registerLast },
       croner: { Cron: Croner },
       "../your-code.js": {

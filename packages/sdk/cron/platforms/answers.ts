@@ -83,7 +83,9 @@ function asJson(result: unknown): object {
  * @throws The error of the last attempt if the run failed or was given up.
  * @example
  * ```ts
- * export const handler = async (event) => requireDone(await cron.run(fromEventBridge(event), work));
+ * Deno.cron("report", schedule, async () => {
+ *   requireDone(await cron.run(fromDeno("report", schedule), work));
+ * });
  * ```
  */
 export function requireDone<O extends Outcome<unknown>>(outcome: O): O {

@@ -15,13 +15,13 @@ import { parseRun } from "../job/parse-run.ts";
 import type { JobContext } from "../job/requests.ts";
 import { abortBeforeLimit, type TimeLimit, waitWithin } from "./time-limit.ts";
 
-// What the handlers of Cloudflare and Vercel share.
+// What all platform wrappers share.
 
 const CLIENT_OPTIONS = ["store", "env", "namespace", "host", "onEvent"] as const;
 /** The platform or the handler decides these. */
 const NOT_OFFERED = ["job", "occurrence", "firedBy", "dialect", "force", "throwOnFailure"] as const;
 
-/** The options of `cloudflareCron`, `withVercelCron` and `vercelCron`. */
+/** The options of `cloudflareCron`, `withVercelCron`, `vercelCron`, `withEventBridge`, and `withQStash`. */
 export type CronHandlerOptions = Omit<
   Pick<CronOptions, (typeof CLIENT_OPTIONS)[number]> & CronRunOptions,
   (typeof NOT_OFFERED)[number] | keyof PlatformOptions
@@ -45,12 +45,14 @@ interface PlatformOptions {
    * How long `queue` and `wait` wait. 0 to 2,147,483,647 ms. Default: until the next time of the schedule, and at most
    * half of the platform's time limit (nearly all of one below 2.5 minutes),
    * or a minute if you set `lockAtMostForMs`. If you set either option, keep their
-   * sum below that limit.
+   * sum below that limit. `withEventBridge` waits up to half of the remaining time by default, and `withQStash` up to
+   * a minute.
    */
   readonly waitMs?: number;
   /**
    * The longest that a delivery may hold the lock, retries included. Then `run.signal` aborts, and others may run. 1,000
-   * to 86,400,000 ms (24 h); default 900,000 (15 min) on Cloudflare, and 1,800,000 (30 min) on Vercel.
+   * to 86,400,000 ms (24 h); default 900,000 (15 min) on Cloudflare or Lambda, and 1,800,000 (30 min) on Vercel or
+   * with QStash.
    */
   readonly lockAtMostForMs?: number;
   /**
@@ -61,7 +63,7 @@ interface PlatformOptions {
   readonly lockAtLeastForMs?: number;
   /**
    * How long a crashed run blocks others. The lease is renewed while the function runs. 100 ms to `lockAtMostForMs`;
-   * default 30,000 on Vercel. On Cloudflare, without `maxRequests`, it is one and a half times the time until the trigger
+   * default 30,000. For `cloudflareCron`, without `maxRequests`, it is one and a half times the time until the trigger
    * fires again: at most 5 minutes and a third of `lockAtMostForMs`, but at least 30 seconds. Neither default is longer
    * than `lockAtMostForMs`.
    */
@@ -85,10 +87,10 @@ interface PlatformOptions {
   readonly missedAfterMs?: number;
   /**
    * The object in which to look for the database's variables and for `HOLDFAST_NAMESPACE`. It cannot be combined with
-   * `store`. Default: the Worker's `env` on Cloudflare, and the variables of the process on Vercel.
+   * `store`. Default: the Worker's `env` on Cloudflare, and the process's environment variables elsewhere.
    */
   readonly env?: object;
-  /** This client's name in the history: 1 to 128 UTF-16 units. Default: the platform, `cloudflare` or `vercel`. */
+  /** This client's name in the history: 1 to 128 UTF-16 units. Default: the platform's name, such as `vercel`. */
   readonly host?: string;
 }
 
@@ -143,7 +145,7 @@ export function createHandler(
   const hasOwnTimes = given.lockAtMostForMs !== undefined || given.waitMs !== undefined;
   const usualLimit = { ms: usualLimitMs, setting: "lockAtMostForMs" };
   const defaults = {
-    // Neither platform can be relied on to deliver again, so a delivery that gave way would be lost.
+    // Platforms retry a few times at most, so a delivery that was skipped could be lost.
     overlap: "queue",
     whenRunning: "wait",
     waitMs: MINUTE_MS,

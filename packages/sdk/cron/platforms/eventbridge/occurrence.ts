@@ -16,6 +16,8 @@ const SCHEDULE = /^arn:[^:]+:scheduler:[^:]*:[^:]*:schedule\/([^/]+\/[^/]+)$/;
  * Identifies the run of an AWS EventBridge event. The job is the rule, or group and name of the schedule
  * (`default/report`), in all regions and accounts. The occurrence is the event's time.
  *
+ * Prefer {@link withEventBridge}. With this function, all targets of a rule share one job name, so only one of them runs.
+ *
  * @throws HoldfastError `invalid-argument` for other events.
  */
 export function fromEventBridge(event: ScheduledEvent): {

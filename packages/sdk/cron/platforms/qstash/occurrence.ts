@@ -4,6 +4,9 @@ import { invalid } from "../../../core/errors.ts";
  * Identifies the run of a QStash request. The job is the schedule, the occurrence is the message, whose id is the same
  * in all its deliveries. Verify the signature first.
  *
+ * Prefer {@link withQStash}. With this function, a manual run has a different job name than the schedule, so the two can
+ * overlap.
+ *
  * @param job - The job's name for messages that were sent without a schedule.
  * @throws HoldfastError `invalid-argument` for a request without QStash's headers.
  */

@@ -30,14 +30,19 @@ const AT_MOST_DAILY = /^(\d+) +\d+ /;
  * request sends neither, so for such requests also pass `schedule` or `occurrence`. Schedules that fire together need separate
  * jobs, or `vercelCron`.
  *
+ * The job's name includes the schedule's namespace, as in `tenant-a/digest`. Keep it, or only one tenant's run is served.
+ *
  * @param run - The request, or the argument of `handleSchedule`.
  * @throws HoldfastError `invalid-argument` for a schedule without a name or a time.
  * @example
  * ```ts
- * const outcome = await cron.run({ ...fromVercel(request), job: "report", schedule: "0 3 * * *" }, work);
- * return answerFor(outcome);
+ * export const POST = handleSchedule(async (run) => {
+ *   requireDone(await cron.run(fromVercel(run), work));
+ * });
  * ```
  */
+export function fromVercel(run: VercelRun): Known & { readonly job: string };
+export function fromVercel(run: { readonly headers: Headers } | VercelRun): Known;
 export function fromVercel(run: { readonly headers: Headers } | VercelRun): Known {
   if (!("headers" in run)) return fromSchedule(run);
   const { headers } = run;

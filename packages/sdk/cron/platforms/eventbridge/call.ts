@@ -1,0 +1,41 @@
+import { onAbort } from "../../../core/abort.ts";
+import { invalid } from "../../../core/errors.ts";
+import { endingOf, UndoneWork } from "../../../runs/results/response-rule.ts";
+import type { WithRun } from "../with-run.ts";
+
+/** Accepts the `Handler` type of `@types/aws-lambda`. */
+export type LambdaHandler<Event, Context, Result> = (
+  event: Event,
+  context: WithRun<Context>,
+  callback: (error?: Error | string | null, result?: Result) => void,
+  // biome-ignore lint/suspicious/noConfusingVoidType: a handler that uses the callback returns void.
+) => Promise<Result> | void;
+
+/**
+ * Calls a handler, which finishes by settling the promise it returned or by calling back, whichever comes first. Returning
+ * anything else doesn't finish it, because its work may still be running.
+ *
+ * @throws The handler's error, or an error for a `statusCode` that means the work isn't done.
+ */
+export async function callHandler<Event, Context, Result>(
+  handler: LambdaHandler<Event, Context, Result>,
+  event: Event,
+  context: WithRun<Context>,
+): Promise<Result | undefined> {
+  const result = await new Promise<Result | undefined>((resolve, reject) => {
+    const returned = handler(event, context, (error, value) => (error ? reject(error) : resolve(value)));
+    if (typeof returned?.then === "function") returned.then(resolve, reject);
+    else onAbort(context.run.signal, () => reject(unfinishedError()));
+  });
+  const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };
+  if (typeof status === "number" && endingOf({ status }) !== "done")
+    throw new UndoneWork(`the handler returned the statusCode ${status}.`, { status });
+  return result;
+}
+
+function unfinishedError(): Error {
+  return invalid(
+    "the withEventBridge handler didn't return a promise, and didn't call its callback before the run was aborted. " +
+      "Make it an async function that awaits its work.",
+  );
+}

@@ -1,0 +1,34 @@
+import type { Origin } from "../../job/origin.ts";
+import { fitTrigger } from "../trigger.ts";
+import { fromEventBridge, type ScheduledEvent } from "./occurrence.ts";
+
+/**
+ * Finds the run that an invocation stands for. The occurrence is the one that `fromEventBridge` returns, so both
+ * recognize each other's runs. The rule is the trigger, so two rules that fire at the same time both run.
+ */
+export async function describeInvocation(
+  job: string,
+  event: unknown,
+  requestId: string | undefined,
+): Promise<{ readonly occurrence: string; readonly origin: Origin }> {
+  const fired = readEvent(event);
+  // The sample event in the Lambda console and the SAM CLI is dated 1970.
+  if (fired && Date.parse(fired.occurrence) !== 0)
+    return { occurrence: fired.occurrence, origin: { trigger: await fitTrigger(fired.job) } };
+  // A target with a constant input looks exactly like a console test.
+  console.warn(
+    `holdfast: treating this invocation of ${job} as a manual run, because its event has no scheduled time or ARN. ` +
+      "If it was scheduled, a duplicate would run too: pass a rule's event unchanged, or set a schedule's input to " +
+      '{"time": "<aws.scheduler.scheduled-time>", "resources": ["<aws.scheduler.schedule-arn>"]}.',
+  );
+  // Lambda's own retries keep the request ID.
+  return { occurrence: `by hand ${requestId || crypto.randomUUID()}`, origin: {} };
+}
+
+function readEvent(event: unknown): ReturnType<typeof fromEventBridge> | undefined {
+  try {
+    return fromEventBridge(event as ScheduledEvent);
+  } catch {
+    return undefined;
+  }
+}

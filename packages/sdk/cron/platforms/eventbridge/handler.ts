@@ -1,0 +1,113 @@
+import { checkObject } from "../../../core/check.ts";
+import { atMost, systemClock } from "../../../core/clock.ts";
+import { invalid } from "../../../core/errors.ts";
+import { isUndoneResponse } from "../../../runs/results/response-rule.ts";
+import { requireDone } from "../answers.ts";
+import { type CronHandlerOptions, createHandler } from "../handler.ts";
+import { abortBeforeLimit } from "../time-limit.ts";
+import { withRun } from "../with-run.ts";
+import { callHandler, type LambdaHandler } from "./call.ts";
+import { describeInvocation } from "./firing.ts";
+import type { ScheduledEvent } from "./occurrence.ts";
+
+/** Lambda's longest timeout, 15 minutes. */
+const LIMIT_MS = 900_000;
+/** Time reserved for returning the result. After a timeout, Lambda would retry finished work. */
+const RETURN_MS = 500;
+
+/** The part of Lambda's `context` that `withEventBridge` needs. */
+export interface LambdaContext {
+  /** Identifies a manual run, and stays the same when Lambda retries it. */
+  readonly awsRequestId: string;
+  /** The time until the function times out. */
+  getRemainingTimeInMillis(): number;
+}
+
+/**
+ * Wraps a Lambda handler to run it once per scheduled time of each EventBridge rule or schedule that invokes it, one run
+ * at a time. Does no I/O until it's invoked.
+ *
+ * The handler gets its usual arguments and finds the run in `context.run`, whose `signal` aborts just before the function
+ * times out. It must return a promise or call its callback. A duplicate returns the stored result. An event without a
+ * scheduled time, such as a console test, is a manual run, which shares the job's lock.
+ *
+ * The invocation fails, so that Lambda retries it, if the handler throws or returns a `statusCode` that is a 5xx or a
+ * temporary rejection such as 429. It also fails if the database is unavailable, or if another run holds the lock for
+ * more than half of the remaining time.
+ *
+ * @param job - The job's name. Give each function its own.
+ * @param options - `schedule` accepts `cron(…)`, `rate(…)`, and `at(…)`, but missed runs are only detected with `cron(…)`.
+ * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
+ * @example
+ * ```ts
+ * export const handler = withEventBridge("report", async (event, context) => {
+ *   await sendReport(context.run.signal);
+ * });
+ * ```
+ */
+export function withEventBridge<
+  Event = ScheduledEvent,
+  Context extends LambdaContext = LambdaContext,
+  Result = void,
+>(
+  job: string,
+  handler: LambdaHandler<Event, Context, Result>,
+  options: CronHandlerOptions = {},
+): (event: Event, context: Context) => Promise<Result> {
+  const platform = { maker: "withEventBridge", limitMs: LIMIT_MS, run: { lockAtMostForMs: LIMIT_MS } };
+  const handle = createHandler(platform, job, handler, checkOptions(options));
+
+  return async (event, context) => {
+    if (typeof context?.getRemainingTimeInMillis !== "function")
+      throw invalid(
+        "withEventBridge needs Lambda's (event, context). In a test, pass a context with getRemainingTimeInMillis, " +
+          "or call the unwrapped handler.",
+      );
+    const { occurrence, origin } = await describeInvocation(job, event, context.awsRequestId);
+    const knownLimit = { ms: context.getRemainingTimeInMillis(), setting: "the function's timeout" };
+    // `handle` drops the limit if the options set their own times, but Lambda's timeout applies regardless.
+    const timeout = abortBeforeLimit(systemClock, knownLimit, undefined);
+    const background: Promise<unknown>[] = [];
+    const firing = {
+      client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void background.push(work) },
+      // The shared default would wait for nearly all of a short timeout, then start work that can't finish.
+      run: { ...platform.run, occurrence, waitMs: Math.floor(knownLimit.ms / 2) },
+      origin,
+      giveUp: timeout.signal,
+      knownLimit,
+    };
+    try {
+      return (await new Promise<unknown>((resolve, reject) => {
+        const delivered = handle(firing, async (run) => {
+          const result = await callHandler(handler, event, withRun(context, run));
+          // Recording the success may take longer than Lambda has left, so it's awaited as background work.
+          if (!isUndoneResponse(result)) resolve(result);
+          return result;
+        }).then(requireDone);
+        background.push(
+          delivered.then((done) => resolve("result" in done ? done.result : undefined), reject),
+        );
+      })) as Result;
+    } finally {
+      // Lambda freezes the process as soon as the handler returns.
+      const leftMs = context.getRemainingTimeInMillis();
+      await atMost(systemClock, Math.max(leftMs - RETURN_MS, leftMs / 2), drain(background), undefined);
+      timeout.stop();
+    }
+  };
+}
+
+/** Drops a `rate(…)` or `at(…)` schedule. It has no recurring fixed times, so the event's time alone identifies the run. */
+function checkOptions(options: CronHandlerOptions): CronHandlerOptions {
+  checkObject(options, "withEventBridge option");
+  const { schedule, ...unscheduled } = options;
+  if (schedule !== undefined && !/^\s*(?:rate|at)\(.+\)\s*$/i.test(schedule)) return options;
+  if (options.onMissed)
+    throw invalid("onMissed needs a schedule with fixed times, such as cron(0 2 * * ? *).");
+  return unscheduled;
+}
+
+/** Background work can add more background work. */
+async function drain(background: Promise<unknown>[]): Promise<void> {
+  while (background.length > 0) await Promise.all(background.splice(0));
+}

@@ -1,0 +1,62 @@
+import { invalid } from "../../../core/errors.ts";
+
+/** The part of Hono's `Context` that `withQStash` needs. */
+export interface HonoContext {
+  readonly req: { readonly raw: Request; arrayBuffer(): Promise<ArrayBuffer> };
+}
+
+/** A Worker's bindings, and the function that keeps it alive after the response. */
+interface Worker {
+  readonly env: object;
+  waitUntil(work: Promise<unknown>): void;
+}
+
+/** One call of the route, whichever framework made it. */
+export interface Incoming {
+  readonly request: Request;
+  readonly worker: Worker | undefined;
+  /** Reads the raw body and leaves it readable for the handler. */
+  readBody(): Promise<ArrayBuffer>;
+}
+
+/** @throws HoldfastError `invalid-argument` unless the first argument is a `Request` or Hono's context. */
+export function readIncoming([first, env, ctx]: readonly unknown[]): Incoming {
+  if (isRequest(first))
+    return { request: first, worker: findWorker(env, ctx), readBody: () => copyBody(first) };
+  const { req } = Object(first) as Partial<HonoContext>;
+  if (!isRequest(req?.raw))
+    throw invalid(
+      "withQStash needs a Request or Hono's context, because QStash signs the raw body. In another framework, call " +
+        "the route with a Request and send the Response that it returns.",
+    );
+  // Hono caches a body that a middleware has already read.
+  const readBody = () => (req.raw.bodyUsed ? req.arrayBuffer() : copyBody(req.raw));
+  return { request: req.raw, worker: findHonoWorker(first as object), readBody };
+}
+
+function isRequest(value: unknown): value is Request {
+  return typeof Object(value).clone === "function";
+}
+
+function copyBody(request: Request): Promise<ArrayBuffer> {
+  if (request.bodyUsed)
+    throw invalid(
+      "withQStash can't verify the signature, because the request's body was already read. Read it inside the " +
+        "handler, or read request.clone() instead.",
+    );
+  return request.clone().arrayBuffer();
+}
+
+function findWorker(env: unknown, ctx: unknown): Worker | undefined {
+  if (typeof Object(ctx).waitUntil !== "function") return undefined;
+  return { env: env as object, waitUntil: (work) => (ctx as Worker).waitUntil(work) };
+}
+
+function findHonoWorker(c: { readonly env?: unknown; readonly executionCtx?: unknown }): Worker | undefined {
+  try {
+    return findWorker(c.env, c.executionCtx);
+  } catch {
+    // Hono's `executionCtx` getter throws outside a Worker.
+    return undefined;
+  }
+}

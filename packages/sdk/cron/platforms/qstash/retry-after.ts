@@ -1,0 +1,26 @@
+import { DAY_MS, MINUTE_MS } from "../../../runs/check.ts";
+import type { Outcome } from "../../job/outcome.ts";
+
+/** Delays of 1, 5, and 25 minutes: three retries outlast a run that holds the lock for the default 30 minutes. */
+const GROWTH = 5;
+
+/**
+ * Shortens the delay for a message that found its job busy. The outcome's delay assumes that every run ahead of it takes
+ * `lockAtMostForMs`, which few do. QStash retries only a few times, though, so the delay grows with each retry.
+ */
+export function withRetryDelay(
+  outcome: Outcome<unknown>,
+  headers: Headers,
+  lockAtMostForMs: number,
+): Outcome<unknown> {
+  // The delay for `too-soon` is a known time, so an earlier retry would be wasted.
+  if (outcome.outcome !== "skipped" || (outcome.why !== "running" && outcome.why !== "overlap"))
+    return outcome;
+  const { retryAfterMs: worstCaseMs = lockAtMostForMs } = outcome;
+  const retried = Math.max(Number(headers.get("upstash-retried")) || 0, 0);
+  // Messages that were turned away together must not all come back together.
+  const runsAhead = Math.max(Math.round(worstCaseMs / lockAtMostForMs), 1);
+  const delayMs = runsAhead * MINUTE_MS * GROWTH ** retried;
+  // QStash delays a retry by a day at most.
+  return { ...outcome, retryAfterMs: Math.min(delayMs, worstCaseMs, DAY_MS - MINUTE_MS) };
+}

@@ -1,0 +1,132 @@
+import { checkObject } from "../../../core/check.ts";
+import { invalid } from "../../../core/errors.ts";
+import { processVariables, readVariable } from "../../../core/platform.ts";
+import { MINUTE_MS } from "../../../runs/check.ts";
+import { FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
+import { asThrownSuccess } from "../../../runs/results/thrown-success.ts";
+import { answerFor, answerOwnError } from "../answers.ts";
+import { type CronHandlerOptions, createHandler } from "../handler.ts";
+import { hasSecret, readSecrets } from "../secret.ts";
+import { findTimeLimit } from "../vercel-deadline.ts";
+import { type WithRun, withRun } from "../with-run.ts";
+import { type HonoContext, type Incoming, readIncoming } from "./incoming.ts";
+import { withRetryDelay } from "./retry-after.ts";
+import { findSignatureProblem } from "./signature.ts";
+
+/** Most hosts don't report their time limit, and the lock must not expire before the handler ends. */
+const LIMIT_MS = 1_800_000;
+/** A free Worker gets 50 subrequests, and waiting must leave most of them to the handler. */
+const MAX_WORKER_WAIT_REQUESTS = 9;
+
+/** The options of `withQStash`. There's no `backoff`, because QStash does the retrying. */
+export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
+  /**
+   * The exact URL that QStash calls, including its query. Set it if a proxy rewrites the path, or to check the host too.
+   * Default: any URL with the request's path and query.
+   */
+  readonly url?: string | undefined;
+}
+
+/**
+ * Wraps a route that QStash calls, so each message is processed once and the job's messages run one at a time. For
+ * independent messages, set `overlap: "allow"`. Does no I/O until the route is called.
+ *
+ * The route takes a `Request` or Hono's context. The handler gets the same arguments, can still read the body, and finds
+ * the run in `request.run` (`c.run` in Hono). In a Worker, the keys and the database come from `env`.
+ *
+ * The route returns 401 unless the request is signed with `QSTASH_CURRENT_SIGNING_KEY`, `QSTASH_NEXT_SIGNING_KEY`, or
+ * their regional variants, or has `CRON_SECRET` as its bearer token. A request without a message ID is a manual run,
+ * which shares the job's lock.
+ *
+ * The run fails if the handler throws or returns a non-2xx response, and QStash's retry then runs it again. The handler's
+ * response or error reaches the framework unchanged. For duplicates, and if the handler doesn't return a `Response`, the
+ * route responds like {@link answerFor}. A message waits up to a minute for another run, and then gets a 503 whose
+ * `Retry-After` grows with each retry.
+ *
+ * @param job - The job's name. Give each route its own.
+ * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
+ * @example
+ * ```ts
+ * export const POST = withQStash("report", async (request) => {
+ *   return Response.json(await sendReport(request.run.signal));
+ * });
+ * ```
+ */
+export function withQStash<Input extends Request | HonoContext = Request, Rest extends unknown[] = []>(
+  job: string,
+  handler: (request: WithRun<Input>, ...rest: Rest) => unknown,
+  options: QStashOptions = {},
+): (request: Input, ...rest: Rest) => Promise<Response> {
+  const platform = { maker: "withQStash", limitMs: LIMIT_MS, run: { lockAtMostForMs: LIMIT_MS } };
+  const handle = createHandler(platform, job, handler, checkOptions(options));
+
+  return async (input, ...rest) => {
+    const incoming = readIncoming([input, ...rest]);
+    const rejection = await authorize(incoming, options);
+    if (rejection) return rejection;
+
+    const { request, worker } = incoming;
+    const knownLimit = findTimeLimit();
+    const firing = {
+      client: { host: "qstash", ...worker },
+      run: {
+        ...platform.run,
+        // Manual runs may have different bodies, so each one is its own occurrence.
+        occurrence: request.headers.get("upstash-message-id") || `by hand ${crypto.randomUUID()}`,
+        waitMs: Math.floor(Math.min(MINUTE_MS, (knownLimit?.ms ?? LIMIT_MS) / 2)),
+        // `attempts` would otherwise retry within this delivery, whose body can only be read once.
+        backoff: undefined as never,
+      },
+      origin: worker ? { maxWaitRequests: MAX_WORKER_WAIT_REQUESTS } : {},
+      knownLimit,
+    };
+    let call: Promise<unknown> | undefined;
+    const delivered = handle(firing, (run) => {
+      call = (async () => handler(withRun(input, run), ...rest))();
+      return requireSuccess(call);
+    });
+    const response = await delivered.then(
+      (outcome) => answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? LIMIT_MS)),
+      (error) => answerOwnError(job, error),
+    );
+    const result = await call;
+    return isResponse(result) ? result : response;
+  };
+}
+
+/** Returns the options that all wrappers share. */
+function checkOptions(options: QStashOptions): CronHandlerOptions {
+  checkObject(options, "withQStash option");
+  const { url, ...shared }: QStashOptions & CronHandlerOptions = options;
+  if (url !== undefined && (typeof url !== "string" || url === ""))
+    throw invalid("url must be the URL that QStash calls, such as https://app.example/api/report.");
+  if (shared.backoff !== undefined)
+    throw invalid("withQStash doesn't support backoff. Configure retries in QStash instead.");
+  if (shared.onMissed && !shared.schedule)
+    throw invalid("onMissed needs a schedule: pass one, such as 0 2 * * *.");
+  return shared;
+}
+
+/** Returns a 401 unless the caller is allowed. The reason is only logged, because the caller could be anyone. */
+async function authorize(incoming: Incoming, { env, url }: QStashOptions): Promise<Response | undefined> {
+  const places = [env ?? {}, incoming.worker?.env ?? {}, processVariables()];
+  if (await hasSecret(incoming.request.headers, readSecrets(places))) return undefined;
+  const read = (name: string) => places.map((place) => readVariable(place, name)).find(Boolean) ?? "";
+  const problem = await findSignatureProblem(incoming, read, url);
+  if (problem === undefined) return undefined;
+  console.warn(`holdfast: withQStash rejected a request: ${problem}.`);
+  return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
+}
+
+/**
+ * Other jobs treat a 404 or a redirect as finished work, whether it's returned or thrown. QStash retries those, and if
+ * one were recorded as a success, the retry would get a 200 and the message would never reach the dead-letter queue.
+ */
+async function requireSuccess(call: Promise<unknown>): Promise<unknown> {
+  const result = await call.catch((error: unknown) => {
+    const status = asThrownSuccess(error)?.stored.status;
+    throw status ? new Error(`the handler threw a response with the status ${status}.`) : error;
+  });
+  if (isResponse(result) && !result.ok) throw new FailedResponse(result);
+  return result;
+}

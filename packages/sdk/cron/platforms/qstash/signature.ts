@@ -1,0 +1,83 @@
+import { base64url, type JWTPayload, jwtVerify } from "jose";
+import { hash } from "../../../core/digest.ts";
+import type { Incoming } from "./incoming.ts";
+
+/** `nbf` is the time of sending, so without a tolerance a slightly slow clock would reject every message. */
+const CLOCK_TOLERANCE_S = 5;
+
+/** Returns an environment variable, or "" if it isn't set. */
+type ReadVariable = (name: string) => string;
+
+/**
+ * Verifies QStash's signature. Returns why the request is rejected, or `undefined` if it's valid. The reason never
+ * quotes the request, whose URL may contain secrets.
+ *
+ * @param url - The exact URL that the message must be signed for. Without it, only the path and query are compared,
+ *   because proxies change the origin.
+ */
+export async function findSignatureProblem(
+  { request, readBody }: Incoming,
+  read: ReadVariable,
+  url: string | undefined,
+): Promise<string | undefined> {
+  const token = request.headers.get("upstash-signature");
+  if (!token)
+    return "it has no Upstash-Signature header. For a manual run, set CRON_SECRET and send it as a bearer token";
+  const keys = readKeys(request.headers, read);
+  if (keys.length === 0)
+    return (
+      "QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from the Upstash console. " +
+      "In a Worker, call the route with (request, env, ctx)"
+    );
+  const claims = await verify(token, keys);
+  if (typeof claims === "string") return claims;
+  if (url !== undefined && claims.sub !== url)
+    return "it was signed for another URL. Set the url option to the exact URL that QStash calls";
+  if (url === undefined && pathAndQuery(claims.sub ?? "") !== pathAndQuery(request.url))
+    return "it was signed for another path or query. If a proxy rewrites them, set the url option to the public URL";
+  const digest = base64url.encode(await hash("SHA-256", new Uint8Array(await readBody())));
+  if (digest === String(claims.body).replace(/=+$/, "")) return undefined;
+  return "its body doesn't match the signature. Check that no proxy or middleware changes the body";
+}
+
+/** Each QStash region has its own keys, in variables such as `US_EAST_1_QSTASH_CURRENT_SIGNING_KEY`. */
+function readKeys(headers: Headers, read: ReadVariable): string[] {
+  const region = headers.get("upstash-region")?.toUpperCase().replaceAll("-", "_") ?? "";
+  // The header isn't signed, so it must not be able to select an arbitrary variable.
+  const prefixes = /^[A-Z]{2}_[A-Z]+_\d$/.test(region) ? [`${region}_`, ""] : [""];
+  return prefixes
+    .flatMap((prefix) => ["CURRENT", "NEXT"].map((which) => read(`${prefix}QSTASH_${which}_SIGNING_KEY`)))
+    .filter((key) => key !== "");
+}
+
+/** Returns the token's claims, or the reason why it's invalid. */
+async function verify(token: string, keys: readonly string[]): Promise<JWTPayload | string> {
+  for (const key of keys) {
+    try {
+      const { payload } = await jwtVerify(token, new TextEncoder().encode(key), {
+        algorithms: ["HS256"],
+        issuer: "Upstash",
+        requiredClaims: ["exp"],
+        clockTolerance: CLOCK_TOLERANCE_S,
+      });
+      return payload;
+    } catch (error) {
+      // jose checks the claims only after a key has matched.
+      const { claim } = error as { readonly claim?: string };
+      if (claim === "exp" || claim === "nbf")
+        return "its signature has expired or isn't valid yet. Check this machine's clock";
+      if (claim) return `its signature has an invalid ${claim} claim`;
+    }
+  }
+  return "its signature doesn't match any signing key. Compare your keys with the ones in the Upstash console";
+}
+
+/** Frameworks re-encode the query, so it's compared in a normalized form. */
+function pathAndQuery(url: string): string | undefined {
+  try {
+    const { pathname, searchParams } = new URL(url);
+    return `${pathname}?${searchParams}`;
+  } catch {
+    return undefined;
+  }
+}

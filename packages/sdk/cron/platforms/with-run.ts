@@ -1,0 +1,12 @@
+import type { ScheduledRun } from "./handler.ts";
+
+/** A handler's argument, with the current run added. */
+export type WithRun<T> = T & { readonly run: ScheduledRun };
+
+/**
+ * Adds the run to an argument, so the handler keeps its platform's signature. The property isn't enumerable, because
+ * handlers log these arguments and the run holds the lease's secret owner token.
+ */
+export function withRun<T extends object>(argument: T, run: ScheduledRun): WithRun<T> {
+  return Object.defineProperty(argument, "run", { value: run, configurable: true }) as WithRun<T>;
+}

@@ -1,0 +1,220 @@
+import { once } from "node:events";
+import type { Context, Handler, ScheduledEvent, ScheduledHandler } from "aws-lambda";
+import { afterEach, beforeEach, expect, expectTypeOf, it, vi } from "vitest";
+import { createCron } from "../../../../packages/sdk/cron/index.ts";
+import {
+  type CronHandlerOptions,
+  fromEventBridge,
+  requireDone,
+  withEventBridge,
+} from "../../../../packages/sdk/cron/platforms/index.ts";
+import { MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
+import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
+import { sleep, timedWork } from "../timed-work.ts";
+
+const RULE = "arn:aws:events:us-east-1:123456789012:rule/";
+const SCHEDULE = "arn:aws:scheduler:us-east-1:123456789012:schedule/";
+
+function contextFor(timeoutMs: number, awsRequestId: string = crypto.randomUUID()): Context {
+  const end = Date.now() + timeoutMs;
+  return { awsRequestId, getRemainingTimeInMillis: () => Math.max(end - Date.now(), 0) } as Context;
+}
+
+/** How Lambda sees the invocation end. */
+function invoke(
+  handler: (event: never, context: Context) => Promise<unknown>,
+  event: unknown,
+  context = contextFor(30_000),
+): Promise<string> {
+  const ended = handler(event as never, context).then(
+    () => "ok",
+    () => "error",
+  );
+  return Promise.race([ended, sleep(context.getRemainingTimeInMillis()).then(() => "timeout")]);
+}
+
+onEveryEngine("withEventBridge", (f) => {
+  let minute: number;
+  beforeEach(() => {
+    minute = Math.floor(Date.now() / MINUTE_MS);
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
+    for (const level of ["info", "warn", "error"] as const)
+      vi.spyOn(console, level).mockImplementation(() => {});
+  });
+  afterEach(() => {
+    f.gateway.faults.clear();
+    vi.unstubAllEnvs().restoreAllMocks();
+  });
+  const dropRequests = () =>
+    void f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+  const event = (arn = `${RULE}nightly`, minutesAgo = 0) => ({
+    time: new Date((minute - minutesAgo) * MINUTE_MS).toISOString().replace(".000", ""),
+    resources: [arn],
+  });
+
+  it("passes on the arguments and the result, which a duplicate gets too", async () => {
+    const [payload, context] = [event(), contextFor(30_000)];
+    const work = vi.fn(async (_event: unknown, _context: Context) => ({ sent: 3 }));
+    const handler = withEventBridge("report", work);
+    expect(await handler(payload, context)).toEqual({ sent: 3 });
+    expect(await handler(event(), contextFor(30_000))).toEqual({ sent: 3 });
+    expect(work.mock.calls.map(([e, c]) => [e === payload, c === context])).toEqual([[true, true]]);
+    expect(context).toHaveProperty("run.scheduledAt", new Date(payload.time));
+    expect(Object.keys(context)).not.toContain("run");
+    expect((await createCron().status()).jobs).toMatchObject([{ job: "report", state: "succeeded" }]);
+  });
+
+  it("runs both targets of one rule", async () => {
+    const { work, counts } = timedWork(0);
+    for (const job of ["report", "backup"]) await invoke(withEventBridge(job, work), event());
+    expect(counts.runs).toBe(2);
+  });
+
+  it("runs once for each rule or schedule that fires at the same time, one at a time", async () => {
+    const { work, counts } = timedWork(1000);
+    const handler = withEventBridge("report", work);
+    const long = `${SCHEDULE}${"g".repeat(64)}/${"n".repeat(63)}`;
+    const arns = [`${RULE}a`, `${RULE}b`, `${long}1`, `${long}2`];
+    const ends = await Promise.all([...arns, ...arns].map((arn) => invoke(handler, event(arn))));
+    expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 4, mostAtOnce: 1 }]);
+  });
+
+  it("runs each console test under the job's lock, but not Lambda's duplicate of one", async () => {
+    const { work, counts } = timedWork(1000);
+    const handler = withEventBridge("report", work);
+    const sample = { time: "1970-01-01T00:00:00Z", resources: [`${RULE}ExampleRule`] };
+    await Promise.all([event(), { key1: "value1" }, null, sample, sample].map((one) => invoke(handler, one)));
+    for (const _ of [1, 2]) expect(await invoke(handler, {}, contextFor(30_000, "same-id"))).toBe("ok");
+    expect(counts).toEqual({ runs: 6, mostAtOnce: 1 });
+  });
+
+  it.each([
+    ["a throw", () => Promise.reject(new Error("no email"))],
+    ["statusCode 500", async () => ({ statusCode: 500 })],
+    ["statusCode 429", async () => ({ statusCode: 429 })],
+    ["a Response with the status 500", async () => new Response(null, { status: 500 })],
+  ])("fails the invocation after %s, and runs the retry", async (_, fail) => {
+    const work = vi.fn().mockImplementationOnce(fail).mockResolvedValue({ statusCode: 200 });
+    const handler = withEventBridge("report", work);
+    for (const end of ["error", "ok", "ok"]) expect(await invoke(handler, event())).toBe(end);
+    expect(work).toHaveBeenCalledTimes(2);
+  });
+
+  it("waits for a callback, however the handler declares its parameters", async () => {
+    const errors = ["no email", null];
+    const handler = withEventBridge<unknown, Context, number>("report", (...args) => {
+      void sleep(1000).then(() => args[2](errors.shift(), 3));
+    });
+    await expect(handler(event(), contextFor(30_000))).rejects.toThrow("no email");
+    expect(await handler(event(), contextFor(30_000))).toBe(3);
+  });
+
+  it("explains a handler that neither returns a promise nor calls back", async () => {
+    const context = contextFor(6000);
+    await expect(withEventBridge("report", () => {})(event(), context)).rejects.toThrow("async function");
+    expect(context.getRemainingTimeInMillis()).toBeGreaterThan(0);
+  });
+
+  it.each(["rate(1 minute)", "at(2027-01-01T00:00:00)", "cron(* * * * ? *)"])(
+    "accepts %s",
+    async (schedule) => {
+      const { work, counts } = timedWork(0);
+      const handler = withEventBridge("report", work, { schedule, timeZone: "Europe/Berlin" });
+      for (const minutesAgo of [1, 0, 0])
+        expect(await invoke(handler, event(undefined, minutesAgo))).toBe("ok");
+      expect([await invoke(handler, {}), counts.runs]).toEqual(["ok", 3]);
+    },
+  );
+
+  it.each([
+    [`${RULE}nightly`, "nightly", {}],
+    [`${SCHEDULE}default/nightly`, "default/nightly", { schedule: "cron(* * * * ? *)" }],
+  ])(
+    "recognizes the runs of cron.run with fromEventBridge for %s, in both directions",
+    async (arn, job, more) => {
+      const { work, counts } = timedWork(1000);
+      const terms = { overlap: "queue", whenRunning: "wait", waitMs: 15_000 } as const;
+      const recipe = async (given: ScheduledEvent) =>
+        requireDone(await createCron().run({ ...fromEventBridge(given), ...terms }, work));
+      const handler = withEventBridge(job, work, more);
+      for (const one of [recipe, handler]) expect(await invoke(one, event(arn, 1))).toBe("ok");
+      for (const one of [handler, recipe]) expect(await invoke(one, event(arn))).toBe("ok");
+      expect(counts.runs).toBe(2);
+    },
+  );
+
+  it("waits for another run for half of the remaining time", async () => {
+    const { work, counts } = timedWork(5000);
+    const handler = withEventBridge("report", work);
+    const first = invoke(handler, event(undefined, 1));
+    await sleep(500);
+    const context = contextFor(6000);
+    expect(await invoke(handler, event(), context)).toBe("error");
+    expect(context.getRemainingTimeInMillis() / 1000).toBeCloseTo(3, 0);
+    expect([await first, counts.runs]).toEqual(["ok", 1]);
+  });
+
+  it.each<CronHandlerOptions>([{}, { waitMs: 1000 }, { lockAtMostForMs: MINUTE_MS }])(
+    "with %j, aborts just before the timeout",
+    async (options) => {
+      const context = contextFor(6000);
+      const handler = withEventBridge("report", (_, { run }) => once(run.signal, "abort"), options);
+      expect(await invoke(handler, event(), context)).toBe("ok");
+      expect(context.getRemainingTimeInMillis()).toBeLessThanOrEqual(100);
+    },
+  );
+
+  it("fails without running during an outage, and runs the retry", async () => {
+    const { work, counts } = timedWork(0);
+    const handler = withEventBridge("report", work);
+    dropRequests();
+    expect([await invoke(handler, event(), contextFor(6000)), counts.runs]).toEqual(["error", 0]);
+    f.gateway.faults.clear();
+    expect([await invoke(handler, event()), counts.runs]).toEqual(["ok", 1]);
+  });
+
+  it("records a success after a short outage before it returns", async () => {
+    const handler = withEventBridge("report", async () => {
+      dropRequests();
+      setTimeout(() => f.gateway.faults.clear(), 8000);
+    });
+    expect(await invoke(handler, event())).toBe("ok");
+    expect(await createCron().look("report", event().time)).toMatchObject({ state: "succeeded" });
+  });
+
+  it.each([1000, 3900])("doesn't time out if the database goes down after %i of 4,000 ms", async (workMs) => {
+    const handler = withEventBridge("report", () => sleep(workMs).then(dropRequests));
+    expect(await invoke(handler, event(), contextFor(4000))).toBe("ok");
+  });
+
+  it("waits for onMissed before it returns", async () => {
+    const { work, counts } = timedWork(0);
+    const onMissed = () => sleep(5000).then(work);
+    const handler = withEventBridge("report", async () => {}, { schedule: "cron(* * * * ? *)", onMissed });
+    for (const minutesAgo of [2, 0]) await invoke(handler, event(undefined, minutesAgo));
+    expect(counts.runs).toBe(1);
+  });
+});
+
+it("withEventBridge rejects invalid options when it's created, and a call without a context", async () => {
+  const create = (options: object) => withEventBridge("report", async () => {}, options);
+  expect(() => create({ schedule: "rate(1 day)", onMissed() {} })).toThrow("onMissed");
+  expect(() => create({ schedule: "cron(0 2 * *)" })).toThrow("schedule");
+  expect(() => create({ force: true })).toThrow("force");
+  await expect(create({})({} as never, undefined as never)).rejects.toThrow("(event, context)");
+});
+
+it("withEventBridge fits the types of @types/aws-lambda", () => {
+  const scheduled: ScheduledHandler = async () => {};
+  const withResult: Handler<ScheduledEvent, number> = (_event, _context, callback) => callback(null, 3);
+  const annotated = async (event: ScheduledEvent, context: Context) => event.id + context.functionName;
+  expectTypeOf(withEventBridge("a", scheduled)).toExtend<ScheduledHandler>();
+  expectTypeOf(withEventBridge("b", withResult)).toExtend<Handler<ScheduledEvent, number>>();
+  expectTypeOf(withEventBridge("c", annotated)).toExtend<Handler<ScheduledEvent, string>>();
+  const inferred: ScheduledHandler = withEventBridge("d", async (event, context) => {
+    expectTypeOf([event.id, context.functionName, context.run.occurrence]).toEqualTypeOf<string[]>();
+  });
+  expect(inferred).toBeTypeOf("function");
+});

@@ -1,0 +1,222 @@
+import { once } from "node:events";
+import { type Context, Hono } from "hono";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { createCron } from "../../../../packages/sdk/cron/index.ts";
+import {
+  answerFor,
+  fromQStash,
+  type QStashOptions,
+  withQStash,
+} from "../../../../packages/sdk/cron/platforms/index.ts";
+import { MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
+import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
+import { sleep, timedWork } from "../timed-work.ts";
+import { BODY, KEYS, message, ROUTE_URL } from "./message.ts";
+
+const CRON_SECRET = "0123456789abcdef";
+type Route = (request: Request) => Promise<Response>;
+
+/** The status that QStash sees. Frameworks turn an error into a 500. */
+const send = async (route: Route, id: string) =>
+  route(await message(id)).then(
+    ({ status }) => status,
+    () => 500,
+  );
+
+onEveryEngine("withQStash", (f) => {
+  let env: Record<string, string>;
+  beforeEach(() => {
+    const database = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
+    env = { ...KEYS, ...database, CRON_SECRET, HOLDFAST_NAMESPACE: f.name() };
+    for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
+    for (const level of ["info", "warn", "error"] as const)
+      vi.spyOn(console, level).mockImplementation(() => {});
+  });
+  afterEach(() => {
+    f.gateway.faults.clear();
+    vi.unstubAllEnvs().unstubAllGlobals().restoreAllMocks();
+  });
+  const dropRequests = () =>
+    f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+
+  it("processes each message once, one at a time, under the given job name", async () => {
+    const { work, counts } = timedWork(1000);
+    const route = withQStash("report", work);
+    expect(await Promise.all(["a", "a", "b", "a"].map((id) => send(route, id)))).toEqual([
+      200, 200, 200, 200,
+    ]);
+    expect([await send(route, "b"), counts]).toEqual([200, { runs: 2, mostAtOnce: 1 }]);
+    expect((await createCron().status()).jobs).toMatchObject([{ job: "report" }]);
+  });
+
+  it("gives the handler its arguments, the body, and the run, and returns its response", async () => {
+    const [request, params, response] = [await message("msg_1"), {}, new Response(null, { status: 201 })];
+    let signal: AbortSignal | undefined;
+    const route = withQStash("report", async (given, second: object) => {
+      expect([given === request, second === params, await given.text()]).toEqual([true, true, BODY]);
+      expect(given.run).toMatchObject({ job: "report", occurrence: "msg_1", attempt: 1 });
+      signal = given.run.signal;
+      return response;
+    });
+    expect(await route(request, params)).toBe(response);
+    // A streaming response may still be using it.
+    expect(signal?.aborted).toBe(false);
+  });
+
+  it("runs each manual request, under the same lock as the messages", async () => {
+    const { work, counts } = timedWork(1000);
+    const route = withQStash("report", work);
+    const manual = () => new Request(ROUTE_URL, { headers: { authorization: `Bearer ${CRON_SECRET}` } });
+    const requests = [await message("msg_1"), await message(undefined), manual(), manual()];
+    await Promise.all(requests.map((request) => route(request)));
+    expect(counts).toEqual({ runs: 4, mostAtOnce: 1 });
+  });
+
+  it.each([302, 400, 404, 429, 500])("runs the retry of a returned %i", async (status) => {
+    const handler = vi.fn().mockReturnValueOnce(new Response(null, { status }));
+    const route = withQStash("report", handler);
+    expect([await send(route, "a"), await send(route, "a"), await send(route, "a")]).toEqual([
+      status,
+      200,
+      200,
+    ]);
+    expect(handler).toHaveBeenCalledTimes(2);
+  });
+
+  it.each([
+    ["an error", new Error("no email")],
+    ["Next's notFound()", Object.assign(new Error(), { digest: "NEXT_HTTP_ERROR_FALLBACK;404" })],
+    ["Next's redirect()", Object.assign(new Error(), { digest: "NEXT_REDIRECT;replace;/login;307;" })],
+    ["a 404 response", new Response(null, { status: 404 })],
+  ])("rethrows %s and runs the retry", async (_, thrown) => {
+    const handler = vi.fn().mockRejectedValueOnce(thrown);
+    const route = withQStash("report", handler);
+    await expect(route(await message("a"))).rejects.toBe(thrown);
+    expect([await send(route, "a"), handler.mock.calls.length]).toEqual([200, 2]);
+  });
+
+  it("makes one attempt per delivery, even with attempts", async () => {
+    const handler = vi.fn().mockRejectedValue(new Error("no email"));
+    const route = withQStash("report", handler, { attempts: 2 });
+    for (const calls of [1, 2, 2])
+      expect([await send(route, "a"), handler.mock.calls.length]).toEqual([500, calls]);
+  });
+
+  it("returns 503 during an outage before the work, and the response during one after it", async () => {
+    const handler = vi.fn(() => void dropRequests());
+    const route = withQStash("report", handler);
+    dropRequests();
+    expect([await send(route, "a"), handler.mock.calls.length]).toEqual([503, 0]);
+    f.gateway.faults.clear();
+    expect([await send(route, "a"), handler.mock.calls.length]).toEqual([200, 1]);
+  });
+
+  it("aborts the run just before Vercel's deadline", async () => {
+    const deadline = new Date(Date.now() + MINUTE_MS);
+    vi.stubGlobal(Symbol.for("@vercel/request-context"), {
+      get: () => ({ deadline: deadline.toISOString() }),
+    });
+    await send(
+      withQStash("report", ({ run }) => once(run.signal, "abort")),
+      "a",
+    );
+    expect((deadline.getTime() - Date.now()) / 1000).toBeCloseTo(1, 0);
+  });
+
+  describe("while the job is busy", () => {
+    async function whileRunning(ms: number, options: QStashOptions, act: (route: Route) => Promise<void>) {
+      const started = Promise.withResolvers<void>();
+      const work = vi.fn().mockImplementationOnce(() => Promise.all([started.resolve(), sleep(ms)]));
+      const route = withQStash("report", work, options);
+      const first = send(route, "first");
+      await started.promise;
+      await act(route);
+      expect(await first).toBe(200);
+    }
+    async function retryAfter(route: Route, id: string, retried: number | string = 0): Promise<number> {
+      const response = await route(await message(id, { headers: { "upstash-retried": String(retried) } }));
+      return response.status === 503 ? Number(response.headers.get("retry-after")) : 0;
+    }
+
+    it.each(["first", "second"])("the three retries of the %s message outlast a 29-minute run", (id) =>
+      whileRunning(29 * MINUTE_MS, { ttlMs: 10 * MINUTE_MS }, async (route) => {
+        const delays: number[] = [];
+        for (const retried of [0, 1, 2, 3]) {
+          delays.push(await retryAfter(route, id, retried));
+          await sleep((delays.at(-1) ?? 0) * 1000);
+        }
+        expect(delays).toEqual([61, 301, expect.toSatisfy((s) => s > 1000 && s <= 1501), 0]);
+      }),
+    );
+
+    it("messages that are turned away come back at different times", () =>
+      whileRunning(MINUTE_MS, { waitMs: 0 }, async (route) => {
+        const delays = [await retryAfter(route, "a"), await retryAfter(route, "b", "many")];
+        expect(delays).toEqual([61, 121]);
+      }));
+  });
+
+  it("recognizes the runs of cron.run with fromQStash under the schedule's ID, in both directions", async () => {
+    const work = vi.fn();
+    const terms = {
+      overlap: "queue",
+      waitMs: 60_000,
+      lockAtMostForMs: 240_000,
+      throwOnFailure: false,
+    } as const;
+    const recipe: Route = async (request) =>
+      answerFor(await createCron().run({ ...fromQStash(request, "report"), ...terms }, work));
+    const route = withQStash("scd_1", work, { schedule: "0 3 * * *" });
+    const statuses = [
+      await send(recipe, "a"),
+      await send(route, "a"),
+      await send(route, "b"),
+      await send(recipe, "b"),
+    ];
+    expect([statuses, work.mock.calls.length]).toEqual([[200, 200, 200, 200], 2]);
+  });
+
+  describe("in Hono", () => {
+    const handler = vi.fn(async (c: Context & { run: { occurrence: string } }) =>
+      c.text(`${c.run.occurrence} ${(await c.req.json()).to}`),
+    );
+    const route = withQStash<Context>("report", handler);
+    beforeEach(() => void handler.mockClear());
+
+    it.each([false, true])("runs once (a middleware has read the body: %s)", async (readsBody) => {
+      const app = new Hono()
+        .use(async (c, next) => {
+          if (readsBody) await c.req.json();
+          await next();
+        })
+        .post("/api/report", route);
+      expect((await app.fetch(await message("a", { claims: { body: "" } }))).status).toBe(401);
+      expect(await (await app.fetch(await message("a", { body: '{ "to": "Zoë" }' }))).text()).toBe("a Zoë");
+      expect(await (await app.fetch(await message("a"))).json()).toMatchObject({ outcome: "skipped" });
+      expect(handler).toHaveBeenCalledOnce();
+    });
+
+    it("uses a Worker's env and waitUntil", async () => {
+      vi.unstubAllEnvs();
+      const ctx = { waitUntil: vi.fn(), passThroughOnException() {}, props: {} };
+      const response = await new Hono().post("/api/report", route).fetch(await message("a"), env, ctx);
+      expect(await response.text()).toBe("a Zoë");
+      expect(ctx.waitUntil).toHaveBeenCalled();
+    });
+  });
+
+  it("explains a request that it can't verify", async () => {
+    const route = withQStash("report", vi.fn());
+    const request = await message("a");
+    await request.text();
+    await expect(route(request)).rejects.toThrow("already read");
+    await expect(route({ headers: {} } as never)).rejects.toThrow("needs a Request");
+  });
+});
+
+it.each([{ backoff: { firstMs: 1 } }, { url: 1 }, { onMissed() {} }, { overlap: "wait" }, { force: true }])(
+  "withQStash rejects %o when it's created",
+  (options) => {
+    expect(() => withQStash("report", () => {}, options as never)).toThrow(Object.keys(options).join());
+  },
+);
