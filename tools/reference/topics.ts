@@ -24,7 +24,7 @@ export const TOPICS: readonly Topic[] = [
     first: [
       ...["createLocks", "Locks.request", "Locks.update", "RequestOptions", "UpdateOptions"],
       ...["UpdateFunction", "LocksOptions", "Lease", "HoldfastError", "LockTimeoutError", "LockLostError"],
-      "lockedResponse",
+      ...["lockedResponse", "lockedIfPossible", "LockedIfPossibleOptions"],
     ],
   },
   {
