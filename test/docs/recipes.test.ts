@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
 
@@ -227,69 +227,23 @@ onEveryEngine("recipes", (f) => {
     expect(await Promise.race([answer, sleep(6000)])).toMatchObject({ statusCode: 200 });
   });
 
-  describe("without the lock", () => {
-    beforeEach(() => {
-      const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-      return () => warn.mockRestore();
-    });
-    function refuseWith(error: string) {
-      f.gateway.faults.inject({ action: "status", status: 400, error, times: Number.POSITIVE_INFINITY });
-      onTestFinished(() => f.gateway.faults.clear());
-    }
-
-    it("work runs in an outage, within the time that the page names", async () => {
-      const { lockedIfPossible } = await load("outage.ts");
-      startOutage();
-      const done = lockedIfPossible(f.name(), async () => "done");
-      expect(await Promise.race([done, sleep(2600)])).toBe("done");
-    });
-
-    it.each([
-      "ERR DB capacity quota exceeded",
-      "OOM command not allowed when used memory > 'maxmemory'.",
-      "MISCONF Errors writing to the AOF file",
-    ])("work runs when the database says %s", async (error) => {
-      const { lockedIfPossible } = await load("outage.ts");
-      refuseWith(error);
-      expect(await lockedIfPossible(f.name(), async () => "done")).toBe("done");
-    });
-
-    it("work does not run with a wrong token", async () => {
-      const [{ lockedIfPossible }, work] = [await load("outage.ts"), vi.fn()];
-      refuseWith("WRONGPASS invalid password");
-      await expect(lockedIfPossible(f.name(), work)).rejects.toMatchObject({ code: "unauthorized" });
-      expect(work).not.toHaveBeenCalled();
-    });
-
-    it("slow work keeps its lock, and its result counts if an outage then takes the lock away", async () => {
-      const [{ lockedIfPossible }, name] = [await load("outage.ts"), f.name()];
-      const work = vi.fn(async () => {
-        await sleep(60_000);
-        const { held } = await f.client().locks.inspect(name);
-        startOutage();
-        await sleep(60_000);
-        return held;
-      });
-      expect(await lockedIfPossible(name, work)).toBe(true);
-      expect(work).toHaveBeenCalledOnce();
-    });
-
-    it("work does not run while the lock is busy", async () => {
-      const [{ lockedIfPossible }, name, work] = [await load("outage.ts"), f.name(), vi.fn()];
-      await using _held = await f.client().locks.acquire(name);
-      await expect(lockedIfPossible(name, work)).rejects.toMatchObject({ code: "timeout" });
-      expect(work).not.toHaveBeenCalled();
-    });
-
-    it("work that fails in an outage is not repeated", async () => {
-      const { lockedIfPossible } = await load("outage.ts");
-      const work = vi.fn(() => {
-        startOutage();
-        return lockedIfPossible(f.name(), () => f.client().locks.tryAcquire("other"));
-      });
-      await expect(lockedIfPossible(f.name(), work)).rejects.toMatchObject({ code: "unavailable" });
-      expect(work).toHaveBeenCalledOnce();
-    });
+  it("a page is rendered once for concurrent callers, and by each of them during an outage", async () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const processes = [await load("cached-page.ts"), await load("cached-page.ts")];
+    const render = vi.fn(() => sleep(500).then(() => "<html>"));
+    const getAll = (pages = new Map<string, string>(), key = f.name()) => {
+      const cache = {
+        get: async () => pages.get(key),
+        set: async (_: string, html: string) => pages.set(key, html),
+      };
+      return Promise.all(processes.map(({ getPage }) => getPage(key, cache, render)));
+    };
+    expect(await getAll()).toEqual(["<html>", "<html>"]);
+    expect(render).toHaveBeenCalledOnce();
+    startOutage();
+    expect(await getAll()).toEqual(["<html>", "<html>"]);
+    expect(render).toHaveBeenCalledTimes(3);
   });
 
   it("one of two candidates leads before an outage of three minutes, none during it, and one after it", async () => {

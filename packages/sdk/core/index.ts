@@ -27,6 +27,7 @@ export {
 } from "./kinds/guard.ts";
 export type { Holder, InspectedNode, Inspection, ListOptions, LockPage, Waiter } from "./kinds/inspection.ts";
 export type { CountDownOptions, Latch, LatchOptions, LatchWaitOptions } from "./kinds/latch.ts";
+export { type LockedIfPossibleOptions, lockedIfPossible } from "./kinds/locked-if-possible.ts";
 export { lockedResponse } from "./kinds/locked-response.ts";
 export type { Mutexes } from "./kinds/mutexes.ts";
 export type { ReadWriteLock } from "./kinds/read-write.ts";

@@ -1,0 +1,30 @@
+import { beforeEach, expect, vi } from "vitest";
+import {
+  type LockedIfPossibleOptions,
+  type Locks,
+  lockedIfPossible,
+} from "../../../packages/sdk/core/index.ts";
+
+export const ALWAYS = { times: Number.POSITIVE_INFINITY };
+export const QUOTA = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
+export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** Replaces `console.warn` with a spy in each test of the file. */
+export function captureWarnings(): void {
+  beforeEach(() => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    return () => warn.mockRestore();
+  });
+}
+
+/** Returns `locked`, `unlocked`, or the error code, after checking that the callback ran once or not at all. */
+export async function outcomeOf(
+  locks: Pick<Locks, "request">,
+  name: string,
+  options: LockedIfPossibleOptions = {},
+): Promise<string> {
+  const work = vi.fn((lease: unknown) => (lease ? "locked" : "unlocked"));
+  const outcome = await lockedIfPossible(locks, name, options, work).catch((error) => error.code as string);
+  expect(work).toHaveBeenCalledTimes(outcome === "locked" || outcome === "unlocked" ? 1 : 0);
+  return outcome;
+}
