@@ -255,7 +255,7 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "guides/webhook.md > answerOnce": once((app, { id }) => app.answerOnce(id, askProvider), forThreeDays, requiresId),
   "guides/webhook.md > replyOnce": once((app, { event }) => app.replyOnce(event, askProvider), requiresId),
   "guides/webhook.md > answerFirst": once(answeredFirst),
-  "guides/without-the-lock.md": inTurn((app) => app.lockedIfPossible("42", work), runsUnlocked),
+  "guides/without-the-lock.md": inTurn((app) => app.getPage("42", { get: async () => undefined, set: async () => {} }, work), runsUnlocked),
   "guides/workflow-lock.md": inTurn(workflow),
 
   "guides/migrating/README.md": inTurn(program, workAt("console.log")),
