@@ -1,0 +1,48 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { wakeUps } from "../../../packages/cli/doctor/checks/wake-ups.ts";
+import type { Database } from "../../../packages/cli/doctor/database.ts";
+import { examine } from "../../../packages/cli/doctor/examine.ts";
+import type { Check } from "../../../packages/cli/doctor/finding.ts";
+import { tcpStore } from "../../../packages/cli/tcp-store.ts";
+
+// Prints how each of the CLI's time limits ends work that hangs, while garbage is being collected. Needs `--expose-gc`.
+
+const never = () => new Promise<never>(() => {});
+
+/** Accepts every command and subscription, but never delivers a message. */
+const database = {
+  ask: async () => ({ result: 1 }),
+  newStore: async () => ({ subscribe: async () => {} }),
+} as unknown as Database;
+
+async function lastFinding(...checks: Check[]): Promise<string | undefined> {
+  const options = { namespace: "holdfast", scriptLimit: false, signal: new AbortController().signal };
+  return (await examine(database, checks, options)).findings.at(-1)?.found;
+}
+
+/** Passes after four seconds, well within the limit for one check. */
+const slowCheck = (): Check => ({
+  id: "slow",
+  alone: true,
+  run: () =>
+    new Promise((resolve) =>
+      setTimeout(resolve, 4000, { status: "fine", severity: "none", found: "passed" }),
+    ),
+});
+
+async function connectToSilentServer(): Promise<string> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const url = `redis://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return tcpStore(url).then(String, (error: Error) => error.message);
+}
+
+setInterval(() => globalThis.gc?.(), 500);
+const [oneCheck, allChecks, message, connection] = await Promise.all([
+  lastFinding({ id: "hangs", run: never }),
+  lastFinding(...Array.from({ length: 5 }, slowCheck)),
+  lastFinding(wakeUps),
+  connectToSilentServer(),
+]);
+process.stdout.write(JSON.stringify({ oneCheck, allChecks, message, connection }), () => process.exit());
