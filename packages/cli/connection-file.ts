@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs";
 import { parse } from "dotenv";
 import { EXIT, Failure } from "./failure.ts";
+import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-names.ts";
 
-const NAME = "(?:HOLDFAST|UPSTASH_REDIS_REST|(?:\\w+_)?KV_REST_API)_[A-Z_]+";
-/** The name of one of our settings, before any comment or value of its line. */
-const SETTING = new RegExp(String.raw`^[^#=]*?\b(${NAME})\b`, "i");
-/** One that follows another on its line, as a shell allows. The parser takes it for a part of that one's value. */
-const SECOND_SETTING = new RegExp(String.raw`^[^#]*=[^#]*[\s;](${NAME})=`, "i");
+const NAME = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
+const WORDS = new RegExp(NAME, "gu");
+/** An assignment that follows another on its line, as a shell allows. The parser treats it as part of the first value. */
+const LATER_NAMES = new RegExp(String.raw`(?<=[\s;])${NAME}(?==)`, "gu");
+const ASSIGNED_NAMES = new RegExp(String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME})(?=[ \t]*[=:])`, "gmu");
 
 /**
  * Reads the variables of a `--connection` file. Node's own parser drops the line after an indented comment.
@@ -25,9 +26,9 @@ export function readConnectionFile(file: string): Record<string, string> {
       `--connection: ${JSON.stringify(file)} cannot be read (${code}). Check its path and permissions.`,
     );
   }
-  const variables = parse(text);
+  const variables = parseVariables(text);
   for (const [i, line] of text.split("\n").entries()) {
-    const name = (SECOND_SETTING.exec(line) ?? SETTING.exec(line))?.[1]?.toUpperCase();
+    const name = findSetting(line);
     if (name !== undefined && !isUnderstood(line, name, variables))
       throw new Failure(
         EXIT.config,
@@ -37,9 +38,32 @@ export function readConnectionFile(file: string): Record<string, string> {
   return variables;
 }
 
+/** dotenv skips names with non-ASCII letters, which a database prefix may have, so it gets placeholders for those. */
+function parseVariables(text: string): Record<string, string> {
+  const names = new Map<string, string>();
+  const escaped = text.replace(ASSIGNED_NAMES, (_, start: string, name: string) => {
+    const placeholder = isDedicatedDatabaseVariable(name) ? encodeURI(name).replaceAll("%", "-") : name;
+    names.set(placeholder, name);
+    return start + placeholder;
+  });
+  return Object.fromEntries(
+    Object.entries(parse(escaped)).map(([name, value]) => [names.get(name) ?? name, value]),
+  );
+}
+
+/** The name of the setting that a line appears to assign, if it's one of ours. */
+function findSetting(line: string): string | undefined {
+  const [, start = "", value = ""] = /^([^#=]*)([^#]*)/.exec(line) ?? [];
+  const words = [...(value.match(LATER_NAMES) ?? []), ...(start.match(WORDS) ?? [])];
+  // Near misses count too, such as `holdfast_namespace` or `env.HOLDFAST_NAMESPACE`, so they aren't silently ignored.
+  return words
+    .flatMap((word) => [word, ...word.toUpperCase().split(/\W/)])
+    .find((name) => isHoldfastVariable(name) || isDedicatedDatabaseVariable(name));
+}
+
 /** The parser skips what it does not understand, and an open quote takes the following lines with it. */
 function isUnderstood(line: string, name: string, variables: Record<string, string>): boolean {
-  const alone = parse(line)[name];
+  const alone = parseVariables(line)[name];
   return alone !== undefined && !/^["'`]/.test(alone) && variables[name] !== undefined;
 }
 

@@ -1,7 +1,9 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { findDatabase } from "@holdfast/sdk/internal";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { namedDatabase } from "./connect.ts";
 import { environment } from "./environment.ts";
 
 const [URL, TOKEN] = ["UPSTASH_REDIS_REST_URL", "UPSTASH_REDIS_REST_TOKEN"] as const;
@@ -32,6 +34,46 @@ it("a file has a connection under the names without REST only if the address is 
   const lines = (address: string) => `UPSTASH_REDIS_URL=${address}\nUPSTASH_REDIS_TOKEN=s3cret\n`;
   expect(await read(lines(url), ["UPSTASH_REDIS_URL"])).toEqual([url]);
   await expect(read(lines("rediss://eu1.upstash.io"))).rejects.toThrow("contains no connection");
+});
+
+describe("a connection file accepts the same variable names as the SDK", () => {
+  async function databaseIn(text: string) {
+    const file = join(folder, "names.env");
+    await writeFile(file, text);
+    return namedDatabase(environment(file)).rest;
+  }
+  const prefixes = [
+    "",
+    "SHOP_",
+    "shop_",
+    "myShop2_",
+    "my-shop_",
+    "eu.shop_",
+    "2027_",
+    "_",
+    "bücher_",
+    "HOLDFAST_",
+  ];
+  const stems = ["UPSTASH_REDIS_REST", "UPSTASH_REDIS", ...prefixes.map((prefix) => `${prefix}KV_REST_API`)];
+
+  it.each(stems)("%s_URL", async (stem) => {
+    const variables = { [`${stem}_URL`]: url, [`${stem}_TOKEN`]: "s3cret" };
+    expect(findDatabase(variables)).toMatchObject({ url, token: "s3cret" });
+    const lines = `${stem}_URL="${url}/"\nexport ${stem}_TOKEN=s3cret\n${stem}_READ_ONLY_TOKEN=other\n`;
+    expect(await databaseIn(lines)).toEqual([url, "s3cret"]);
+  });
+
+  it("reports a malformed line with the name as it was written", async () => {
+    await expect(databaseIn(`my-shop_KV_REST_API_URL ${url}\n`)).rejects.toThrow(
+      "as my-shop_KV_REST_API_URL=",
+    );
+  });
+
+  it("validates a prefixed database only if it's the one in use", async () => {
+    const other = "shop_KV_REST_API_URL=https://other.example\nshop_KV_REST_API_TOKEN=token;\n";
+    expect(await databaseIn(LINES + other)).toEqual([url, "s3cret"]);
+    await expect(databaseIn(other)).rejects.toThrow('shop_KV_REST_API_TOKEN contains ";"');
+  });
 });
 
 describe("a connection file can have different formats", () => {
@@ -84,6 +126,8 @@ it.each([
   ["a line of PowerShell", `\n$env:${TOKEN} = "s3cret"\n`, /line 2 of .* UPSTASH_REDIS_REST_TOKEN=…/],
   ["an unclosed quote", `${URL}="${url}\n${TOKEN}="s3cret\n`, /line 1 of /],
   ["two settings on one line", `${LINES}A=1 HOLDFAST_NAMESPACE=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
+  ["a lowercase namespace", `${LINES}holdfast_namespace=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
+  ["a namespace as a property", `${LINES}env.HOLDFAST_NAMESPACE=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
   ["a namespace without =", `${LINES}HOLDFAST_NAMESPACE shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
   ["a namespace inside an open quote", `${LINES}NOTE="a\nHOLDFAST_NAMESPACE=shop\nB=b"\n`, /line 5 of /],
   [

@@ -1,11 +1,14 @@
-import { findShort, readVariable, variableNames } from "@holdfast/sdk/internal";
+import { findShort, readVariable, UPSTASH_VARIABLES, variableNames } from "@holdfast/sdk/internal";
 import { readConnectionFile } from "./connection-file.ts";
 import { EXIT, Failure } from "./failure.ts";
+import { isDatabaseVariable, isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-names.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The names of our settings. */
-const OURS = /^(?:HOLDFAST|UPSTASH_REDIS_REST|(?:\w+_)?KV_REST_API)_[A-Z_]+$/;
+/** The connection settings that only the CLI reads. */
+const CLI_CONNECTION = ["HOLDFAST_URL", "HOLDFAST_API_KEY", "HOLDFAST_REDIS_URL"];
+/** Other database variables may belong to something else, so they're only validated once they're chosen. */
+const ALWAYS_VALIDATED = [...CLI_CONNECTION, UPSTASH_VARIABLES.url, UPSTASH_VARIABLES.token];
 
 /**
  * Returns the environment, completed by the settings in a file. Non-empty variables of the environment take precedence,
@@ -17,7 +20,8 @@ export function environment(file: string | undefined): Environment {
   const set = settings(process.env);
   if (file === undefined) return set;
   const env = { ...settings(readConnectionFile(file)), ...set };
-  if (Object.keys(env).some((name) => CONNECTION.test(name)) || findShort(env)) return env;
+  const isConnection = (name: string) => CLI_CONNECTION.includes(name) || isDedicatedDatabaseVariable(name);
+  if (Object.keys(env).some(isConnection) || findShort(env)) return env;
   throw new Failure(
     EXIT.config,
     `--connection: ${JSON.stringify(file)} contains no connection. Add lines such as UPSTASH_REDIS_REST_URL=https://… and UPSTASH_REDIS_REST_TOKEN=…`,
@@ -25,19 +29,14 @@ export function environment(file: string | undefined): Environment {
 }
 
 function settings(env: Environment): Record<string, string> {
-  return Object.fromEntries(
-    variableNames(env).map((name) => [name, OURS.test(name) ? setting(env, name) : (env[name] ?? "")]),
-  );
+  return Object.fromEntries(variableNames(env).map((name) => [name, setting(env, name)]));
 }
 
-/** The settings that say where to connect. */
-const CONNECTION =
-  /^(?:HOLDFAST_(?:URL|API_KEY|REDIS_URL)|(?:UPSTASH_REDIS_REST|(?:\w+_)?KV_REST_API)_(?:URL|TOKEN))$/;
-
-/** Returns the value of one of our settings. */
+/** Returns a variable's value. Our own settings are cleaned up as in the SDK, and others are left unchanged. */
 function setting(env: Environment, name: string): string {
+  if (!isHoldfastVariable(name) && !isDatabaseVariable(name)) return env[name] ?? "";
   const text = readVariable(env, name);
-  return CONNECTION.test(name) ? checkConnection(name, text) : text;
+  return ALWAYS_VALIDATED.includes(name) ? checkConnection(name, text) : text;
 }
 
 /**
