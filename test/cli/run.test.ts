@@ -1,3 +1,4 @@
+import { writeFile } from "node:fs/promises";
 import { expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, type RunRecord } from "../../packages/sdk/cron/index.ts";
@@ -84,6 +85,26 @@ onRealEngine("holdfast run", (fixture) => {
     const work = ["--shell", "--", 'echo $HOLDFAST_ATTEMPT; [ "$HOLDFAST_ATTEMPT" = 2 ]'];
     const command = [...run(fixture.name()), "--backoff", "10ms", ...work];
     expect(await cli.run(command)).toMatchObject({ code: 0, out: "1\n2\n", err: "" });
+  });
+
+  it("--shell uses the crontab's bash, so a failure before &>> is recorded", async () => {
+    const job = fixture.name();
+    const work = ["--shell", "--", `sh -c 'exit 3' &>> ${cli.file("nightly.log")}`];
+    expect((await cli.run([...run(job), ...work], { env: { SHELL: "/bin/bash" } })).code).toBe(3);
+    expect(await ran(job)).toMatchObject([{ state: "failed" }]);
+  });
+
+  it.each([
+    ["/bin/bash", "/bin/bash"],
+    ["bash", "bash"],
+    ["/missing/bash", "/bin/sh"],
+    ["/bin/false", "/bin/sh"],
+    ["", "/bin/sh"],
+  ])("with SHELL=%j, --shell runs %s and doesn't read .bashrc", async (SHELL, shell) => {
+    await writeFile(cli.file(".bashrc"), "echo from bashrc\n");
+    const env = { SHELL, HOME: cli.file("") };
+    const ended = await cli.run([...run(fixture.name()), "--shell", "--", "echo $0"], { env });
+    expect(ended).toMatchObject({ code: 0, out: `${shell}\n` });
   });
 
   it("forwards signals to the command, and the run counts as failed", async () => {

@@ -1,5 +1,5 @@
 import { accessSync, constants, existsSync, statSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { basename, delimiter, join } from "node:path";
 import { EXIT, Failure } from "../failure.ts";
 import { inheritedFileLimit } from "./file-limit.ts";
 import { ignoredSignals } from "./ignored-signals.ts";
@@ -22,7 +22,7 @@ const maxOpenFiles = inheritedFileLimit();
  * @throws Failure if the command does not exist or cannot be run. Otherwise the shell would print its own error.
  */
 export function withInheritedSettings({ words, shell }: ChildCommand): readonly string[] {
-  const command = shell && process.platform !== "win32" ? ["/bin/sh", "-c", ...words] : words;
+  const command = shell && process.platform !== "win32" ? [...chooseShell(), "-c", ...words] : words;
   const names = ignoredSignals()
     .map((signal) => signal.slice("SIG".length))
     .join(" ");
@@ -35,9 +35,24 @@ export function withInheritedSettings({ words, shell }: ChildCommand): readonly 
   return ["/bin/sh", "-c", `${settings.join("; ")}; exec "$@"`, "holdfast", ...command];
 }
 
-function checkRunnable(file: string): void {
+/**
+ * A crontab with `SHELL=/bin/bash` expects bash syntax: dash would run `job &>> log` in the background and report success.
+ * Other values are ignored, because a login shell such as fish or nologin can't run commands written for sh.
+ */
+function chooseShell(): readonly string[] {
+  const { SHELL = "" } = process.env;
+  const isBash = basename(SHELL) === "bash" && findCommand(SHELL).some(isRunnable);
+  // Without --norc, bash reads ~/.bashrc when its input is a socket, as it is under many process managers.
+  return isBash ? [SHELL, "--norc"] : ["/bin/sh"];
+}
+
+function findCommand(file: string): string[] {
   const folders = file.includes("/") ? [""] : (process.env.PATH ?? "").split(delimiter);
-  const found = folders.map((folder) => join(folder, file)).filter((path) => existsSync(path));
+  return folders.map((folder) => join(folder, file)).filter((path) => existsSync(path));
+}
+
+function checkRunnable(file: string): void {
+  const found = findCommand(file);
   if (found.length === 0) throw notStarted(file, "ENOENT");
   if (!found.some(isRunnable)) throw notStarted(file, "EACCES");
 }

@@ -85,7 +85,10 @@ export function addHoldOptions(command: Command, what: string): Command {
     command
       .addOption(time("--ttl <duration>", "ttlMs", `how long a crashed machine blocks the ${what}`, "30s"))
       .addOption(time("--grace <duration>", "graceMs", grace))
-      .option("--shell", "run the command, given as one argument, in a shell"),
+      .option(
+        "--shell",
+        "run the command, given as one argument, in $SHELL if that is bash, otherwise in /bin/sh",
+      ),
   );
 }
 
