@@ -10,7 +10,7 @@ import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } 
 import { join, nameFor, supersede, withOuter } from "./nesting.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
-import { declaresBody, type RequestBody } from "./request.ts";
+import { type BodyLimits, declaresBody, type RequestBody } from "./request.ts";
 import { hashRequest } from "./request-key.ts";
 import { type IdempotentRun, idempotentRun } from "./run.ts";
 
@@ -27,9 +27,9 @@ export interface Exchange<Args> extends Handler {
   /**
    * Reads the body, so that the handler can still read it.
    *
-   * @throws Problem 413 if it is longer.
+   * @throws Problem 413 if it exceeds its limit.
    */
-  readBody(maxBytes: number): Promise<RequestBody>;
+  readBody(limits: BodyLimits): Promise<RequestBody>;
   /** Returns the arguments for the option `key`. Only for adapters whose request can be read once. */
   argsWithCopy?(maxBytes: number): Promise<Args>;
 }
@@ -55,12 +55,12 @@ export function createGuard<Args extends readonly unknown[]>(
 ): Guard<Args> {
   const settings = checkOptions(maker, options);
   const onceFor = onceClients(maker, options);
-  const { required, maxRequestBytes } = settings;
+  const { required, bodyLimits } = settings;
 
   async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
     if (declaresBody(request)) return true;
     // In HTTP/2 no header has to announce a body, and some servers give a preflight an empty one.
-    return Boolean(request.body) && (await readBody(maxRequestBytes)).bytes.length > 0;
+    return Boolean(request.body) && (await readBody(bodyLimits)).bytes.length > 0;
   }
 
   async function findKey(exchange: Exchange<Args>): Promise<string | undefined> {
@@ -69,7 +69,7 @@ export function createGuard<Args extends readonly unknown[]>(
     if (SAFE_METHODS.includes(request.method) && !(options.key && (await hasBody(exchange))))
       return undefined;
     if (options.key) {
-      const key = checkOwnKey(await options.key(...((await argsWithCopy?.(maxRequestBytes)) ?? args)));
+      const key = checkOwnKey(await options.key(...((await argsWithCopy?.(bodyLimits.unread)) ?? args)));
       // With any method: the function may have refused a signature.
       if (key === undefined && required)
         throw new Problem(
@@ -120,7 +120,7 @@ export function createGuard<Args extends readonly unknown[]>(
     const hash = await hashRequest(caller, key);
     const remembers = [settings.remember, ...(outer ? [...outer.remembers, ...outer.joined] : [])];
     const claim = { ...found, wrapper: guard, name: nameFor(hash, key, outer), outer, remembers };
-    const body = settings.compareBody ? await exchange.readBody(maxRequestBytes) : NOT_COMPARED;
+    const body = settings.compareBody ? await exchange.readBody(bodyLimits) : NOT_COMPARED;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
     const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);
     const once = onceFor(args, platform);

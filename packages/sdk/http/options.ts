@@ -4,6 +4,7 @@ import { type OnceCall, type OnceOptions, parseOnce } from "../once/options.ts";
 import { checkFunction } from "../runs/check.ts";
 import type { ConnectionOptions } from "./connection.ts";
 import { isFinal, type StoreRules } from "./remember.ts";
+import type { BodyLimits } from "./request.ts";
 import { checkTimeout } from "./time-limit.ts";
 
 type OwnKey = string | number | null | undefined;
@@ -55,7 +56,11 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    * `type`. Default: a link to the IETF draft.
    */
   readonly documentation?: string;
-  /** The largest body of a request with a key. 0 to 104,857,600 bytes; default 1,048,576. It is read into memory. */
+  /**
+   * The largest body of a request with a key. 0 to 104,857,600 bytes; default 1,048,576. The default applies only to
+   * bodies that Holdfast reads into memory itself. A limit that you set also applies to bodies that a parser has already
+   * read, except a form that Hono has cached only as `FormData`.
+   */
   readonly maxRequestBytes?: number;
   /** The largest response to store. 0 to 524,288 bytes; default 65,536. A larger one reaches only the first caller. */
   readonly maxAnswerBytes?: number;
@@ -99,7 +104,7 @@ export interface CheckedOptions extends StoreRules {
   readonly required: boolean;
   readonly compareBody: boolean;
   readonly documentation: string | undefined;
-  readonly maxRequestBytes: number;
+  readonly bodyLimits: BodyLimits;
   readonly fingerprintHeaders: readonly string[];
   readonly timeoutMs: number | undefined;
   readonly times: Pick<OnceOptions, "waitMs" | "ttlMs" | "lockAtMostForMs" | "graceMs"> & {
@@ -148,7 +153,7 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
     compareBody: checkFlag("compareBody", compareBody),
     remember,
     documentation,
-    maxRequestBytes,
+    bodyLimits: { unread: maxRequestBytes, parsed: options.maxRequestBytes ?? Number.POSITIVE_INFINITY },
     maxAnswerBytes,
     timeoutMs: checkTimeout(options.timeoutMs),
     fingerprintHeaders: fingerprintHeaders.map((name) => name.toLowerCase()).sort(),

@@ -19,6 +19,14 @@ export interface RequestBody {
   readonly fields?: readonly unknown[];
 }
 
+/** The largest request bodies to accept, in bytes. */
+export interface BodyLimits {
+  /** For a body that we read into memory ourselves. */
+  readonly unread: number;
+  /** For a body that the app's parser has already accepted. Unlimited unless `maxRequestBytes` is set. */
+  readonly parsed: number;
+}
+
 export function declaresBody({ headers }: RequestHead): boolean {
   return Number(headers.get("content-length")) > 0 || headers.get("transfer-encoding") !== null;
 }

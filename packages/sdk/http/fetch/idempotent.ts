@@ -59,7 +59,7 @@ export function idempotent<
       request,
       args,
       platform: platformOf(args),
-      readBody: async (maxBytes) => describeBody(request, await readBytes(request, maxBytes)),
+      readBody: async ({ unread }) => describeBody(request, await readBytes(request, unread)),
       argsWithCopy: async (maxBytes) => withRequest(args, await copyRequest(request, maxBytes)),
       start(run, rules, hold) {
         setRun(request, run);

@@ -88,7 +88,7 @@ async function handle<E extends Env>(
     args: [c],
     platform: platformOf(c),
     enclosing: variables.get("idempotency"),
-    readBody: (maxBytes) => readBody(c, maxBytes),
+    readBody: (limits) => readBody(c, limits),
     isAnswered: () => c.finalized && !wasAnswered,
     start(run, rules) {
       variables.set("idempotency", run);

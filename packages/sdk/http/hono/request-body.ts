@@ -1,16 +1,18 @@
 import type { Context } from "hono";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Bytes } from "../bodies.ts";
-import { bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../request.ts";
+import { type BodyLimits, bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../request.ts";
 import { takeBody } from "./take-body.ts";
 
 /** Reads the body. Later handlers can read it again. */
-export async function readBody(c: Context, maxBytes: number): Promise<RequestBody> {
+export async function readBody(c: Context, limits: BodyLimits): Promise<RequestBody> {
   const { formData, arrayBuffer, text } = c.req.bodyCache;
   // For a form that was already parsed, Hono would create new bytes with a new boundary each time.
   if (formData && !arrayBuffer && !text)
     return { bytes: new Uint8Array(), fields: await fieldsOf(await formData) };
-  const bytes = c.req.raw.bodyUsed ? await readAgain(c) : await takeBody(c, maxBytes);
+  const { bodyUsed } = c.req.raw;
+  const maxBytes = bodyUsed ? limits.parsed : limits.unread;
+  const bytes = bodyUsed ? await readAgain(c) : await takeBody(c, maxBytes);
   if (bytes === undefined || bytes.length > maxBytes) {
     c.req.raw.body?.cancel().catch(() => {});
     throw bodyTooLarge(maxBytes);

@@ -44,7 +44,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
       args,
       platform: {},
       enclosing: idempotentRun(parsed),
-      readBody: (maxBytes) => describeParsed(request, head, parsed, maxBytes),
+      readBody: (limits) => describeParsed(request, head, parsed, limits),
       isAnswered: () => response.headersSent || hasTimedOut(),
       start(run, rules) {
         setRun(parsed, run);

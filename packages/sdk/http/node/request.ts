@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { invalid } from "../../core/errors.ts";
 import {
+  type BodyLimits,
   bodyTooLarge,
   declaresBody,
   describeBody,
@@ -47,15 +48,16 @@ export async function describeParsed(
   request: IncomingMessage,
   head: RequestHead,
   { body: parsed, file, files }: ParsedRequest,
-  maxBytes: number,
+  limits: BodyLimits,
 ): Promise<RequestBody> {
-  const length = Number(head.headers.get("content-length"));
-  if (length > maxBytes) throw bodyTooLarge(maxBytes);
   const hasBody = declaresBody(head);
   // Express 4 sets the body to `{}` if no parser takes it, and a parser in Fastify may pass on the stream.
   const isParsed = parsed !== request && !isEmpty(parsed);
-  if (hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead)
-    return describeBody(head, await peekBody(request, maxBytes, head.signal));
+  const isUnread = hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead;
+  const maxBytes = isUnread ? limits.unread : limits.parsed;
+  const length = Number(head.headers.get("content-length"));
+  if (length > maxBytes) throw bodyTooLarge(maxBytes);
+  if (isUnread) return describeBody(head, await peekBody(request, maxBytes, head.signal));
   const bytes =
     parsed instanceof Uint8Array ? new Uint8Array(parsed) : new TextEncoder().encode(asText(parsed));
   if (length === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLarge(maxBytes);
@@ -79,11 +81,20 @@ function describeUploads(uploads: unknown): unknown[] {
   return [[originalname, size, hash]];
 }
 
+/** A replacer is called for every byte of an uploaded Buffer, so it's only used when plain JSON fails. */
+function toJson(parsed: unknown): string | undefined {
+  try {
+    return JSON.stringify(parsed);
+  } catch {
+    // A validator may have made a BigInt, which JSON does not have.
+    return JSON.stringify(parsed, (_, value) => (typeof value === "bigint" ? `${value}n` : value));
+  }
+}
+
 function asText(parsed: unknown): string {
   if (typeof parsed === "string") return parsed;
   try {
-    // A validator may have made a BigInt, which JSON does not have.
-    return JSON.stringify(parsed, (_, value) => (typeof value === "bigint" ? `${value}n` : value)) ?? "";
+    return toJson(parsed) ?? "";
   } catch {
     throw invalid(
       "idempotent: the parsed body is not plain data, so it cannot be compared with the first one. Set the option " +
