@@ -314,4 +314,30 @@ onEveryEngine("recipes", (f) => {
     await Promise.all(Array.from({ length: 20 }, () => callPartner("https://partner.test")));
     expect(streaming.most).toBe(5);
   });
+
+  it("a forwarded event stream holds a permit until its client disconnects or the partner fails", async () => {
+    const { forwardEvents } = await load("partner.ts");
+    const [cancel, toDatabase] = [vi.fn(), fetch];
+    vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
+      if (url === "https://down.test") throw new TypeError("fetch failed");
+      return url === "https://partner.test"
+        ? new Response(new ReadableStream({ cancel }))
+        : toDatabase(url, init);
+    });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const open = async (signal: AbortSignal, url = "https://partner.test"): Promise<number> =>
+      (await forwardEvents(new Request("https://app.test", { signal }), url)).status;
+
+    for (const round of [1, 2]) {
+      const clients = new AbortController();
+      await expect(open(clients.signal, "https://down.test")).rejects.toThrow("fetch failed");
+      const statuses: number[] = [];
+      for (let i = 0; i < 6; i++) statuses.push(await open(clients.signal));
+      expect(statuses).toEqual([200, 200, 200, 200, 200, 429]);
+      clients.abort();
+      expect(await open(clients.signal)).toBe(499);
+      await sleep(1000);
+      expect(cancel).toHaveBeenCalledTimes(5 * round);
+    }
+  });
 });

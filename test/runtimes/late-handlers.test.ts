@@ -1,55 +1,11 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { bundleApp } from "../support/bundle.ts";
 import { TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { serve } from "../support/serve.ts";
-import { deployedCompatibility } from "../support/worker.ts";
-import { startWorkerd } from "../support/workerd.ts";
-import { bunFile, denoFile } from "./columns.ts";
+import { SERVERS } from "./servers.ts";
 
 // `app.request()` sends nothing, so it hides what a real server does to the response of a timeout.
-
-const sourceOf = (file: string) => fileURLToPath(new URL(`../http/${file}`, import.meta.url));
-
-async function startProcess(stack: AsyncDisposableStack, file: string, ...args: string[]): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-late-"));
-  stack.defer(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, "server.mjs"), await bundleApp(sourceOf("late-server.ts"), "node"));
-  const child = spawn(file, [...args, "server.mjs"], { cwd: folder, stdio: ["ignore", "pipe", "inherit"] });
-  const closed = once(child, "close");
-  stack.defer(async () => {
-    child.kill("SIGKILL");
-    await closed;
-  });
-  const [port] = await once(createInterface({ input: child.stdout }), "line");
-  return `http://127.0.0.1:${port}`;
-}
-
-async function startWorker(stack: AsyncDisposableStack): Promise<string> {
-  const modules = new Map([["index.js", await bundleApp(sourceOf("late-app.ts"))]]);
-  const { url, stop } = await startWorkerd({
-    name: "late",
-    modules,
-    compatibility: await deployedCompatibility(),
-  });
-  stack.defer(stop);
-  return url;
-}
-
-const SERVERS: Readonly<Record<string, (stack: AsyncDisposableStack) => Promise<string>>> = {
-  "@hono/node-server": (stack) => startProcess(stack, process.execPath),
-  Bun: (stack) => startProcess(stack, bunFile, "run"),
-  Deno: (stack) => startProcess(stack, denoFile, "run", "--no-prompt", "--allow-net=127.0.0.1"),
-  workerd: startWorker,
-};
 
 describe.each(Object.entries(SERVERS))("a handler that ends after the 504, on %s", (_, start) => {
   const stack = new AsyncDisposableStack();
@@ -59,7 +15,7 @@ describe.each(Object.entries(SERVERS))("a handler that ends after the 504, on %s
   beforeAll(async () => {
     gateway = await startGateway({ port: 0, tokens: TOKEN });
     stack.defer(() => gateway.close());
-    url = await start(stack);
+    url = await start(stack, new URL("../http/late-app.ts", import.meta.url));
   });
   afterAll(() => stack.disposeAsync());
 

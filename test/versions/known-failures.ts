@@ -5,4 +5,10 @@ export type KnownFailure = readonly [test: RegExp, error: RegExp, reason: string
  * The tests of the last release that fail today, each with the reason why its old result was wrong. What users must do
  * about one is in docs/upgrading.md. Each release empties this list.
  */
-export const KNOWN_FAILURES: readonly KnownFailure[] = [];
+export const KNOWN_FAILURES: readonly KnownFailure[] = [
+  [
+    /locked-response\.test\.ts > .* > ends its work at the limit although the reader has stalled/,
+    /to be called once, but got 0 times/,
+    "Its 6 MB body never has a reader. That held the lock for five minutes and then failed the body. The body is now buffered, so the lock is released and a late reader gets all of it.",
+  ],
+];

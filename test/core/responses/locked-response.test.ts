@@ -148,8 +148,10 @@ onEveryEngine("lockedResponse", (f) => {
     const [kept, { source, respond }] = [[] as Promise<unknown>[], eager(100)];
     const { locks } = f.client({ waitUntil: (work) => kept.push(work) });
     const response = await lockedResponse(locks, f.name(), respond);
+    const stalled = readerOf(response);
     await Promise.all(kept);
     expect(source.cancel).toHaveBeenCalledOnce();
+    stalled.releaseLock();
     await expect(response.text()).rejects.toThrow(LockLostError);
   });
 

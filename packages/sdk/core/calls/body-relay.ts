@@ -1,95 +1,156 @@
 import { onAbort } from "../abort.ts";
-import { sleep, systemClock } from "../clock.ts";
+import { backgroundTimer, sleep, systemClock } from "../clock.ts";
+import { ChunkQueue, sizeOf } from "./chunk-queue.ts";
 
-/** A shorter body ends although nobody reads it. A longer one goes at the pace of its reader. */
+/** A shorter body finishes even if nobody reads it. A longer one moves at its reader's pace. */
 const AHEAD_BYTES = 1_048_576;
-/** A body that is always ready would otherwise starve all timers, also those of the lease. */
-const DISCARDED_BETWEEN_PAUSES = 64;
+/**
+ * Next.js neither reads nor cancels the response to a client that has already disconnected, which looks the same as a
+ * reader that starts late. Buffering more after this long releases the lock in the first case and loses nothing in the second.
+ */
+const UNREAD_MS = 10_000;
+const EXTRA_BYTES = 32 * AHEAD_BYTES;
+/** Roughly the memory that a chunk needs in addition to its content. */
+const CHUNK_OVERHEAD_BYTES = 128;
+/** Without a reader to slow it down, a source that's always ready would starve all timers, including lease renewal. */
+const CHUNKS_BETWEEN_PAUSES = 64;
 
-/** Some servers also take strings as chunks. An empty chunk counts, since it takes memory too. */
-const sizeOf = (chunk: Uint8Array): number => chunk.byteLength || chunk.length || 1;
+export interface RelayOptions {
+  /** The request's signal. If it has aborted, an unread body that's too large to buffer is discarded. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called with the size of each chunk that's read from the source. */
+  readonly onChunk?: (bytes: number) => void;
+  /** Called when the body loses its reader. The reader's `cancel()` waits for the result, which must not reject. */
+  readonly onCancel: (reason: unknown) => Promise<void> | undefined;
+}
 
 /**
- * Passes a body on, but not its end, so that a lock can be released in between. A reader that leaves does not cancel the
- * source: the work behind a cancelled body may go on, and nothing would show its end.
+ * Forwards a body but holds back its end, so that a lock can be released first. Canceling `body` doesn't cancel the
+ * source: the work behind a canceled stream may keep running, and nothing would tell us when it ends.
  */
 export class BodyRelay {
-  readonly body: ReadableStream<Uint8Array>;
+  readonly body: ReadableStream<Uint8Array<ArrayBuffer>>;
+  /** Set once the source is canceled. Resolves when its `cancel()` has settled. */
+  sourceCleanup: Promise<void> | undefined;
   readonly #source: ReadableStreamDefaultReader<Uint8Array>;
-  /** `undefined` once the reader has left. */
+  readonly #options: RelayOptions;
+  /** `undefined` once the body has been canceled or discarded. */
   #output: ReadableStreamDefaultController<Uint8Array> | undefined;
+  #unread = new ChunkQueue();
+  #isReaderWaiting = false;
   #wake = () => {};
   #missingBytes: number;
-  /** The chunk that completes the Content-Length. To an HTTP client it is the end. */
+  /** The chunk that completes the Content-Length. To an HTTP client, it's the end of the body. */
   #lastChunk: Uint8Array | undefined;
 
-  constructor(source: ReadableStream<Uint8Array>, headers: Headers) {
+  constructor(source: ReadableStream<Uint8Array>, headers: Headers, options: RelayOptions) {
     this.#source = source.getReader();
+    this.#options = options;
     this.#missingBytes = Number(headers.get("content-length") ?? Number.POSITIVE_INFINITY);
-    this.body = new ReadableStream<Uint8Array>(
+    this.body = new ReadableStream<Uint8Array<ArrayBuffer>>(
       {
         start: (output) => {
           this.#output = output;
         },
-        pull: () => this.#wake(),
-        cancel: () => {
-          this.#output = undefined;
+        pull: () => {
+          this.#isReaderWaiting = this.#unread.bytes === 0;
+          if (!this.#isReaderWaiting) this.#output?.enqueue(this.#unread.shift() as Uint8Array);
           this.#wake();
         },
+        cancel: (reason) => this.#dropReader(reason),
       },
-      { highWaterMark: AHEAD_BYTES, size: sizeOf },
+      { highWaterMark: 0 },
     );
   }
 
-  /** Reads the source to its end. @throws Its error, or the reason of `lost`, which cancels it. */
-  async readSource(lost: AbortSignal): Promise<void> {
-    const stopListening = onAbort(lost, () => {
-      this.#source.cancel(lost.reason).catch(() => {});
+  /** Reads the source to its end. @throws The source's error, or the reason of `stop`, which cancels the source. */
+  async readSource(stop: AbortSignal): Promise<void> {
+    const { signal, onChunk } = this.#options;
+    const cancelSource = () => {
+      this.sourceCleanup = this.#source.cancel(stop.reason).catch(() => {});
       this.#wake();
-    });
-    let discarded = 0;
+    };
+    if (stop.aborted) cancelSource();
+    const listeners = [onAbort(stop, cancelSource), onAbort(signal, () => this.#wake())];
+    let isOverdue = false;
+    let extraBytes = EXTRA_BYTES;
+    const markOverdue = () => {
+      isOverdue = true;
+      this.#wake();
+    };
+    const timer = backgroundTimer(systemClock, markOverdue, UNREAD_MS);
+    const isFull = () => this.#unread.bytes >= AHEAD_BYTES;
+    const isUnclaimed = () => isOverdue && !this.body.locked;
+    const hasRoom = () => !isFull() || (isUnclaimed() && extraBytes > 0) || stop.aborted;
+    const isAbandoned = () => isUnclaimed() && signal?.aborted === true;
     try {
-      for (;;) {
+      for (let unpaced = 0; ; ) {
         const { done, value } = await this.#source.read();
-        lost.throwIfAborted();
+        stop.throwIfAborted();
         if (done) return;
+        onChunk?.(sizeOf(value));
+        if (isFull()) extraBytes -= sizeOf(value) + CHUNK_OVERHEAD_BYTES;
         if (this.#output) this.#pass(value);
-        else if (++discarded % DISCARDED_BETWEEN_PAUSES === 0) await sleep(systemClock, 0);
-        await this.#until(() => this.#unreadBytes() < AHEAD_BYTES || lost.aborted);
+        if ((!this.#output || (isFull() && isUnclaimed())) && ++unpaced % CHUNKS_BETWEEN_PAUSES === 0)
+          await sleep(systemClock, 0);
+        if (!hasRoom()) await this.#until(() => hasRoom() || isAbandoned());
+        if (!hasRoom() && isAbandoned()) this.#discard(signal?.reason);
       }
+    } catch (error) {
+      // In workerd, canceling a fetched body rejects the pending read with an unrelated AbortError.
+      throw stop.aborted ? stop.reason : error;
     } finally {
-      stopListening();
+      systemClock.clearTimeout(timer);
+      for (const stopListening of listeners) stopListening();
     }
   }
 
-  close(): void {
+  /** Ends the body once its reader has all the chunks. */
+  async close(): Promise<void> {
     this.#passLastChunk();
+    await this.#until(() => this.#unread.bytes === 0);
     this.#output?.close();
   }
 
-  /** Ends the body with an error. Returns false if its reader has left, and so does not get it. */
+  /** Ends the body with an error, after the unread chunks. Returns false if there's no reader left to receive it. */
   async fail(error: unknown): Promise<boolean> {
-    // An error drops the chunks that are still unread.
-    await this.#until(() => this.#unreadBytes() === 0);
+    await this.#until(() => this.#unread.bytes === 0);
     this.#output?.error(error);
     return this.#output !== undefined;
   }
 
   #pass(chunk: Uint8Array): void {
-    // A body that `fetch` has decompressed is longer than its header says.
+    if (this.#lastChunk && chunk.byteLength === 0) return;
+    // A body that `fetch` has decompressed can be longer than its Content-Length.
     this.#passLastChunk();
     this.#missingBytes -= chunk.byteLength;
     if (this.#missingBytes === 0) this.#lastChunk = chunk;
-    else this.#output?.enqueue(chunk);
+    else this.#send(chunk);
   }
 
   #passLastChunk(): void {
-    if (this.#lastChunk) this.#output?.enqueue(this.#lastChunk);
+    if (this.#lastChunk) this.#send(this.#lastChunk);
     this.#lastChunk = undefined;
   }
 
-  #unreadBytes(): number {
-    return AHEAD_BYTES - (this.#output?.desiredSize ?? AHEAD_BYTES);
+  #send(chunk: Uint8Array): void {
+    const isWanted = this.#isReaderWaiting;
+    // `enqueue` may call `pull`, which sets this again.
+    this.#isReaderWaiting = false;
+    if (isWanted) this.#output?.enqueue(chunk);
+    else if (this.#output) this.#unread.push(chunk);
+  }
+
+  #discard(reason: unknown): void {
+    this.#output?.error(reason);
+    void this.#dropReader(reason);
+  }
+
+  #dropReader(reason: unknown): Promise<void> | undefined {
+    this.#output = undefined;
+    this.#unread = new ChunkQueue();
+    this.#wake();
+    return this.#options.onCancel(reason);
   }
 
   async #until(isMet: () => boolean): Promise<void> {

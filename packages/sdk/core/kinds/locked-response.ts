@@ -1,6 +1,9 @@
+import { abortedBy, abortWith } from "../abort.ts";
 import { BodyRelay } from "../calls/body-relay.ts";
 import type { LockVerbs } from "../calls/calls.ts";
-import { checkObject } from "../check.ts";
+import { partsToCopy } from "../calls/fetched-body.ts";
+import { checkFlag, checkObject } from "../check.ts";
+import { atMost, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
 import { type RequestOptions, USUAL_HOLD_MS } from "../lease/options.ts";
@@ -11,16 +14,35 @@ import type { Weight } from "./semaphore.ts";
 /** How long a response holds its lock by default. It needs a limit, since a body may never end. */
 const RESPONSE_HOLD_MS = 300_000;
 
+/** A source's `cancel()` may never settle. For example, an async generator can't return until its next value arrives. */
+const CLEANUP_MS = 5000;
+
 const USAGE = "lockedResponse(locks, name, options, fn)";
 
+interface DisconnectOptions {
+  /**
+   * Cancels the body and then releases the lock when the client disconnects, instead of reading the body to its end.
+   * Use it for endless streams. Also pass the request's `signal`, because some servers report a disconnect only that way.
+   * The release waits up to 5 seconds for the stream's `cancel()`, and any work after that runs without the lock.
+   * Default false.
+   */
+  readonly cancelOnDisconnect?: boolean;
+}
+
 /**
- * Like `locks.request`, for a function that returns a `Response`. The caller gets its status, headers and stream at once.
- * The lock is held until the body has ended, also after its reader has left, and is released before the reader sees the
- * end. About 1 MB is read ahead, so a shorter body frees the lock even if nobody reads it.
+ * Like `locks.request`, for a function that returns a `Response`. The caller gets the response without waiting for the
+ * whole body. The lock is held until the body ends, and is released before the reader sees the end. If the client
+ * disconnects, the body is still read to its end under the lock, unless you set `cancelOnDisconnect`.
+ *
+ * About 1 MB is read ahead, so a shorter body releases the lock even if nobody reads it. If nobody has started reading
+ * after 10 seconds, up to 32 MB more is buffered. An even larger body waits for a reader, or is discarded if `signal`
+ * has aborted.
+ *
+ * If `fetch` has decompressed the body, its Content-Encoding and Content-Length are removed, except on Cloudflare Workers.
  *
  * A lost lease ends the body with a LockLostError. If the reader has left, an error of the body is logged.
  *
- * @param options - Those of `request`. Without `renew`, the lease is lost after five minutes, or after a longer `ttlMs`.
+ * @param options - Those of `request`, plus `cancelOnDisconnect`. Without `renew`, the lease is lost after five minutes, or after a longer `ttlMs`.
  * The client's `defaults.release` does not apply.
  * @throws The errors of `request`; LockLostError if the lease was lost before `fn` returned; HoldfastError
  * `invalid-argument` if `fn` returns no `Response`, or one whose body has been read.
@@ -32,7 +54,7 @@ const USAGE = "lockedResponse(locks, name, options, fn)";
 export function lockedResponse(
   locks: Pick<Mutexes, "request">,
   name: string,
-  options: RequestOptions,
+  options: RequestOptions & DisconnectOptions,
   fn: (lease: Lease) => Response | Promise<Response>,
 ): Promise<Response>;
 /** The same with the default options. */
@@ -44,7 +66,7 @@ export function lockedResponse(
 /** The same for a semaphore, or one side of a read/write lock. */
 export function lockedResponse(
   lock: Pick<LockVerbs, "request">,
-  options: RequestOptions & Weight,
+  options: RequestOptions & Weight & DisconnectOptions,
   fn: (lease: Lease) => Response | Promise<Response>,
 ): Promise<Response>;
 export async function lockedResponse(
@@ -62,47 +84,71 @@ export async function lockedResponse(
       `lockedResponse needs a string as the name, not ${type}: ${USAGE}. ` +
         "A semaphore or a side of a read/write lock takes its options in that place.",
     );
-  const options = withDefaults(typeof args.at(-1) === "string" ? {} : (args.pop() as RequestOptions));
-  return await respondUnder((work) => locks.request(...args, options, work), fn as Respond);
+  const [given = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
+  checkObject(given, "option");
+  // After a release in the background, the reader's next request could find the lock still held.
+  const {
+    release = "await",
+    cancelOnDisconnect = false,
+    ...rest
+  } = given as RequestOptions & DisconnectOptions;
+  checkFlag("cancelOnDisconnect", cancelOnDisconnect);
+  const options = { ...rest, release, [USUAL_HOLD_MS]: RESPONSE_HOLD_MS };
+  const request = (work: unknown) => locks.request(...args, options, work);
+  return await respondUnder(request, fn as Respond, rest.signal, cancelOnDisconnect);
 }
 
 type Respond = (lease: Lease) => Response | Promise<Response>;
 
-function withDefaults(options: RequestOptions = {}): object {
-  checkObject(options, "option");
-  // After a release in the background, the reader's next request could find the lock still held.
-  const { release = "await" } = options;
-  return { ...options, release, [USUAL_HOLD_MS]: RESPONSE_HOLD_MS };
-}
-
-/** The body is read inside `request`, which renews the lease, releases it, and tells `waitUntil` and `close()` of the work. */
+/** The body is read inside `request`, which renews and releases the lease, and makes `waitUntil` and `close()` wait for it. */
 function respondUnder(
   request: (work: (lease: Lease) => Promise<void>) => Promise<unknown>,
   fn: Respond,
+  signal: AbortSignal | undefined,
+  cancelOnDisconnect: boolean,
 ): Promise<Response> {
   return new Promise((resolve, reject) => {
     let response: Response;
     let relay: BodyRelay | undefined;
+    let stop: AbortSignal | undefined;
+    const canceled = new AbortController();
+
+    async function onCancel(reason: unknown): Promise<void> {
+      if (!cancelOnDisconnect) return;
+      abortWith(canceled, reason);
+      await released.catch(() => {});
+    }
 
     async function work(lease: Lease): Promise<void> {
       response = checkResponse(await fn(lease));
       const lost = trueLoss(lease);
-      if (lost.aborted) response.body?.cancel(lost.reason).catch(() => {});
+      const parts = response.body && (await partsToCopy(response, response.body));
+      if (lost.aborted) parts?.body.cancel(lost.reason).catch(() => {});
       lost.throwIfAborted();
-      if (!response.body) return;
-      const started = new BodyRelay(response.body, response.headers);
-      resolve(new Response(started.body, response));
+      if (!parts) return;
+      const started = new BodyRelay(parts.body, parts.head.headers, { signal, onCancel });
+      resolve(new Response(started.body, parts.head));
       relay = started;
-      await relay.readSource(lost);
+      if (!cancelOnDisconnect) return await relay.readSource(lost);
+      const first = abortedBy(lost, signal, canceled.signal);
+      stop = first.signal;
+      try {
+        await relay.readSource(stop);
+      } finally {
+        first.stop();
+        if (relay.sourceCleanup) await atMost(systemClock, CLEANUP_MS, relay.sourceCleanup, lost);
+      }
     }
 
     async function fail(error: unknown): Promise<void> {
-      if (!relay) reject(error);
-      else if (!(await relay.fail(error)))
+      if (!relay) return reject(error);
+      const wasRequested = stop?.aborted && error === stop.reason;
+      if (!(await relay.fail(error)) && !wasRequested)
         console.error("holdfast: the body of a lockedResponse failed after its reader had left.", error);
     }
 
-    request(work).then(() => (relay ? relay.close() : resolve(response)), fail);
+    const released = request(work);
+    released.then(() => (relay ? relay.close() : resolve(response)), fail);
   });
 }
 

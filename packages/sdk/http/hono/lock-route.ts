@@ -8,15 +8,15 @@ import { beginWork } from "../../core/lease/begin-work.ts";
 import { trueLoss } from "../../core/lease/true-loss.ts";
 import type { AcquireOptions } from "../../core/mutex/index.ts";
 import { withResolvers } from "../../runs/with-resolvers.ts";
-import { isStream, readUpTo } from "../bodies.ts";
 import { type ConnectionOptions, clientFor } from "../connection.ts";
 import { problemFor, responseToDisconnected } from "../problem.ts";
 import { briefly, checkTimeout, withTimeout } from "../time-limit.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions, waitUntilOf } from "./connection.ts";
-import { discardBody, endingWith, isTaken, watchEnd } from "./follow/body-end.ts";
+import { discardBody, isTaken } from "./follow/body-end.ts";
 import { type Handling, startHandling } from "./follow/handling.ts";
 import { realContext } from "./follow/mounted.ts";
 import { asRefusal, dropAnswer, refusalBeforeHandler } from "./refusal.ts";
+import { sendUnderLock } from "./send-under-lock.ts";
 
 interface Settings {
   /** The lease time. Renewed until the response has ended. 10 to 86,400,000 ms; default 30,000. */
@@ -68,8 +68,6 @@ const KNOWN = [
   "maxHoldMs",
 ];
 const DAY_MS = 86_400_000;
-/** Shorter responses are collected first, so that the lock is free when their last byte arrives. */
-const COLLECTED_BYTES = 65_536;
 
 /**
  * Runs the following handlers for one request at a time per name. The lock is released before the last byte of the
@@ -79,7 +77,8 @@ const COLLECTED_BYTES = 65_536;
  * stream, it is held for `maxHoldMs`.
  *
  * A caller that leaves a stream does not cancel it, so end an endless stream on `c.req.raw.signal`. Of a response that is
- * not marked as a stream, as `streamText` and `streamSSE` do, the first 64 KB are collected before they are sent.
+ * not marked as a stream, as `streamText` and `streamSSE` do, the first 64 KB are collected before they are sent. If the
+ * lease is lost after that, `c.var.lease.signal` aborts, but the stream continues.
  *
  * It throws a Refusal, which Hono returns as a problem (RFC 9457) unless `app.onError` changes that: 409 with
  * Retry-After while another request holds the lock, 503 if the store is unavailable or the lock was lost while the
@@ -180,8 +179,9 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     return returned;
   }
   try {
-    trueLoss(lease).throwIfAborted();
-    await holdUntilSent(c, lease, () => briefly(releaseAfterSent()));
+    const lost = trueLoss(lease);
+    lost.throwIfAborted();
+    await sendUnderLock(c, lost, () => briefly(releaseAfterSent()));
   } catch (error) {
     await release();
     throw error;
@@ -215,29 +215,4 @@ function releaseOnce(c: Context, lease: Lease): () => Promise<void> {
     released ??= lease.release().then(end, end);
     return briefly(released);
   };
-}
-
-async function holdUntilSent(c: Context, lease: Lease, release: () => Promise<void>): Promise<void> {
-  const response = c.res;
-  if (response.body === null) return release();
-  const body = isStream(response)
-    ? { longer: response.body }
-    : await readUpTo(watchEnd(response.body), COLLECTED_BYTES);
-  if ("whole" in body) {
-    // The work that writes the body may have taken its time.
-    trueLoss(lease).throwIfAborted();
-    await release();
-    c.res = new Response(body.whole, response);
-    return;
-  }
-  const rest = endingWith(body.longer, release, trueLoss(lease));
-  // A timeout has answered while the body was collected.
-  if (c.res !== response) return rest.cancel();
-  if (c.req.method === "HEAD") {
-    // Hono drops the body without reading it.
-    await rest.cancel();
-    c.res = new Response(null, response);
-  } else {
-    c.res = new Response(rest, response);
-  }
 }

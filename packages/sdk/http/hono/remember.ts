@@ -1,8 +1,10 @@
 import type { Context } from "hono";
+import { partsToCopy } from "../../core/calls/fetched-body.ts";
 import { cloneOf } from "../../runs/results/clone.ts";
 import { bringsStatus, freesKey, type StoreRules, type Verdict } from "../remember.ts";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "../stored-response.ts";
 import { discardBody, watchEnd } from "./follow/body-end.ts";
+import { replaceWithCopy } from "./follow/context-writes.ts";
 import type { HandlingEnd } from "./follow/handling.ts";
 import { isHttpException } from "./follow/step-run.ts";
 import { isRefusalBeforeHandler, Refusal } from "./refusal.ts";
@@ -43,14 +45,22 @@ async function chooseResponse(
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
   try {
     const response = c.res;
-    const { stored, unread } = await readResponse(response, rules, watchEnd);
+    const { stored, unread: copy } = await readResponse(response, rules, watchEnd);
+    const unread = await correctCopy(response, copy);
     // A timeout has answered while the body was read.
     if (c.res !== response) return { stored: await finishUnsent(stored, unread, lost) };
-    if (unread !== response) c.res = unread;
+    if (unread !== response) replaceWithCopy(c, unread);
     return { stored };
   } catch (bodyError) {
     return { stored: INTERRUPTED, bodyError };
   }
+}
+
+/** Removes the encoding headers from the copy of a response that `fetch` has decompressed. */
+async function correctCopy(response: Response, copy: Response): Promise<Response> {
+  if (copy === response || !copy.body) return copy;
+  const { body, head } = await partsToCopy(response, copy.body);
+  return head === response ? copy : new Response(body, head);
 }
 
 function wasNothingDone({ ownFailure, mayStillRun }: HandlingEnd, rules: StoreRules): boolean {

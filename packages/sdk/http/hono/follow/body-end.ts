@@ -1,6 +1,5 @@
 import { withResolvers } from "../../../runs/with-resolvers.ts";
 import { type Bytes, discardRest } from "../../bodies.ts";
-import { briefly } from "../../time-limit.ts";
 
 // The work that writes a response has ended when the body has. Cancelling the body would hide that end: the callbacks
 // of Hono's streams go on after it. So a body that nobody wants is read to its end, too.
@@ -13,26 +12,32 @@ export type BodyEnd = "ended" | "cancelled" | "unknown";
 /** A body has one reader, but both middlewares may wait for its end. */
 const ends = new WeakMap<Body, Promise<BodyEnd>>();
 
+/** Call this before reading a body. The returned function reports the body's end to `discardBody`. */
+export function trackEnd(body: Body): (end: BodyEnd) => void {
+  const end = withResolvers<BodyEnd>();
+  ends.set(body, end.promise);
+  return end.resolve;
+}
+
 /** Returns the same body, to be read in its place. `discardBody` then knows of its end. */
 export function watchEnd(body: Body): Body {
   const reader = body.getReader();
-  const end = withResolvers<BodyEnd>();
-  ends.set(body, end.promise);
+  const reportEnd = trackEnd(body);
   let isCancelled = false;
   return new ReadableStream({
     async pull(controller) {
       const { done, value } = await reader.read().catch((error: unknown) => {
-        end.resolve("ended");
+        reportEnd("ended");
         throw error;
       });
       if (isCancelled) return;
       if (!done) return controller.enqueue(value);
-      end.resolve("ended");
+      reportEnd("ended");
       controller.close();
     },
     cancel(reason) {
       isCancelled = true;
-      end.resolve("cancelled");
+      reportEnd("cancelled");
       return reader.cancel(reason);
     },
   });
@@ -58,26 +63,4 @@ function findBody(response: Response): Body | null {
   } catch {
     return null;
   }
-}
-
-/** Returns the same body, but delays its end until `atEnd` has settled. If the caller leaves, the rest is discarded. */
-export function endingWith(body: Body, atEnd: () => Promise<void>, lost: AbortSignal): Body {
-  const reader = body.getReader();
-  let hasCallerLeft = false;
-  return new ReadableStream({
-    async pull(controller) {
-      const { done, value } = await reader.read().catch(async (error: unknown) => {
-        await atEnd();
-        throw error;
-      });
-      if (done) await atEnd();
-      if (hasCallerLeft) return;
-      if (done) controller.close();
-      else controller.enqueue(value);
-    },
-    cancel() {
-      hasCallerLeft = true;
-      return briefly(discardRest(reader, lost).then(atEnd));
-    },
-  });
 }

@@ -1,4 +1,5 @@
 import type { Context } from "hono";
+import { ENCODING_HEADERS } from "../../../core/calls/fetched-body.ts";
 import { isTaken } from "./body-end.ts";
 
 /**
@@ -59,6 +60,13 @@ export function copyErrorResponse(response: Response): Response {
     .arrayBuffer()
     .catch(() => {});
   return copy;
+}
+
+/** Hono adds the previous response's headers to the next one, which would restore those that `partsToCopy` removed. */
+export function replaceWithCopy(c: Context, copy: Response): void {
+  const removed = ENCODING_HEADERS.filter((name) => !copy.headers.has(name));
+  c.res = copy;
+  for (const name of removed) c.res.headers.delete(name);
 }
 
 /** In Hono 5 the methods of a context are getters, which cannot be assigned. */

@@ -1,8 +1,5 @@
 import { serve } from "@hono/node-server";
 import type { Hono } from "hono";
-import app from "./late-app.ts";
-
-// Serves that app as is usual in this runtime, and prints its port.
 
 interface Runtimes {
   readonly Bun?: { serve(options: object): { readonly port: number } };
@@ -13,6 +10,9 @@ const { Bun, Deno } = globalThis as Runtimes;
 const address = { hostname: "127.0.0.1", port: 0 };
 const printPort = ({ port }: { readonly port: number }) => console.log(String(port));
 
-if (Bun) printPort(Bun.serve({ ...address, fetch: app.fetch }));
-else if (Deno) Deno.serve({ ...address, onListen: printPort }, app.fetch);
-else serve({ ...address, fetch: app.fetch }, printPort);
+/** Serves the app with this runtime's usual server, and prints the port. */
+export function listen(app: Hono): void {
+  if (Bun) printPort(Bun.serve({ ...address, fetch: app.fetch }));
+  else if (Deno) Deno.serve({ ...address, onListen: printPort }, app.fetch);
+  else serve({ ...address, fetch: app.fetch }, printPort);
+}

@@ -1,0 +1,65 @@
+import type { Context } from "hono";
+import { abortWith, onAbort } from "../../core/abort.ts";
+import { BodyRelay } from "../../core/calls/body-relay.ts";
+import { partsToCopy } from "../../core/calls/fetched-body.ts";
+import { withResolvers } from "../../runs/with-resolvers.ts";
+import { isStream, readUpTo } from "../bodies.ts";
+import { briefly } from "../time-limit.ts";
+import { trackEnd } from "./follow/body-end.ts";
+import { replaceWithCopy } from "./follow/context-writes.ts";
+import { isSameResponse } from "./follow/step-run.ts";
+
+/** Shorter responses are buffered, so that losing the lock while they're written can still produce a 503. */
+const COLLECTED_BYTES = 65_536;
+
+/** Replaces `c.res` with a copy whose last byte is sent only after `release`, which must not reject. */
+export async function sendUnderLock(
+  c: Context,
+  lost: AbortSignal,
+  release: () => Promise<void>,
+): Promise<void> {
+  const response = c.res;
+  if (response.body === null) return release();
+  const reportEnd = trackEnd(response.body);
+  const { body, head } = await partsToCopy(response, response.body);
+
+  const tooLong = withResolvers<false>();
+  let length = 0;
+  const stop = new AbortController();
+  const stopReading = () => abortWith(stop, lost.reason);
+  const relay = new BodyRelay(body, head.headers, {
+    signal: c.req.raw.signal,
+    onChunk(bytes) {
+      length += bytes;
+      if (length > COLLECTED_BYTES) tooLong.resolve(false);
+    },
+    // Losing the lease doesn't interrupt a client's stream. The source is canceled only once the client is gone too.
+    onCancel() {
+      if (lost.aborted) stopReading();
+      else onAbort(lost, stopReading);
+      return briefly(released);
+    },
+  });
+  const read = relay
+    .readSource(stop.signal)
+    .finally(() => reportEnd(stop.signal.aborted ? "cancelled" : "ended"));
+
+  if (!isStream(response) && (await Promise.race([read.then(() => true), tooLong.promise]))) {
+    lost.throwIfAborted();
+    void relay.close();
+    const taken = await readUpTo(relay.body, COLLECTED_BYTES);
+    await release();
+    return replaceWithCopy(c, new Response("whole" in taken ? taken.whole : taken.longer, head));
+  }
+  const released: Promise<void> = read.finally(release);
+  void released.then(
+    () => relay.close(),
+    (error: unknown) => relay.fail(error),
+  );
+  // A timeout has responded in the meantime.
+  if (!isSameResponse(response, c.res)) return relay.body.cancel();
+  // Hono drops the body of a HEAD response without reading it.
+  const isHead = c.req.method === "HEAD";
+  if (isHead) await relay.body.cancel();
+  replaceWithCopy(c, new Response(isHead ? null : relay.body, head));
+}

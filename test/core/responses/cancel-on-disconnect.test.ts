@@ -1,0 +1,128 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { LockLostError, lockedResponse } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+import { gate } from "../../support/order.ts";
+
+const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
+  beforeEach(() => void vi.spyOn(console, "error").mockImplementation(() => {}));
+  afterEach(() => {
+    const logged = vi.mocked(console.error).mock.calls.flat();
+    vi.restoreAllMocks();
+    expect(logged).toEqual([]);
+  });
+
+  /** An endless stream behind a semaphore. */
+  function createFeed(cleanUp: () => Promise<void> = async () => {}) {
+    const [{ locks }, name, client, cancel] = [f.client(), f.name(), new AbortController(), vi.fn(cleanUp)];
+    const options = { signal: client.signal, cancelOnDisconnect: true };
+    const permits = locks.semaphore(name, { permits: 1 });
+    const respond = () => new Response(new ReadableStream({ cancel }));
+    return {
+      client,
+      cancel,
+      permits,
+      respond,
+      open: (fn = respond) => lockedResponse(permits, options, fn),
+      isHeld: async () => (await locks.inspect(name)).held,
+      revoke: () => locks.forceRelease(name),
+    };
+  }
+
+  it.each(["cancels the body", "aborts the signal", "does both"])(
+    "cancels the source and then releases when the server %s",
+    async (how) => {
+      const cleanup = gate();
+      const { open, client, cancel, isHeld } = createFeed(() => cleanup.opened);
+      const response = await open();
+      if (how !== "cancels the body") client.abort();
+      if (how !== "aborts the signal") void response.body?.cancel();
+      await advance(1000);
+      expect([cancel.mock.calls.length, await isHeld()]).toEqual([1, true]);
+      cleanup.open();
+      await advance(1000);
+      expect(await isHeld()).toBe(false);
+    },
+  );
+
+  it.each<[string, () => Promise<void>]>([
+    ["resolves", async () => {}],
+    ["rejects", () => Promise.reject(new Error("already closed"))],
+    ["never settles", () => new Promise(() => {})],
+  ])("has released when the reader's cancel() resolves, if the source's %s", async (_, cleanUp) => {
+    const { open, cancel, isHeld } = createFeed(cleanUp);
+    const began = Date.now();
+    await (await open()).body?.cancel("gone");
+    expect(await isHeld()).toBe(false);
+    expect(Date.now() - began).toBeLessThan(6000);
+    expect(cancel).toHaveBeenCalledExactlyOnceWith("gone");
+  });
+
+  it("fails the body after an abort, so that a remaining reader can't mistake it for complete", async () => {
+    const { open, client } = createFeed();
+    const text = (await open()).text();
+    client.abort();
+    await expect(text).rejects.toBe(client.signal.reason);
+  });
+
+  it("doesn't log an error that the disconnect itself causes in the source", async () => {
+    const { open, client, isHeld } = createFeed();
+    const body = new ReadableStream({
+      start: (source) => client.signal.addEventListener("abort", () => source.error(new Error("aborted"))),
+    });
+    const response = await open(() => new Response(body));
+    client.abort();
+    await response.body?.cancel();
+    await advance(1000);
+    expect(await isHeld()).toBe(false);
+  });
+
+  it("doesn't call the function or keep a permit if the client disconnects while waiting", async () => {
+    const [{ open, client, permits, isHeld }, fn] = [createFeed(), vi.fn()];
+    const holder = await permits.acquire();
+    const waiting = open(fn);
+    await advance(1000);
+    client.abort();
+    await expect(waiting).rejects.toBe(client.signal.reason);
+    await holder.release();
+    await advance(5000);
+    expect([fn.mock.calls, await isHeld()]).toEqual([[], false]);
+  });
+
+  it("cancels the source if the client disconnected before the function returned", async () => {
+    const { open, client, cancel, respond, isHeld } = createFeed();
+    await open(() => {
+      client.abort();
+      return respond();
+    });
+    await advance(1000);
+    expect([cancel.mock.calls, await isHeld()]).toEqual([[[client.signal.reason]], false]);
+  });
+
+  it("still delivers a complete body and reports a lost lease", async () => {
+    const { open, revoke } = createFeed();
+    expect(await (await open(() => new Response("all"))).text()).toBe("all");
+    const response = await open();
+    await revoke();
+    await expect(response.text()).rejects.toThrow(LockLostError);
+  });
+
+  it.each([{}, { cancelOnDisconnect: false }])("ignores a disconnect with %j", async (given) => {
+    const { permits, client, respond, cancel, isHeld } = createFeed();
+    const response = await lockedResponse(permits, { ...given, signal: client.signal }, respond);
+    client.abort();
+    await response.body?.cancel();
+    await advance(60_000);
+    expect([cancel.mock.calls, await isHeld()]).toEqual([[], true]);
+  });
+
+  it("rejects an invalid value before sending a request", async () => {
+    const send = vi.fn();
+    const options = { cancelOnDisconnect: "yes" as never };
+    await expect(lockedResponse(f.client({ fetch: send }).locks, "feed", options, vi.fn())).rejects.toThrow(
+      "cancelOnDisconnect must be true or false",
+    );
+    expect(send).not.toHaveBeenCalled();
+  });
+});

@@ -1,0 +1,74 @@
+import { expect, it, vi } from "vitest";
+import { lockedResponse, type RequestOptions } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+
+// Next.js neither reads nor cancels the response to a client that has already disconnected.
+
+const MB = 1_048_576;
+const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+onEveryEngine("a lockedResponse body that nobody reads", (f) => {
+  async function start(chunks: number, chunkBytes: number, options: RequestOptions = {}) {
+    const [{ locks }, name, chunk] = [f.client(), f.name(), new Uint8Array(chunkBytes)];
+    const source = { pulls: 0, cancel: vi.fn() };
+    const body = new ReadableStream({
+      pull: (output) => (source.pulls++ < chunks ? output.enqueue(chunk) : output.close()),
+      cancel: source.cancel,
+    });
+    const response = await lockedResponse(locks, name, options, () => new Response(body));
+    return { response, source, isHeld: async () => (await locks.inspect(name)).held };
+  }
+
+  it.each([
+    [1, 1_200_000],
+    [1, 40 * MB],
+    [30, MB],
+    [50_000, 30],
+  ])("releases the lock, and a late reader still gets %i chunks of %i bytes", async (chunks, chunkBytes) => {
+    const { response, isHeld } = await start(chunks, chunkBytes);
+    await advance(15_000);
+    expect(await isHeld()).toBe(false);
+    await advance(600_000);
+    expect((await response.arrayBuffer()).byteLength).toBe(chunks * chunkBytes);
+  });
+
+  it("releases the lock right away if it's under 1 MB, however short its chunks are", async () => {
+    const { isHeld } = await start(30_000, 30);
+    await advance(1000);
+    expect(await isHeld()).toBe(false);
+  });
+
+  it("stops buffering at the limit and waits for a late reader", async () => {
+    const { response, source, isHeld } = await start(40, MB);
+    await advance(60_000);
+    expect([await isHeld(), source.pulls]).toEqual([true, 34]);
+    expect((await response.arrayBuffer()).byteLength).toBe(40 * MB);
+    expect(await isHeld()).toBe(false);
+  });
+
+  it.each([0, 30_000])("is discarded above the limit if the signal aborts after %i ms", async (ms) => {
+    const client = new AbortController();
+    const { response, source, isHeld } = await start(100, MB, { signal: client.signal });
+    await advance(ms);
+    client.abort();
+    await advance(15_000);
+    expect([await isHeld(), source.pulls]).toEqual([false, 101]);
+    expect(source.cancel).not.toHaveBeenCalled();
+    await expect(response.text()).rejects.toBe(client.signal.reason);
+  });
+
+  it("is kept below the limit even if the signal has aborted, which may only have limited the wait", async () => {
+    const timeout = new AbortController();
+    const { response } = await start(3, MB, { signal: timeout.signal });
+    timeout.abort();
+    await advance(60_000);
+    expect((await response.arrayBuffer()).byteLength).toBe(3 * MB);
+  });
+
+  it("isn't buffered for a reader that's just slow", async () => {
+    const { response, source, isHeld } = await start(20, MB);
+    await response.body?.getReader().read();
+    await advance(60_000);
+    expect([await isHeld(), source.pulls]).toEqual([true, 3]);
+  });
+});

@@ -1,0 +1,99 @@
+import { Hono } from "hono";
+import { expect, it, vi } from "vitest";
+import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
+import { lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+
+const MB = 1_048_576;
+const EVENTS = { "content-type": "text/event-stream" };
+const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+onEveryEngine("a stream behind lockRoute", (f) => {
+  /** Delays the release, so a check would overtake it if nothing waited for it. */
+  const slowFetch: typeof fetch = (...request) => advance(200).then(() => fetch(...request));
+
+  /** Sends a request whose response starts with a chunk of `bytes`. The test writes the rest. */
+  async function start(headers: Record<string, string>, bytes: number) {
+    const [name, cancel, client] = [f.name(), vi.fn(), new AbortController()];
+    const [started, granted] = [
+      Promise.withResolvers<ReadableStreamDefaultController>(),
+      Promise.withResolvers<Lease>(),
+    ];
+    const body = new ReadableStream<Uint8Array>({ start: started.resolve, cancel });
+    const app = new Hono().get("/", lockRoute(name, { locks: f.client({ fetch: slowFetch }).locks }), (c) => {
+      granted.resolve(c.var.lease);
+      return new Response(body, { headers });
+    });
+    const source = await started.promise;
+    source.enqueue(new Uint8Array(bytes));
+    const response = await app.request("/", { signal: client.signal });
+    const { locks } = f.client();
+    async function loseLease(): Promise<void> {
+      await locks.forceRelease(name);
+      await advance(30_000);
+      expect((await granted.promise).signal.reason).toBeInstanceOf(LockLostError);
+    }
+    const isHeld = async () => (await locks.inspect(name)).held;
+    return { response, source, cancel, client, loseLease, isHeld };
+  }
+
+  it.each([
+    ["a file", {}, 200_000],
+    ["an event stream", EVENTS, 10],
+  ])("releases the lock before the last byte of %s with a Content-Length", async (_, type, bytes) => {
+    const { response, source, isHeld } = await start({ ...type, "content-length": String(bytes + 1) }, bytes);
+    const reader = response.body?.getReader();
+    await reader?.read();
+    source.enqueue(new Uint8Array(1));
+    source.enqueue(new Uint8Array(0));
+    source.close();
+    expect([(await reader?.read())?.value?.length, await isHeld()]).toEqual([1, false]);
+  });
+
+  it.each([
+    ["a file", {}],
+    ["an event stream", EVENTS],
+  ])("continues %s after the lease is lost", async (_, headers) => {
+    const { response, source, cancel, loseLease } = await start(headers, 100_000);
+    const received = response.arrayBuffer();
+    await loseLease();
+    source.enqueue(new Uint8Array(5));
+    source.close();
+    expect([(await received).byteLength, cancel.mock.calls]).toEqual([100_005, []]);
+  });
+
+  it.each(["before", "after"])(
+    "cancels the source if the client disconnects %s the lease is lost",
+    async (when) => {
+      const { response, cancel, loseLease } = await start(EVENTS, 1);
+      if (when === "after") await loseLease();
+      await response.body?.cancel();
+      if (when === "before") await loseLease();
+      expect(cancel).toHaveBeenCalledExactlyOnceWith(expect.any(LockLostError));
+    },
+  );
+
+  it("has released the lock when the client's cancel() of a finished stream resolves", async () => {
+    const { response, source, isHeld } = await start(EVENTS, 2 * MB);
+    source.close();
+    await response.body?.cancel();
+    expect(await isHeld()).toBe(false);
+  });
+
+  it("releases the lock if nobody reads the body, which a late reader still gets", async () => {
+    const { response, source, isHeld } = await start({}, 2 * MB);
+    source.close();
+    await advance(15_000);
+    expect(await isHeld()).toBe(false);
+    expect((await response.arrayBuffer()).byteLength).toBe(2 * MB);
+  });
+
+  it("discards an unread body that's too large to buffer once the request has aborted", async () => {
+    const [{ source, client, isHeld }, chunk] = [await start({}, MB), new Uint8Array(MB)];
+    for (let i = 0; i < 100; i++) source.enqueue(chunk);
+    source.close();
+    client.abort();
+    await advance(15_000);
+    expect(await isHeld()).toBe(false);
+  });
+});

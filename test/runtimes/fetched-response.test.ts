@@ -1,0 +1,144 @@
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { type IncomingMessage, request } from "node:http";
+import { buffer } from "node:stream/consumers";
+import * as zlib from "node:zlib";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { TOKEN } from "../support/fixture.ts";
+import { gate } from "../support/order.ts";
+import { serve } from "../support/serve.ts";
+import { SERVERS } from "./servers.ts";
+
+// Each runtime's `fetch` decodes a different set of encodings. Either way, the client must be able to read the body.
+
+type Transform = (bytes: Buffer) => Buffer;
+const reverse: Transform = (bytes) => Buffer.from(bytes).reverse();
+const CODECS: Readonly<Record<string, readonly [encode: Transform, decode: Transform]>> = {
+  gzip: [zlib.gzipSync, zlib.gunzipSync],
+  "x-gzip": [zlib.gzipSync, zlib.gunzipSync],
+  deflate: [zlib.deflateSync, zlib.inflateSync],
+  br: [zlib.brotliCompressSync, zlib.brotliDecompressSync],
+  zstd: [zlib.zstdCompressSync, zlib.zstdDecompressSync],
+  custom: [reverse, reverse],
+};
+const codecsOf = (header = "") =>
+  (header.toLowerCase().match(/[\w-]+/g) ?? []).map((name) => CODECS[name] ?? []);
+
+const noise = createHash("shake256", { outputLength: 20_000 }).update("seed").digest();
+const BODIES = {
+  "short text": Buffer.from("80,größe\n".repeat(100)),
+  "long text": Buffer.from("a line of the export\n".repeat(5000)),
+  "binary data": noise,
+  "a gzip file": zlib.gzipSync(noise),
+  nothing: Buffer.alloc(0),
+};
+
+interface Case {
+  readonly encoding: string;
+  readonly body: keyof typeof BODIES;
+  readonly isChunked?: boolean;
+  readonly init?: object;
+}
+
+const CASES: readonly Case[] = [
+  ...["gzip", "deflate", "br", "zstd"].flatMap((encoding): Case[] => [
+    { encoding, body: "short text" },
+    { encoding, body: "long text" },
+    { encoding, body: "long text", isChunked: true },
+    { encoding, body: "binary data" },
+    // With these options, Bun or Deno leaves the body compressed.
+    { encoding, body: "long text", init: { decompress: false, headers: { "accept-encoding": "identity" } } },
+  ]),
+  ...["GZIP", "x-gzip", "gzip, br", "custom", "custom, gzip"].map(
+    (encoding): Case => ({ encoding, body: "short text" }),
+  ),
+  { encoding: "gzip", body: "binary data", isChunked: true },
+  { encoding: "gzip", body: "a gzip file" },
+  { encoding: "gzip", body: "nothing" },
+];
+
+describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (_, start) => {
+  const stack = new AsyncDisposableStack();
+  let gateway: Gateway;
+  let url: string;
+
+  beforeAll(async () => {
+    gateway = await startGateway({ port: 0, tokens: TOKEN });
+    stack.defer(() => gateway.close());
+    url = await start(stack, new URL("../http/streaming-app.ts", import.meta.url));
+  });
+  afterAll(() => stack.disposeAsync());
+
+  async function isReadable(
+    wrapper: string,
+    { encoding, body, isChunked, init = {} }: Case,
+  ): Promise<boolean> {
+    const encoded = codecsOf(encoding).reduce<Buffer>(
+      (bytes, [encode]) => encode?.(bytes) ?? bytes,
+      BODIES[body],
+    );
+    await using origin = await serve((_request, response) => {
+      const length = isChunked ? {} : { "content-length": encoded.length };
+      response.writeHead(200, { "content-encoding": encoding, ...length }).end(encoded);
+    });
+    const headers = {
+      "accept-encoding": Object.keys(CODECS).join(", "),
+      "idempotency-key": crypto.randomUUID(),
+      "x-gateway": gateway.url,
+      "x-token": TOKEN,
+      "x-origin": origin.url,
+      "x-init": JSON.stringify(init),
+    };
+    // Not `fetch`, which would decode the body itself.
+    const sent = request(`${url}/${wrapper}`, { method: "POST", headers, agent: false }).on(
+      "error",
+      () => {},
+    );
+    try {
+      const [response] = (await once(sent.end(), "response")) as [IncomingMessage];
+      const received = await buffer(response);
+      // workerd doesn't compress an empty body.
+      if (received.length === 0) return BODIES[body].length === 0;
+      return codecsOf(response.headers["content-encoding"])
+        .reduceRight<Buffer>((bytes, [, decode]) => decode?.(bytes) ?? bytes, received)
+        .equals(BODIES[body]);
+    } catch {
+      return false;
+    }
+  }
+
+  it.each(["lockedResponse", "lockRoute", "idempotency"])(
+    "is readable through %s if it was compressed",
+    async (wrapper) => {
+      // `idempotency` returns a chunked response without copying it, so the result is up to the runtime.
+      const cases = CASES.filter(({ isChunked }) => !(isChunked && wrapper === "idempotency"));
+      const unreadable: Case[] = [];
+      for (const each of cases) if (!(await isReadable(wrapper, each))) unreadable.push(each);
+      expect(unreadable).toEqual([]);
+    },
+  );
+
+  it("streams with cancelOnDisconnect until the client disconnects, and then releases the lock", async () => {
+    const canceled = gate();
+    await using origin = await serve((_request, response) => {
+      response.writeHead(200, { "content-type": "text/event-stream" });
+      const timer = setInterval(() => response.write(": ping\n\n"), 20);
+      response.once("close", () => {
+        clearInterval(timer);
+        canceled.open();
+      });
+    });
+    const locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });
+    const isHeld = async () => (await locks.inspect("events")).held;
+    const headers = { "x-gateway": gateway.url, "x-token": TOKEN, "x-origin": origin.url };
+    const sent = request(`${url}/events`, { method: "POST", headers, agent: false }).on("error", () => {});
+    const [response] = (await once(sent.end(), "response")) as [IncomingMessage];
+    for (let i = 0; i < 10; i++) await once(response, "data");
+    expect(await isHeld()).toBe(true);
+    sent.destroy();
+    await canceled.opened;
+    await expect.poll(isHeld, { timeout: 15_000 }).toBe(false);
+  });
+});

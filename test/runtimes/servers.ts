@@ -1,0 +1,55 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+import { bundleApp } from "../support/bundle.ts";
+import { deployedCompatibility } from "../support/worker.ts";
+import { startWorkerd } from "../support/workerd.ts";
+import { bunFile, denoFile } from "./columns.ts";
+
+/** Serves the Hono app that the module at `app` exports by default, and returns the server's URL. */
+type StartServer = (stack: AsyncDisposableStack, app: URL) => Promise<string>;
+
+const HOST = fileURLToPath(new URL("../http/hono-server.ts", import.meta.url));
+
+function inProcess(file: string, ...args: string[]): StartServer {
+  return async (stack, app) => {
+    const folder = mkdtempSync(join(tmpdir(), "holdfast-server-"));
+    stack.defer(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, "host.mjs"), await bundleApp(HOST, "node"));
+    writeFileSync(join(folder, "app.mjs"), await bundleApp(fileURLToPath(app), "node"));
+    writeFileSync(
+      join(folder, "server.mjs"),
+      'import app from "./app.mjs"; import { listen } from "./host.mjs"; listen(app);',
+    );
+    const child = spawn(file, [...args, "server.mjs"], { cwd: folder, stdio: ["ignore", "pipe", "inherit"] });
+    const closed = once(child, "close");
+    stack.defer(async () => {
+      child.kill("SIGKILL");
+      await closed;
+    });
+    const [port] = await once(createInterface({ input: child.stdout }), "line");
+    return `http://127.0.0.1:${port}`;
+  };
+}
+
+const inWorkerd: StartServer = async (stack, app) => {
+  const modules = new Map([["index.js", await bundleApp(fileURLToPath(app))]]);
+  const { url, stop } = await startWorkerd({
+    name: "app",
+    modules,
+    compatibility: await deployedCompatibility(),
+  });
+  stack.defer(stop);
+  return url;
+};
+
+export const SERVERS: Readonly<Record<string, StartServer>> = {
+  "@hono/node-server": inProcess(process.execPath),
+  Bun: inProcess(bunFile, "run"),
+  Deno: inProcess(denoFile, "run", "--no-prompt", "--allow-net=127.0.0.1"),
+  workerd: inWorkerd,
+};
