@@ -11,6 +11,7 @@ import { CONTENDED, FREE } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";
 import { serverCpu } from "./scenarios/server-cpu.ts";
 import { sizes } from "./scenarios/sizes.ts";
+import { streamCpu } from "./scenarios/streams.ts";
 import { tables, tablesWithSpread } from "./table.ts";
 
 const tcp = redisServerPath() !== null;
@@ -91,6 +92,12 @@ describe("each scenario runs once", () => {
     const rows = await rowsOf((bench) => costPerItem(bench, "growth", [2, 4], [quick]));
     expect([...new Set(rows.map(({ peer }) => peer))]).toEqual([`${work.what}: 2`, `${work.what}: 4`]);
     for (const row of rows) expect(row.median, row.metric).toBeGreaterThanOrEqual(0);
+  });
+
+  it("compares the CPU time of a streamed export with and without a lock", async () => {
+    const rows = await rowsOf((bench) => streamCpu(bench, 5000));
+    expect(value(rows, "CPU ÷ unwrapped", "unwrapped")).toBe(1);
+    for (const peer of ["lockedResponse", "lockRoute"]) expect(value(rows, "CPU", peer)).toBeGreaterThan(0);
   });
 
   it("measures bundle sizes", async () => {

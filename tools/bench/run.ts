@@ -21,6 +21,7 @@ const LAYOUTS: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
   server: tablesWithSpread,
   cpu: tablesWithSpread,
   "call-cpu": tablesWithSpread,
+  streams: tablesWithSpread,
   marketplace: tablesWithSpread,
   "marketplace-loopback": tablesWithSpread,
   object: objectCountTable,

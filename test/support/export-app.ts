@@ -1,0 +1,28 @@
+import { getRequestListener } from "@hono/node-server";
+import { Hono } from "hono";
+import { type Locks, lockedResponse } from "../../packages/sdk/core/index.ts";
+import { lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { type Serving, serve } from "./serve.ts";
+
+/** One chunk per row, which is the worst case for anything that handles each chunk. */
+function exportRows(count: number): Response {
+  const encoder = new TextEncoder();
+  let row = 0;
+  return new Response(
+    new ReadableStream({
+      pull: (body) =>
+        row++ < count ? body.enqueue(encoder.encode(`${row},2026-01-01,19.99,paid\n`)) : body.close(),
+    }),
+  );
+}
+
+/** Serves the same CSV export at `/unwrapped`, `/lockedResponse`, and `/lockRoute`. */
+export function serveExport(locks: Locks, rows: number): Promise<Serving> {
+  const handler = () => exportRows(rows);
+  const app = new Hono()
+    .get("/unwrapped", handler)
+    .get("/lockedResponse", () => lockedResponse(locks, "export", handler))
+    .get("/lockRoute", lockRoute("export", { locks }), handler);
+  // Replacing the global `Response` would affect everything else in the process.
+  return serve(getRequestListener(app.fetch, { overrideGlobalObjects: false }));
+}
