@@ -25,6 +25,8 @@ export interface WorkerdOptions {
   readonly workflow?: { readonly binding: string; readonly exportName: string };
   /** A class of Durable Objects with SQLite storage that it exports. */
   readonly durableObject?: { readonly binding: string; readonly exportName: string };
+  /** Other Workers, by the name of the service binding that leads to each. */
+  readonly services?: Readonly<Record<string, WorkerdOptions>>;
   /** Its static files, available through its binding. */
   readonly assets?: {
     readonly binding: string;
@@ -44,64 +46,82 @@ export interface Compatibility {
 
 /** Starts a Worker on a free port. */
 export async function startWorkerd(options: WorkerdOptions): Promise<RunningWorker> {
-  const { name, modules, compatibility, env = {}, assets, inspectorPort, schedulable = false } = options;
-  const { queue, workflow, durableObject } = options;
-  const [mainModule = ""] = modules.keys();
+  const { inspectorPort, schedulable = false, services = {} } = options;
   const miniflare = new Miniflare({
     host: "127.0.0.1",
     port: 0,
     cf: false,
     ...(inspectorPort !== undefined && { inspectorPort }),
     unsafeTriggerHandlers: schedulable,
-    workers: [
-      {
-        config: {
-          name,
-          ...compatibility,
-          manifest: {
-            mainModule,
-            // Nothing is read from this folder. Module paths are relative to it.
-            modulesRoot: tmpdir(),
-            modules: Object.fromEntries(
-              [...modules].map(([path, contents]) => [path, { type: "esm" as const, contents }]),
-            ),
-          },
-          env: {
-            ...Object.fromEntries(
-              Object.entries(env).map(([variable, value]) => [variable, { type: "text" as const, value }]),
-            ),
-            ...(assets && { [assets.binding]: { type: "assets" as const } }),
-            ...(queue && { [queue]: { type: "queue" as const, name } }),
-            ...(workflow && {
-              [workflow.binding]: {
-                type: "workflow" as const,
-                name,
-                worker: name,
-                exportName: workflow.exportName,
-              },
-            }),
-            ...(durableObject && {
-              [durableObject.binding]: {
-                type: "durable-object" as const,
-                worker: name,
-                exportName: durableObject.exportName,
-              },
-            }),
-          },
-          ...(queue && { triggers: [{ type: "queue" as const, name, maxBatchTimeout: 0 }] }),
-          exports: {
-            ...(workflow && { [workflow.exportName]: { type: "workflow" as const, name } }),
-            ...(durableObject && {
-              [durableObject.exportName]: { type: "durable-object" as const, storage: "sqlite" as const },
-            }),
-          },
-          ...(assets && { assets: { ...assets.files, hasUserWorker: true } }),
-        },
-      },
-    ],
+    workers: [options, ...Object.values(services)].map(describeWorker),
   });
   const { origin } = await miniflare.ready;
   return { url: origin, stop: () => miniflare.dispose() };
+}
+
+function describeWorker(options: WorkerdOptions) {
+  const {
+    name,
+    modules,
+    compatibility,
+    env = {},
+    assets,
+    queue,
+    workflow,
+    durableObject,
+    services = {},
+  } = options;
+  const [mainModule = ""] = modules.keys();
+  return {
+    config: {
+      name,
+      ...compatibility,
+      manifest: {
+        mainModule,
+        // Nothing is read from this folder. Module paths are relative to it.
+        modulesRoot: tmpdir(),
+        modules: Object.fromEntries(
+          [...modules].map(([path, contents]) => [path, { type: "esm" as const, contents }]),
+        ),
+      },
+      env: {
+        ...Object.fromEntries(
+          Object.entries(env).map(([variable, value]) => [variable, { type: "text" as const, value }]),
+        ),
+        ...Object.fromEntries(
+          Object.entries(services).map(([binding, { name }]) => [
+            binding,
+            { type: "worker" as const, worker: name },
+          ]),
+        ),
+        ...(assets && { [assets.binding]: { type: "assets" as const } }),
+        ...(queue && { [queue]: { type: "queue" as const, name } }),
+        ...(workflow && {
+          [workflow.binding]: {
+            type: "workflow" as const,
+            name,
+            worker: name,
+            exportName: workflow.exportName,
+          },
+        }),
+        ...(durableObject && {
+          [durableObject.binding]: {
+            type: "durable-object" as const,
+            worker: name,
+            exportName: durableObject.exportName,
+          },
+        }),
+      },
+      ...(queue && { triggers: [{ type: "queue" as const, name, maxBatchTimeout: 0 }] }),
+      exports: {
+        ...(workflow && { [workflow.exportName]: { type: "workflow" as const, name } }),
+        ...(durableObject && {
+          [durableObject.exportName]: { type: "durable-object" as const, storage: "sqlite" as const },
+        }),
+      },
+      ...(assets && { assets: { ...assets.files, hasUserWorker: true } }),
+    },
+  };
 }
 
 /** The version of workerd in use. */

@@ -96,22 +96,22 @@ export function abortWith(controller: AbortController, reason: unknown): void {
  * during a long computation: without this, `signal.aborted` would still be false after the lease has expired.
  */
 export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal {
-  const members: PropertyDescriptorMap = {};
-  for (const name of ["aborted", "reason", "throwIfAborted"] as const) {
-    const { get, value } = findMember(completeSignal(signal), name);
-    const checked = (read: () => unknown) => () => {
-      check();
-      return read.call(signal);
-    };
-    members[name] = value
-      ? { configurable: true, writable: true, value: checked(value) }
-      : { configurable: true, get: checked(get as () => unknown) };
+  const { throwIfAborted } = completeSignal(signal);
+  const checked = (read: () => unknown) => () => {
+    check();
+    return read.call(signal);
+  };
+  const members: PropertyDescriptorMap = {
+    throwIfAborted: { configurable: true, writable: true, value: checked(throwIfAborted) },
+  };
+  for (const name of ["aborted", "reason"] as const) {
+    const own = Object.getOwnPropertyDescriptor(signal, name);
+    // Before compatibility date 2022-01-31, a Worker's signal holds its state in plain properties, which can't be
+    // wrapped. Nothing is lost there, because a deployed Worker's clock doesn't advance during a computation.
+    if (own && !own.get) continue;
+    // Older workerd versions throw if the prototype's descriptor is read.
+    const inherited = () => Reflect.get(Object.getPrototypeOf(signal), name, signal);
+    members[name] = { configurable: true, get: checked(own?.get ?? inherited) };
   }
   return Object.defineProperties(signal, members);
-}
-
-/** The member of the object or of its class. */
-function findMember(object: object, name: string): PropertyDescriptor {
-  const own = Object.getOwnPropertyDescriptor(object, name);
-  return own ?? findMember(Object.getPrototypeOf(object), name);
 }

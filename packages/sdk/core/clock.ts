@@ -21,13 +21,18 @@ export interface Clock {
 
 /** The platform's own clock. */
 export const systemClock: Clock = {
-  now: () => performance.now(),
+  now: () => (globalThis.performance ?? rejectOldRuntime()).now(),
   wall: () => Date.now(),
   setTimeout: (fn, ms) => (isPage() ? new PageTimer(fn, ms) : setTimeout(fn, ms)),
   clearTimeout: (handle) =>
     handle instanceof PageTimer ? handle.clear() : clearTimeout(handle as ReturnType<typeof setTimeout>),
   randomBytes: drawBytes,
 };
+
+/** Called on first use instead of at import, so the parts of an app that don't use Holdfast keep working. */
+function rejectOldRuntime(): never {
+  throw invalid("this runtime has no performance.now(). For a Worker, upgrade to wrangler 3.66 or later.");
+}
 
 const platformNow = globalThis.performance?.now;
 const platformWall = Date.now;

@@ -59,11 +59,6 @@ export function checkOption<T extends z.ZodType>(schema: T, value: unknown, opti
   });
 }
 
-/** Returns nothing for a text that is no URL. */
-export function parseUrl(text: unknown): URL | undefined {
-  return URL.canParse(String(text)) ? new URL(String(text)) : undefined;
-}
-
 function fieldErrors(
   issue: z.core.$ZodIssue,
   whole: string,

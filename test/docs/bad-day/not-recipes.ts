@@ -64,6 +64,9 @@ export const NOT_RECIPES: Readonly<Record<string, readonly string[]>> = {
     "guides/durable-object.md > ADMIN_SECRET",
     "guides/fenced-writes.md > DurableObject",
   ],
+  "It needs a service binding, so service-binding.test.ts runs it in workerd.": [
+    "guides/service/client.md > LOCKS_KEY",
+  ],
   "It answers a failure with 200 on purpose, so webhook-recipe.test.ts judges it.": [
     "guides/webhook.md > answerQuietly",
     "guides/webhook.md > createInbox",

@@ -1,4 +1,6 @@
 import { HoldfastError, REFUSAL_REASONS, UnacknowledgedError } from "../../core/errors.ts";
+import { cloudflareError } from "../../core/store/cloudflare-error.ts";
+import { explained, platformWords } from "../../core/store/redact.ts";
 import type { ProblemBody } from "./bodies.ts";
 
 /** The body of an error response (RFC 9457), as far as it could be parsed. */
@@ -19,6 +21,11 @@ function describeFaults(problem: Problem): string {
   return errors.map(({ field, detail }) => `${field} ${detail}`).join("; ");
 }
 
+/** Returns the service's explanation for an error response, or Cloudflare's if it responded instead. May be empty. */
+export function explanationOf(problem: Problem, text: string): string {
+  return ownTitle(problem) === "" ? cloudflareError(text) : describeFaults(problem).replace(/\.$/, "");
+}
+
 /** Not retried, although their status is 503. After `under-replicated`, the service has released the lease. */
 const FINAL: readonly Problem["code"][] = ["refused", "misconfigured", "under-replicated"];
 
@@ -34,11 +41,25 @@ export function isFromProxy(status: number, problem: Problem): boolean {
   return ownTitle(problem) === "" && !VERDICTS.includes(status);
 }
 
-/** Creates the error for a response that a retry cannot change. `name` is the lock's name, if the request had one. */
-export function problemError(status: number, problem: Problem, name: string | undefined): HoldfastError {
+/**
+ * Creates the error for a response that a retry cannot change. `name` is the lock's name, if the request had one, and
+ * `text` is the response body.
+ */
+export function problemError(
+  status: number,
+  problem: Problem,
+  name: string | undefined,
+  text: string,
+): HoldfastError {
   const about = name === undefined ? "" : ` for ${JSON.stringify(name)}`;
   const title = ownTitle(problem);
   const answered = `the lock service answered HTTP ${status}${title}${about}`;
+  const blocked = title === "" && cloudflareError(text);
+  if (blocked)
+    return new HoldfastError(
+      status === 401 || status === 403 ? "unauthorized" : "refused",
+      `the request didn't reach the lock service (HTTP ${status}): ${blocked}. See docs/guides/service/client.md.`,
+    );
   if (status === 401 || status === 403)
     return new HoldfastError(
       "unauthorized",
@@ -74,7 +95,10 @@ function refusal(answered: string, problem: Problem): HoldfastError {
 
 /** For a state that can show only this kind of error. */
 export function asError(error: unknown): HoldfastError {
-  return error instanceof HoldfastError
-    ? error
-    : new HoldfastError("unavailable", "the lock service could not be asked.", { cause: error });
+  if (error instanceof HoldfastError) return error;
+  const message = explained(
+    "the lock service could not be asked",
+    platformWords((error as Error | undefined)?.message),
+  );
+  return new HoldfastError("unavailable", `${message}.`, { cause: error });
 }

@@ -11,8 +11,9 @@ import {
   type TryOutcome,
   withRetries,
 } from "../../core/store/index.ts";
+import { explained } from "../../core/store/redact.ts";
 import type { RunOptions } from "../../core/store/store.ts";
-import { isFromProxy, isTemporary, ownTitle, type Problem, problemError } from "./problems.ts";
+import { explanationOf, isFromProxy, isTemporary, ownTitle, type Problem, problemError } from "./problems.ts";
 import type { Tokens } from "./tokens.ts";
 
 export interface Call {
@@ -119,7 +120,7 @@ export function createTransport({
     if (isTemporary(status, body))
       return {
         retry: "status",
-        text: `HTTP ${status}${ownTitle(body)}`,
+        text: explained(`HTTP ${status}${ownTitle(body)}`, explanationOf(body, text)),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       };
     const isSuccess = status >= 200 && status < 300;
@@ -128,8 +129,11 @@ export function createTransport({
     if (result !== undefined) return { answer: result };
     if (isSuccess) return { retry: "network", text: "the response is not one of a lock service" };
     if (hasAnswered && isFromProxy(status, body))
-      return { retry: "status", text: `another server answered in its place (HTTP ${status})` };
-    throw problemError(status, body, call.name);
+      return {
+        retry: "status",
+        text: explained(`another server answered in its place (HTTP ${status})`, explanationOf(body, text)),
+      };
+    throw problemError(status, body, call.name, text);
   }
 
   return {

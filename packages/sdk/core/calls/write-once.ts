@@ -1,6 +1,7 @@
 import type { WritingCommands } from "../commands/work.ts";
 import { HoldfastError, hasCode, LockLostError, UnacknowledgedError, withLock } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
+import { requestFailed } from "../store/redact.ts";
 import { type ReleaseWork, releaseWith } from "./work.ts";
 
 // The client's side of `lib/write-once.lua`, which `update` and `transaction` share.
@@ -78,6 +79,6 @@ function isPlainRefusal(error: unknown): boolean {
 /** `cause`: the error of the request, or a sentence about its answer. */
 function describeDoubt({ outcome }: Doubts, cause: unknown): HoldfastError {
   if (typeof cause === "string") return new HoldfastError("unknown-outcome", `${outcome} Cause: ${cause}`);
-  const why = cause instanceof HoldfastError ? cause.message : "the request failed.";
+  const why = cause instanceof HoldfastError ? cause.message : requestFailed(cause);
   return new HoldfastError("unknown-outcome", `${outcome} Cause: ${why}`, { cause });
 }

@@ -1,5 +1,6 @@
 import { checkReadable } from "../commands/script-caller.ts";
 import { HoldfastError, invalid, REFUSAL_REASONS } from "../errors.ts";
+import { requestFailed } from "../store/redact.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** Why a node gave no usable answer. The message begins with the node's label. */
@@ -12,7 +13,7 @@ export class NodeError extends HoldfastError {
 
   constructor(label: string, error: unknown) {
     const known = error instanceof HoldfastError ? error : undefined;
-    super(known?.code ?? "unavailable", `${label}: ${known?.message ?? "the request failed."}`, {
+    super(known?.code ?? "unavailable", `${label}: ${known?.message ?? requestFailed(error)}`, {
       cause: known ? known.cause : error,
       reason: REFUSAL_REASONS.find((reason) => reason === known?.reason),
     });
@@ -41,7 +42,8 @@ export function noMajority(
   const foreign = errors.filter(({ isForeign }) => isForeign);
   if (foreign.length > tolerable) return foreign[0]?.cause;
   const silent = errors.find(({ code }) => code === "unavailable");
-  return new HoldfastError("unavailable", message, { cause: silent?.cause });
+  const explanation = silent?.cause ? ` ${silent.message}` : "";
+  return new HoldfastError("unavailable", message + explanation, { cause: silent?.cause });
 }
 
 /**

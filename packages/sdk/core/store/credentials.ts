@@ -1,4 +1,5 @@
 import { type HoldfastError, invalid } from "../errors.ts";
+import { parseUrl } from "../parse-url.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 /** The start of a value that was copied with its quotes, or with the name of its variable. */
@@ -18,10 +19,7 @@ export const UPSTASH: RegExp =
 export function checkUrl(text: string, variable: string): string {
   if (NOT_ALONE.test(text)) throw notAlone("url", variable);
   if (isTcpUrl(text)) throw tcpUrl(text, variable);
-  let url: URL | undefined;
-  try {
-    url = new URL(text);
-  } catch {}
+  const url = parseUrl(text);
   if (!url || !/^https?:$/.test(url.protocol))
     throw invalid(`restStore: url must begin with https://; check ${variable}.`);
   const path = UPSTASH.test(url.href) && url.pathname !== "/";

@@ -42,7 +42,8 @@ export async function fetchText(
     isAnswered = true;
     return { status: response.status, headers: response.headers, text: await response.text() };
   } catch (error) {
-    const sent = { token: request.headers.authorization?.slice("Bearer ".length) ?? "", body: request.body };
+    const token = request.headers.authorization?.slice("Bearer ".length) ?? "";
+    const sent = { token, body: request.body, url };
     return isAnswered ? networkFailure(error, sent) : fetchFailure(error, sent);
   }
 }
@@ -63,11 +64,20 @@ export function postRequest(
 
 let noStore: { cache?: RequestCache } | undefined;
 
-/** Turns off the `fetch` cache of frameworks such as Next.js. Older Workers throw if the option is present. */
+/** Turns off the `fetch` cache of frameworks such as Next.js, unless the runtime would reject the option. */
 function uncached(): { cache?: RequestCache } {
   // Check only once: in Node, the first access to `Request` is slow.
-  noStore ??= typeof Request === "function" && "cache" in Request.prototype ? { cache: "no-store" } : {};
+  noStore ??= supportsNoStore() ? { cache: "no-store" } : {};
   return noStore;
+}
+
+/** Some workerd versions have `Request.cache` but throw for "no-store", so the property alone proves nothing. */
+function supportsNoStore(): boolean {
+  try {
+    return "cache" in Request.prototype && !!new Request("https://a.invalid", { cache: "no-store" });
+  } catch {
+    return false;
+  }
 }
 
 /**

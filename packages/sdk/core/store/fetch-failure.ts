@@ -1,5 +1,5 @@
 import { processVariables, readVariable } from "../platform.ts";
-import { MIN_SECRET_LENGTH } from "./redact.ts";
+import { explained, MIN_SECRET_LENGTH, platformWords } from "./redact.ts";
 import type { TryFailure } from "./retry.ts";
 
 /** Messages of a `TypeError` caused by a bug. `fetch` uses the same class for network failures. */
@@ -16,6 +16,8 @@ const SYSTEM_CODE = /^(E[A-Z_]+|UND_ERR_\w+)$/;
 export interface Sent {
   readonly token: string;
   readonly body: string;
+  /** @internal Masked in messages, but allowed in a `cause`. */
+  readonly url?: string;
 }
 
 /**
@@ -32,19 +34,33 @@ export function fetchFailure(error: unknown, sent: Sent): TryFailure {
 /** Node's `fetch` could not reach the server. Where only a proxy can, that is why. */
 const UNREACHED = /^(ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT)$/;
 
-/** A failed connection. The error becomes the `cause`, unless it contains a secret from the request. */
-export function networkFailure(error: unknown, { token, body }: Sent): TryFailure {
-  const secrets = body.split(/[^\w-]+/).filter(isSecret);
-  if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
+/** A failed connection. The error is quoted and becomes the `cause`, unless it contains a secret from the request. */
+export function networkFailure(error: unknown, sent: Sent): TryFailure {
+  const cause = isError(error) && !containsSecret(error, sent) ? error : undefined;
   // The code cannot contain a secret, so it is always shown.
   const code = findCode((error as Error | undefined)?.cause);
   const advice =
     UNREACHED.test(code) && ignoresProxy() ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1" : "";
-  return {
-    retry: "network",
-    text: `the connection failed${/^[A-Z_]+$/.test(code) ? ` (${code})` : ""}${advice}`,
-    cause: isError(error) && !contains(error, secrets) ? error : undefined,
-  };
+  const text = connectionFailed(code, cause, [sent.token, sent.body, sent.url ?? ""]);
+  return { retry: "network", text: text + advice, cause };
+}
+
+/** Describes a failed connection with its system error code and the platform's explanation. */
+export function connectionFailed(code: string, error: Error | undefined, sent: readonly string[]): string {
+  const hasCode = /^[A-Z_]+$/.test(code);
+  // Node says only "fetch failed" and explains in the `cause`, often by repeating the code.
+  const explanations = [error, error?.cause as Error | undefined]
+    .filter((one) => one?.message !== "fetch failed")
+    .map((one) => platformWords(one?.message, sent))
+    .filter((words) => words && !(hasCode && words.includes(code)));
+  return explained(`the connection failed${hasCode ? ` (${code})` : ""}`, explanations.join(": "));
+}
+
+/** Whether the error, or anything it references, contains the request's token or an owner token. */
+export function containsSecret(error: unknown, { token, body }: Sent): boolean {
+  const secrets = body.split(/[^\w-]+/).filter(isSecret);
+  if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
+  return contains(error, secrets);
 }
 
 function ignoresProxy(): boolean {

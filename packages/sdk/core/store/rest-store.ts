@@ -2,6 +2,7 @@ import { checkKnown } from "../check.ts";
 import type { Clock } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
 import { processVariables } from "../platform.ts";
+import { cloudflareError } from "./cloudflare-error.ts";
 import {
   type ParsedTiming,
   parseStoreTiming,
@@ -14,7 +15,7 @@ import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
 import { foundNoDatabase, notConfigured } from "./not-configured.ts";
-import { withoutToken } from "./redact.ts";
+import { explained, withoutToken } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
 import { isQuotaError, serverWords } from "./server-error.ts";
@@ -169,8 +170,12 @@ function decode(
   if (replies && line && isQuotaError(line)) return replies;
   // Only the protocol's error is quoted. Any other body may be the page of a proxy, which can repeat the request.
   const isQuoted = line !== "" && status < 500;
+  const blocked = replies ? "" : cloudflareError(text);
   const describe = () =>
-    `HTTP ${status}${isQuoted ? ` (${serverWords(line, [token, ...commands.flat()])})` : ""}`;
+    explained(
+      `HTTP ${status}${isQuoted ? ` (${serverWords(line, [token, ...commands.flat()])})` : ""}`,
+      blocked,
+    );
   if (status === 413) return [{ error: `ERR max request size exceeded: ${describe()}` }];
   if (status === 429 || status >= 500 || RATE_LIMITED.test(line))
     return [
@@ -192,7 +197,7 @@ function decode(
   if (status === 200) return [{ retry: "network", text: "the answer was not the REST protocol's JSON" }];
   throw new HoldfastError(
     "refused",
-    `the store answered HTTP ${status}: check that the URL is a Redis REST endpoint.`,
+    `the store answered HTTP ${status}: ${blocked || "check that the URL is a Redis REST endpoint"}.`,
   );
 }
 

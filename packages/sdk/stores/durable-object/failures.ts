@@ -1,8 +1,9 @@
 import { HoldfastError, invalid } from "../../core/errors.ts";
-import { isNetworkError } from "../../core/store/fetch-failure.ts";
+import { containsSecret, isNetworkError } from "../../core/store/fetch-failure.ts";
+import { explained, platformWords } from "../../core/store/redact.ts";
 import type { TryFailure } from "../../core/store/retry.ts";
 import { overloadError } from "./overload.ts";
-import type { HoldfastBinding } from "./platform.ts";
+import type { HoldfastBinding, Storage } from "./platform.ts";
 
 const HOW_TO_BIND =
   'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker, and these to wrangler.jsonc: ' +
@@ -29,17 +30,24 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
 }
 
 /** A development server answers with a 503 in the place of a Worker that it cannot find. */
-export function wrongAnswer(status: number): HoldfastError {
-  if (status !== 503) return wrongClass();
+export function wrongAnswer(status: number, text: string, body: string): HoldfastError {
+  if (status !== 503) return wrongClass(`it returned HTTP ${status}`);
+  const answered = explained("the binding of durableObjectStore answered 503", platformWords(text, [body]));
   return invalid(
-    "the binding of durableObjectStore answered 503. If it has a script_name, the Worker of that name is probably " +
-      "not running. Start it with wrangler dev.",
+    `${answered}. If it has a script_name, the Worker of that name is probably not running. Start it with wrangler dev.`,
   );
 }
 
-function wrongClass(options?: ErrorOptions): HoldfastError {
-  const problem =
-    "the binding of durableObjectStore must name the class HoldfastObject, with SQLite storage.";
+/** @throws HoldfastError `invalid-argument` in a runtime that predates SQLite storage. */
+export function checkStorage(storage: Storage): void {
+  if (storage.sql) return;
+  throw wrongClass(
+    "the object has no storage.sql; if its class is already declared that way, upgrade wrangler",
+  );
+}
+
+function wrongClass(explanation: string, options?: ErrorOptions): HoldfastError {
+  const problem = `the binding of durableObjectStore must name the class HoldfastObject, with SQLite storage (${explanation}).`;
   return new HoldfastError("invalid-argument", `${problem} ${HOW_TO_BIND}`, options);
 }
 
@@ -61,29 +69,43 @@ export function isQuotaFailure(error: unknown): boolean {
 }
 
 /**
+ * Returns the runtime's explanation for a failed call. It's usually quoted in full, since Cloudflare's support needs the
+ * reference in it, but an error thrown by the wrong class may echo the request.
+ */
+export function explain(error: unknown, body: string): string {
+  const message = String(Object(error).message ?? error);
+  return containsSecret(error, { token: "", body })
+    ? platformWords(message, [body])
+    : message.replace(/\.$/, "");
+}
+
+/**
  * Returns the failure of a call that may be repeated.
  *
+ * @param body - The body of the request, whose secrets must stay out of the error.
  * @throws HoldfastError for any other.
  */
-export function readFailure(cause: unknown): TryFailure {
-  const { message = String(cause), retryable, overloaded, durableObjectReset } = Object(cause) as ObjectError;
-  const text = `the Durable Object failed: ${message.replace(/\.$/, "")}`;
+export function readFailure(error: unknown, body: string): TryFailure {
+  const { message = String(error), retryable, overloaded, durableObjectReset } = Object(error) as ObjectError;
+  const explanation = explain(error, body);
+  const text = `the Durable Object failed: ${explanation}`;
+  const cause = containsSecret(error, { token: "", body }) ? undefined : error;
   // Before the marks: a retry would fail too, even if the runtime has also reset the object.
-  if (isQuotaFailure(cause)) {
+  if (isQuotaFailure(error)) {
     const advice = SPENDING_CAP.test(message)
       ? "Raise the cap"
       : "Change the plan, or wait for its next day at 00:00 UTC";
     throw new HoldfastError("refused", `${text}. ${advice}.`, { cause, reason: "quota" });
   }
-  if (overloaded) throw overloadError({ cause });
+  if (overloaded) throw overloadError(explanation, { cause });
   // The runtime tells these only by their texts.
   if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))
-    throw wrongClass({ cause });
+    throw wrongClass(explanation, { cause });
   if (/SQLITE_FULL/.test(message))
     throw new HoldfastError("refused", `${text}.`, { cause, reason: "out-of-memory" });
   // Each command is safe to repeat, so what would be repeated over Redis needs no mark.
   if (/^internal error/.test(message)) return { retry: "network", text: text + MAYBE_NOT_EXPORTED, cause };
-  if (retryable || durableObjectReset || isNetworkError(Object(cause)))
+  if (retryable || durableObjectReset || isNetworkError(Object(error)))
     return { retry: "network", text, cause };
   throw new HoldfastError("unavailable", `${text}.`, { cause });
 }

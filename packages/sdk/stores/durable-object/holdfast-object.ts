@@ -1,6 +1,6 @@
 import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
 import { type Call, COMMANDS, execute } from "../memory/commands.ts";
-import { isQuotaFailure } from "./failures.ts";
+import { checkStorage, isQuotaFailure } from "./failures.ts";
 import { decode } from "./json.ts";
 import type { ObjectState, Socket } from "./platform.ts";
 import { type Answer, encodeAnswer, PROTOCOL_VERSION, versionOf, versionsDiffer } from "./protocol.ts";
@@ -74,6 +74,7 @@ export class HoldfastObject {
   async #run(call: Call): Promise<Answer> {
     if (!Object.hasOwn(COMMANDS, call.command)) throw versionsDiffer("the Worker", "its Durable Object");
     const { storage } = this.#state;
+    checkStorage(storage);
     const now = Date.now();
     const channels = commandChannels(this.#state);
     const database = new StoredDatabase(storage, channels);

@@ -18,11 +18,18 @@ const HOLDERS_COMMANDS: readonly Call["command"][] = [
   "finish-and-release-job",
 ];
 
-/** When each namespace's object was overloaded. By binding, since a Worker may create a store in each request. */
-const overloads = new WeakMap<HoldfastBinding, Map<string, number>>();
+interface Overload {
+  readonly at: number;
+  /** The runtime's explanation, for the calls that are rejected without being sent. */
+  readonly explanation: string;
+}
 
-export function noteOverload(binding: HoldfastBinding, namespace: string): void {
-  overloads.set(binding, (overloads.get(binding) ?? new Map()).set(namespace, systemClock.now()));
+/** When each namespace's object was overloaded. By binding, since a Worker may create a store in each request. */
+const overloads = new WeakMap<HoldfastBinding, Map<string, Overload>>();
+
+export function noteOverload(binding: HoldfastBinding, namespace: string, explanation: string): void {
+  const overload: Overload = { at: systemClock.now(), explanation };
+  overloads.set(binding, (overloads.get(binding) ?? new Map()).set(namespace, overload));
 }
 
 export function noteAnswer(binding: HoldfastBinding, namespace: string): void {
@@ -31,17 +38,17 @@ export function noteAnswer(binding: HoldfastBinding, namespace: string): void {
 
 /** @throws HoldfastError `unavailable` if the call must not be sent now. */
 export function checkLoad(binding: HoldfastBinding, { namespace, command }: Call): void {
-  const overloadedAt = overloads.get(binding)?.get(namespace);
-  if (overloadedAt === undefined || HOLDERS_COMMANDS.includes(command)) return;
+  const overload = overloads.get(binding)?.get(namespace);
+  if (overload === undefined || HOLDERS_COMMANDS.includes(command)) return;
   // A Worker's clock may go back.
-  if (Math.abs(systemClock.now() - overloadedAt) < REST_MS) throw overloadError();
+  if (Math.abs(systemClock.now() - overload.at) < REST_MS) throw overloadError(overload.explanation);
 }
 
 /** It does not say that nothing has happened, since an earlier try may have taken effect. */
-export function overloadError(options?: ErrorOptions): HoldfastError {
+export function overloadError(explanation: string, options?: ErrorOptions): HoldfastError {
   return new HoldfastError(
     "unavailable",
-    "the Durable Object is overloaded. One object serves one namespace: spread your names over several namespaces.",
+    `the Durable Object is overloaded (${explanation}). Each namespace is one object, so shard your locks across multiple namespaces.`,
     options,
   );
 }

@@ -1,4 +1,6 @@
 import type { Redis } from "@upstash/redis";
+import { parseUrl } from "../../core/parse-url.ts";
+import { cloudflareError } from "../../core/store/cloudflare-error.ts";
 import {
   checkEncrypted,
   createStore,
@@ -15,7 +17,7 @@ import {
   wrongClient,
 } from "../../core/store/index.ts";
 import { notConfigured } from "../../core/store/not-configured.ts";
-import { withoutToken } from "../../core/store/redact.ts";
+import { explained, withoutToken } from "../../core/store/redact.ts";
 import { passOnSyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Time limit, retries and replica acknowledgement. The client's own retries count toward the time limit. */
@@ -130,7 +132,8 @@ const NOT_THE_PROTOCOL = { retry: "network", text: "the answer was not the REST 
 function decodeError(thrown: unknown, sent: Sent): SendOutcome {
   const { name = "", message = "" } = (thrown ?? {}) as Partial<Error>;
   if (name === "UpstashError") return { error: message.split(", command was: ", 1)[0] ?? "" };
-  if (name === "UpstashJSONParseError" || name === "SyntaxError") return NOT_THE_PROTOCOL;
+  if (name === "UpstashJSONParseError" || name === "SyntaxError")
+    return { ...NOT_THE_PROTOCOL, text: explained(NOT_THE_PROTOCOL.text, cloudflareError(message)) };
   return fetchFailure(thrown, sent);
 }
 
@@ -150,8 +153,9 @@ interface HttpClient {
  */
 function describeServer(requester: Requester): Pick<Transport, "host" | "listen" | "traits"> {
   const { baseUrl = "", options } = requester as Requester & HttpClient;
-  if (!URL.canParse(baseUrl)) return {};
-  const { host, origin, pathname, search, hash, username, password } = new URL(baseUrl);
+  const url = parseUrl(baseUrl);
+  if (!url) return {};
+  const { host, origin, pathname, search, hash, username, password } = url;
   const traits = traitsOf(origin + pathname);
   const token = findToken(requester);
   // The client's commands work with such a URL, but a channel cannot be appended to it.

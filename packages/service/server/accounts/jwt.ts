@@ -1,3 +1,4 @@
+import { explained, platformWords } from "@holdfast/sdk/internal";
 import {
   createLocalJWKSet,
   createRemoteJWKSet,
@@ -15,6 +16,7 @@ import type { Service } from "../instance/service.ts";
 import { perService } from "../instance/service.ts";
 import type { CheckedIssuer } from "../options/jwt.ts";
 import type { Principal } from "../options/options.ts";
+import { describeFetchError, describeResponse } from "../outbound.ts";
 import { invalidToken, Problem } from "../problem.ts";
 import { readAllowedNames } from "./jwt-names.ts";
 
@@ -82,9 +84,13 @@ function issuerIn(token: string): string | undefined {
 function toProblem(error: unknown): Problem {
   if (error instanceof Problem) return error;
   if (error instanceof KeysUnavailable)
-    return new Problem("unavailable", "The keys of the token's issuer cannot be fetched.", {
-      headers: { "retry-after": "5" },
-    });
+    return new Problem(
+      "unavailable",
+      `${explained("The keys of the token's issuer cannot be fetched", error.message)}.`,
+      {
+        headers: { "retry-after": "5" },
+      },
+    );
   if (error instanceof errors.JWTExpired) return invalidToken("The token has expired.");
   if (error instanceof errors.JWTClaimValidationFailed)
     return invalidToken(`The token's claim ${error.claim} is missing or wrong.`);
@@ -95,7 +101,7 @@ function toProblem(error: unknown): Problem {
 const PAUSE_MS = 5000;
 const TIMEOUT_MS = 3000;
 
-/** The issuer's keys could not be fetched. The token may be valid. */
+/** The issuer's keys could not be fetched. The token may be valid. The message says why, and callers see it. */
 class KeysUnavailable extends Error {}
 
 function createKeyLookup({ secret, jwks, jwksUrl }: CheckedIssuer): JWTVerifyGetKey {
@@ -119,8 +125,8 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
     try {
       return await keys(header, token);
     } catch (error) {
-      if (isAboutToken(error)) throw error;
-      throw new KeysUnavailable("The issuer's keys cannot be fetched.", { cause: error });
+      if (isAboutToken(error) || error instanceof KeysUnavailable) throw error;
+      throw new KeysUnavailable(platformWords((error as Error).message, [url.href]), { cause: error });
     }
   };
 }
@@ -128,16 +134,21 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
 /** jose pauses only after successful fetches, so a flood of tokens would flood a failing server with requests. */
 function pausingFetch(): (url: string, options: RequestInit) => Promise<Response> {
   let closedUntil = 0;
+  let reason = "";
   return async (url, options) => {
-    if (Date.now() < closedUntil) throw new KeysUnavailable("The issuer did not answer just now.");
+    if (Date.now() < closedUntil) throw new KeysUnavailable(reason);
     try {
       const response = await fetch(url, options);
-      if (response.status !== 200) closedUntil = Date.now() + PAUSE_MS;
-      return response;
+      if (response.status === 200) return response;
+      // Start the pause before reading the body, which can take a moment.
+      closedUntil = Date.now() + PAUSE_MS;
+      reason = `HTTP ${response.status}`;
+      reason = await describeResponse(response);
     } catch (error) {
       closedUntil = Date.now() + PAUSE_MS;
-      throw error;
+      reason = describeFetchError(error, url);
     }
+    throw new KeysUnavailable(reason);
   };
 }
 

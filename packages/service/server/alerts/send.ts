@@ -4,6 +4,7 @@ import { awaitReply, readStored } from "../instance/database.ts";
 import { forTenant, type TenantContext } from "../instance/tenant.ts";
 import { isInside } from "../options/addresses.ts";
 import type { AlertsOptions, AlertWebhook } from "../options/alerts.ts";
+import { describeFetchError, describeResponse } from "../outbound.ts";
 import { type Changes, findChanges, NOTHING, type Reported } from "./changes.ts";
 import { messageFor } from "./message.ts";
 import type { Check } from "./state.ts";
@@ -89,7 +90,10 @@ async function sendTo(
   const failure =
     countChanges(message) === 0
       ? undefined
-      : await post(alerts, webhook, message).catch(({ name }: Error) => `did not answer (${name})`);
+      : await post(alerts, webhook, message).catch(
+          (error: Error) =>
+            `did not answer (${error.name}): ${describeFetchError(error, webhook.url, webhook.secret)}`,
+        );
   // Its URL is secret.
   if (failure !== undefined)
     reportTrouble(own, `Webhook ${alerts.webhooks.indexOf(webhook) + 1} ${failure}.`);
@@ -123,6 +127,7 @@ async function post({ allowInside = false, resolve }: AlertsOptions, webhook: Al
     redirect: "manual",
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });
+  if (!answer.ok) return `answered ${await describeResponse(answer)}`;
   await answer.body?.cancel();
-  return answer.ok ? undefined : `answered HTTP ${answer.status}`;
+  return undefined;
 }

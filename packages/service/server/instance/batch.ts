@@ -2,6 +2,7 @@ import { type Store, systemClock } from "@holdfast/sdk";
 import { atMost } from "@holdfast/sdk/internal";
 import { createStore, type SendOutcome, scanBy, traitsOf } from "@holdfast/sdk/store";
 import type { Requester, UpstashRequest } from "@upstash/redis/cloudflare";
+import { Problem } from "../problem.ts";
 import { type CommandReply, RedisClient } from "./client.ts";
 import type { Command } from "./database.ts";
 import type { Service } from "./service.ts";
@@ -106,10 +107,15 @@ function createRequester(send: Send): Requester {
 }
 
 function createBatchedStore({ address }: RedisClient, send: Send): Store {
-  // The client's errors contain the commands, so their text is not passed on.
-  const failed = [{ retry: "network", text: "the request failed" }] as const;
+  // The client's own errors contain the commands, so only the text of a problem is passed on.
+  const failed = (error: unknown): SendOutcome[] => [
+    {
+      retry: "network",
+      text: error instanceof Problem ? error.message.replace(/\.$/, "") : "the request failed",
+    },
+  ];
   return createStore({
-    send: (commands) => (send(commands) as Promise<SendOutcome[]>).catch(() => failed),
+    send: (commands) => (send(commands) as Promise<SendOutcome[]>).catch(failed),
     traits: traitsOf(new URL(address.url ?? "").href),
     scan: scanBy,
   });

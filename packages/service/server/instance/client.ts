@@ -1,5 +1,6 @@
-import { Redis, type Requester } from "@upstash/redis/cloudflare";
-import type { Command } from "./database.ts";
+import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
+import { describeErrorPage, describeFetchError } from "../outbound.ts";
+import { type Command, unavailable } from "./database.ts";
 
 /** A command's result, or the server's error line. */
 export type CommandReply = { readonly result?: unknown; readonly error?: string };
@@ -26,6 +27,7 @@ export class RedisClient extends Redis {
     });
     this.address = { url, token };
     if (requester) this.client = requester;
+    else explainFailures(this.client, this.address);
   }
 
   /** Sends the commands in one request. */
@@ -34,4 +36,18 @@ export class RedisClient extends Redis {
     if (!Array.isArray(replies)) throw new TypeError("The reply is not a list.");
     return replies;
   }
+}
+
+/** Converts a failed request to a problem here, where we still know what was sent and must be masked. */
+function explainFailures(client: Requester, { url = "", token }: Address): void {
+  const send = client.request.bind(client);
+  client.request = <Result>(request: UpstashRequest) =>
+    send<Result>(request).catch((error: Error) => {
+      // The server's own error, which `databaseProblem` classifies.
+      if (error.name === "UpstashError") throw error;
+      // These quote the response body.
+      if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError")
+        throw unavailable(describeErrorPage(error.message));
+      throw unavailable(describeFetchError(error, url, token, JSON.stringify(request.body)));
+    });
 }

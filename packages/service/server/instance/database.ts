@@ -1,5 +1,5 @@
 import { systemClock } from "@holdfast/sdk";
-import { atMost, findRefusalReason } from "@holdfast/sdk/internal";
+import { atMost, explained, findRefusalReason } from "@holdfast/sdk/internal";
 import { OPTION_NAMES } from "../options/options.ts";
 import { misconfigured, Problem } from "../problem.ts";
 
@@ -64,8 +64,8 @@ export function databaseProblem(error: unknown): Problem {
   });
 }
 
-function unavailable(): Problem {
-  return new Problem("unavailable", "The database does not answer.");
+export function unavailable(explanation = ""): Problem {
+  return new Problem("unavailable", `${explained("The database does not answer", explanation)}.`);
 }
 
 /** A command with its arguments. */

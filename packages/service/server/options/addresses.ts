@@ -1,4 +1,4 @@
-import { parseUrl } from "../validate.ts";
+import { parseUrl } from "@holdfast/sdk/internal";
 
 /** Detects addresses inside a network, so that wrong settings cannot make the service send requests there. */
 

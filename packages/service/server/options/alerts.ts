@@ -1,5 +1,5 @@
+import { parseUrl } from "@holdfast/sdk/internal";
 import { misconfigured } from "../problem.ts";
-import { parseUrl } from "../validate.ts";
 import { isInside } from "./addresses.ts";
 
 /**

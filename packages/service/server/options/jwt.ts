@@ -1,6 +1,7 @@
+import { parseUrl } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import { keyInfo, LIMITS, type Scope, scope, tenant } from "../../protocol/index.ts";
-import { checkOption, parseUrl } from "../validate.ts";
+import { checkOption } from "../validate.ts";
 
 const ASYMMETRIC = ["ES256", "RS256"];
 

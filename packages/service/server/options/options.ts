@@ -1,4 +1,5 @@
 import type { AcksOptions, QuorumOptions } from "@holdfast/sdk";
+import { parseUrl } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import type { Scope } from "../../protocol/index.ts";
 import { misconfigured } from "../problem.ts";
@@ -153,7 +154,7 @@ const ANY_PORT = /^https?:\/\/(?:localhost|127\.0\.0\.1|\[::1\]):\*$/;
 
 /** Whether this can be listed: an origin as browsers send it, or a local host with `*` as its port. */
 function isOrigin(text: string): boolean {
-  return ANY_PORT.test(text) || (URL.canParse(text) && new URL(text).origin === text);
+  return ANY_PORT.test(text) || parseUrl(text)?.origin === text;
 }
 
 /** The caller of a request. */

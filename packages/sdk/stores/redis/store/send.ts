@@ -1,3 +1,4 @@
+import { connectionFailed } from "../../../core/store/fetch-failure.ts";
 import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../../../core/store/index.ts";
 import type { Connection, Send } from "./connection.ts";
 
@@ -15,10 +16,10 @@ export function sendOver(connection: Connection, sendAlone: Send = connection.se
         return [decode(await sendAlone(commands[0] ?? [], signal))];
       const settled = await sendTogether(commands, signal);
       return settled.map((one) =>
-        one.status === "rejected" ? decodeError(connection, one.reason) : decode(one.value),
+        one.status === "rejected" ? decodeError(connection, one.reason, commands) : decode(one.value),
       );
     } catch (thrown) {
-      return [decodeError(connection, thrown)];
+      return [decodeError(connection, thrown, commands)];
     }
   };
 }
@@ -38,8 +39,12 @@ function isReply(value: unknown): value is Reply {
 /** Matches errors of the server, which begin with a code. Errors of the client or the system do not. */
 const CODED = /^[A-Z][A-Z0-9]+( |$)/;
 
-/** Passes on only the server's error line, since both clients add the command with its keys and arguments. */
-function decodeError(connection: Connection, thrown: unknown): SendOutcome {
+/** Passes on only the message, since both clients attach the command with its keys and arguments to the error. */
+function decodeError(
+  connection: Connection,
+  thrown: unknown,
+  commands: readonly (readonly string[])[],
+): SendOutcome {
   const { message = "", code } = (thrown ?? {}) as Partial<NodeJS.ErrnoException>;
   if (isSubscribed(message)) throw unusable(connection, ALREADY_SUBSCRIBED);
   if (/^(MOVED|ASK) /.test(message)) throw new HoldfastError("refused", OF_A_CLUSTER);
@@ -47,8 +52,7 @@ function decodeError(connection: Connection, thrown: unknown): SendOutcome {
   if (message.includes("unauthenticated")) return { error: "NOAUTH" };
   if (CODED.test(message)) return { error: message };
   if (message === "Command timed out") return { retry: "timeout", text: "the client's command timeout" };
-  const system = typeof code === "string" && /^[A-Z_]+$/.test(code) ? ` (${code})` : "";
-  return { retry: "network", text: `the connection failed${system}` };
+  return { retry: "network", text: connectionFailed(String(code), thrown as Error, commands.flat()) };
 }
 
 const OF_A_CLUSTER =

@@ -1,0 +1,21 @@
+/** The code on Cloudflare's error page, in its plain text, HTML, or JSON form. */
+const ERROR_CODE = /error[ _-]code\W{1,4}(1\d{3})\b/i;
+
+/** The fix for error 1042 if the caller accepts a `fetch` option. */
+const BINDING_OR_FLAG = "use a service binding or the global_fetch_strictly_public compatibility flag";
+
+/**
+ * Describes a response that Cloudflare generated instead of the server, or returns "" for any other response. Only the
+ * code is quoted, because an error page may echo the request.
+ *
+ * @param fix - How to allow a `fetch` between two Workers in one zone. Only deployed Workers get that error.
+ */
+export function cloudflareError(body: string, fix: string = BINDING_OR_FLAG): string {
+  const code = ERROR_CODE.exec(body)?.[1];
+  if (!code) return "";
+  const advice =
+    code === "1042"
+      ? ` (to fetch a Worker in the same zone, ${fix}; otherwise, make sure it's deployed)`
+      : "";
+  return `Cloudflare error ${code}${advice}`;
+}

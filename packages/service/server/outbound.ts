@@ -1,0 +1,44 @@
+import { systemClock } from "@holdfast/sdk";
+import { atMost, cloudflareError, explained, networkFailure } from "@holdfast/sdk/internal";
+
+// Describes failures of the service's own requests. The text reaches logs and callers, so it never includes the URL or
+// quotes a response body.
+
+/** The service has no `fetch` option, so it can't use a service binding. */
+const SAME_ZONE_FIX = "add global_fetch_strictly_public to the lock service's compatibility_flags";
+
+/** Cloudflare's error pages are smaller than this and arrive with their headers. */
+const MAX_BODY_LENGTH = 16_384;
+const BODY_WAIT_MS = 1000;
+
+/** Describes an error response by its status and Cloudflare's error code, if any. Consumes the body. */
+export async function describeResponse({ status, body }: Response): Promise<string> {
+  return explained(`HTTP ${status}`, describeErrorPage(body ? await readStart(body) : ""));
+}
+
+/** Returns "" unless the text is from one of Cloudflare's error pages. */
+export function describeErrorPage(text: string): string {
+  return cloudflareError(text, SAME_ZONE_FIX);
+}
+
+/** Describes an error thrown by `fetch`, without anything that the request contained. */
+export function describeFetchError(error: unknown, url: string, token = "", body = ""): string {
+  return networkFailure(error, { url, token, body }).text ?? "";
+}
+
+/** Limited in size and time, because the body may never end. */
+async function readStart(body: ReadableStream<Uint8Array>): Promise<string> {
+  const reader = body.getReader();
+  const decoder = new TextDecoder();
+  let text = "";
+  const read = async () => {
+    while (text.length < MAX_BODY_LENGTH) {
+      const { done, value } = await reader.read();
+      if (done) return;
+      text += decoder.decode(value, { stream: true });
+    }
+  };
+  await atMost(systemClock, BODY_WAIT_MS, read(), undefined).catch(() => {});
+  reader.cancel().catch(() => {});
+  return text;
+}
