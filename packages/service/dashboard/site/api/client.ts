@@ -133,8 +133,10 @@ function withQuery(path: string, query: Query): string {
 }
 
 function limited(signal?: AbortSignal): AbortSignal {
-  const timeout = AbortSignal.timeout(TIMEOUT_MS);
-  return signal === undefined ? timeout : AbortSignal.any([signal, timeout]);
+  // An `AbortSignal.timeout` that only `AbortSignal.any` references can be garbage-collected before it fires.
+  const timeout = new AbortController();
+  setTimeout(() => timeout.abort(new DOMException("signal timed out", "TimeoutError")), TIMEOUT_MS);
+  return signal === undefined ? timeout.signal : AbortSignal.any([signal, timeout.signal]);
 }
 
 async function toError(answer: Response): Promise<ApiError> {
