@@ -26,7 +26,6 @@ onEveryEngine("lockedIfPossible and database failures", (f) => {
     ["refuses connections", failing("connect", "ECONNREFUSED"), 2000],
     ["returns 503", responding(503), 2000],
     ["is loading", responding(400, "LOADING Redis is loading the dataset in memory"), 2000],
-    ["can't persist writes", responding(400, "MISCONF Errors writing to the AOF file"), 2000],
     ["is out of quota", responding(400, QUOTA), 0],
     ["is over its plan's capacity", responding(400, "ERR DB capacity quota exceeded"), 500],
     ["is out of memory", responding(400, "OOM command not allowed"), 0],
@@ -53,6 +52,7 @@ onEveryEngine("lockedIfPossible and database failures", (f) => {
     ["a website's URL", async () => new Response("<html>"), "unavailable"],
     ["a 404", async () => new Response("", { status: 404 }), "refused"],
     ["a replica's URL", responding(400, "READONLY You can't write against a replica."), "refused"],
+    ["a failure to persist writes", responding(400, "MISCONF Errors writing to the AOF file"), "refused"],
     ["a 429", responding(429), "unavailable"],
     ["a 429 with Retry-After", responding(429, "", { "retry-after": "60" }), "unavailable"],
     ["a rate limit", responding(400, "ERR Your database has been temporarily rate-limited"), "unavailable"],
@@ -66,10 +66,6 @@ onEveryEngine("lockedIfPossible and database failures", (f) => {
 
   it("rejects for missing settings", async () => {
     expect(await outcomeOf(createLocks({ env: {} }), f.name())).toBe("invalid-argument");
-  });
-
-  it("ignores error text in the lock name", async () => {
-    expect(await outcomeOf(over(responding(429)), "failed (LOADING)")).toBe("unavailable");
   });
 
   it("doesn't mistake slow 429s for a timeout", async () => {

@@ -27,6 +27,7 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
 
   it.each<[string, FetchFault]>([
     ["drops connections", down],
+    ["returns 503", status(503)],
     ["is unresponsive", { action: "hang" }],
     ["is out of quota", status(400, { error: QUOTA })],
   ])("runs without a lease if a majority %s, and leaves no vote behind", async (_, fault) => {
@@ -58,6 +59,7 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
     ["rate-limited", status(429), status(429), "unavailable"],
     ["rate-limited or down", status(429), down, "unavailable"],
     ["asking for a pause", paused, paused, "unavailable"],
+    ["asking for a pause or down", paused, down, "unavailable"],
     ["rejecting the token", status(401), status(401), "unauthorized"],
     ["rejecting the token or down", status(401), down, "unavailable"],
   ])("rejects if a majority is %s", async (_, first, second, code) => {

@@ -33,6 +33,12 @@ export function isTemporary(status: number, { code }: Problem): boolean {
   return status === 429 || (status >= 500 && !FINAL.includes(code));
 }
 
+/** Whether the service or its database is down. A Worker gets 530 for a host that doesn't exist. */
+export function isOutage(status: number, problem: Problem): boolean {
+  if (ownTitle(problem) === "") return status >= 500 && status !== 530;
+  return problem.code === "unavailable" || problem.code === "stopping";
+}
+
 /** Statuses with which a server in front of the service judges the caller or the request. A retry would get the same. */
 const VERDICTS = [401, 403, 413];
 

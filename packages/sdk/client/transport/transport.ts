@@ -13,7 +13,15 @@ import {
 } from "../../core/store/index.ts";
 import { explained } from "../../core/store/redact.ts";
 import type { RunOptions } from "../../core/store/store.ts";
-import { explanationOf, isFromProxy, isTemporary, ownTitle, type Problem, problemError } from "./problems.ts";
+import {
+  explanationOf,
+  isFromProxy,
+  isOutage,
+  isTemporary,
+  ownTitle,
+  type Problem,
+  problemError,
+} from "./problems.ts";
 import type { Tokens } from "./tokens.ts";
 
 export interface Call {
@@ -81,10 +89,14 @@ export function createTransport({
   /** Returns the token, or a failure if the provider throws or takes too long. */
   async function getTokenWithin(limitMs: number, { signal }: RunOptions): Promise<string | TryFailure> {
     const token = ready ? ready.then(() => tokens.get()) : tokens.get();
-    const failed: TryFailure = { retry: "network", text: "getToken failed, or did not return a token" };
+    const failed: TryFailure = {
+      retry: "network",
+      text: "getToken failed, or did not return a token",
+      isOutage: false,
+    };
     const settled = token.catch(() => failed);
     const text = `getToken returned no token within ${Math.round(limitMs)} ms`;
-    return (await atMost(clock, limitMs, settled, signal)) ?? { retry: "timeout", text };
+    return (await atMost(clock, limitMs, settled, signal)) ?? { retry: "timeout", text, isOutage: false };
   }
 
   async function tryOnce<T>(
@@ -121,17 +133,20 @@ export function createTransport({
       return {
         retry: "status",
         text: explained(`HTTP ${status}${ownTitle(body)}`, explanationOf(body, text)),
+        isOutage: isOutage(status, body),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       };
     const isSuccess = status >= 200 && status < 300;
     const result = isSuccess || status === 409 ? read({ status, body }) : undefined;
     hasAnswered ||= result !== undefined || ownTitle(body) !== "";
     if (result !== undefined) return { answer: result };
-    if (isSuccess) return { retry: "network", text: "the response is not one of a lock service" };
+    if (isSuccess)
+      return { retry: "network", text: "the response is not one of a lock service", isOutage: false };
     if (hasAnswered && isFromProxy(status, body))
       return {
         retry: "status",
         text: explained(`another server answered in its place (HTTP ${status})`, explanationOf(body, text)),
+        isOutage: true,
       };
     throw problemError(status, body, call.name, text);
   }

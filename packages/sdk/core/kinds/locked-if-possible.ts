@@ -1,11 +1,10 @@
-import { checkMs, checkObject } from "../check.ts";
+import { checkMs, checkObject, checkSignal } from "../check.ts";
 import { elapsedMs, instant, sleep, systemClock } from "../clock.ts";
 import { type HoldfastError, hasCode, invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
-import { PATIENCE, type RequestOptions, type WithPatience } from "../lease/options.ts";
-import { FirstRequest } from "./first-request.ts";
+import { PATIENCE, type Patience, type RequestOptions, type WithPatience } from "../lease/options.ts";
 import type { Mutexes } from "./mutexes.ts";
-import { isDown, isExhausted, timedOutAfterRetries } from "./outage.ts";
+import { isDown, isExhausted } from "./outage.ts";
 
 /** The options of `lockedIfPossible`. */
 export interface LockedIfPossibleOptions extends RequestOptions {
@@ -19,9 +18,17 @@ export interface LockedIfPossibleOptions extends RequestOptions {
 
 type Work<T> = (lease: Lease | undefined) => T | Promise<T>;
 
+/** The callback's result, or the failure of a call that got neither a grant nor a busy lock. */
+type Tried<T> =
+  | { readonly result: T }
+  | { readonly error: unknown; readonly wasRetried: boolean; readonly tookMs: number };
+
+const NO_RETRIES: Patience = { retryWhile: () => false };
 const USAGE = "lockedIfPossible(locks, name, options, fn)";
 /** The shortest time limit for a request: one slow round trip. */
 const MIN_LIMIT_MS = 500;
+/** A call that ends this long after its time limit was held up by a blocked thread or a Worker's stale clock. */
+const LATE_MS = 250;
 /** How many times the check starts over because this process was held up. After that, the call rejects. */
 const MAX_RESTARTS = 3;
 
@@ -66,6 +73,7 @@ export async function lockedIfPossible<T>(
   checkObject(given, "option");
   const { answerWithinMs = 2000, ...options } = given;
   checkMs("answerWithinMs", answerWithinMs, MIN_LIMIT_MS, 60_000);
+  checkSignal(options.signal);
 
   const outcome = await requestUnlessDown(locks, name, options, answerWithinMs, fn);
   if ("result" in outcome) return outcome.result;
@@ -91,55 +99,66 @@ async function requestUnlessDown<T>(
     given.waitMs === undefined
       ? reusable
       : { ...reusable, waitMs: given.waitMs - elapsedMs(systemClock, started) };
-  let hasStarted = false;
-  const work = (lease: Lease) => {
-    hasStarted = true;
-    return fn(lease);
-  };
 
-  let options = given;
+  /** Calls `locks.request` with a time limit that applies until the lock is granted or found busy. */
+  async function tryWithin(limitMs: number, options: RequestOptions, more?: Patience): Promise<Tried<T>> {
+    const sentAt = instant(systemClock);
+    let hasResponded = false;
+    let wasRetried = false;
+    const patience: Patience = {
+      budgetMs: limitMs,
+      attemptMs: limitMs,
+      // Otherwise the store would split the time between retries, and a slow response would fit in none of them.
+      patienceMs: undefined,
+      onRetry: () => (wasRetried = true),
+      onBusy: () => (hasResponded = true),
+      ...more,
+    };
+    const limited: WithPatience = { ...options, [PATIENCE]: patience };
+    try {
+      const result = await locks.request(name, limited, (lease) => {
+        hasResponded = true;
+        return fn(lease);
+      });
+      return { result };
+    } catch (error) {
+      if (hasResponded) throw error;
+      given.signal?.throwIfAborted();
+      return { error, wasRetried, tookMs: elapsedMs(systemClock, sentAt) };
+    }
+  }
+
   /** Set while the next call is the one that confirms an outage. */
   let confirmWithinMs: number | undefined;
-  for (let restarts = 0; ; ) {
-    const isConfirming = confirmWithinMs !== undefined;
-    const first = new FirstRequest(confirmWithinMs ?? answerWithinMs, { retries: !isConfirming });
-    const limited: WithPatience = { ...options, [PATIENCE]: first.limits };
-    try {
-      return { result: await locks.request(name, limited, work) };
-    } catch (error) {
-      if (hasStarted || !first.wasOnlyRequest) throw error;
-      given.signal?.throwIfAborted();
+  for (let options = given, restarts = 0; ; options = remaining()) {
+    const limitMs = confirmWithinMs ?? answerWithinMs;
+    const tried = await tryWithin(limitMs, options, confirmWithinMs ? NO_RETRIES : undefined);
+    if ("result" in tried) return tried;
+    const { error, wasRetried, tookMs } = tried;
 
-      if (isExhausted(error)) {
-        // A full database rejects joining the queue, but it can still tell a call that doesn't wait that the lock is held.
-        try {
-          const limits = new FirstRequest(answerWithinMs, { retries: false }).limits;
-          const probe: WithPatience = { ...reusable, waitMs: 0, [PATIENCE]: limits };
-          return { result: await locks.request(name, probe, work) };
-        } catch (next) {
-          if (hasStarted || !hasCode(next, "refused", "unavailable")) throw next;
-          given.signal?.throwIfAborted();
-          return { outage: error };
-        }
-      }
-      if (!isDown(error, first)) {
-        // Not an outage, so a temporary failure such as a rate limit gets the rest of the wait, as in `request`.
-        const rest = remaining();
-        if (!isTemporary(error) || (rest.waitMs !== undefined && rest.waitMs <= 0)) throw error;
-        return { result: await locks.request(name, rest, fn) };
-      }
-      if (first.isLate()) {
-        if (++restarts > MAX_RESTARTS) throw error;
-        confirmWithinMs = undefined;
-      } else if (isConfirming) return { outage: error };
-      else {
-        confirmWithinMs = timedOutAfterRetries(error)
-          ? answerWithinMs
-          : Math.max(answerWithinMs / 4, MIN_LIMIT_MS);
-        // Requests that fail quickly must not turn a brief interruption into an outage.
-        await sleep(systemClock, answerWithinMs - first.elapsedMs(), given.signal);
-      }
-      options = remaining();
+    if (isExhausted(error)) {
+      // A full database rejects joining the queue, but it can still tell a call that doesn't wait that the lock is held.
+      const probe = await tryWithin(answerWithinMs, { ...reusable, waitMs: 0 }, NO_RETRIES);
+      if ("result" in probe) return probe;
+      if (!hasCode(probe.error, "refused", "unavailable")) throw probe.error;
+      return { outage: error };
+    }
+    if (!isDown(error)) {
+      // A temporary failure such as a rate limit gets the rest of the wait, as in `request`.
+      const rest = remaining();
+      if (!isTemporary(error) || (rest.waitMs !== undefined && rest.waitMs <= 0)) throw error;
+      return { result: await locks.request(name, rest, fn) };
+    }
+    if (tookMs > limitMs + LATE_MS) {
+      if (++restarts > MAX_RESTARTS) throw error;
+      confirmWithinMs = undefined;
+    } else if (confirmWithinMs) {
+      return { outage: error };
+    } else {
+      // The last retry may have timed out only because it had little time left, so allow a full one.
+      confirmWithinMs = wasRetried ? answerWithinMs : Math.max(answerWithinMs / 4, MIN_LIMIT_MS);
+      // Requests that fail quickly must not turn a brief interruption into an outage.
+      await sleep(systemClock, answerWithinMs - tookMs, given.signal);
     }
   }
 }

@@ -1,5 +1,5 @@
 import { checkReadable } from "../commands/script-caller.ts";
-import { HoldfastError, invalid, REFUSAL_REASONS } from "../errors.ts";
+import { HoldfastError, invalid, OutageError, REFUSAL_REASONS } from "../errors.ts";
 import { requestFailed } from "../store/redact.ts";
 import type { Quorum } from "./quorum.ts";
 
@@ -10,6 +10,7 @@ export class NodeError extends HoldfastError {
    * with an error of its own that a page is dynamic.
    */
   readonly isForeign: boolean;
+  readonly isOutage: boolean;
 
   constructor(label: string, error: unknown) {
     const known = error instanceof HoldfastError ? error : undefined;
@@ -18,6 +19,7 @@ export class NodeError extends HoldfastError {
       reason: REFUSAL_REASONS.find((reason) => reason === known?.reason),
     });
     this.isForeign = !known;
+    this.isOutage = error instanceof OutageError;
   }
 }
 
@@ -43,7 +45,10 @@ export function noMajority(
   if (foreign.length > tolerable) return foreign[0]?.cause;
   const silent = errors.find(({ code }) => code === "unavailable");
   const explanation = silent?.cause ? ` ${silent.message}` : "";
-  return new HoldfastError("unavailable", message + explanation, { cause: silent?.cause });
+  const isDown = errors.filter(({ isOutage }) => isOutage).length > tolerable;
+  return new (isDown ? OutageError : HoldfastError)("unavailable", message + explanation, {
+    cause: silent?.cause,
+  });
 }
 
 /**

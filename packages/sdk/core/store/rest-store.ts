@@ -182,6 +182,8 @@ function decode(
       {
         retry: "status",
         text: describe(),
+        // A Worker gets 530 for a host that doesn't exist.
+        isOutage: status >= 500 && status !== 530,
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       },
     ];
@@ -194,7 +196,8 @@ function decode(
       "the store takes the path of the URL for a command: remove everything after the host.",
     );
   if (replies && first && (status === 200 || "error" in first)) return replies;
-  if (status === 200) return [{ retry: "network", text: "the answer was not the REST protocol's JSON" }];
+  if (status === 200)
+    return [{ retry: "network", text: "the answer was not the REST protocol's JSON", isOutage: false }];
   throw new HoldfastError(
     "refused",
     `the store answered HTTP ${status}: ${blocked || "check that the URL is a Redis REST endpoint"}.`,

@@ -2,6 +2,7 @@ import {
   CrossSlotError,
   type ErrorCode,
   HoldfastError,
+  OutageError,
   type RefusalReason,
   UnacknowledgedError,
 } from "../errors.ts";
@@ -216,6 +217,7 @@ export function serverError(script: string, line: string, sent?: readonly string
   const message = advice
     ? `${failed} (${match}): ${advice}.${words}`
     : `${failed} (NOPERM): ${missingRight(line)}.`;
+  if (/LOADING|DOWN/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
   // Upstash refuses a reply that is too large in the same words as a request, but after the script has run.
   if (retry === "status" || reason === "too-large") return new UnacknowledgedError(code, message, { reason });

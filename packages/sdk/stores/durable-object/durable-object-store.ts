@@ -8,7 +8,7 @@ import { withTimeLimit } from "../../core/store/time-limit.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/variables.ts";
 import { commandStore } from "../memory/client/command-store.ts";
 import type { Call } from "../memory/commands.ts";
-import { checkBinding, explain, readFailure, wrongAnswer } from "./failures.ts";
+import { checkBinding, explain, isQuotaFailure, readFailure, wrongAnswer } from "./failures.ts";
 import { encode } from "./json.ts";
 import { checkLoad, noteAnswer, noteOverload } from "./overload.ts";
 import type { HoldfastBinding, Stub } from "./platform.ts";
@@ -97,7 +97,8 @@ async function send(binding: HoldfastBinding, call: Call, options: RunOptions): 
             answer: { status: response.status, version: versionOf(response), text: await response.text() },
           };
         } catch (error) {
-          if (Object(error).overloaded) noteOverload(binding, call.namespace, explain(error, request.body));
+          if (Object(error).overloaded && !isQuotaFailure(error))
+            noteOverload(binding, call.namespace, explain(error, request.body));
           return readFailure(error, request.body);
         }
       });

@@ -104,7 +104,8 @@ export function readFailure(error: unknown, body: string): TryFailure {
   if (/SQLITE_FULL/.test(message))
     throw new HoldfastError("refused", `${text}.`, { cause, reason: "out-of-memory" });
   // Each command is safe to repeat, so what would be repeated over Redis needs no mark.
-  if (/^internal error/.test(message)) return { retry: "network", text: text + MAYBE_NOT_EXPORTED, cause };
+  if (/^internal error/.test(message))
+    return { retry: "network", text: text + MAYBE_NOT_EXPORTED, cause, isOutage: false };
   if (retryable || durableObjectReset || isNetworkError(Object(error)))
     return { retry: "network", text, cause };
   throw new HoldfastError("unavailable", `${text}.`, { cause });

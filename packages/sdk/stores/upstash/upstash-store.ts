@@ -123,7 +123,11 @@ function sendOver(requester: Requester): Transport["send"] {
   };
 }
 
-const NOT_THE_PROTOCOL = { retry: "network", text: "the answer was not the REST protocol's JSON" } as const;
+const NOT_THE_PROTOCOL = {
+  retry: "network",
+  text: "the answer was not the REST protocol's JSON",
+  isOutage: false,
+} as const;
 
 /**
  * Decodes an error of the client without the secrets in its text. After a status other than 2xx, the text is

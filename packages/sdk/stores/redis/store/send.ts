@@ -28,7 +28,11 @@ function decode(reply: unknown): SendOutcome {
   return isReply(reply) ? { result: reply } : NOT_THE_PROTOCOL;
 }
 
-const NOT_THE_PROTOCOL = { retry: "network", text: "the client returned an unexpected type" } as const;
+const NOT_THE_PROTOCOL = {
+  retry: "network",
+  text: "the client returned an unexpected type",
+  isOutage: false,
+} as const;
 
 /** Whether a value has a type that scripts return. Options of the client can change the types of replies. */
 function isReply(value: unknown): value is Reply {
