@@ -15,7 +15,8 @@ import type { RunningWorker } from "../support/workerd.ts";
 export const OLDEST_WRANGLER = "3.66";
 export const OLDEST_DATE = "2022-11-30";
 
-const WORKERD: string = createRequire(import.meta.url)("workerd-oldest").default;
+const require = createRequire(import.meta.url);
+const WORKERD: string = require("workerd-oldest").default;
 
 /** Bundles a Worker with wrangler's settings. */
 export async function bundleWorker(path: string): Promise<string> {

@@ -1,5 +1,6 @@
 import { checkFlag, checkKnown, checkWhole } from "../core/check.ts";
 import { invalid } from "../core/errors.ts";
+import { parseUrl } from "../core/parse-url.ts";
 import { type OnceCall, type OnceOptions, parseOnce } from "../once/options.ts";
 import { checkFunction } from "../runs/check.ts";
 import type { ConnectionOptions } from "./connection.ts";
@@ -162,5 +163,5 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
 }
 
 function isLink(text: string): boolean {
-  return /^(https?:\/\/|\/)[^\s<>"]*$/.test(text) && URL.canParse(text, "https://example.com");
+  return /^(https?:\/\/|\/)[^\s<>"]*$/.test(text) && parseUrl(text, "https://example.com") !== undefined;
 }
