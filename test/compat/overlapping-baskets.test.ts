@@ -49,19 +49,22 @@ onEveryEngine("overlapping baskets with the default settings", (fixture) => {
       expect(results).toEqual(Array(12).fill({ status: "fulfilled", value: undefined }));
     });
 
-    it("serves a basket whose items are both in constant demand", async () => {
-      const items = [fixture.name(), fixture.name()];
-      const newClient = () => fixture.client({ fetch: delayedFetch }).locks;
-      let isOpen = true;
-      const regulars = [...items, ...items].map(async (item) => {
-        const locks = newClient();
-        while (isOpen) await buy(locks, [item], () => sleep(systemClock, CHECKOUT_MS / 2));
-      });
-      await sleep(systemClock, CHECKOUT_MS);
-      const [basket] = await Promise.allSettled([buy(newClient(), items, async () => {})]);
-      isOpen = false;
-      await Promise.all(regulars);
-      expect(basket).toEqual({ status: "fulfilled", value: undefined });
-    });
+    it.each([50, 300])(
+      "serves a basket whose items are both in constant demand (%i ms each)",
+      async (holdMs) => {
+        const items = [fixture.name(), fixture.name()];
+        const newClient = () => fixture.client({ fetch: delayedFetch }).locks;
+        let isOpen = true;
+        const regulars = [...items, ...items].map(async (item) => {
+          const locks = newClient();
+          while (isOpen) await buy(locks, [item], () => sleep(systemClock, holdMs));
+        });
+        await sleep(systemClock, CHECKOUT_MS);
+        const [basket] = await Promise.allSettled([buy(newClient(), items, async () => {})]);
+        isOpen = false;
+        await Promise.all(regulars);
+        expect(basket).toEqual({ status: "fulfilled", value: undefined });
+      },
+    );
   });
 });

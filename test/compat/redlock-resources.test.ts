@@ -60,35 +60,16 @@ besideRedis("a redlock caller that waits for multiple resources", (side) => {
       for (const name of names) expect((await inspect(name)).held).toBe(false);
     });
 
-    it("gives up its turn if another resource is still busy", async () => {
+    it("queues in order if a free resource was taken during its wait", async () => {
       const [a, b] = twoNames();
-      const [releaseA, releaseB] = [await acquire(side, [a], ONCE), await acquire(side, [b], ONCE)];
+      const releaseB = await acquire(side, [b], ONCE);
       const basket = acquire(side, [a, b], FOREVER);
-      await hasWaiter(a);
-      await releaseA();
       await hasWaiter(b);
-      await (await acquire(side, [a], ONCE))();
+      const releaseA = await acquire(side, [a], ONCE);
       await releaseB();
-      await (await basket)();
-    });
-
-    it("goes back to holding nothing if keeping a resource doesn't end its starvation", async () => {
-      const [a, b] = twoNames();
-      let releaseBusy = await acquire(side, [a], ONCE);
-      const basket = acquire(side, [a, b], FOREVER);
-      for (const [busy, next] of [
-        [a, b],
-        [b, a],
-        [a, b],
-      ] as const) {
-        await hasWaiter(busy);
-        const releaseNext = await acquire(side, [next], FOREVER);
-        await releaseBusy();
-        releaseBusy = releaseNext;
-      }
-      const waitsWithoutHolding = async () => (await inspect(b)).waiting === 1 && !(await inspect(a)).held;
-      await expect.poll(waitsWithoutHolding, PATIENCE).toBe(true);
-      await releaseBusy();
+      await hasWaiter(a);
+      await (await acquire(side, [b], ONCE))();
+      await releaseA();
       await (await basket)();
     });
 
@@ -100,14 +81,14 @@ besideRedis("a redlock caller that waits for multiple resources", (side) => {
     });
   });
 
-  /** Makes `start` wait for the first resource, so that its lock consists of two leases. */
+  /** Makes `start` wait for the second resource, so that its lock consists of two leases. */
   async function afterWaiting<T>(
     names: [string, string],
     start: (redlock: Facade) => Promise<T>,
   ): Promise<T> {
-    const holder = await side.locks().acquire(names[0], { ttlMs: TTL_MS });
+    const holder = await side.locks().acquire(names[1], { ttlMs: TTL_MS });
     const started = start(new Facade([side.store()], FOREVER));
-    await hasWaiter(names[0]);
+    await hasWaiter(names[1]);
     await holder.release();
     return started;
   }

@@ -61,8 +61,8 @@ export class Redlock extends ErrorEmitter<"error"> {
   async quit(): Promise<void> {}
 
   /**
-   * Takes all resources or none. It holds none while it waits, unless other callers keep overtaking it. A number counts
-   * as its digits, as in the original.
+   * Takes all resources or none. If only one is busy, it holds none while it waits. A number counts as its
+   * digits, as in the original.
    *
    * @param duration 10 to 86,400,000 ms.
    * @throws ExecutionError when no majority of the servers granted the lock. `code` is `timeout` if it was busy. Errors
@@ -146,12 +146,11 @@ export class Redlock extends ErrorEmitter<"error"> {
     // wait for the other.
     const single = this.clients.size === 1;
     let holding = new Holding(this.#quorum);
-    const tryOnce = async (leftMs: number, { retryDelay }: Settings) => {
-      const terms = { ttlMs: duration, renew, backoffMs: retryDelay / 2 };
+    const tryOnce = async (leftMs: number) => {
       holding = new Holding(this.#quorum);
       const vote = await this.#vote(async (client) => {
         const locks = this.#locks.get(client) as Locks;
-        const acquire = (waitMs: number) => takeResources(locks, names, { ...terms, waitMs });
+        const acquire = (waitMs: number) => takeResources(locks, names, { ttlMs: duration, waitMs, renew });
         holding.add(client, await tryThenWait(acquire, single ? Math.floor(leftMs) : 0));
       });
       // Leases may have expired while other servers were slow, so check that a majority still holds the lock.
@@ -169,7 +168,7 @@ export class Redlock extends ErrorEmitter<"error"> {
   async #repeat(
     given: Partial<Settings> | undefined,
     whileBusy: boolean,
-    tryOnce: (leftMs: number, settings: Settings) => Promise<Vote>,
+    tryOnce: (leftMs: number) => Promise<Vote>,
   ): Promise<Attempts> {
     const settings = parseSettings(given, this.settings);
     const { retryCount } = settings;
@@ -177,7 +176,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     const leftMs = () => Math.max(totalWaitMs(settings) - (systemClock.now() - started), 0);
     const attempts: Attempts = [];
     for (;;) {
-      const { won, reasons, stats } = await tryOnce(leftMs(), settings);
+      const { won, reasons, stats } = await tryOnce(leftMs());
       attempts.push(stats);
       if (won) return attempts;
       const failed = lostVoteError(reasons, attempts);
