@@ -13,7 +13,7 @@ import type { Origin } from "../job/origin.ts";
 import type { Outcome } from "../job/outcome.ts";
 import { parseRun } from "../job/parse-run.ts";
 import type { JobContext } from "../job/requests.ts";
-import { abortBeforeLimit, type TimeLimit, waitWithin } from "./time-limit.ts";
+import { abortBeforeLimit, type Stage, type TimeLimit, waitWithin } from "./time-limit.ts";
 
 // What all platform wrappers share.
 
@@ -105,6 +105,8 @@ interface Platform {
   readonly maker: string;
   /** The time after which the platform ends a delivery, unless the app has changed that. */
   readonly limitMs: number;
+  /** Aborts before a known limit even if the options set their own times, and reports why a handler never started. */
+  readonly enforcesLimit?: boolean;
   /** What the platform sets for each scheduled delivery, and on which the limits of other options depend. */
   readonly run: Pick<CronRunOptions, "lockAtMostForMs" | "dialect">;
 }
@@ -132,7 +134,7 @@ export type Handle = (firing: Firing, work: (run: ScheduledRun) => unknown) => P
  * @throws HoldfastError `invalid-argument` for an invalid name, function or option.
  */
 export function createHandler(
-  { maker, limitMs: usualLimitMs, run: usualRun }: Platform,
+  { maker, limitMs: usualLimitMs, enforcesLimit, run: usualRun }: Platform,
   name: string,
   fn: unknown,
   options: CronHandlerOptions,
@@ -156,9 +158,13 @@ export function createHandler(
   checkClient(maker, options);
 
   return async ({ client, run, origin, giveUp, knownLimit }, work) => {
-    const context = createContext(maker, client, options);
+    let stage: Stage = enforcesLimit ? "connecting" : "running";
+    const context = createContext(maker, client, options, () => {
+      if (stage === "connecting") stage = "waiting";
+    });
     const timeLimit = hasOwnTimes ? undefined : (knownLimit ?? usualLimit);
-    const limit = abortBeforeLimit(context.clock, timeLimit, given.signal);
+    const abortLimit = (enforcesLimit && knownLimit) || timeLimit;
+    const limit = abortBeforeLimit(context.clock, abortLimit, given.signal, () => stage);
     const { signal, stop } = abortedBy(limit.signal, giveUp);
     // A prefix such as `CRON_TZ=` replaces the platform's time zone, as the option `timeZone` does.
     const zone = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
@@ -175,9 +181,13 @@ export function createHandler(
     // A start by hand may have no schedule, which these need.
     const { onMissed: _onMissed, timeZone: _timeZone, ...unscheduled } = call;
     const { firedBy } = run;
+    const start = (attempt: Run) => {
+      stage = "running";
+      return work({ ...attempt, firedBy });
+    };
     try {
       const checked = (call.schedule ?? firedBy) ? call : unscheduled;
-      const outcome = await deliver(context, checked, (attempt) => work({ ...attempt, firedBy }), {
+      const outcome = await deliver(context, checked, start, {
         ...origin,
         waitsUntilNextTime: given.waitMs === undefined,
       });
@@ -209,7 +219,12 @@ function checkClient(maker: string, options: CronHandlerOptions): void {
   createContext(maker, {}, { ...others, namespace });
 }
 
-function createContext(maker: string, platform: CronOptions, options: CronHandlerOptions): JobContext {
+function createContext(
+  maker: string,
+  platform: CronOptions,
+  options: CronHandlerOptions,
+  onWait?: () => void,
+): JobContext {
   const { env: platformEnv, ...client } = platform;
   const { store, env = platformEnv, namespace, host, onEvent } = options;
   let hasLoggedWait = false;
@@ -223,6 +238,7 @@ function createContext(maker: string, platform: CronOptions, options: CronHandle
       if (event.type === "contended" && !hasLoggedWait) {
         hasLoggedWait = true;
         logWait(event);
+        onWait?.();
       }
       return onEvent?.(event);
     },

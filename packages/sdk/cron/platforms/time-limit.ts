@@ -12,6 +12,9 @@ export interface TimeLimit {
   readonly setting: string;
 }
 
+/** How far a delivery has gotten. */
+export type Stage = "connecting" | "waiting" | "running";
+
 /**
  * How long a delivery waits for another run. After half of the limit, a run that takes as long as the one before it would
  * not end in time. A short limit does not halve the wait, since a delivery that gives up is lost. It ends just
@@ -29,15 +32,13 @@ export function abortBeforeLimit(
   clock: Clock,
   limit: TimeLimit | undefined,
   given: AbortSignal | undefined,
+  stage: () => Stage,
 ): ReturnType<typeof abortedBy> {
   if (limit === undefined) return abortedBy(given);
   const timeUp = new AbortController();
   const stopped = new AbortController();
-  const message =
-    `the platform is about to end this delivery, after ${limit.ms} ms. Shorten the work, or if the platform allows ` +
-    `more time, raise ${limit.setting}.`;
   sleep(clock, limit.ms - stopMs(limit.ms), stopped.signal).then(
-    () => timeUp.abort(new HoldfastError("timeout", message)),
+    () => timeUp.abort(limitError(limit, stage())),
     () => {},
   );
   const abort = abortedBy(given, timeUp.signal);
@@ -48,4 +49,17 @@ export function abortBeforeLimit(
       abort.stop();
     },
   };
+}
+
+function limitError({ ms, setting }: TimeLimit, stage: Stage): HoldfastError {
+  const advice = {
+    connecting: "The handler didn't start, because the database didn't respond. Check that it's reachable",
+    waiting: "The handler didn't start, because another run held the lock. Lower waitMs",
+    running: "Shorten the work",
+  }[stage];
+  return new HoldfastError(
+    stage === "connecting" ? "unavailable" : "timeout",
+    `the platform is about to end this delivery, after ${ms} ms. ${advice}, or if the platform allows more time, ` +
+      `raise ${setting}.`,
+  );
 }

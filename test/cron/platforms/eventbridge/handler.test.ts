@@ -102,18 +102,66 @@ onEveryEngine("withEventBridge", (f) => {
     expect(work).toHaveBeenCalledTimes(2);
   });
 
-  it("waits for a callback, however the handler declares its parameters", async () => {
+  it("waits for a handler that declares a callback", async () => {
     const errors = ["no email", null];
-    const handler = withEventBridge<unknown, Context, number>("report", (...args) => {
-      void sleep(1000).then(() => args[2](errors.shift(), 3));
+    const handler = withEventBridge<unknown, Context, number>("report", (_event, _context, callback) => {
+      void sleep(1000).then(() => callback(errors.shift(), 3));
     });
     await expect(handler(event(), contextFor(30_000))).rejects.toThrow("no email");
     expect(await handler(event(), contextFor(30_000))).toBe(3);
   });
 
-  it("explains a handler that neither returns a promise nor calls back", async () => {
+  it("treats a synchronous handler as finished when it returns", async () => {
+    const work = vi.fn();
+    const handler = withEventBridge("report", (_event, _context) => void work());
+    for (const _ of [1, 2]) expect(await invoke(handler, event())).toBe("ok");
+    expect(work).toHaveBeenCalledOnce();
+  });
+
+  it("runs once for each input of a rule if the name is a function, and never without a name", async () => {
+    const served: string[] = [];
+    const handler = withEventBridge(
+      (given: { tenant: string }) => `report:${given.tenant}`,
+      async ({ tenant }) => void served.push(tenant),
+    );
+    for (const tenant of ["a", "b", "a"]) expect(await invoke(handler, { ...event(), tenant })).toBe("ok");
+    await expect(handler(event() as never, contextFor(30_000))).rejects.toThrow("name function");
+    expect(served).toEqual(["a", "b"]);
+  });
+
+  it("blames an unresponsive database if the handler never started", async () => {
+    f.gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY });
+    await expect(withEventBridge("report", vi.fn())(event(), contextFor(1000))).rejects.toMatchObject({
+      code: "unavailable",
+      message: expect.stringContaining("the database didn't respond"),
+    });
+  });
+
+  it.each<[CronHandlerOptions, number, string]>([
+    [{}, 0, "To wait longer"],
+    [{}, 1, "To wait longer"],
+    [{ waitMs: MINUTE_MS }, 0, "Lower waitMs"],
+    [{ waitMs: MINUTE_MS }, 1, "Lower waitMs"],
+    [{ overlap: "skip" }, 1, "set overlap to queue"],
+  ])("with %j, explains a lock held by the run from %i minutes ago", async (options, minutesAgo, advice) => {
+    const [started, finish] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const work = () => Promise.all([started.resolve(), finish.promise]);
+    const handler = withEventBridge("report", work, options);
+    const first = invoke(handler, event(undefined, minutesAgo));
+    await started.promise;
+    await expect(handler(event(), contextFor(6000))).rejects.toMatchObject({
+      code: "timeout",
+      message: expect.stringContaining(advice),
+    });
+    finish.resolve();
+    expect(await first).toBe("ok");
+  });
+
+  it("explains a handler that declares a callback and never calls it", async () => {
     const context = contextFor(6000);
-    await expect(withEventBridge("report", () => {})(event(), context)).rejects.toThrow("async function");
+    await expect(
+      withEventBridge("report", (_event, _context, _callback) => {})(event(), context),
+    ).rejects.toThrow("async function");
     expect(context.getRemainingTimeInMillis()).toBeGreaterThan(0);
   });
 
@@ -216,5 +264,9 @@ it("withEventBridge fits the types of @types/aws-lambda", () => {
   const inferred: ScheduledHandler = withEventBridge("d", async (event, context) => {
     expectTypeOf([event.id, context.functionName, context.run.occurrence]).toEqualTypeOf<string[]>();
   });
+  const explicit = withEventBridge<ScheduledEvent, Context, void>("e", async (event, context) => {
+    expectTypeOf([event.id, context.functionName, context.run.occurrence]).toEqualTypeOf<string[]>();
+  });
+  expectTypeOf(explicit).toExtend<ScheduledHandler>();
   expect(inferred).toBeTypeOf("function");
 });

@@ -111,17 +111,32 @@ onEveryEngine("withQStash", (f) => {
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([200, 1]);
   });
 
-  it("aborts the run just before Vercel's deadline", async () => {
-    const deadline = new Date(Date.now() + MINUTE_MS);
-    vi.stubGlobal(Symbol.for("@vercel/request-context"), {
-      get: () => ({ deadline: deadline.toISOString() }),
-    });
-    await send(
-      withQStash("report", ({ run }) => once(run.signal, "abort")),
-      "a",
-    );
-    expect((deadline.getTime() - Date.now()) / 1000).toBeCloseTo(1, 0);
+  it("runs the job that a name function returns, and only for a verified request", async () => {
+    const jobs: string[] = [];
+    const name = vi.fn((request: Request) => new URL(request.url).searchParams.get("job"));
+    const route = withQStash<Request, [env: object]>(name, ({ run }, _env) => void jobs.push(run.job));
+    const statuses = [(await route(new Request(ROUTE_URL), {})).status];
+    expect(name).not.toHaveBeenCalled();
+    for (const query of ["?job=a", "?job=b", "?job=a", ""])
+      statuses.push((await route(await message("m", { url: ROUTE_URL + query }), {})).status);
+    expect(statuses).toEqual([401, 200, 200, 200, 400]);
+    expect(jobs).toEqual(["a", "b"]);
   });
+
+  it.each<QStashOptions>([{}, { waitMs: 100 }, { lockAtMostForMs: 2 * MINUTE_MS }])(
+    "with %j, aborts the run just before Vercel's deadline",
+    async (options) => {
+      const deadline = new Date(Date.now() + MINUTE_MS);
+      vi.stubGlobal(Symbol.for("@vercel/request-context"), {
+        get: () => ({ deadline: deadline.toISOString() }),
+      });
+      await send(
+        withQStash("report", ({ run }) => once(run.signal, "abort"), options),
+        "a",
+      );
+      expect((deadline.getTime() - Date.now()) / 1000).toBeCloseTo(1, 0);
+    },
+  );
 
   describe("while the job is busy", () => {
     async function whileRunning(ms: number, options: QStashOptions, act: (route: Route) => Promise<void>) {
@@ -195,6 +210,21 @@ onEveryEngine("withQStash", (f) => {
       expect(await (await app.fetch(await message("a"))).json()).toMatchObject({ outcome: "skipped" });
       expect(handler).toHaveBeenCalledOnce();
     });
+
+    it.each(["handler", "middleware"])(
+      "runs the retry of a failure that a %s leaves in c.res",
+      async (kind) => {
+        const statuses = [500, 404, 201];
+        const respond = () => new Response(null, { status: statuses.shift() ?? 418 });
+        const wrapped = withQStash<Context, [next: () => Promise<void>]>("report", async (c, next) => {
+          if (kind === "middleware") await next();
+          else c.res = respond();
+        });
+        const app = new Hono().use(wrapped).post("/api/report", respond);
+        for (const status of [500, 404, 201, 200])
+          expect((await app.fetch(await message("a"))).status).toBe(status);
+      },
+    );
 
     it("uses a Worker's env and waitUntil", async () => {
       vi.unstubAllEnvs();

@@ -1,10 +1,11 @@
 import { checkObject } from "../../../core/check.ts";
 import { atMost, systemClock } from "../../../core/clock.ts";
-import { invalid } from "../../../core/errors.ts";
+import { HoldfastError, invalid } from "../../../core/errors.ts";
 import { isUndoneResponse } from "../../../runs/results/response-rule.ts";
+import type { Outcome } from "../../job/outcome.ts";
 import { requireDone } from "../answers.ts";
 import { type CronHandlerOptions, createHandler } from "../handler.ts";
-import { abortBeforeLimit } from "../time-limit.ts";
+import { findJobName, type JobName } from "../job-name.ts";
 import { withRun } from "../with-run.ts";
 import { callHandler, type LambdaHandler } from "./call.ts";
 import { describeInvocation } from "./firing.ts";
@@ -27,15 +28,21 @@ export interface LambdaContext {
  * Wraps a Lambda handler to run it once per scheduled time of each EventBridge rule or schedule that invokes it, one run
  * at a time. Does no I/O until it's invoked.
  *
- * The handler gets its usual arguments and finds the run in `context.run`, whose `signal` aborts just before the function
- * times out. It must return a promise or call its callback. A duplicate returns the stored result. An event without a
- * scheduled time, such as a console test, is a manual run, which shares the job's lock.
+ * The handler gets its usual arguments. The run is available as `context.run`, and its `signal` aborts just before the
+ * function times out. A duplicate returns the stored result. An event without a scheduled time, such as a console test,
+ * is a manual run, which shares the job's lock.
+ *
+ * The run ends when the handler's promise settles or it calls its callback. A handler that doesn't return a promise and
+ * doesn't declare a third `callback` parameter is finished as soon as it returns. Rest parameters and parameters with
+ * default values don't count.
  *
  * The invocation fails, so that Lambda retries it, if the handler throws or returns a `statusCode` that is a 5xx or a
  * temporary rejection such as 429. It also fails if the database is unavailable, or if another run holds the lock for
  * more than half of the remaining time.
  *
- * @param job - The job's name. Give each function its own.
+ * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, pass a
+ *   function of the handler's arguments that returns a name for each. The invocation fails if it returns no name, or
+ *   one with the word `undefined` or `null`.
  * @param options - `schedule` accepts `cron(…)`, `rate(…)`, and `at(…)`, but missed runs are only detected with `cron(…)`.
  * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
  * @example
@@ -50,12 +57,22 @@ export function withEventBridge<
   Context extends LambdaContext = LambdaContext,
   Result = void,
 >(
-  job: string,
+  job: JobName<[event: Event, context: Context]>,
   handler: LambdaHandler<Event, Context, Result>,
   options: CronHandlerOptions = {},
 ): (event: Event, context: Context) => Promise<Result> {
-  const platform = { maker: "withEventBridge", limitMs: LIMIT_MS, run: { lockAtMostForMs: LIMIT_MS } };
-  const handle = createHandler(platform, job, handler, checkOptions(options));
+  const platform = {
+    maker: "withEventBridge",
+    limitMs: LIMIT_MS,
+    enforcesLimit: true,
+    run: { lockAtMostForMs: LIMIT_MS },
+  };
+  const handle = createHandler(
+    platform,
+    typeof job === "function" ? "any" : job,
+    handler,
+    checkOptions(options),
+  );
 
   return async (event, context) => {
     if (typeof context?.getRemainingTimeInMillis !== "function")
@@ -63,17 +80,20 @@ export function withEventBridge<
         "withEventBridge needs Lambda's (event, context). In a test, pass a context with getRemainingTimeInMillis, " +
           "or call the unwrapped handler.",
       );
-    const { occurrence, origin } = await describeInvocation(job, event, context.awsRequestId);
+    const name = await findJobName(job, [event, context]);
+    if (name === undefined)
+      throw invalid(
+        "withEventBridge's name function returned no name, or one that contains undefined or null. Check that the " +
+          "event has the fields that it reads.",
+      );
+    const { occurrence, origin } = await describeInvocation(name, event, context.awsRequestId);
     const knownLimit = { ms: context.getRemainingTimeInMillis(), setting: "the function's timeout" };
-    // `handle` drops the limit if the options set their own times, but Lambda's timeout applies regardless.
-    const timeout = abortBeforeLimit(systemClock, knownLimit, undefined);
     const background: Promise<unknown>[] = [];
     const firing = {
       client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void background.push(work) },
       // The shared default would wait for nearly all of a short timeout, then start work that can't finish.
-      run: { ...platform.run, occurrence, waitMs: Math.floor(knownLimit.ms / 2) },
+      run: { ...platform.run, job: name, occurrence, waitMs: Math.floor(knownLimit.ms / 2) },
       origin,
-      giveUp: timeout.signal,
       knownLimit,
     };
     try {
@@ -83,7 +103,7 @@ export function withEventBridge<
           // Recording the success may take longer than Lambda has left, so it's awaited as background work.
           if (!isUndoneResponse(result)) resolve(result);
           return result;
-        }).then(requireDone);
+        }).then((outcome) => requireDone(checkWait(outcome, options)));
         background.push(
           delivered.then((done) => resolve("result" in done ? done.result : undefined), reject),
         );
@@ -92,7 +112,6 @@ export function withEventBridge<
       // Lambda freezes the process as soon as the handler returns.
       const leftMs = context.getRemainingTimeInMillis();
       await atMost(systemClock, Math.max(leftMs - RETURN_MS, leftMs / 2), drain(background), undefined);
-      timeout.stop();
     }
   };
 }
@@ -105,6 +124,21 @@ function checkOptions(options: CronHandlerOptions): CronHandlerOptions {
   if (options.onMissed)
     throw invalid("onMissed needs a schedule with fixed times, such as cron(0 2 * * ? *).");
   return unscheduled;
+}
+
+/** `requireDone` would advise turning on waiting, which is already the default here. */
+function checkWait(
+  outcome: Outcome<unknown>,
+  { overlap, whenRunning }: CronHandlerOptions,
+): Outcome<unknown> {
+  const why = outcome.outcome === "skipped" && outcome.why;
+  if ((why === "overlap" && overlap !== "skip") || (why === "running" && whenRunning !== "skip"))
+    throw new HoldfastError(
+      "timeout",
+      `timed out waiting for another run of the job ${JSON.stringify(outcome.job)}, so the handler didn't start. To ` +
+        "wait longer, raise the function's timeout, and waitMs if you set it.",
+    );
+  return outcome;
 }
 
 /** Background work can add more background work. */

@@ -17,6 +17,8 @@ export interface Incoming {
   readonly worker: Worker | undefined;
   /** Reads the raw body and leaves it readable for the handler. */
   readBody(): Promise<ArrayBuffer>;
+  /** Returns the response in Hono's `c.res`, if the handler or a later middleware has set it. */
+  readResponse?(): unknown;
 }
 
 /** @throws HoldfastError `invalid-argument` unless the first argument is a `Request` or Hono's context. */
@@ -31,7 +33,9 @@ export function readIncoming([first, env, ctx]: readonly unknown[]): Incoming {
     );
   // Hono caches a body that a middleware has already read.
   const readBody = () => (req.raw.bodyUsed ? req.arrayBuffer() : copyBody(req.raw));
-  return { request: req.raw, worker: findHonoWorker(first as object), readBody };
+  const c = first as { readonly finalized?: boolean; readonly res?: unknown };
+  const readResponse = () => (c.finalized ? c.res : undefined);
+  return { request: req.raw, worker: findHonoWorker(first as object), readBody, readResponse };
 }
 
 function isRequest(value: unknown): value is Request {

@@ -2,10 +2,12 @@ import { checkObject } from "../../../core/check.ts";
 import { invalid } from "../../../core/errors.ts";
 import { processVariables, readVariable } from "../../../core/platform.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
+import type { NotInferred } from "../../../runs/no-infer.ts";
 import { FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../../../runs/results/thrown-success.ts";
 import { answerFor, answerOwnError } from "../answers.ts";
 import { type CronHandlerOptions, createHandler } from "../handler.ts";
+import { findJobName, type JobName, refuseNameless } from "../job-name.ts";
 import { hasSecret, readSecrets } from "../secret.ts";
 import { findTimeLimit } from "../vercel-deadline.ts";
 import { type WithRun, withRun } from "../with-run.ts";
@@ -21,29 +23,42 @@ const MAX_WORKER_WAIT_REQUESTS = 9;
 /** The options of `withQStash`. There's no `backoff`, because QStash does the retrying. */
 export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
   /**
-   * The exact URL that QStash calls, including its query. Set it if a proxy rewrites the path, or to check the host too.
-   * Default: any URL with the request's path and query.
+   * The exact URL that QStash calls, including its query. Set it if a proxy, a rewrite, or Next.js's `basePath` changes
+   * the path, or to check the host too. Default: any URL with the request's path and query.
    */
   readonly url?: string | undefined;
+  /**
+   * The object to read the database's variables and `HOLDFAST_NAMESPACE` from. It replaces the default, so it must
+   * include the database's variables. The signing keys and `CRON_SECRET` are read from it first, and then from the
+   * default. It can't be combined with `store`. Default: the Worker's `env`, or the process's environment variables.
+   */
+  readonly env?: object;
+  /**
+   * The maximum number of attempts for a message across all deliveries, including crashes. Each delivery makes one
+   * attempt. A temporary rejection, such as a returned 429, doesn't count. 1 to 1,000. Default: no limit.
+   */
+  readonly attempts?: number;
 }
 
 /**
  * Wraps a route that QStash calls, so each message is processed once and the job's messages run one at a time. For
  * independent messages, set `overlap: "allow"`. Does no I/O until the route is called.
  *
- * The route takes a `Request` or Hono's context. The handler gets the same arguments, can still read the body, and finds
- * the run in `request.run` (`c.run` in Hono). In a Worker, the keys and the database come from `env`.
+ * The route takes a `Request` or Hono's context. The handler gets the same arguments and can still read the body. The run
+ * is available as `request.run` (`c.run` in Hono). In a Worker, the keys and the database come from `env`.
  *
  * The route returns 401 unless the request is signed with `QSTASH_CURRENT_SIGNING_KEY`, `QSTASH_NEXT_SIGNING_KEY`, or
  * their regional variants, or has `CRON_SECRET` as its bearer token. A request without a message ID is a manual run,
- * which shares the job's lock.
+ * which shares the job's lock unless `overlap` is `"allow"`.
  *
  * The run fails if the handler throws or returns a non-2xx response, and QStash's retry then runs it again. The handler's
  * response or error reaches the framework unchanged. For duplicates, and if the handler doesn't return a `Response`, the
  * route responds like {@link answerFor}. A message waits up to a minute for another run, and then gets a 503 whose
  * `Retry-After` grows with each retry.
  *
- * @param job - The job's name. Give each route its own.
+ * @param job - The job's name. Give each route its own. If a route serves multiple jobs, pass a function of the handler's
+ *   arguments, which is called after the request is verified. If it returns no name, or one with the word `undefined` or
+ *   `null`, the route returns 400. To read a `Request`'s body there, use `request.clone()`.
  * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
  * @example
  * ```ts
@@ -53,17 +68,29 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
  * ```
  */
 export function withQStash<Input extends Request | HonoContext = Request, Rest extends unknown[] = []>(
-  job: string,
+  job: JobName<[request: Input, ...rest: NotInferred<Rest>]>,
   handler: (request: WithRun<Input>, ...rest: Rest) => unknown,
   options: QStashOptions = {},
 ): (request: Input, ...rest: Rest) => Promise<Response> {
-  const platform = { maker: "withQStash", limitMs: LIMIT_MS, run: { lockAtMostForMs: LIMIT_MS } };
-  const handle = createHandler(platform, job, handler, checkOptions(options));
+  const platform = {
+    maker: "withQStash",
+    limitMs: LIMIT_MS,
+    enforcesLimit: true,
+    run: { lockAtMostForMs: LIMIT_MS },
+  };
+  const handle = createHandler(
+    platform,
+    typeof job === "function" ? "any" : job,
+    handler,
+    checkOptions(options),
+  );
 
   return async (input, ...rest) => {
     const incoming = readIncoming([input, ...rest]);
     const rejection = await authorize(incoming, options);
     if (rejection) return rejection;
+    const name = await findJobName(job as JobName<[Input, ...Rest]>, [input, ...rest]);
+    if (name === undefined) return refuseNameless(platform.maker);
 
     const { request, worker } = incoming;
     const knownLimit = findTimeLimit();
@@ -71,6 +98,7 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
       client: { host: "qstash", ...worker },
       run: {
         ...platform.run,
+        job: name,
         // Manual runs may have different bodies, so each one is its own occurrence.
         occurrence: request.headers.get("upstash-message-id") || `by hand ${crypto.randomUUID()}`,
         waitMs: Math.floor(Math.min(MINUTE_MS, (knownLimit?.ms ?? LIMIT_MS) / 2)),
@@ -82,12 +110,12 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     };
     let call: Promise<unknown> | undefined;
     const delivered = handle(firing, (run) => {
-      call = (async () => handler(withRun(input, run), ...rest))();
+      call = (async () => findResult(await handler(withRun(input, run), ...rest), incoming))();
       return requireSuccess(call);
     });
     const response = await delivered.then(
       (outcome) => answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? LIMIT_MS)),
-      (error) => answerOwnError(job, error),
+      (error) => answerOwnError(name, error),
     );
     const result = await call;
     return isResponse(result) ? result : response;
@@ -116,6 +144,12 @@ async function authorize(incoming: Incoming, { env, url }: QStashOptions): Promi
   if (problem === undefined) return undefined;
   console.warn(`holdfast: withQStash rejected a request: ${problem}.`);
   return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
+}
+
+/** Hono may send either the returned response or `c.res`, so a failure in either one wins. */
+function findResult(returned: unknown, incoming: Incoming): unknown {
+  const responses = [returned, incoming.readResponse?.()].filter(isResponse);
+  return responses.find(({ ok }) => !ok) ?? responses[0] ?? returned;
 }
 
 /**

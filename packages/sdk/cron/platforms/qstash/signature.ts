@@ -34,7 +34,7 @@ export async function findSignatureProblem(
   if (url !== undefined && claims.sub !== url)
     return "it was signed for another URL. Set the url option to the exact URL that QStash calls";
   if (url === undefined && pathAndQuery(claims.sub ?? "") !== pathAndQuery(request.url))
-    return "it was signed for another path or query. If a proxy rewrites them, set the url option to the public URL";
+    return "it was signed for another path or query. If a proxy, a rewrite, or Next.js's basePath changes them, set the url option to the public URL";
   const digest = base64url.encode(await hash("SHA-256", new Uint8Array(await readBody())));
   if (digest === String(claims.body).replace(/=+$/, "")) return undefined;
   return "its body doesn't match the signature. Check that no proxy or middleware changes the body";

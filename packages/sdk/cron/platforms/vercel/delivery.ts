@@ -10,12 +10,12 @@ import {
 } from "../../../runs/results/response-rule.ts";
 import { answerOwnError, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
+import { findJobName, type JobName, refuseNameless } from "../job-name.ts";
 import { hasSecret, readSecrets } from "../secret.ts";
 import { findTimeLimit } from "../vercel-deadline.ts";
 import { refuseCaller } from "./caller.ts";
 import type { Exchange } from "./exchange.ts";
 import { describeFiring } from "./firing.ts";
-import { findJobName, type JobName, refuseNameless } from "./job-name.ts";
 
 /** Vercel ends a function after five minutes, unless it sets `maxDuration`. */
 const USUAL_LIMIT_MS = 5 * MINUTE_MS;

@@ -1,9 +1,9 @@
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import type { CronHandlerOptions, ScheduledRun } from "../handler.ts";
+import type { JobName } from "../job-name.ts";
 import { awaitEnd } from "./await-end.ts";
 import { createDelivery } from "./delivery.ts";
 import { type RouteAnswer, type RouteInput, readExchange } from "./exchange.ts";
-import type { JobName } from "./job-name.ts";
 import { watchNext } from "./watch-next.ts";
 
 /**

@@ -1,5 +1,5 @@
-import { findMissingValues } from "../../../once/missing-value.ts";
-import { answerJson } from "../answers.ts";
+import { findMissingValues } from "../../once/missing-value.ts";
+import { answerJson } from "./answers.ts";
 
 // Which job a request is for, if one route serves several.
 
