@@ -315,6 +315,25 @@ onEveryEngine("recipes", (f) => {
     expect(streaming.most).toBe(5);
   });
 
+  it("a forwarded event stream releases its permit if the client disconnects before the partner responds", async () => {
+    const { forwardEvents } = await load("partner.ts");
+    const toDatabase = fetch;
+    let client = new AbortController();
+    vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
+      if (url !== "https://partner.test") return toDatabase(url, init);
+      client.abort();
+      init.signal?.throwIfAborted();
+      throw new Error("The disconnect didn't abort the request to the partner.");
+    });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    // One more request than there are permits.
+    for (let i = 0; i < 6; i++) {
+      client = new AbortController();
+      const request = new Request("https://app.test", { signal: client.signal });
+      expect((await forwardEvents(request, "https://partner.test")).status).toBe(499);
+    }
+  });
+
   it("a forwarded event stream holds a permit until its client disconnects or the partner fails", async () => {
     const { forwardEvents } = await load("partner.ts");
     const [cancel, toDatabase] = [vi.fn(), fetch];

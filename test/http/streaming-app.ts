@@ -2,6 +2,7 @@ import { type Context, Hono } from "hono";
 import { createLocks, lockedResponse, restStore } from "../../packages/sdk/core/index.ts";
 import { waitUntilOf } from "../../packages/sdk/http/hono/connection.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { idempotent } from "../../packages/sdk/http/index.ts";
 
 // Returns a fetched response through each wrapper. The request's headers specify the origin and the database.
 
@@ -20,6 +21,7 @@ export default new Hono()
   .post("/lockedResponse", (c) => lockedResponse(locks(c), newName(), () => proxy(c)))
   .post("/lockRoute", lockRoute(newName, { store }), proxy)
   .post("/idempotency", idempotency({ store, scope: () => "ann" }), proxy)
+  .post("/idempotent", (c) => idempotent(() => proxy(c), { store: store(c), scope: () => "ann" })(c.req.raw))
   .post("/events", (c) =>
     lockedResponse(locks(c), "events", { signal: c.req.raw.signal, cancelOnDisconnect: true }, () =>
       proxy(c),

@@ -40,7 +40,12 @@ interface Case {
   readonly body: keyof typeof BODIES;
   readonly isChunked?: boolean;
   readonly init?: object;
+  readonly delayMs?: number;
 }
+
+/** With these options, Bun or Deno leaves the body compressed. */
+const RAW = { decompress: false, headers: { "accept-encoding": "identity" } };
+const WRAPPERS = ["lockedResponse", "lockRoute", "idempotency", "idempotent"];
 
 const CASES: readonly Case[] = [
   ...["gzip", "deflate", "br", "zstd"].flatMap((encoding): Case[] => [
@@ -48,8 +53,8 @@ const CASES: readonly Case[] = [
     { encoding, body: "long text" },
     { encoding, body: "long text", isChunked: true },
     { encoding, body: "binary data" },
-    // With these options, Bun or Deno leaves the body compressed.
-    { encoding, body: "long text", init: { decompress: false, headers: { "accept-encoding": "identity" } } },
+    { encoding, body: "long text", init: RAW },
+    { encoding, body: "long text", init: RAW, isChunked: true },
   ]),
   ...["GZIP", "x-gzip", "gzip, br", "custom", "custom, gzip"].map(
     (encoding): Case => ({ encoding, body: "short text" }),
@@ -59,7 +64,7 @@ const CASES: readonly Case[] = [
   { encoding: "gzip", body: "nothing" },
 ];
 
-describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (_, start) => {
+describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (runtime, start) => {
   const stack = new AsyncDisposableStack();
   let gateway: Gateway;
   let url: string;
@@ -73,7 +78,8 @@ describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (_, start
 
   async function isReadable(
     wrapper: string,
-    { encoding, body, isChunked, init = {} }: Case,
+    { encoding, body, isChunked, init = {}, delayMs }: Case,
+    key = crypto.randomUUID(),
   ): Promise<boolean> {
     const encoded = codecsOf(encoding).reduce<Buffer>(
       (bytes, [encode]) => encode?.(bytes) ?? bytes,
@@ -81,11 +87,14 @@ describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (_, start
     );
     await using origin = await serve((_request, response) => {
       const length = isChunked ? {} : { "content-length": encoded.length };
-      response.writeHead(200, { "content-encoding": encoding, ...length }).end(encoded);
+      response.writeHead(200, { "content-encoding": encoding, ...length });
+      if (!delayMs) return void response.end(encoded);
+      response.flushHeaders();
+      setTimeout(() => response.end(encoded), delayMs);
     });
     const headers = {
       "accept-encoding": Object.keys(CODECS).join(", "),
-      "idempotency-key": crypto.randomUUID(),
+      "idempotency-key": key,
       "x-gateway": gateway.url,
       "x-token": TOKEN,
       "x-origin": origin.url,
@@ -109,16 +118,32 @@ describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (_, start
     }
   }
 
-  it.each(["lockedResponse", "lockRoute", "idempotency"])(
-    "is readable through %s if it was compressed",
-    async (wrapper) => {
-      // `idempotency` returns a chunked response without copying it, so the result is up to the runtime.
-      const cases = CASES.filter(({ isChunked }) => !(isChunked && wrapper === "idempotency"));
-      const unreadable: Case[] = [];
-      for (const each of cases) if (!(await isReadable(wrapper, each))) unreadable.push(each);
-      expect(unreadable).toEqual([]);
-    },
-  );
+  it.each(WRAPPERS)("is readable through %s if it was compressed", async (wrapper) => {
+    const unreadable: Case[] = [];
+    for (const each of CASES) if (!(await isReadable(wrapper, each))) unreadable.push(each);
+    expect(unreadable).toEqual([]);
+  });
+
+  it("is readable if it's still compressed and its first byte is slow", async () => {
+    const slow: Case = { encoding: "gzip", body: "long text", init: RAW, delayMs: 1500 };
+    const results = await Promise.all(WRAPPERS.map((wrapper) => isReadable(wrapper, slow)));
+    expect(results).toEqual(WRAPPERS.map(() => true));
+  });
+
+  // Bun and Deno give no sign of whether they decoded this. Deno corrects the headers unless the response is copied.
+  const forBrotli = { Bun: [], Deno: ["idempotency", "idempotent"] }[runtime] ?? WRAPPERS;
+  it.each(forBrotli)("is readable through %s if it's chunked binary data in Brotli", async (wrapper) => {
+    expect(await isReadable(wrapper, { encoding: "br", body: "binary data", isChunked: true })).toBe(true);
+  });
+
+  // workerd's responses are left as they are, so `idempotency` treats a chunked one as a stream.
+  const forReplay = runtime === "workerd" ? ["idempotent"] : ["idempotency", "idempotent"];
+  it.each(forReplay)("is replayed by %s if it was compressed and chunked", async (wrapper) => {
+    const chunked: Case = { encoding: "gzip", body: "short text", isChunked: true };
+    const key = crypto.randomUUID();
+    expect(await isReadable(wrapper, chunked, key)).toBe(true);
+    expect(await isReadable(wrapper, chunked, key)).toBe(true);
+  });
 
   it("streams with cancelOnDisconnect until the client disconnects, and then releases the lock", async () => {
     const canceled = gate();

@@ -1,3 +1,4 @@
+import { onAbort } from "../abort.ts";
 import { atMost, systemClock } from "../clock.ts";
 import { isWorkerd } from "../request-scope.ts";
 
@@ -14,7 +15,8 @@ export interface ResponseParts {
   readonly head: Pick<Response, "status" | "statusText" | "headers">;
 }
 
-export const ENCODING_HEADERS = ["content-encoding", "content-length"];
+/** These describe the compressed body as the origin sent it. */
+export const ENCODING_HEADERS = ["content-encoding", "content-length", "transfer-encoding"];
 
 /** The encodings that some runtime decodes, and how their data starts. Brotli has no signature. */
 const SIGNATURES = new Map([
@@ -25,49 +27,63 @@ const SIGNATURES = new Map([
   ["br", []],
 ]);
 
-/** The headers wait for the inspection, so it's limited in both time and memory. */
-const INSPECT_MS = 1000;
+/** The headers wait for the inspection, and an event stream may be silent for a long time. */
+const FIRST_EVENT_MS = 1000;
 const INSPECT_BYTES = 1_048_576;
+
+function encodingsOf({ headers }: Response): string[] {
+  return (headers.get("content-encoding") ?? "").toLowerCase().split(/\s*,\s*/);
+}
+
+/** Only a fetched response has a URL. workerd uses Content-Encoding to compress the body again. */
+export function mayBeDecoded(response: Response): boolean {
+  return !!response.url && encodingsOf(response).every((name) => SIGNATURES.has(name)) && !isWorkerd();
+}
+
+/** Bun and Deno also report a Node version. */
+function isNode(): boolean {
+  const { versions } = Object((globalThis as { process?: unknown }).process);
+  return !!versions?.node && !versions.bun && !versions.deno;
+}
 
 /**
  * Prepares a copy of `response`. If `fetch` has decompressed it, the copy omits the headers that no longer apply.
+ * Otherwise, `head` is `response` itself.
  *
  * @param body - The response's body, or a stream with the same content. Use the returned one instead.
+ * @param stop - Ends the wait for the body and leaves the headers unchanged.
  */
-export async function partsToCopy(response: Response, body: Body): Promise<ResponseParts> {
-  const { url, status, statusText } = response;
-  const encodings =
-    response.headers
-      .get("content-encoding")
-      ?.toLowerCase()
-      .split(/\s*,\s*/) ?? [];
-  const signature = SIGNATURES.get(encodings.at(-1) ?? "");
-  // Only a fetched response has a URL. workerd uses the header to compress the body again.
-  if (!url || !signature || !encodings.every((name) => SIGNATURES.has(name)) || isWorkerd())
-    return { body, head: response };
+export async function partsToCopy(response: Response, body: Body, stop: AbortSignal): Promise<ResponseParts> {
+  if (!mayBeDecoded(response) || stop.aborted) return { body, head: response };
+  const headers = new Headers(response.headers);
+  for (const name of ENCODING_HEADERS) headers.delete(name);
+  const head = { status: response.status, statusText: response.statusText, headers };
+  // Node always decodes, except that older versions don't support zstd.
+  if (isNode() && !encodingsOf(response).includes("zstd")) return { body, head };
 
   const [inspected, rest] = body.tee();
   const reader = inspected.getReader();
-  const length = Number(response.headers.get("content-length") ?? Number.NaN);
-  const wasDecoded = await isDecoded(reader, signature, length).catch(() => false);
-  reader.cancel().catch(() => {});
-  const headers = new Headers(response.headers);
-  if (wasDecoded) for (const name of ENCODING_HEADERS) headers.delete(name);
-  return { body: rest, head: { status, statusText, headers } };
+  const cancel = () => void reader.cancel().catch(() => {});
+  const stopListening = onAbort(stop, cancel);
+  const wasDecoded = await isDecoded(response, reader).catch(() => false);
+  stopListening();
+  cancel();
+  return { body: rest, head: wasDecoded && !stop.aborted ? head : response };
 }
 
 async function isDecoded(
+  response: Response,
   reader: ReadableStreamDefaultReader<Uint8Array>,
-  signature: readonly number[],
-  length: number,
 ): Promise<boolean> {
-  const start = (await atMost(systemClock, INSPECT_MS, reader.read(), undefined))?.value;
-  // With nothing to look at, assume the usual case.
-  if (!start || isText(start) || signature.some((byte, index) => start[index] !== byte)) return true;
-  if (!(length <= INSPECT_BYTES)) return false;
-  return (
-    (await atMost(systemClock, INSPECT_MS, hasOtherLength(reader, length - start.length), undefined)) === true
-  );
+  const isEventStream = /^text\/event-stream/i.test(response.headers.get("content-type") ?? "");
+  const first = reader.read();
+  const start = (await (isEventStream ? atMost(systemClock, FIRST_EVENT_MS, first, undefined) : first))
+    ?.value;
+  const signature = SIGNATURES.get(encodingsOf(response).at(-1) ?? "");
+  // For an empty body or a silent event stream, assume the usual case.
+  if (!start || isText(start) || signature?.some((byte, index) => start[index] !== byte)) return true;
+  const length = Number(response.headers.get("content-length") ?? Number.NaN);
+  return length <= INSPECT_BYTES && hasOtherLength(reader, length - start.length);
 }
 
 /** Compressed data is practically never valid UTF-8. */

@@ -23,6 +23,7 @@ interface DisconnectOptions {
   /**
    * Cancels the body and then releases the lock when the client disconnects, instead of reading the body to its end.
    * Use it for endless streams. Also pass the request's `signal`, because some servers report a disconnect only that way.
+   * Any abort of `signal` ends the stream, including a timeout.
    * The release waits up to 5 seconds for the stream's `cancel()`, and any work after that runs without the lock.
    * Default false.
    */
@@ -39,8 +40,11 @@ interface DisconnectOptions {
  * has aborted.
  *
  * If `fetch` has decompressed the body, its Content-Encoding and Content-Length are removed, except on Cloudflare Workers.
+ * Detecting that can delay the response until its first chunk arrives (at most a second for an event stream), or until
+ * up to 1 MB of a body with a Content-Length has arrived. On Bun and Deno, it isn't detected for Brotli content that's not
+ * UTF-8 if the Content-Length is missing or over 1 MB. To avoid that, fetch with `Accept-Encoding: gzip`.
  *
- * A lost lease ends the body with a LockLostError. If the reader has left, an error of the body is logged.
+ * A lost lease ends the body with a LockLostError. If the reader has left, body errors are logged.
  *
  * @param options - Those of `request`, plus `cancelOnDisconnect`. Without `renew`, the lease is lost after five minutes, or after a longer `ttlMs`.
  * The client's `defaults.release` does not apply.
@@ -122,21 +126,20 @@ function respondUnder(
     async function work(lease: Lease): Promise<void> {
       response = checkResponse(await fn(lease));
       const lost = trueLoss(lease);
-      const parts = response.body && (await partsToCopy(response, response.body));
-      if (lost.aborted) parts?.body.cancel(lost.reason).catch(() => {});
-      lost.throwIfAborted();
-      if (!parts) return;
-      const started = new BodyRelay(parts.body, parts.head.headers, { signal, onCancel });
-      resolve(new Response(started.body, parts.head));
-      relay = started;
-      if (!cancelOnDisconnect) return await relay.readSource(lost);
-      const first = abortedBy(lost, signal, canceled.signal);
-      stop = first.signal;
+      const first = cancelOnDisconnect ? abortedBy(lost, signal, canceled.signal) : undefined;
+      stop = first?.signal;
       try {
-        await relay.readSource(stop);
+        const parts = response.body && (await partsToCopy(response, response.body, stop ?? lost));
+        if (lost.aborted) parts?.body.cancel(lost.reason).catch(() => {});
+        lost.throwIfAborted();
+        if (!parts) return;
+        const started = new BodyRelay(parts.body, parts.head.headers, { signal, onCancel });
+        resolve(new Response(started.body, parts.head));
+        relay = started;
+        await relay.readSource(stop ?? lost);
       } finally {
-        first.stop();
-        if (relay.sourceCleanup) await atMost(systemClock, CLEANUP_MS, relay.sourceCleanup, lost);
+        first?.stop();
+        if (first && relay?.sourceCleanup) await atMost(systemClock, CLEANUP_MS, relay.sourceCleanup, lost);
       }
     }
 

@@ -4,7 +4,7 @@ import { type Bytes, readUpTo } from "../bodies.ts";
 import { bodyTooLarge } from "../request.ts";
 
 // The handler gets the very request that the framework has made, and the framework the handler's very response. So
-// only clones are read.
+// only clones are read. The one exception is in `correctEncoding`.
 
 /** @throws Problem 413 if the body is longer; HoldfastError `invalid-argument` if it has been read. */
 export async function readBytes(request: Request, maxBytes: number): Promise<Bytes> {

@@ -1,4 +1,5 @@
 import type { NotInferred } from "../../runs/no-infer.ts";
+import { correctEncoding } from "../fetched-response.ts";
 import { checkHandler, createGuard } from "../guard.ts";
 import { findInnerRequest, noteAnswer, supersede } from "../nesting.ts";
 import type { IdempotentOptions } from "../options.ts";
@@ -75,7 +76,10 @@ export function idempotent<
       throw error;
     });
     if (outcome === "unguarded") return callHandler();
-    const response = Promise.resolve(outcome === "answered" ? (ownResponse ?? callHandler()) : outcome);
+    const response =
+      outcome === "answered"
+        ? (ownResponse ?? callHandler()).then((own) => correctEncoding(own, request.signal))
+        : Promise.resolve(outcome);
     const note = (answer: unknown) => noteAnswer(answer, guard, request);
     response.then(note, note);
     return response;

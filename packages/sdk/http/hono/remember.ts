@@ -1,6 +1,6 @@
 import type { Context } from "hono";
-import { partsToCopy } from "../../core/calls/fetched-body.ts";
 import { cloneOf } from "../../runs/results/clone.ts";
+import { correctEncoding } from "../fetched-response.ts";
 import { bringsStatus, freesKey, type StoreRules, type Verdict } from "../remember.ts";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "../stored-response.ts";
 import { discardBody, watchEnd } from "./follow/body-end.ts";
@@ -45,8 +45,7 @@ async function chooseResponse(
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
   try {
     const response = c.res;
-    const { stored, unread: copy } = await readResponse(response, rules, watchEnd);
-    const unread = await correctCopy(response, copy);
+    const { stored, unread } = await readResponse(await correctEncoding(response, lost), rules, watchEnd);
     // A timeout has answered while the body was read.
     if (c.res !== response) return { stored: await finishUnsent(stored, unread, lost) };
     if (unread !== response) replaceWithCopy(c, unread);
@@ -54,13 +53,6 @@ async function chooseResponse(
   } catch (bodyError) {
     return { stored: INTERRUPTED, bodyError };
   }
-}
-
-/** Removes the encoding headers from the copy of a response that `fetch` has decompressed. */
-async function correctCopy(response: Response, copy: Response): Promise<Response> {
-  if (copy === response || !copy.body) return copy;
-  const { body, head } = await partsToCopy(response, copy.body);
-  return head === response ? copy : new Response(body, head);
 }
 
 function wasNothingDone({ ownFailure, mayStillRun }: HandlingEnd, rules: StoreRules): boolean {

@@ -21,7 +21,12 @@ export async function sendUnderLock(
   const response = c.res;
   if (response.body === null) return release();
   const reportEnd = trackEnd(response.body);
-  const { body, head } = await partsToCopy(response, response.body);
+  const { body, head } = await partsToCopy(response, response.body, lost);
+  if (lost.aborted) {
+    body.cancel(lost.reason).catch(() => {});
+    reportEnd("cancelled");
+    throw lost.reason;
+  }
 
   const tooLong = withResolvers<false>();
   let length = 0;

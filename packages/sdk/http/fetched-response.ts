@@ -1,0 +1,18 @@
+import { mayBeDecoded, partsToCopy } from "../core/calls/fetched-body.ts";
+import { cloneOf } from "../runs/results/clone.ts";
+import { isResponse } from "../runs/results/response-rule.ts";
+
+/**
+ * If `fetch` has decompressed a response, returns a copy without the headers that no longer apply. Anything else is
+ * returned as is, which matters on Deno: it corrects those headers itself, but only for the original response.
+ */
+export async function correctEncoding(response: Response, stop: AbortSignal): Promise<Response> {
+  if (!isResponse(response) || !mayBeDecoded(response)) return response;
+  if (response.bodyUsed || response.body?.locked !== false) return response;
+  const { body: inspected } = cloneOf(response);
+  if (!inspected) return response;
+  const { body, head } = await partsToCopy(response, inspected, stop);
+  // Otherwise, the clone would buffer everything that's read from the original.
+  body.cancel().catch(() => {});
+  return head === response ? response : new Response(response.body, head);
+}
