@@ -2,6 +2,7 @@ import { generateKeyPair, SignJWT } from "jose";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { checkAll } from "../../packages/service/server/alerts/check.ts";
+import { lockService } from "../../packages/service/server/app/lock-service.ts";
 import type { ServiceEvent } from "../../packages/service/server/options/events.ts";
 import { callerOf, lockApp, testService } from "../../packages/service/server/test-service.ts";
 
@@ -32,13 +33,15 @@ describe.each([
     failure: "error 1042",
     respond: async () => new Response(`error code: 1042\n${PEER}`, { status: 404 }),
     expected: /Cloudflare error 1042.*global_fetch_strictly_public/,
+    shown: /Cloudflare error 1042.*global_fetch_strictly_public/,
   },
   {
     failure: "a network error",
     respond: () => Promise.reject(new TypeError(`request to ${PEER} (${PATH}) failed: certificate expired`)),
     expected: /certificate expired/,
+    shown: /: the connection failed\.$/,
   },
-])("$failure is explained without the URL", ({ respond, expected }) => {
+])("$failure is explained without the URL", ({ respond, expected, shown }) => {
   test("for a JWKS, also during the pause before the next fetch", async () => {
     mockPeer(respond);
     const issuer = { issuer: "login", audience: "locks", algorithms: ["ES256" as const], prefixes: [""] };
@@ -46,10 +49,10 @@ describe.each([
     const { privateKey } = await generateKeyPair("ES256");
     const token = await new SignJWT({ iss: "login" }).setProtectedHeader({ alg: "ES256" }).sign(privateKey);
     const { status, json } = await caller.call("GET", "/v1/me", { token });
-    expect([status, json.detail]).toEqual([503, expect.stringMatching(expected)]);
+    expect([status, json.detail]).toEqual([503, expect.stringMatching(shown)]);
     const fetch: typeof globalThis.fetch = async (url, init) => caller.app.request(String(url), init);
     const client = createClient({ url: "https://locks.example", token, fetch, retry: { retries: 0 } });
-    await expect(client.inspect("invoice")).rejects.toThrow(expected);
+    await expect(client.inspect("invoice")).rejects.toThrow(shown);
     caller.expectUntold(HOST, PATH, token);
   });
 
@@ -68,8 +71,34 @@ describe.each([
     const { status, json } = await caller.call("GET", "/v1/keys", {
       token: service.options().operatorKey ?? "",
     });
-    expect([status, json.detail]).toEqual([503, expect.stringMatching(expected)]);
+    expect([status, json.detail]).toEqual([503, expect.stringMatching(shown)]);
     caller.expectUntold(HOST, PATH, "the-databases-credential");
+  });
+});
+
+describe("a certificate for another name", () => {
+  const code = "ERR_TLS_CERT_ALTNAME_INVALID";
+  const cause = Object.assign(new Error("Host: peer. is not cert's CN: prod-redis"), { code });
+  const database = (path: string) => ({ url: `https://${path}.${HOST}`, token: "the-databases-credential" });
+
+  test.each([
+    ["/healthz", { redis: database("one") }],
+    ["/v1/locks/a", { redis: database("one") }],
+    ["/v1/keys", { redis: database("one") }],
+    ["/v1/locks", { redis: database("one") }],
+    ["/v1/locks/a", { nodes: ["one", "two", "three"].map(database) }],
+  ])("is logged, but %s returns only the code (%#)", async (path, databases) => {
+    mockPeer(() => Promise.reject(new TypeError("fetch failed", { cause })));
+    const reasons: unknown[] = [];
+    const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reasons.push(event.reason));
+    const options = { ...service.options(), ...databases, onEvent };
+    const headers = { authorization: `Bearer ${options.operatorKey}` };
+    const response = await lockService(options).request(path, { headers });
+    const { detail } = (await response.json()) as { detail: string };
+    expect(response.status).toBe(503);
+    expect(detail).toMatch(new RegExp(`the connection failed \\(${code}\\)\\.$`));
+    expect(detail).not.toMatch(/prod-redis|not answer.*does not answer/);
+    expect(reasons).toContainEqual(expect.stringContaining("prod-redis"));
   });
 });
 

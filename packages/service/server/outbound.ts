@@ -1,8 +1,8 @@
 import { systemClock } from "@holdfast/sdk";
 import { atMost, cloudflareError, explained, networkFailure } from "@holdfast/sdk/internal";
 
-// Describes failures of the service's own requests. The text reaches logs and callers, so it never includes the URL or
-// quotes a response body.
+// Describes failures of the service's own requests. The text never includes the URL or quotes a response body. It's
+// logged in full, and `Problem` removes the platform's explanation before a caller sees it.
 
 /** The service has no `fetch` option, so it can't use a service binding. */
 const SAME_ZONE_FIX = "add global_fetch_strictly_public to the lock service's compatibility_flags";

@@ -16,13 +16,19 @@ export interface ProblemExtras {
 /** A retry soon can succeed. */
 const TEMPORARY = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
 
+/** A platform's explanation is always quoted after one of these phrases and its system error code. */
+const EXPLANATION = /(the (?:connection|request) failed(?: \([A-Z_]+\))?): .*/s;
+
 /** An error response as `application/problem+json` (RFC 9457). The caller sees its message. */
 export class Problem extends Error {
   readonly code: ProblemCode;
   readonly extras: ProblemExtras;
+  /** @internal The message with the platform's explanation, which may name the database. Never send it to a caller. */
+  readonly logMessage: string;
 
   constructor(code: ProblemCode, detail: string, extras: ProblemExtras = {}) {
-    super(detail);
+    super(PROBLEMS[code].status >= 500 ? detail.replace(EXPLANATION, "$1.") : detail);
+    this.logMessage = detail;
     this.name = "Problem";
     this.code = code;
     this.extras = extras;

@@ -101,7 +101,7 @@ function toProblem(error: unknown): Problem {
 const PAUSE_MS = 5000;
 const TIMEOUT_MS = 3000;
 
-/** The issuer's keys could not be fetched. The token may be valid. The message says why, and callers see it. */
+/** The issuer's keys could not be fetched. The token may be valid. The message says why. */
 class KeysUnavailable extends Error {}
 
 function createKeyLookup({ secret, jwks, jwksUrl }: CheckedIssuer): JWTVerifyGetKey {
@@ -126,7 +126,8 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
       return await keys(header, token);
     } catch (error) {
       if (isAboutToken(error) || error instanceof KeysUnavailable) throw error;
-      throw new KeysUnavailable(platformWords((error as Error).message, [url.href]), { cause: error });
+      const explanation = platformWords((error as Error).message, [url.href]);
+      throw new KeysUnavailable(explained("the request failed", explanation), { cause: error });
     }
   };
 }

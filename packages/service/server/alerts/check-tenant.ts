@@ -32,7 +32,7 @@ export async function checkTenant(
 ): Promise<{ readonly check: Check; readonly plan: Plan }> {
   const { tenant } = context;
   const checkedAt = Date.now();
-  const report = (error: unknown) => void reportTrouble(context, databaseProblem(error).message);
+  const report = (error: unknown) => void reportTrouble(context, databaseProblem(error).logMessage);
   const [locks, jobs, history] = await Promise.all([
     readLocks(context, scan, "oldest").catch(report),
     readJobs(context, scan, readsAllJobs ? JOBS_PACE.now : JOBS_PACE.alerts).catch(report),
@@ -81,7 +81,7 @@ async function readLosses(
   if (!context.service.options.hasHistory) return { losses: [], nextAt: undefined };
   // Losses that are already recorded still count if this fails, and the next check tries again.
   const isBehind = await processHistory(context).catch((error) => {
-    reportTrouble(context, databaseProblem(error).message);
+    reportTrouble(context, databaseProblem(error).logMessage);
     return true;
   });
   const [losses, expiresAt] = await Promise.all([

@@ -35,7 +35,7 @@ export async function checkAll(
 ): Promise<void> {
   const own = forTenant(context, undefined);
   await checkDueTenants(own, alerts, everything).catch((error) =>
-    reportTrouble(own, databaseProblem(error).message),
+    reportTrouble(own, databaseProblem(error).logMessage),
   );
 }
 

@@ -57,8 +57,8 @@ function describeFailure(error: Error | undefined): {
   readonly message?: string;
 } {
   if (error === undefined) return {};
-  const { code, message } = toProblem(error);
-  return { code, message: code === "internal" ? unexpected(error) : message };
+  const { code, logMessage } = toProblem(error);
+  return { code, message: code === "internal" ? unexpected(error) : logMessage };
 }
 
 /** Returns the route's pattern as in the API's description. It ends with `*` if no route matched. */

@@ -36,7 +36,7 @@ export const events: Handler<"events"> = async (c, { query }) => {
         at: Date.now(),
         during: "following",
         tenant,
-        reason: databaseProblem(error).message,
+        reason: databaseProblem(error).logMessage,
       }),
   });
   return c.body(stream, 200, {

@@ -35,7 +35,7 @@ async function write(context: TenantContext, events: readonly NewEvent[]): Promi
       .map(({ name }) => name);
     await Promise.all([appendEvents(context, events), noteUsage(context, inUse)]);
   } catch (error) {
-    const reason = databaseProblem(error).message;
+    const reason = databaseProblem(error).logMessage;
     notify(onEvent, { type: "trouble", at, during: "recording", reason, tenant });
   }
 }

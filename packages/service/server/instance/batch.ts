@@ -2,9 +2,8 @@ import { type Store, systemClock } from "@holdfast/sdk";
 import { atMost } from "@holdfast/sdk/internal";
 import { createStore, type SendOutcome, scanBy, traitsOf } from "@holdfast/sdk/store";
 import type { Requester, UpstashRequest } from "@upstash/redis/cloudflare";
-import { Problem } from "../problem.ts";
 import { type CommandReply, RedisClient } from "./client.ts";
-import type { Command } from "./database.ts";
+import { type Command, DatabaseUnavailable } from "./database.ts";
 import type { Service } from "./service.ts";
 
 /** A Worker on the free plan may send 50 requests. The others are left for authentication and the lock itself. */
@@ -107,11 +106,11 @@ function createRequester(send: Send): Requester {
 }
 
 function createBatchedStore({ address }: RedisClient, send: Send): Store {
-  // The client's own errors contain the commands, so only the text of a problem is passed on.
+  // The client's own errors contain the commands, so only our own description is passed on.
   const failed = (error: unknown): SendOutcome[] => [
     {
       retry: "network",
-      text: error instanceof Problem ? error.message.replace(/\.$/, "") : "the request failed",
+      text: (error instanceof DatabaseUnavailable && error.explanation) || "the request failed",
     },
   ];
   return createStore({

@@ -1,6 +1,6 @@
 import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
 import { describeErrorPage, describeFetchError } from "../outbound.ts";
-import { type Command, unavailable } from "./database.ts";
+import { type Command, DatabaseUnavailable } from "./database.ts";
 
 /** A command's result, or the server's error line. */
 export type CommandReply = { readonly result?: unknown; readonly error?: string };
@@ -47,7 +47,7 @@ function explainFailures(client: Requester, { url = "", token }: Address): void 
       if (error.name === "UpstashError") throw error;
       // These quote the response body.
       if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError")
-        throw unavailable(describeErrorPage(error.message));
-      throw unavailable(describeFetchError(error, url, token, JSON.stringify(request.body)));
+        throw new DatabaseUnavailable(describeErrorPage(error.message));
+      throw new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(request.body)));
     });
 }

@@ -47,14 +47,14 @@ export async function awaitReply<T>(asked: Promise<T>): Promise<T> {
   const inTime = await atMost(systemClock, TIMEOUT_MS, reply, undefined).catch((error) => {
     throw databaseProblem(error);
   });
-  if (inTime === undefined) throw unavailable();
+  if (inTime === undefined) throw new DatabaseUnavailable();
   return inTime.value;
 }
 
 export function databaseProblem(error: unknown): Problem {
   if (error instanceof Problem) return error;
   const { name, message } = error instanceof Error ? error : new Error("not an Error");
-  if (name !== "UpstashError") return unavailable();
+  if (name !== "UpstashError") return new DatabaseUnavailable();
   if (/^(?:WRONGPASS|NOAUTH|Unauthorized)/i.test(message))
     return misconfigured(`the database does not accept ${OPTION_NAMES.token}.`);
   // Only the words before any value, such as "ERR max requests limit exceeded".
@@ -64,8 +64,14 @@ export function databaseProblem(error: unknown): Problem {
   });
 }
 
-export function unavailable(explanation = ""): Problem {
-  return new Problem("unavailable", `${explained("The database does not answer", explanation)}.`);
+/** A request to the database failed or timed out. */
+export class DatabaseUnavailable extends Problem {
+  readonly explanation: string;
+
+  constructor(explanation = "") {
+    super("unavailable", `${explained("The database does not answer", explanation)}.`);
+    this.explanation = explanation;
+  }
 }
 
 /** A command with its arguments. */

@@ -110,7 +110,7 @@ class Watcher {
         await this.sendChanges();
       }
     } catch (error) {
-      const reason = databaseProblem(error).message;
+      const reason = databaseProblem(error).logMessage;
       notify(onEvent, { type: "trouble", at: Date.now(), during: "following", tenant, reason });
     }
   }
