@@ -1,5 +1,6 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
 import { type Connection, failFast, type Send } from "../store/connection.ts";
+import { latestError } from "../store/connection-errors.ts";
 import { ALREADY_SUBSCRIBED } from "../store/send.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
@@ -96,7 +97,8 @@ function checkIoredis(client: IoredisClient): Ioredis {
 }
 
 function ioredisConnection(client: Ioredis): Connection {
-  const rejectIfRefused = failFast(client, () => client.status === "ready");
+  const isReady = () => client.status === "ready";
+  const rejectIfRefused = failFast(client, isReady);
   const send = sender(client);
   return {
     maker: "ioredisStore",
@@ -114,6 +116,7 @@ function ioredisConnection(client: Ioredis): Connection {
         return "the client is in monitor mode; give the store a client of its own.";
       return undefined;
     },
+    connectionError: () => (isReady() ? undefined : latestError(client)),
     send: (command, signal) => rejectIfRefused(send(command, signal)),
     sendTogether: client.isCluster
       ? "a Cluster may send WAIT on another connection than the script, and repeats both after a redirection. Leave out acks, or use a Redis client for one primary."

@@ -1,5 +1,6 @@
 import calculateSlot from "cluster-key-slot";
 import { HoldfastError } from "../../../core/index.ts";
+import { type Emitter, nodeErrorOf, noteError, watchErrors } from "./connection-errors.ts";
 import type { OpenSubscriber } from "./subscriber.ts";
 
 /** Sends one command and returns its reply, both unchanged. `signal` creates the signal that ends the wait for it. */
@@ -24,6 +25,8 @@ export interface Connection {
   readonly isCluster: boolean;
   /** If the client cannot send commands at present: the reason, and what to do about it. */
   unusable(): string | undefined;
+  /** Why the client can't connect, if it's disconnected and has reported a reason. */
+  connectionError(): Error | undefined;
   /** Sends a command to the server with its first key, or without keys to any master. */
   readonly send: Send;
   /** Sends several commands to the server with the first command's key. A string says why the client cannot do that. */
@@ -61,21 +64,18 @@ export function checkTogether(connection: Connection, keys: readonly string[]): 
     );
 }
 
-interface Emitter {
-  on(event: "error", listener: (error: unknown) => void): unknown;
-  off(event: "error", listener: (error: unknown) => void): unknown;
-}
-
 /**
  * Rejects a command at once if the server refuses the client's login. The client would keep reconnecting and hold the
  * command back, and report the refusal only to its `error` listeners.
  */
 export function failFast(client: object, isReady: () => boolean): <T>(reply: Promise<T>) => Promise<T> {
   const emitter = client as Emitter;
+  watchErrors(emitter);
   const waiting = new Set<(reason: unknown) => void>();
   const onError = (error: unknown) => {
-    const reason = (error as { lastNodeError?: unknown } | undefined)?.lastNodeError ?? error;
-    if (/^(Ready check failed: )?(WRONGPASS|NOAUTH|NOPERM)\b/.test(String((reason as Error)?.message)))
+    noteError(client, error);
+    const reason = nodeErrorOf(error);
+    if (/^(Ready check failed: )?(WRONGPASS|NOAUTH|NOPERM)\b/.test(String(reason?.message)))
       for (const fail of waiting) fail(reason);
   };
   return (reply) => {

@@ -1,3 +1,4 @@
+import { OutageError } from "../../../core/errors.ts";
 import {
   createStore,
   HoldfastError,
@@ -65,13 +66,19 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
   );
   if (options.acks && typeof sendTogether === "string")
     throw new HoldfastError("invalid-argument", `${maker}: this client cannot use acks: ${sendTogether}`);
-  if (!connection.isCluster) return store;
   return {
     ...store,
     async run(script, keys, args, options) {
       checkTogether(connection, keys);
-      return store.run(script, keys, args, options);
+      try {
+        return await store.run(script, keys, args, options);
+      } catch (error) {
+        // Without the cause, an invalid certificate or an unknown host would look like an outage.
+        const cause = error instanceof OutageError && connection.connectionError();
+        if (cause) error.cause ??= cause;
+        throw error;
+      }
     },
-    slotOf: (key) => slotOf(connection, key),
+    ...(connection.isCluster && { slotOf: (key: string) => slotOf(connection, key) }),
   };
 }
