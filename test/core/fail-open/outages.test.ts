@@ -35,7 +35,7 @@ onEveryEngine("lockedIfPossible and database failures", (f) => {
       expect(await outcomeOf(over(fetch), name, { waitMs })).toBe("unlocked");
       expect(Math.abs(Date.now() - started - afterMs)).toBeLessThan(400);
       expect(console.warn).toHaveBeenLastCalledWith(
-        expect.stringContaining(`holdfast: running without the lock "${name}": `),
+        expect.stringMatching(`^holdfast: running without the lock "${name}": (?!lock )`),
       );
     }
     expect(console.warn).toHaveBeenCalledTimes(2);
@@ -111,7 +111,9 @@ onEveryEngine("lockedIfPossible and database failures", (f) => {
     const name = await heldName();
     onTestFinished(async () => void (await f.gateway.command("CONFIG", "SET", "maxmemory", 0)));
     await f.gateway.command("CONFIG", "SET", "maxmemory", 1);
-    expect(await outcomeOf(f.client().locks, name)).toBe("timeout");
+    expect(await outcomeOf(f.client().locks, name, { waitMs: 0 })).toBe("timeout");
+    const waiting = lockedIfPossible(f.client().locks, name, () => expect.unreachable());
+    await expect(waiting).rejects.toMatchObject({ code: "refused", reason: "out-of-memory" });
     expect(await outcomeOf(f.client().locks, f.name())).toBe("unlocked");
   });
 

@@ -20,7 +20,8 @@ const CALLERS = {
   restStore: (fetch: typeof globalThis.fetch) => createLocks({ store: storeOver(fetch) }),
   createClient: (fetch: typeof globalThis.fetch) => createClient({ ...options, fetch }),
 };
-const SAME_ZONE = /Cloudflare error 1042.*service binding.*global_fetch_strictly_public/;
+const SAME_ZONE =
+  /Cloudflare error 1042.*service binding.*global_fetch_strictly_public.*target Worker is deployed/;
 
 describe.each(Object.entries(CALLERS))("%s", (_, create) => {
   const failureWith = (fetch: typeof globalThis.fetch) => failureOf(create(fetch).inspect("invoice"));
@@ -149,6 +150,7 @@ it.each([
   ["rejected x-api-key:\nhunter2", "rejected x-api-key: …"],
   ["rejected pin=1234", "rejected …"],
   [`rejected ${btoa("a long encoded credential")}`, "rejected …"],
+  ["80:error:0A00010B:SSL routines:tls_get_more_records:wrong version number:../ssl/record.c:354:", ""],
   ["lookup of redis-main failed", "lookup of … failed"],
 ])("masks addresses and credentials in %j", (message, expected) => {
   expect(platformWords(message, ["http://redis-main/"])).toBe(expected);

@@ -77,7 +77,8 @@ export async function lockedIfPossible<T>(
 
   const outcome = await requestUnlessDown(locks, name, options, answerWithinMs, fn);
   if ("result" in outcome) return outcome.result;
-  console.warn(`holdfast: running without the lock ${JSON.stringify(name)}: ${outcome.outage.message}`);
+  const prefix = `lock ${JSON.stringify(name)}: `;
+  console.warn(`holdfast: running without the ${prefix}${outcome.outage.message.replace(prefix, "")}`);
   return await fn(undefined);
 }
 
@@ -100,6 +101,8 @@ async function requestUnlessDown<T>(
       ? reusable
       : { ...reusable, waitMs: given.waitMs - elapsedMs(systemClock, started) };
 
+  let hasRun = false;
+
   /** Calls `locks.request` with a time limit that applies until the lock is granted or found busy. */
   async function tryWithin(limitMs: number, options: RequestOptions, more?: Patience): Promise<Tried<T>> {
     const sentAt = instant(systemClock);
@@ -118,6 +121,7 @@ async function requestUnlessDown<T>(
     try {
       const result = await locks.request(name, limited, (lease) => {
         hasResponded = true;
+        hasRun = true;
         return fn(lease);
       });
       return { result };
@@ -138,7 +142,12 @@ async function requestUnlessDown<T>(
 
     if (isExhausted(error)) {
       // A full database rejects joining the queue, but it can still tell a call that doesn't wait that the lock is held.
-      const probe = await tryWithin(answerWithinMs, { ...reusable, waitMs: 0 }, NO_RETRIES);
+      const probe = await tryWithin(answerWithinMs, { ...reusable, waitMs: 0 }, NO_RETRIES).catch(
+        (thrown) => {
+          // If it is held, report why this call can't wait for it, as `request` does.
+          throw !hasRun && hasCode(thrown, "timeout") ? error : thrown;
+        },
+      );
       if ("result" in probe) return probe;
       if (!hasCode(probe.error, "refused", "unavailable")) throw probe.error;
       return { outage: error };

@@ -15,7 +15,7 @@ export function cloudflareError(body: string, fix: string = BINDING_OR_FLAG): st
   if (!code) return "";
   const advice =
     code === "1042"
-      ? ` (to fetch a Worker in the same zone, ${fix}; otherwise, make sure it's deployed)`
+      ? ` (to fetch a Worker in the same zone, ${fix}; also check that the target Worker is deployed)`
       : "";
   return `Cloudflare error ${code}${advice}`;
 }
