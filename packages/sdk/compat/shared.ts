@@ -2,6 +2,7 @@ import type { LocksOptions } from "../core/calls/context.ts";
 import { systemClock } from "../core/clock.ts";
 import { hasCode } from "../core/errors.ts";
 import type { Mutexes } from "../core/kinds/mutexes.ts";
+import type { Lease } from "../core/lease/lease.ts";
 import { wrongClient } from "../core/store/adapters.ts";
 import { restStore } from "../core/store/rest-store.ts";
 import type { Store } from "../core/store/store.ts";
@@ -67,7 +68,10 @@ interface Client {
  *
  * @throws as `acquire`: `timeout` if the lock stayed busy, `unavailable` if the store does not answer.
  */
-export async function tryThenWait<T>(acquire: (waitMs: number) => Promise<T>, waitMs: number): Promise<T> {
+export async function tryThenWait(
+  acquire: (waitMs: number) => Promise<Lease>,
+  waitMs: number,
+): Promise<Lease> {
   let busy: unknown;
   try {
     return await acquire(0);

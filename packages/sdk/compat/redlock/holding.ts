@@ -25,11 +25,10 @@ export interface ExecutionStats {
 export type RedlockAbortSignal = AbortSignal & { error?: Error };
 
 /**
- * The leases of one lock, by the server that granted them. A server holds the lock while all of its leases last, and the
- * lock is held while a majority of servers hold it.
+ * The leases of one lock, one from each server that granted it. The lock is held while a majority of servers hold it.
  */
 export class Holding {
-  readonly #leases = new Map<Client, readonly Lease[]>();
+  readonly #leases = new Map<Client, Lease>();
   readonly #quorum: number;
   readonly #lost = new AbortController();
   /** Aborts with the reason of the lease whose loss ended the majority. */
@@ -44,7 +43,7 @@ export class Holding {
 
   /** Keeps a Node process alive until the returned function is called. */
   stay(): () => void {
-    const ends = this.#all().map(keepAlive);
+    const ends = [...this.#leases.values()].map(keepAlive);
     return () => {
       for (const end of ends) end();
     };
@@ -53,38 +52,35 @@ export class Holding {
   /** Calls `work` if the lock is still held. Of several servers none is asked first, since that one may be down. */
   begin<T>(work: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();
-    const leases = this.#quorum === 1 ? this.#all() : [];
-    return leases.reduce((inner, lease) => () => beginWork(lease, inner), work)();
+    const [lease] = this.#leases.values();
+    return lease && this.#quorum === 1 ? beginWork(lease, work) : work();
   }
 
   /** The owner token on one of the servers. */
   get owner(): string {
-    return this.#all()[0]?.owner ?? "";
+    return [...this.#leases.values()][0]?.owner ?? "";
   }
 
-  of(client: Client): readonly Lease[] {
-    return this.#leases.get(client) ?? [];
+  of(client: Client): Lease | undefined {
+    return this.#leases.get(client);
   }
 
-  /** Adds a server's leases. After `close`, they are released instead. */
-  add(client: Client, leases: readonly Lease[]): void {
-    if (this.#closed) return void Promise.all(leases.map(leave));
-    this.#leases.set(client, leases);
-    for (const { signal } of leases)
-      signal.addEventListener("abort", () => {
-        if (this.#closed || this.expiresAt() > 0) return;
-        this.signal.error = signal.reason;
-        abortWith(this.#lost, signal.reason);
-      });
+  /** Adds a lease. After `close`, it is released instead. */
+  add(client: Client, lease: Lease): void {
+    if (this.#closed) return void leave(lease);
+    this.#leases.set(client, lease);
+    lease.signal.addEventListener("abort", () => {
+      if (this.#closed || this.expiresAt() > 0) return;
+      this.signal.error = lease.signal.reason;
+      abortWith(this.#lost, lease.signal.reason);
+    });
   }
 
   /** When the lock is no longer held by a majority, in milliseconds since the epoch; 0 if it is not held now. */
   expiresAt(): number {
-    const live = [...this.#leases.values()].filter((leases) =>
-      leases.every((lease) => lease.remainingMs() > 0),
-    );
-    const ends = live.map((leases) => Math.min(...leases.map((lease) => lease.expiresAt)));
-    return ends.sort((a, b) => b - a)[this.#quorum - 1] ?? 0;
+    const live = [...this.#leases.values()].filter((lease) => lease.remainingMs() > 0);
+    const ends = live.map((lease) => lease.expiresAt).sort((a, b) => b - a);
+    return ends[this.#quorum - 1] ?? 0;
   }
 
   close(): void {
@@ -94,10 +90,6 @@ export class Holding {
   /** Releases all leases. Failures are retried in the background. */
   async discard(): Promise<void> {
     this.close();
-    await Promise.all(this.#all().map(leave));
-  }
-
-  #all(): Lease[] {
-    return [...this.#leases.values()].flat();
+    await Promise.all([...this.#leases.values()].map(leave));
   }
 }

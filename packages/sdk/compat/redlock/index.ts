@@ -9,7 +9,6 @@ import { ErrorEmitter } from "./emitter.ts";
 import { type Attempts, ExecutionError, lostVoteError, ResourceLockedError } from "./errors.ts";
 import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./holding.ts";
 import { parseSettings, retryPauseMs, type Settings, totalWaitMs } from "./settings.ts";
-import { takeResources } from "./take-resources.ts";
 import { collectVotes, countMajority, type Vote } from "./vote.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
@@ -61,8 +60,7 @@ export class Redlock extends ErrorEmitter<"error"> {
   async quit(): Promise<void> {}
 
   /**
-   * Takes all resources or none. If only one is busy, it holds none while it waits. A number counts as its
-   * digits, as in the original.
+   * Takes all resources or none. A number counts as its digits, as in the original.
    *
    * @param duration 10 to 86,400,000 ms.
    * @throws ExecutionError when no majority of the servers granted the lock. `code` is `timeout` if it was busy. Errors
@@ -80,9 +78,7 @@ export class Redlock extends ErrorEmitter<"error"> {
    */
   async release(lock: Lock, settings?: Partial<Settings>): Promise<ExecutionResult> {
     lock.holding.close();
-    const release = async (client: Client) => {
-      await Promise.all(lock.holding.of(client).map((lease) => lease.release()));
-    };
+    const release = async (client: Client) => void (await lock.holding.of(client)?.release());
     return { attempts: await this.#repeat(settings, false, () => this.#vote(release)) };
   }
 
@@ -97,9 +93,9 @@ export class Redlock extends ErrorEmitter<"error"> {
     checkTtl(duration);
     if (lock.expiration === 0) throw new ExecutionError("lost", "Cannot extend an already-expired lock.", []);
     const extend = async (client: Client) => {
-      const leases = lock.holding.of(client);
-      if (leases.length === 0) throw new ResourceLockedError("this server had not granted the lock.");
-      await Promise.all(leases.map((lease) => lease.extend(duration)));
+      const lease = lock.holding.of(client);
+      if (!lease) throw new ResourceLockedError("this server had not granted the lock.");
+      await lease.extend(duration);
     };
     return lock.replace(await this.#repeat(settings, false, () => this.#vote(extend)));
   }
@@ -150,7 +146,7 @@ export class Redlock extends ErrorEmitter<"error"> {
       holding = new Holding(this.#quorum);
       const vote = await this.#vote(async (client) => {
         const locks = this.#locks.get(client) as Locks;
-        const acquire = (waitMs: number) => takeResources(locks, names, { ttlMs: duration, waitMs, renew });
+        const acquire = (waitMs: number) => locks.acquireAll(names, { ttlMs: duration, waitMs, renew });
         holding.add(client, await tryThenWait(acquire, single ? Math.floor(leftMs) : 0));
       });
       // Leases may have expired while other servers were slow, so check that a majority still holds the lock.
