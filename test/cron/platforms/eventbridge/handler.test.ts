@@ -102,20 +102,13 @@ onEveryEngine("withEventBridge", (f) => {
     expect(work).toHaveBeenCalledTimes(2);
   });
 
-  it("waits for a handler that declares a callback", async () => {
+  it("waits for a callback, however the handler declares its parameters", async () => {
     const errors = ["no email", null];
-    const handler = withEventBridge<unknown, Context, number>("report", (_event, _context, callback) => {
-      void sleep(1000).then(() => callback(errors.shift(), 3));
+    const handler = withEventBridge<unknown, Context, number>("report", (...args) => {
+      void sleep(1000).then(() => args[2](errors.shift(), 3));
     });
     await expect(handler(event(), contextFor(30_000))).rejects.toThrow("no email");
     expect(await handler(event(), contextFor(30_000))).toBe(3);
-  });
-
-  it("treats a synchronous handler as finished when it returns", async () => {
-    const work = vi.fn();
-    const handler = withEventBridge("report", (_event, _context) => void work());
-    for (const _ of [1, 2]) expect(await invoke(handler, event())).toBe("ok");
-    expect(work).toHaveBeenCalledOnce();
   });
 
   it("runs once for each input of a rule if the name is a function, and never without a name", async () => {
@@ -157,11 +150,9 @@ onEveryEngine("withEventBridge", (f) => {
     expect(await first).toBe("ok");
   });
 
-  it("explains a handler that declares a callback and never calls it", async () => {
+  it("explains a handler that neither returns a promise nor calls back", async () => {
     const context = contextFor(6000);
-    await expect(
-      withEventBridge("report", (_event, _context, _callback) => {})(event(), context),
-    ).rejects.toThrow("async function");
+    await expect(withEventBridge("report", () => {})(event(), context)).rejects.toThrow("async function");
     expect(context.getRemainingTimeInMillis()).toBeGreaterThan(0);
   });
 

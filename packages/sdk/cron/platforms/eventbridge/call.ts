@@ -12,8 +12,8 @@ export type LambdaHandler<Event, Context, Result> = (
 ) => Promise<Result> | void;
 
 /**
- * Calls a handler, which finishes by settling the promise it returned or by calling back, whichever comes first. If it
- * neither returns a promise nor declares the callback parameter, it's synchronous and finishes by returning.
+ * Calls a handler, which finishes by settling the promise it returned or by calling back, whichever comes first. Returning
+ * anything else doesn't finish it, because its work may still be running.
  *
  * @throws The handler's error, or an error for a `statusCode` that means the work isn't done.
  */
@@ -25,7 +25,6 @@ export async function callHandler<Event, Context, Result>(
   const result = await new Promise<Result | undefined>((resolve, reject) => {
     const returned = handler(event, context, (error, value) => (error ? reject(error) : resolve(value)));
     if (typeof returned?.then === "function") returned.then(resolve, reject);
-    else if (handler.length < 3) resolve(returned as Result | undefined);
     else onAbort(context.run.signal, () => reject(unfinishedError()));
   });
   const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };

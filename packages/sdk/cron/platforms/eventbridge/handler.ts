@@ -32,9 +32,8 @@ export interface LambdaContext {
  * function times out. A duplicate returns the stored result. An event without a scheduled time, such as a console test,
  * is a manual run, which shares the job's lock.
  *
- * The run ends when the handler's promise settles or it calls its callback. A handler that doesn't return a promise and
- * doesn't declare a third `callback` parameter is finished as soon as it returns. Rest parameters and parameters with
- * default values don't count.
+ * The handler must return a promise or call its callback, so declare a synchronous handler `async`. Otherwise, there's no
+ * way to tell whether its work has finished, and the invocation fails just before the timeout.
  *
  * The invocation fails, so that Lambda retries it, if the handler throws or returns a `statusCode` that is a 5xx or a
  * temporary rejection such as 429. It also fails if the database is unavailable, or if another run holds the lock for
