@@ -10,7 +10,7 @@ const IMAGE = /\.(png|svg|jpe?g|gif|webp)$/;
 const CODE_OR_LINK =
   /^ *(`{3,})[\s\S]*?^ *\1$|`[^`\n]*`|\[((?:`[^`]*`|[^\]`])*)\]\((?!\w+:)([^)\s#]+)(#[^)\s]+)?\)/gm;
 /** Comments that hand the code below them to the tests. */
-const TEST_MARK = /^<!-- (?:test|app:|file:).*-->\n/gm;
+const TEST_MARK = /^<!-- (?:id:|test|app:|file:).*-->\n/gm;
 
 /** The Markdown files of the manual, relative to the repository. */
 export function manualFiles(): string[] {

@@ -5,12 +5,15 @@ export const ROOT = join(import.meta.dirname, "../../..");
 
 /** A block of code in the manual, or a file of an example. */
 export interface Source {
+  /** For a block, the `<!-- id: … -->` comment above it, which is unique in the manual. For an example, its path. */
+  readonly id: string | undefined;
   readonly file: string;
   readonly line: number;
   readonly code: string;
 }
 
-const BLOCK = /^(<!-- file: .*\n)? *```(?:[cm]?[jt]sx?|javascript|typescript)\b.*\n([\s\S]*?)^ *```$/gm;
+const BLOCK =
+  /^(?:<!-- id: (\S+) -->\n)?(?:(<!-- file: .*\n)|<!-- (?:test|app).*\n)? *```(?:[cm]?[jt]sx?|javascript|typescript)\b.*\n([\s\S]*?)^ *```$/gm;
 export const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
 export const PAGES = globSync(["README.md", "docs/**/*.md"], {
@@ -18,22 +21,22 @@ export const PAGES = globSync(["README.md", "docs/**/*.md"], {
   exclude: ["docs/maintainers/*", "docs/reference/api/*"],
 });
 const blocks = PAGES.flatMap((file) =>
-  [...read(file).matchAll(BLOCK)].flatMap(({ index, input, 1: isExcerpt, 2: code = "" }) =>
+  [...read(file).matchAll(BLOCK)].flatMap(({ index, input, 1: id, 2: isExcerpt, 3: code = "" }) =>
     // An excerpt is judged as part of its example.
-    isExcerpt ? [] : [{ file, line: input.slice(0, index).split("\n").length, code }],
+    isExcerpt ? [] : [{ id, file, line: input.slice(0, index).split("\n").length, code }],
   ),
 );
 const examples = globSync("examples/**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs}", {
   cwd: ROOT,
   exclude: ["**/node_modules", "**/dist"],
 })
-  .map((file) => ({ file, line: 1, code: read(file) }))
+  .map((file) => ({ id: file, file, line: 1, code: read(file) }))
   .filter(({ code }) => /(?:from |import\(|require\()["'](?:npm:)?holdfast/.test(code));
 
 export const SOURCES: readonly Source[] = [...blocks, ...examples];
 
-/** An address is a path, without `docs/`. After ` > ` may come a text that the block contains. */
+/** An address is an ID. If a source has multiple rows, each address adds ` > ` and a label. */
 export function sourcesAt(address: string): Source[] {
-  const [path = "", text = ""] = address.split(" > ");
-  return SOURCES.filter(({ file, code }) => file.replace(/^docs\//, "") === path && code.includes(text));
+  const [wanted] = address.split(" > ");
+  return SOURCES.filter(({ id }) => id === wanted);
 }

@@ -6,7 +6,7 @@ import { TABLE } from "./table.ts";
 const addresses = [...Object.keys(TABLE), ...Object.values(NOT_RECIPES).flat()];
 const placeOf = ({ file, line }: Source) => `${file}:${line}`;
 
-it("all code of the manual and the examples has a row in table.ts, or a reason in not-recipes.ts", () => {
+it("every code block has an ID, and every block and example has a row in table.ts or a reason in not-recipes.ts", () => {
   const listed = new Set(addresses.flatMap(sourcesAt));
   expect(SOURCES.filter((source) => !listed.has(source)).map(placeOf)).toEqual([]);
 });
