@@ -5,7 +5,7 @@ import { goTo } from "../cron/schedule/time.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// The routes of the cron guides for several tasks and for a second schedule, as printed, under virtual time.
+// Runs the cron guides' samples for multiple tasks, private functions, and fallback schedules with a fake clock.
 
 const { path } = modulesOf(["docs/guides/cron.md", "docs/guides/cron/vercel.md"]);
 const tasks = await import(path("tasks-route.ts"));
@@ -42,14 +42,14 @@ onEveryEngine("the recipe for", (f) => {
     vi.restoreAllMocks();
   });
 
-  /** What Vercel sends at this hour for a daily schedule. Returns the status of the answer. */
+  /** Sends Vercel's request for a daily schedule at this hour, and returns the response status. */
   async function fire(route: typeof tasks, day: number, hour: number, query = ""): Promise<number> {
     await goTo(Math.max(midnight + day * DAY_MS + hour * HOUR_MS, Date.now()));
     const headers = { authorization: `Bearer ${SECRET}`, "x-vercel-cron-schedule": `0 ${hour} * * *` };
     return (await route.GET(new Request(`https://app.example/api/cron${query}`, { headers }))).status;
   }
 
-  it("several tasks runs each once as its own job, and refuses an unknown one", async () => {
+  it("multiple tasks runs each once as its own job, and rejects an unknown one", async () => {
     const statuses: number[] = [];
     for (const query of ["?task=backup", "?task=cleanup", "?task=backup", "?task=bakcup", ""])
       statuses.push(await fire(tasks, 0, 2, query));
@@ -71,8 +71,8 @@ onEveryEngine("the recipe for", (f) => {
     expect(jobs.map(({ job }) => job).sort()).toEqual(["digest", "tenant-a/digest", "tenant-b/digest"]);
   });
 
-  describe("a second schedule", () => {
-    it("runs the job only on the days on which the first one is dropped or fails", async () => {
+  describe("a fallback schedule", () => {
+    it("runs the job only on days when the first trigger is dropped or fails", async () => {
       expect([await fire(digest, 0, 2), await fire(digest, 0, 4), work.length]).toEqual([200, 200, 1]);
 
       await goTo(midnight + DAY_MS + 3.9 * HOUR_MS);
@@ -88,7 +88,7 @@ onEveryEngine("the recipe for", (f) => {
       expect((await createCron().status()).jobs).toMatchObject([{ state: "missed" }]);
     });
 
-    it("refuses a request without the secret", async () => {
+    it("rejects a request without the secret", async () => {
       expect((await digest.GET(new Request("https://app.example/api/cron"))).status).toBe(401);
       expect(work).toEqual([]);
     });

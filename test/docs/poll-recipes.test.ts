@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// The polls of the cron guides for Cloudflare and Vercel, as printed, under virtual time.
+// Runs the polling samples from the Cloudflare and Vercel cron guides with a fake clock.
 
 const { path } = modulesOf(["docs/guides/cron/cloudflare.md", "docs/guides/cron/vercel.md"]);
 const worker = (await import(path("poll.ts"))).default;
@@ -49,11 +49,11 @@ onEveryEngine("a frequent poll", (f) => {
     { platform: "Cloudflare", deliver: trigger },
     { platform: "Vercel", deliver: () => request(`Bearer ${SECRET}`) },
   ])("on $platform", ({ deliver }) => {
-    it("runs each minute once, also if the duplicate comes in the next minute", async () => {
+    it("runs each minute once, even if the duplicate arrives in the next minute", async () => {
       for (const count of [1, 2, 3]) {
         await deliver(minute);
         await sleep(5000);
-        // Cloudflare's time may lie some seconds into its minute.
+        // Cloudflare's scheduled time may be a few seconds past the minute.
         await deliver(minute + 2000);
         expect(polls).toBe(count);
         minute += MINUTE_MS;
@@ -61,20 +61,20 @@ onEveryEngine("a frequent poll", (f) => {
       }
     });
 
-    it("does not hide a wrong token", async () => {
+    it("doesn't hide an invalid token", async () => {
       vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", "another-token");
       await expect(deliver(minute)).rejects.toMatchObject({ code: "unauthorized" });
       expect(polls).toBe(0);
     });
   });
 
-  it("on Cloudflare, two triggers of one minute both run", async () => {
+  it("on Cloudflare, two triggers in the same minute both run", async () => {
     await trigger(minute);
     await trigger(minute, "*/1 * * * *");
     expect(polls).toBe(2);
   });
 
-  it("on Vercel, a request without the secret takes no run, also while the secret is not set", async () => {
+  it("on Vercel, a request without the secret doesn't claim the run, even if no secret is set", async () => {
     expect((await request("Bearer another")).status).toBe(401);
     vi.stubEnv("CRON_SECRET", undefined);
     for (const header of ["Bearer undefined", "Bearer ", ""])

@@ -6,8 +6,8 @@ interface Env {
 }
 
 async function sendReport(env: Env, { occurrence }: Run) {
-  const answer = await fetch(env.REPORTS_URL, { method: "POST", body: occurrence });
-  if (!answer.ok) throw new Error(`the report was refused: ${answer.status}`);
+  const response = await fetch(env.REPORTS_URL, { method: "POST", body: occurrence });
+  if (!response.ok) throw new Error(`the report was rejected: ${response.status}`);
 }
 
 export default {

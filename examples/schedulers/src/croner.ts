@@ -7,13 +7,13 @@ const cron = createCron({ host: hostname() });
 
 const everySecond = "* * * * * *";
 
-// Croner does not pass the scheduled time, so it is derived from the schedule.
+// Croner doesn't pass the scheduled time, so Holdfast derives it from the schedule.
 new Cron(everySecond, { catch: (error) => console.error(error) }, async () => {
   await cron.run({ job: "report", schedule: everySecond }, report);
 });
 
-/** The work. `signal` aborts if the lease is lost or the run takes too long, since another run may then begin. */
+/** `signal` aborts if the lock is lost or the run takes too long, because another run may then start. */
 async function report({ occurrence, signal }: Run): Promise<void> {
-  const answer = await fetch(REPORTS_URL, { method: "POST", body: occurrence, signal });
-  if (!answer.ok) throw new Error(`the report was refused: ${answer.status}`);
+  const response = await fetch(REPORTS_URL, { method: "POST", body: occurrence, signal });
+  if (!response.ok) throw new Error(`the report was rejected: ${response.status}`);
 }

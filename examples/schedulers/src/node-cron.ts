@@ -12,8 +12,8 @@ schedule(everySecond, async ({ date }) => {
   await cron.run({ job: "report", occurrence: date, schedule: everySecond }, report);
 });
 
-/** The work. `signal` aborts if the lease is lost or the run takes too long, since another run may then begin. */
+/** `signal` aborts if the lock is lost or the run takes too long, because another run may then start. */
 async function report({ occurrence, signal }: Run): Promise<void> {
-  const answer = await fetch(REPORTS_URL, { method: "POST", body: occurrence, signal });
-  if (!answer.ok) throw new Error(`the report was refused: ${answer.status}`);
+  const response = await fetch(REPORTS_URL, { method: "POST", body: occurrence, signal });
+  if (!response.ok) throw new Error(`the report was rejected: ${response.status}`);
 }

@@ -1,9 +1,9 @@
 import { withVercelCron } from "holdfast/cron/platforms";
 
 export const GET = withVercelCron("report", async () => {
-  const answer = await fetch(`${process.env.REPORTS_URL}`, { method: "POST", body: "the daily report" });
-  return Response.json({ sent: answer.ok }, { status: answer.ok ? 200 : 500 });
+  const response = await fetch(`${process.env.REPORTS_URL}`, { method: "POST", body: "the daily report" });
+  return Response.json({ sent: response.ok }, { status: response.ok ? 200 : 500 });
 });
 
-// Vercel Schedules send a POST, the older cron jobs a GET.
+// Vercel Schedules use POST, and the older Cron Jobs use GET.
 export const POST = GET;
