@@ -219,6 +219,12 @@ describe("the guide", { timeout: 120_000 }, () => {
     expect((await history()).missed).not.toContain(missed);
   });
 
+  it("its webhook rejects an ID that isn't a string, which different events would share as a key", async () => {
+    const { host } = await startWranglerDev(await createProject(filesOf("wrangler.jsonc", "src/index.ts")));
+    for (const body of ['{"id":{"value":1}}', '{"id":true}', '{"id":""}', "{}", "null"])
+      expect((await fetch(`http://${host}/webhook`, { method: "POST", body })).status, body).toBe(400);
+  });
+
   it("its test of that Worker passes in Node", async () => {
     const project = await createProject(filesOf("src/index.ts", "src/index.test.js"));
     const { stdout } = await execute(process.execPath, ["node_modules/vitest/vitest.mjs", "run"], project);
