@@ -16,6 +16,7 @@ export const SECRET = "a-secret-that-only-this-test-knows";
 export const EVENT = {
   type: "purchase",
   customer: "ann",
+  credits: 10,
   thread: "7",
   item: "book",
   url: `${PROVIDER}/work`,

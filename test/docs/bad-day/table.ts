@@ -57,6 +57,10 @@ export interface Row {
   readonly queuesRuns?: true;
   /** It refuses a call without an id. */
   readonly requiresId?: true;
+  /** Different events for the same customer or thread run one at a time. */
+  readonly serializesEvents?: true;
+  /** The maximum number of concurrent calls that its semaphore allows. */
+  readonly permits?: number;
   /** How late a duplicate may come. Default: almost a day. */
   readonly duplicateAfterMs?: number;
   /** The troubles that do not apply, and why. */
@@ -96,6 +100,7 @@ const runsUnlocked = { runsUnlocked: true } as const;
 const writesLast = { writesLast: true, data: { "funds:ada": "100", "crm:refresh-token": "first" } } as const;
 const timesOut = { timesOut: true } as const;
 const requiresId = { requiresId: true } as const;
+const serializesEvents = { serializesEvents: true } as const;
 const forThreeDays = { duplicateAfterMs: 3 * DAY_MS };
 const briefly = { duplicateAfterMs: 20_000 };
 const oneId = spare("another id", "It is written for one piece of work.");
@@ -210,7 +215,7 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "durable-object-worker > handleEvent": once(worker, workAt('console.log("handling'), noNamespace),
   "durable-object-get-locks": inTurn((app) => app.getLocks().request("42", work), noNamespace),
   "durable-object-once-in-both": once((app, { id }) => app.onceInBoth(app.newOnce, app.oldOnce, id, work), twoNamespaces, forThreeDays, noNamespace),
-  "first-warn-of-full-disk": once((app, { id }) => app.warnOfFullDisk(id), workAt("mails++"), neverRetries, skipsDuplicates, briefly),
+  "first-warn-of-full-disk": once((app, { id }) => app.warnOfFullDisk(id), workAt("emails++"), neverRetries, skipsDuplicates, briefly),
   "idempotency-ordering": once(post, workAt('console.log("ordering"'), neverRetries),
   "idempotency-execution-context": once(worker, neverRetries),
   "idempotency-locals": once(withEvent("POST"), neverRetries),
@@ -218,7 +223,7 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "idempotency-fastify": once(listening("/orders"), { start: 'await app.listen({ host: "127.0.0.1" });' }, workAt("return reply"), neverRetries),
   "idempotency-scoped-key": once(post),
   "leader": inTurn(candidate),
-  "limit-concurrency": sideBySide((app) => app.callPartner(EVENT.url)),
+  "limit-concurrency": sideBySide((app) => app.callPartner(EVENT.url), { permits: 5 }),
   "locks-pay": once((app, { id }) => app.pay(`new-${id}`), workAt("paid.add")),
   "locks-export-data": inTurn((app, caller) => app.exportData(caller.request()), inCallback),
   "locks-payments": inTurn(program),
@@ -250,11 +255,11 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "update-free-all": inTurn((app) => app.hold("1A", "ada"), workIn("(current) => {"), writesLast),
   "update-withdraw": inTurn((app) => app.withdraw("ada", 1), workIn("(funds) => {"), writesLast),
   "web-locks": inTurn(({ manager }) => manager.request("42", work)),
-  "webhook-is-signed": once(post, forThreeDays, requiresId),
+  "webhook-is-signed": once(post, forThreeDays, requiresId, serializesEvents),
   "webhook-check-signature": once(({ app }, caller) => caller.send(app, "/webhook"), inExpress),
   "webhook-answer-once": once((app, { id }) => app.answerOnce(id, askProvider), forThreeDays, requiresId),
-  "webhook-acknowledge-first > replyOnce": once((app, { event }) => app.replyOnce(event, askProvider), requiresId),
-  "webhook-acknowledge-first > answerFirst": once(answeredFirst),
+  "webhook-acknowledge-first > replyOnce": once((app, { event }) => app.replyOnce(event, askProvider), requiresId, serializesEvents),
+  "webhook-acknowledge-first > answerFirst": once(answeredFirst, serializesEvents),
   "without-the-lock": inTurn((app) => app.getPage("42", { get: async () => undefined, set: async () => {} }, work), runsUnlocked),
   "workflow-lock": inTurn(workflow),
 

@@ -102,6 +102,23 @@ export const TROUBLES = {
     if (!row.skipsDuplicates) expect(doneAtSuccess, "a success before the work is done").not.toContain(0);
   },
 
+  async "callers outnumber the permits"({ row: { permits = 0 }, provider, call }) {
+    const callers = Array.from({ length: 2 * permits + 1 }, (_, index) => new Caller(`caller-${index}`));
+    expect(await Promise.all(callers.map((caller) => call(caller)))).not.toContain(false);
+    expect(provider.done).toBe(callers.length);
+    expect(provider.mostAtOnce, "peak concurrency").toBe(permits);
+  },
+
+  async "two events arrive for one customer"({ provider, call }) {
+    // The IDs differ, so deduplication alone would let both run concurrently.
+    expect([...(await Promise.all([call(), call(new Caller("43"))])), provider.done]).toEqual([
+      true,
+      true,
+      2,
+    ]);
+    expect(provider.mostAtOnce, "peak concurrency").toBe(1);
+  },
+
   async "another id"({ row, provider, call }) {
     await call();
     if (row.isScheduled) await sleep(DAY_MS);
@@ -165,6 +182,8 @@ export const TROUBLES = {
 export function applies(trouble: string, row: Row, address: string): boolean {
   const contains = (text: string) => sourcesAt(address).some(({ code }) => code.includes(text));
   const conditions: Record<string, boolean> = {
+    "callers outnumber the permits": row.permits !== undefined,
+    "two events arrive for one customer": row.serializesEvents === true,
     "another id": row.runs === "once",
     "a late duplicate": row.runs === "once",
     "the id is missing": row.requiresId === true,
