@@ -10,7 +10,7 @@ import { serveApp } from "../app.ts";
 
 const GUIDE = "docs/guides/double-click.md";
 
-it("the guide's script for a fetch orders once for a double click, and again for a changed order", async () => {
+it("the guide's script for a fetch orders once for a double click, then hides the form until the page is reloaded", async () => {
   const [script] = blocksOf(
     "app",
     GUIDE,
@@ -42,7 +42,8 @@ it("the guide's script for a fetch orders once for a double click, and again for
   await page.getByRole("button").dblclick();
   await expect.poll(() => counts, { timeout: 15_000 }).toEqual({ requests: 2, answers: 2, orders: 1 });
   await page.getByText("Thank you for order 1.").waitFor();
-  await page.getByRole("textbox").fill("another book");
+  expect(await page.locator("form").isHidden()).toBe(true);
+  await page.reload();
   await page.getByRole("button").click();
   await page.getByText("Thank you for order 2.").waitFor();
 });

@@ -1,0 +1,76 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { idempotent } from "../../packages/sdk/http/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sourcesAt } from "./bad-day/sources.ts";
+import { modulesOf } from "./page-modules.ts";
+
+// The samples in the double-click guide. http/forms/fetch-recipe.test.ts also runs the script in a browser.
+
+const { write } = modulesOf([]);
+const codeOf = (id: string) => sourcesAt(id)[0]?.code ?? "";
+
+/** Runs the guide's script on a mock page. */
+function openPage() {
+  const state = { orders: 0, item: "book", losesResponses: false };
+  const POST = idempotent(async (_: Request) => Response.json({ order: ++state.orders }), {
+    store: memoryStore(),
+    scope: () => "guests",
+  });
+  const listeners = new Map<string, (event: object) => unknown>();
+  const form = { hidden: false, addEventListener: listeners.set.bind(listeners) };
+  const output = { textContent: "" };
+  const globals = {
+    document: { querySelector: (selector: string) => (selector === "form" ? form : output) },
+    console: { error() {} },
+    FormData: class extends URLSearchParams {
+      constructor() {
+        super({ item: state.item });
+      }
+    },
+    async fetch(path: string, init: RequestInit) {
+      const response = await POST(new Request(`https://shop.test${path}`, init));
+      if (state.losesResponses) throw new TypeError("fetch failed");
+      return response;
+    },
+  };
+  new Function(...Object.keys(globals), codeOf("double-click-add-event-listener"))(...Object.values(globals));
+  const fire = async (type: string) => listeners.get(type)?.({ preventDefault() {} });
+  return { state, form, output, fire };
+}
+
+it("hides the form only after the order is confirmed, so a second purchase can't reuse its key", async () => {
+  const { state, form, output, fire } = openPage();
+  state.losesResponses = true;
+  await fire("submit");
+  expect(form.hidden).toBe(false);
+  state.losesResponses = false;
+  await fire("submit");
+  expect([state.orders, output.textContent, form.hidden]).toEqual([1, "Thank you for order 1.", true]);
+});
+
+it("uses a new key for an edited order", async () => {
+  const { state, output, fire } = openPage();
+  state.losesResponses = true;
+  await fire("submit");
+  Object.assign(state, { losesResponses: false, item: "another book" });
+  await fire("input");
+  await fire("submit");
+  expect(output.textContent).toBe("Thank you for order 2.");
+});
+
+onEveryEngine("the Server Action", (f) => {
+  it("rejects a file as the key, because all files would map to the same key", async () => {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    const log = vi.spyOn(console, "log").mockImplementation(() => {});
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      log.mockRestore();
+    });
+    const { buy } = await import(write(`${crypto.randomUUID()}.ts`, codeOf("double-click-create-once")));
+    const form = new FormData();
+    form.set("key", new File([], "key.txt"));
+    await expect(buy(form)).rejects.toThrow("no key");
+  });
+});
