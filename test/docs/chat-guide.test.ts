@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { json } from "node:stream/consumers";
 import { getRequestListener } from "@hono/node-server";
-import type { UIMessage } from "ai";
+import { jsonSchema, simulateReadableStream, type UIMessage } from "ai";
+import { MockLanguageModelV4 } from "ai/test";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { bundleApp } from "../support/bundle.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
@@ -178,6 +179,42 @@ onRealEngine("the chat guide", (f) => {
       await (await chat.send("two")).finish();
       expect(chat.saved()).toEqual(["two", "Hello there"]);
     });
+
+    // AI SDK 5 and 6 don't react to an abort while a tool is running. Withholding the signal makes 7 do the same.
+    if (start === inNode)
+      it.each(["reacts to", "misses"])(
+        "frees the thread on a stop during a tool call if the SDK %s the abort",
+        async (sdk) => {
+          const printed = readFileSync(path("chat.ts"), "utf8");
+          expect(printed).toContain("abortSignal: run.signal");
+          const source = sdk === "misses" ? printed.replace(/abortSignal: run\.signal,?/, "") : printed;
+          const [chat, guide] = [openChat(), await import(write(`chat-${crypto.randomUUID()}.ts`, source))];
+          const call = { type: "tool-call", toolCallId: "call", toolName: "weather", input: "{}" };
+          const usage = { inputTokens: {}, outputTokens: {} };
+          const chunks = [
+            call,
+            { type: "finish", finishReason: { unified: "tool-calls" }, usage },
+          ] as never[];
+          const model = new MockLanguageModelV4({
+            doStream: async () => ({ stream: simulateReadableStream({ chunks }) }),
+          });
+          const execute = vi.fn(() => new Promise(() => {}));
+          const tools = { weather: { inputSchema: jsonSchema({ type: "object" }), execute } };
+          const thread = {
+            id: chat.id,
+            load: async () => [],
+            save: async (messages: UIMessage[]) => Object.assign(chat.thread, { messages }),
+          };
+          const message = { id: "one", role: "user", parts: [{ type: "text", text: "one" }] };
+          const ended = (await guide.answer(thread, message, model, tools)).text();
+          await vi.waitFor(() => expect(execute).toHaveBeenCalled(), PATIENCE);
+          await chat.post();
+          await chat.becomesFree();
+          expect(await ended).toContain('"type":"abort"');
+          expect(chat.thread.messages.at(-1)?.parts.at(-1)).toMatchObject({ type: "tool-weather" });
+          await (await chat.send("two")).finish();
+        },
+      );
 
     // A Worker is not told of its shutdown.
     if (start === inNode)

@@ -12,7 +12,7 @@ const GUIDES = [
   "queue-consumer",
   "without-the-lock",
   "leader",
-  "debounce",
+  "sharing",
   "limit-concurrency",
   "update",
 ];

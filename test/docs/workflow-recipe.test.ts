@@ -29,12 +29,14 @@ const step = {
 
 onEveryEngine("a Workflow", (f) => {
   let loads = 0;
+  let subrequests = 0;
   /** Returns the importer's answers, which are `statuses` and then 200. */
   async function runImport(instanceId: string, statuses: number[] = [], steps = step): Promise<number[]> {
     const env = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
     vi.doMock("cloudflare:workers", () => ({ env, waitUntil() {}, WorkflowEntrypoint: class {} }));
     const [answers, toDatabase] = [[] as number[], fetch];
     vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
+      subrequests++;
       if (url !== IMPORT_URL) return toDatabase(url, init);
       const status = statuses[answers.length] ?? 200;
       answers.push(status);
@@ -52,6 +54,14 @@ onEveryEngine("a Workflow", (f) => {
   it("outlasts the lease of one that died", async () => {
     await f.client().locks.acquire("import", { ttlMs: 600_000 });
     expect(await runImport("after-a-dead-one")).toEqual([200]);
+  });
+
+  it("fits in the free plan's 50 subrequests after waiting almost an hour and retrying the import", async () => {
+    await f.client().locks.acquire("import", { ttlMs: 59 * 60_000 });
+    subrequests = 0;
+    const failures = Array(5).fill(500);
+    expect(await runImport("free-plan", failures)).toEqual([...failures, 200]);
+    expect(subrequests).toBeLessThanOrEqual(50);
   });
 
   it.each(["run-7", "0 * * * *-1795256582000"])("may have the id %s", async (id) => {

@@ -74,7 +74,7 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
     const [port] = await once(child.stdout, "data");
     return {
       report: () => fetch(`http://127.0.0.1:${Number(String(port))}/report`),
-      async ship(order: string, signal: AbortSignal | null = null) {
+      async ship(order: string, signal: AbortSignal | null = null, body: object = { order }) {
         const response = await fetch(`http://127.0.0.1:${Number(String(port))}/shipments`, {
           method: "POST",
           signal,
@@ -83,7 +83,7 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
             "content-type": "application/json",
             "idempotency-key": order,
           },
-          body: JSON.stringify({ order }),
+          body: JSON.stringify(body),
         });
         return { status: response.status, body: await response.json() };
       },
@@ -93,6 +93,17 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
       },
     };
   }
+
+  it("rejects an invalid order instead of using it as a key", async () => {
+    const provider = await startProvider();
+    const [tokenKey, cartKey] = [f.name(), f.name()];
+    await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);
+    const server = await startServer(provider.url, tokenKey, cartKey, "0");
+    for (const body of [{}, { order: { id: 1 } }, { order: "" }])
+      expect((await server.ship(crypto.randomUUID(), null, body)).status).toBe(400);
+    expect(provider.state.booked).toEqual([]);
+    await server.stop();
+  });
 
   it("lets a route that uses no lock finish its response", async () => {
     const [tokenKey, cartKey] = [f.name(), f.name()];
