@@ -24,6 +24,8 @@ onRealEngine("mistakes of beginners", (f) => {
     "a superfluous path": () => take({ url: `${f.gateway.url}/redis/1234` }),
     "a token in quotes": () => take({ token: `"${TOKEN}"` }),
     "a token of another database": () => take({ token: "of-another-database" }),
+    "a Worker in the same zone": () =>
+      take({ fetch: async () => new Response("error code: 1042", { status: 404 }) }),
     "a runtime without fetch": async () => {
       vi.stubGlobal("fetch", undefined);
       await take({}).finally(() => vi.unstubAllGlobals());

@@ -6,7 +6,7 @@ import { type AcquireOptions, createLocks, type Locks } from "../../packages/sdk
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { type Network, OUTAGES, outcomeOf, slowStore } from "./slow-store.ts";
 
-// "Trying again" in docs/guarantees.md, sentence by sentence.
+// "Retries and timeouts" in docs/guarantees.md, sentence by sentence.
 
 const TTL_MS = 30_000;
 const RUNS = { seed: 1, numRuns: 50 };

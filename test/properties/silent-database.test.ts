@@ -7,7 +7,7 @@ import { isFirst } from "../../packages/sdk/first/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
-// The table of "On a silent database" in docs/guarantees.md, row by row. The figures are read from the page.
+// Checks each row of "Timeouts when the database is down" in docs/guarantees.md against the figures on the page.
 
 const page = readFileSync(new URL("../../docs/guarantees.md", import.meta.url), "utf8");
 /** A row is known by the code and the figures of its first cell. */
