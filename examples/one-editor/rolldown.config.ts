@@ -4,7 +4,7 @@ export default defineConfig({
   input: "page/main.tsx",
   platform: "browser",
   transform: { define: { "process.env.NODE_ENV": '"production"' } },
-  // "use client" means something only to frameworks with server components.
+  // "use client" only matters to frameworks with server components.
   checks: { moduleLevelDirective: false },
   output: { file: "dist/main.js", minify: true },
 });

@@ -144,25 +144,25 @@ const refusal: Scenario["once"] = ({ post }, _name, { name }) =>
 const rateLimit = { requests: 1_000_000, windowMs: 3_600_000 };
 
 const SCENARIOS: readonly Scenario[] = [
-  { what: "a free lock: acquire and release", options: UNRECORDED, once: pair },
+  { what: "Acquire and release a free lock", options: UNRECORDED, once: pair },
   { what: "… with history", options: {}, once: pair },
-  { what: "… with an API key, remembered", options: UNRECORDED, key: {}, once: pair },
+  { what: "… with a cached API key", options: UNRECORDED, key: {}, once: pair },
   {
-    what: "… with an API key, looked up each time",
+    what: "… with an uncached API key",
     options: { ...UNRECORDED, keyCacheMs: 0 },
     key: {},
     once: pair,
   },
   {
-    what: "… with an API key, remembered, and its rate limit",
+    what: "… with a cached, rate-limited API key",
     options: UNRECORDED,
     key: { rateLimit },
     once: pair,
   },
-  { what: "extend", options: {}, once: extension },
-  { what: "asked in vain (409 held, waitMs 0)", options: {}, once: refusal },
+  { what: "Extend", options: {}, once: extension },
+  { what: "Failed acquire (409 held, waitMs 0)", options: {}, once: refusal },
   {
-    what: "handed over: two acquires, one of which waits, and two releases",
+    what: "Handoff: two acquires (one waits) and two releases",
     options: UNRECORDED,
     once: handOver,
   },
@@ -177,7 +177,7 @@ function costTable(costs: readonly Cost[]): string {
     billed.toLocaleString("en"),
     `$${upstashPrice(billed).toFixed(3)}`,
   ]);
-  return markdownTable(["1,000 times", "requests", "billed commands", "Upstash"], rows);
+  return markdownTable(["Per 1,000 operations", "Database requests", "Billed commands", "Upstash"], rows);
 }
 
 function monthTable(months: readonly Month[]): string {
@@ -187,7 +187,10 @@ function monthTable(months: readonly Month[]): string {
     billed.toLocaleString("en"),
     `$${upstashPrice(billed).toFixed(2)}`,
   ]);
-  return markdownTable(["30 days", "most requests at once", "billed commands", "Upstash"], rows);
+  return markdownTable(
+    ["Per 30 days", "Most database requests per call", "Billed commands", "Upstash"],
+    rows,
+  );
 }
 
 if (process.argv[1] === import.meta.filename)

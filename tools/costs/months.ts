@@ -33,13 +33,13 @@ const SCENARIOS: readonly Scenario[] = [
   { what: "alerts on, 10 jobs", otherKeys: 0, jobs: 10, ...alerting },
   { what: "alerts on, 10 jobs, 200,000 other keys", otherKeys: 200_000, jobs: 10, ...alerting },
   {
-    what: "a tab left open, 10 locks, 10 jobs, 200,000 other keys",
+    what: "an open dashboard tab, 10 locks, 10 jobs, 200,000 other keys",
     ...beside,
     paths: ["/v1/locks?sort=name&limit=50", "/v1/stuck"],
     pauseMs: (elapsedMs) => slowDown(10_000, elapsedMs),
   },
   {
-    what: "`/metrics` once a minute, the same data",
+    what: "`/metrics` once a minute, with the same data",
     ...beside,
     paths: ["/metrics"],
     pauseMs: () => MINUTE_MS,

@@ -21,7 +21,7 @@ function App() {
     );
 
   const signOut = () => {
-    // Without a network the leases cannot be released. They expire instead.
+    // If the page is offline, the leases can't be released and expire instead.
     session.client.close().catch(() => {});
     setSession(undefined);
   };

@@ -7,7 +7,7 @@ export interface DocumentInfo {
   readonly title: string;
 }
 
-/** All that the page does in the name of one user. The header `x-demo-user` stands in for your session's cookie. */
+/** Everything the page does on behalf of one user. The `x-demo-user` header stands in for a session cookie. */
 export function signIn(user: string) {
   async function request(method: string, path: string, json?: object): Promise<Response> {
     const headers = { "x-demo-user": user };
@@ -28,7 +28,7 @@ export function signIn(user: string) {
     client,
     listDocuments: async (): Promise<DocumentInfo[]> => (await request("GET", "/api/documents")).json(),
     readText: async (id: string) => contentOf(await request("GET", `/api/documents/${id}`)),
-    /** Reads the text for editing. From then on the server refuses the saves of earlier editors. */
+    /** Loads the text for editing. After this, the server rejects saves from earlier editors. */
     openText: async (id: string, fence: number) =>
       contentOf(await request("POST", `/api/documents/${id}/open`, { fence })),
     saveText: (id: string, save: { text: string; version: number; fence: number }) =>
@@ -36,7 +36,7 @@ export function signIn(user: string) {
   };
 }
 
-/** Each browser has its own words for this, such as "Failed to fetch". */
+/** Replaces browser-specific network errors, such as "Failed to fetch". */
 function throwUnavailable(cause: unknown): never {
   throw Object.assign(new Error("The server cannot be reached.", { cause }), { code: "unavailable" });
 }

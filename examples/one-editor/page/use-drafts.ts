@@ -1,15 +1,15 @@
 import { useEffect, useState } from "react";
 
-/** What the user has typed and not saved. */
+/** The user's unsaved changes. */
 export interface Draft {
   readonly text: string;
-  /** The saved text that the user began with. */
+  /** The saved text that the user started from. */
   readonly base: string;
 }
 
 export type Drafts = ReturnType<typeof useDrafts>;
 
-/** The drafts of all documents. Call it above the editor, so that a draft outlives its editor and its lease. */
+/** Holds every document's draft. Call it above the editor so that drafts outlive the editor and its lease. */
 export function useDrafts() {
   const [drafts, setDrafts] = useState<Record<string, Draft | undefined>>({});
   const isEmpty = !Object.values(drafts).some(Boolean);

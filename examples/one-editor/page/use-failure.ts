@@ -7,8 +7,8 @@ interface EditorState {
 }
 
 /**
- * What to say about the user's last action, if it has failed. That stays until the next action, the draft's end, or the
- * user's next turn to edit.
+ * The error message for the user's last action, if it failed. It's cleared on the next action, when the draft is
+ * saved or discarded, or when the user next gets the lock.
  */
 export function useFailure({ isConnected, hasDraft, hasLock }: EditorState) {
   const [failed, setFailed] = useState<{ readonly action: string; readonly error: Error }>();
@@ -21,7 +21,7 @@ export function useFailure({ isConnected, hasDraft, hasLock }: EditorState) {
     if (hasLock) setFailed(undefined);
   }, [hasLock]);
 
-  /** The returned function resolves with whether the action has succeeded. */
+  /** The returned function resolves to true if the action succeeded. */
   const showingFailure = (action: string, act: () => Promise<void>) => async () => {
     setFailed(undefined);
     try {
@@ -36,9 +36,9 @@ export function useFailure({ isConnected, hasDraft, hasLock }: EditorState) {
   return { failure, showingFailure };
 }
 
-/** Once the connection is back, the outage is no longer news. The action has still not been done. */
+/** After reconnecting, stop mentioning the outage but still report that the action failed. */
 const explain = (error: Error, isConnected: boolean) =>
   isConnected && isOutage(error) ? "Try again." : error.message;
 
-/** The errors of Holdfast and of the session's own requests both have this code. */
+/** Holdfast and the session's own requests both use this error code. */
 const isOutage = (error: Error) => "code" in error && error.code === "unavailable";

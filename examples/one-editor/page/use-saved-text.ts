@@ -3,24 +3,24 @@ import type { Session } from "./session.ts";
 
 interface SavedText {
   readonly text: string;
-  /** How often the document has been saved. */
+  /** The number of times the document has been saved. */
   readonly version: number;
-  /** The fencing token with which the document was opened for editing. */
+  /** The fencing token used to open the document for editing. */
   readonly fence: number | undefined;
-  /** False after a failed request, since the server may have another text by now. */
+  /** False after a failed request, because the text on the server might have changed. */
   readonly isCurrent: boolean;
 }
 
 const POLL_MS = 2000;
 
-/** Follows the text on the server. With a fencing token, it first opens the document for editing. */
+/** Polls the server for the saved text. Given a fencing token, it first opens the document for editing. */
 export function useSavedText(session: Session, id: string, fence: number | undefined) {
   const [saved, setSaved] = useState<SavedText>();
   const [isSaving, setIsSaving] = useState(false);
   const mustOpen = fence !== undefined && fence !== saved?.fence;
 
   useEffect(() => {
-    // A read that overlaps a save could bring back the older text.
+    // A read that overlaps a save could restore older text.
     if (isSaving) return;
     let isWanted = true;
     async function poll() {

@@ -2,7 +2,7 @@ import type { Session } from "./session.ts";
 import type { Drafts } from "./use-drafts.ts";
 import { useSavedText } from "./use-saved-text.ts";
 
-/** The text of an editor: the user's draft, or else the saved text. Only a save or the user ends a draft. */
+/** The editor's text: the draft if there is one, or the saved text. A draft lasts until saved or discarded. */
 export function useText(session: Session, drafts: Drafts, id: string, fence: number | undefined) {
   const { saved, isOpen, isSaving, write } = useSavedText(session, id, fence);
   const draft = drafts.get(id);
@@ -12,7 +12,7 @@ export function useText(session: Session, drafts: Drafts, id: string, fence: num
   return {
     value: draft?.text ?? saved?.text ?? "",
     label: draft ? "Not saved" : saved?.isCurrent ? "Saved" : "Checking for changes…",
-    /** The saved text, if it has changed since the draft began. */
+    /** The saved text, if it changed after the draft was started. */
     conflictingText: hasConflict ? saved.text : undefined,
     hasDraft: draft !== undefined,
     isEditable: isOpen,
@@ -26,7 +26,7 @@ export function useText(session: Session, drafts: Drafts, id: string, fence: num
       if (!canSave) return;
       const sent = draft.text;
       await write(sent);
-      // The user may have typed more while the request was on its way.
+      // The user may have typed more while the request was in flight.
       drafts.update(id, (latest) => (latest && latest.text !== sent ? { ...latest, base: sent } : undefined));
     },
   };

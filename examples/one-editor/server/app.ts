@@ -8,7 +8,7 @@ export const app = new Hono<{ Variables: { user: string } }>();
 
 app.route("/locks", service);
 
-// Stands in for your session. Here a tab simply says who it is, so that you can be two users in one browser.
+// Replace this with real authentication. It trusts a header so that you can be two users in one browser.
 app.use("/api/*", async (c, next) => {
   const user = c.req.header("x-demo-user");
   if (!user) return c.text("Sign in first.", 401);

@@ -1,23 +1,23 @@
 export interface StoredDocument {
   readonly id: string;
   readonly title: string;
-  /** The only user who may see it. Without one, everybody may. */
+  /** The only user who can see the document. If unset, everyone can. */
   readonly owner?: string;
   text: string;
-  /** How often it has been saved. */
+  /** The number of times the document has been saved. */
   version: number;
-  /** The fencing token of the latest editor. */
+  /** The latest editor's fencing token. */
   fence: number;
 }
 
 interface Save {
   readonly text: string;
-  /** The version that it replaces. */
+  /** The version that this save replaces. */
   readonly version: number;
   readonly fence: number;
 }
 
-/** Stands in for your database. */
+/** Replace this with your database. */
 const documents = [
   sample("Release notes", "This release makes the search faster, and adds a dark theme."),
   sample("Roadmap", "First quarter: comments.\nSecond quarter: offline reading."),
@@ -34,7 +34,7 @@ function sample(title: string, text: string): StoredDocument {
   return { id: title.toLowerCase().replaceAll(" ", "-"), title, text, version: 0, fence: 0 };
 }
 
-/** The documents that this user may read and edit. */
+/** The documents that this user can read and edit. */
 export function documentsOf(user: string): StoredDocument[] {
   return documents.filter(({ owner }) => owner === undefined || owner === user);
 }

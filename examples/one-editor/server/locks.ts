@@ -20,7 +20,7 @@ export const service = lockService({
       audience: "locks",
       algorithms: ["HS256"],
       secret: LOCK_TOKEN_SECRET,
-      // The most that a token may do.
+      // The maximum permissions for a token.
       scopes: ["locks:acquire", "locks:read", "locks:take-over"],
       prefixes: ["document:"],
       maxTtlMs: 60_000,
@@ -28,7 +28,7 @@ export const service = lockService({
   ],
 });
 
-/** The token with which the pages of a user call the lock service. */
+/** Signs the token that a user's pages send to the lock service. */
 export function signLockToken(user: string, documentIds: string[]): Promise<string> {
   return new SignJWT({
     scope: "locks:acquire locks:read locks:take-over",
@@ -43,7 +43,7 @@ export function signLockToken(user: string, documentIds: string[]): Promise<stri
     .sign(new TextEncoder().encode(LOCK_TOKEN_SECRET));
 }
 
-/** The server's own client. It calls the service in this process, so the host of its URL does not matter. */
+/** The server's own client. It calls the service in-process, so the URL's host doesn't matter. */
 export const locks = createClient({
   url: "http://localhost",
   token: LOCK_OPERATOR_KEY,

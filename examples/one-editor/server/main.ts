@@ -5,7 +5,7 @@ import { startGateway } from "holdfast/gateway";
 
 const { env } = process;
 
-// Without settings, the example runs on a database and on secrets that last until it is stopped.
+// By default, the example uses a temporary database and secrets that last until it stops.
 env.LOCK_OPERATOR_KEY ??= randomBytes(32).toString("base64");
 env.LOCK_TOKEN_SECRET ??= randomBytes(32).toString("base64");
 if (!env.UPSTASH_REDIS_REST_URL) {
@@ -16,14 +16,14 @@ if (!env.UPSTASH_REDIS_REST_URL) {
     process.once(signal, () => gateway.close().finally(() => process.exit()));
 }
 
-// It reads the settings when it is imported.
+// Import the app last, because it reads the environment variables on load.
 const { app } = await import("./app.ts");
 const folder = `${import.meta.dirname}/..`;
 app.get("/", serveStatic({ root: folder, path: "page/index.html" }));
 app.get("/style.css", serveStatic({ root: folder, path: "page/style.css" }));
 app.get("/main.js", serveStatic({ root: folder, path: "dist/main.js" }));
 
-// Only for this machine, since anybody can claim to be any user.
+// Listen only on this machine, because anyone can claim to be any user.
 serve({ fetch: app.fetch, hostname: "127.0.0.1", port: Number(env.PORT ?? 3000) }, ({ port }) => {
   console.log("Open these two pages side by side, and choose the same document in both:");
   for (const user of ["Ann", "Bob"]) console.log(`  http://127.0.0.1:${port}/?user=${user}`);
