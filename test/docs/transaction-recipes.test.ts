@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { blocksOf } from "./markdown.ts";
 import { modulesOf } from "./page-modules.ts";
@@ -8,17 +8,29 @@ import { modulesOf } from "./page-modules.ts";
 
 const { write } = modulesOf([]);
 
-/** The snippet of a guide that defines this function, as a module that exports it. */
-function moduleWith(guide: string, name: string): string {
+function blocksIn(guide: string) {
   const page = `docs/guides/${guide}.md`;
-  const snippets = blocksOf("test", page, readFileSync(new URL(`../../${page}`, import.meta.url), "utf8"));
-  const snippet = snippets.find(({ code }) => code.includes(`function ${name}(`));
-  if (!snippet) throw new Error(`${page} has no function ${name}`);
-  return write(`${name}.ts`, `${snippet.code}\nexport { ${name} };\n`);
+  const text = readFileSync(new URL(`../../${page}`, import.meta.url), "utf8");
+  return [...blocksOf("test", page, text), ...blocksOf("app", page, text)];
 }
 
-onEveryEngine("the guides' transfer and withdrawal", (f) => {
-  it("do not overdraw an account together", async () => {
+/** The snippet of a guide that defines this function, as a module that exports it. */
+function moduleWith(guide: string, name: string): string {
+  const snippet = blocksIn(guide).find(({ code }) => code.includes(`function ${name}(`));
+  if (!snippet) throw new Error(`${guide}.md has no function ${name}`);
+  const isExported = snippet.code.includes(`export async function ${name}(`);
+  return write(`${name}.ts`, isExported ? snippet.code : `${snippet.code}\nexport { ${name} };\n`);
+}
+
+describe("the unit test in the transactions guide", async () => {
+  moduleWith("transactions", "credit");
+  const unitTest = blocksIn("transactions").find(({ note }) => note.endsWith("credit.test.ts"));
+  // Renamed so that a concurrent run doesn't collect it as a test file.
+  await import(write("credit-test.ts", unitTest?.code ?? ""));
+});
+
+onEveryEngine("the guides' updates and transactions", (f) => {
+  async function load(guide: string, name: string) {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
     const log = vi.spyOn(console, "log").mockImplementation(() => {});
@@ -26,12 +38,60 @@ onEveryEngine("the guides' transfer and withdrawal", (f) => {
       vi.unstubAllEnvs();
       log.mockRestore();
     });
-    const { transfer } = await import(`${moduleWith("transactions", "transfer")}?${f.name()}`);
-    const { withdraw } = await import(`${moduleWith("update", "withdraw")}?${f.name()}`);
+    return (await import(`${moduleWith(guide, name)}?${f.name()}`))[name];
+  }
+
+  it("do not overdraw an account together", async () => {
+    const transfer = await load("transactions", "transfer");
+    const withdraw = await load("update", "withdraw");
     for (let round = 0; round < 5; round++) {
       await f.gateway.command("SET", "funds:ada", 100);
       const results = await Promise.all([withdraw("ada", 70), transfer("ada", "bob", 70)]);
       expect([results.sort(), await f.gateway.command("GET", "funds:ada")]).toEqual([[false, true], "30"]);
     }
+  });
+
+  it.each([19.5, -10, 0, Number.NaN])("reject the amount %d", async (cents) => {
+    const transfer = await load("transactions", "transfer");
+    const credit = await load("transactions", "credit");
+    const withdraw = await load("update", "withdraw");
+    await f.gateway.command("MSET", "funds:ada", 100, "funds:bob", 100);
+    await expect(withdraw("ada", cents)).rejects.toThrow("positive integer");
+    await expect(transfer("ada", "bob", cents)).rejects.toThrow("positive integer");
+    await expect(credit("ada", f.name(), cents)).rejects.toThrow("positive integer");
+    expect(await f.gateway.command("MGET", "funds:ada", "funds:bob")).toEqual(["100", "100"]);
+  });
+
+  it.each([
+    ["update", "addToCart", [undefined, "book"]],
+    ["update", "mayExport", [undefined]],
+    ["update", "free", [undefined, "ada"]],
+    ["update", "freeAll", [undefined]],
+    ["update", "withdraw", [undefined, 1]],
+    ["transactions", "transfer", ["ada", undefined, 1]],
+    ["transactions", "credit", ["ada", undefined, 1]],
+    ["transactions", "mayTry", [undefined]],
+    ["stores", "sell", [undefined]],
+    ["migrating/own-lock", "welcome", [undefined]],
+  ])("reject a missing ID: %s, %s", async (guide, name, args) => {
+    await expect((await load(guide, name))(...args)).rejects.toThrow("required");
+  });
+
+  it("never credit a payment twice, wherever the database stops the script", async () => {
+    const credit = await load("transactions", "credit");
+    const outcomes = new Set<string>();
+    for (let afterCalls = 0; afterCalls < 30; afterCalls++) {
+      const [user, payment] = [f.name(), f.name()];
+      const when = (request: unknown) => JSON.stringify(request).includes("started");
+      f.gateway.faults.inject({ action: "stop-script", afterCalls, when });
+      await credit(user, payment, 10).catch(() => {});
+      f.gateway.faults.clear();
+      const retry = await credit(user, payment, 10).catch(({ message }: Error) => message);
+      const isInterrupted = String(retry).includes("interrupted");
+      outcomes.add(
+        `${isInterrupted ? "interrupted" : "done"}: ${await f.gateway.command("GET", `funds:${user}`)}`,
+      );
+    }
+    expect([...outcomes].sort()).toEqual(["done: 10", "interrupted: 10", "interrupted: null"]);
   });
 });

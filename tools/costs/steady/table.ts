@@ -32,32 +32,29 @@ export async function measurePrices() {
 export function priceTable(prices: Prices): string {
   const { first, once, request, eachMinute } = prices;
   return markdownTable(
-    ["", "requests", "billed commands", "the free tier covers", "price"],
+    ["", "Requests", "Billed commands", "Free tier covers", "Price"],
     [
       callRow("`isFirst`", first.fresh),
       callRow("`isFirst`, a duplicate", first.repeated),
-      callRow("A free lock, taken and released", prices.lock.fresh),
-      callRow("A renewal", prices.renewal),
+      callRow("Uncontended acquire and release", prices.lock.fresh),
+      callRow("Lease renewal", prices.renewal),
       callRow("`update`", prices.update.fresh),
-      callRow("A transaction with one read and one write", prices.transaction.fresh),
+      callRow("Transaction (one read, one write)", prices.transaction.fresh),
       callRow("`once`", once.fresh),
       callRow("`once`, a duplicate", once.repeated),
       callRow("`idempotent`", request.fresh),
       callRow("`idempotent`, a duplicate", request.repeated),
-      callRow("A run of a job", eachMinute.run),
-      callRow("A duplicate after that run", eachMinute.duplicate),
-      callRow(
-        "A duplicate during that run",
-        scaled(difference(prices.threeServers, prices.oneServer), 1 / 2),
-      ),
-      monthRow("`isFirst` each minute", first.fresh, MINUTE_MS),
-      monthRow("a job each minute", eachMinute.run, MINUTE_MS),
-      monthRow("a job every five minutes", prices.eachFiveMinutes.run, 5 * MINUTE_MS),
-      monthRow("that job on three servers", prices.threeServers, 5 * MINUTE_MS),
-      monthRow("that job with two-minute runs", prices.longWork, 5 * MINUTE_MS),
-      monthRow("a job each hour", prices.eachHour.run, HOUR_MS),
-      monthRow("a leader", prices.leader, HOUR_MS),
-      monthRow("an editor that is never closed", prices.editor, HOUR_MS),
+      callRow("Cron job run", eachMinute.run),
+      callRow("Duplicate after the run", eachMinute.duplicate),
+      callRow("Duplicate during the run", scaled(difference(prices.threeServers, prices.oneServer), 1 / 2)),
+      monthRow("`isFirst` every minute", first.fresh, MINUTE_MS),
+      monthRow("Job every minute", eachMinute.run, MINUTE_MS),
+      monthRow("Job every five minutes", prices.eachFiveMinutes.run, 5 * MINUTE_MS),
+      monthRow("Same job on three servers", prices.threeServers, 5 * MINUTE_MS),
+      monthRow("Same job with two-minute runs", prices.longWork, 5 * MINUTE_MS),
+      monthRow("Hourly job", prices.eachHour.run, HOUR_MS),
+      monthRow("Leader election", prices.leader, HOUR_MS),
+      monthRow("Editor tab left open", prices.editor, HOUR_MS),
     ],
   );
 }
@@ -65,7 +62,7 @@ export function priceTable(prices: Prices): string {
 function callRow(what: string, usage: Usage): string[] {
   const [requests, commands] = [Math.round(usage.requests), Math.round(usage.commands)];
   const covered = `${(Math.floor(FREE_COMMANDS / commands / 1000) * 1000).toLocaleString("en")} calls`;
-  const price = `$${upstashPrice(commands * 1_000_000).toFixed(0)} a million`;
+  const price = `$${upstashPrice(commands * 1_000_000).toFixed(0)} per million`;
   return [what, String(requests), String(commands), covered, price];
 }
 
@@ -73,9 +70,9 @@ function callRow(what: string, usage: Usage): string[] {
 function monthRow(what: string, usage: Usage, everyMs: number): string[] {
   const { requests, commands } = scaled(usage, MONTH_MS / everyMs);
   const days = Math.floor(((FREE_COMMANDS / commands) * MONTH_MS) / DAY_MS);
-  const covered = commands <= FREE_COMMANDS ? "the month" : `**${days} days**`;
-  const price = `$${upstashPrice(Number(commands.toPrecision(2))).toFixed(2)} a month`;
-  return [`A month of ${what}`, rounded(requests), rounded(commands), covered, price];
+  const covered = commands <= FREE_COMMANDS ? "full month" : `**${days} days**`;
+  const price = `$${upstashPrice(Number(commands.toPrecision(2))).toFixed(2)} per month`;
+  return [what, rounded(requests), rounded(commands), covered, price];
 }
 
 /** The fewest whole minutes between two runs with which a job stays within the free tier. */
