@@ -3,48 +3,58 @@ import { createLocks, LockTimeoutError } from "holdfast";
 const { PAYMENTS_URL, PORT = 3000 } = Bun.env;
 const locks = createLocks();
 
+// A payment keeps running after its client disconnects, but closing the server only waits for open connections.
+const running = new Set<Promise<unknown>>();
+function track<T>(work: Promise<T>): Promise<T> {
+  running.add(work);
+  return work.finally(() => running.delete(work));
+}
+
 const server = Bun.serve({
   port: Number(PORT),
   hostname: "127.0.0.1",
-  // Bun closes a silent connection after 10 s by default. A wait and its work may take longer.
+  // By default, Bun closes idle connections after 10 s. Waiting for the lock and paying can take longer.
   idleTimeout: 60,
   routes: {
     "/invoices/:id/pay": {
       POST: async (request) => {
         const { id } = request.params;
+        // Reject IDs like `42?x`, which would pay invoice 42 under a different lock name.
+        if (!/^[\w-]{1,64}$/.test(id)) return Response.json({ status: "invalid ID" }, { status: 400 });
         try {
-          const status = await locks.request(
-            `invoice:${id}`,
-            { waitMs: 5000, signal: request.signal },
-            ({ signal }) => pay(id, signal),
+          const status = await track(
+            locks.request(`invoice:${id}`, { waitMs: 5000, signal: request.signal }, ({ signal }) =>
+              pay(id, signal),
+            ),
           );
           return Response.json({ status });
         } catch (error) {
           if (!(error instanceof LockTimeoutError)) throw error;
           const headers = { "retry-after": "2" };
-          return Response.json({ status: "another request is paying it" }, { status: 409, headers });
+          return Response.json({ status: "payment in progress" }, { status: 409, headers });
         }
       },
     },
   },
 });
 
-/** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
+/** Runs under the lock. `signal` aborts if the lock is lost, because another request may then start paying. */
 async function pay(id: string, signal: AbortSignal): Promise<string> {
   const invoice = `${PAYMENTS_URL}/invoices/${id}`;
   const state = await fetch(invoice, { signal });
-  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
-  if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);
+  if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }
 
 process.once("SIGTERM", async () => {
   const until = AbortSignal.timeout(25_000);
-  // Closing the locks aborts running payments, so open requests get nearly all of the time.
-  await Promise.race([server.stop(), Bun.sleep(24_000)]);
+  // `locks.close` aborts running payments, so give them most of the grace period first.
+  const drained = server.stop().then(() => Promise.allSettled(running));
+  await Promise.race([drained, Bun.sleep(24_000)]);
   await locks.close({ until }).catch(console.error);
   process.exit();
 });

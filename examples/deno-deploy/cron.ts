@@ -6,14 +6,14 @@ const cron = createCron({ host: "deno" });
 
 const schedule = "* * * * *";
 
-// Deno Deploy fires once for all regions, but also for each branch; `deno run` fires in each process.
+// Deno Deploy fires once per branch, not per region. `deno run` fires in every process.
 Deno.cron("report", schedule, async () => {
-  const terms = { overlap: "queue", whenRunning: "wait", ttlMs: 10_000 } as const;
-  requireDone(await cron.run({ ...fromDeno("report", schedule), ...terms }, report));
+  const options = { overlap: "queue", whenRunning: "wait", ttlMs: 10_000 } as const;
+  requireDone(await cron.run({ ...fromDeno("report", schedule), ...options }, report));
 });
 
-/** The work. `signal` aborts if the lease is lost or the run takes too long, since another run may then begin. */
+/** `signal` aborts if the lease is lost or the run times out, because another run may then start. */
 async function report({ occurrence, signal }: Run): Promise<void> {
-  const answer = await fetch(REPORTS_URL, { method: "POST", body: occurrence, signal });
-  if (!answer.ok) throw new Error(`the report was refused: ${answer.status}`);
+  const response = await fetch(REPORTS_URL, { method: "POST", body: occurrence, signal });
+  if (!response.ok) throw new Error(`the report service returned ${response.status}`);
 }

@@ -6,13 +6,15 @@ const { PAYMENTS_URL } = process.env;
 const background: Promise<unknown>[] = [];
 const locks = createLocks({ waitUntil: (work) => void background.push(work) });
 
-/** For the route `POST /invoices/{id}/pay` of an HTTP API. */
+/** Handles the HTTP API route `POST /invoices/{id}/pay`. */
 export async function handler(
   event: { readonly pathParameters: { readonly id: string } },
   context: { getRemainingTimeInMillis(): number },
 ) {
   const { id } = event.pathParameters;
-  // Leaves 3 s for the work. A function that times out is killed: with a short, renewed TTL the name is free soon after.
+  // Reject IDs like `42?x`, which would pay invoice 42 under a different lock name.
+  if (!/^[\w-]{1,64}$/.test(id)) return { statusCode: 400, body: "invalid ID" };
+  // Leave 3 s for the payment. If Lambda kills the function at its timeout, the short TTL frees the lock soon after.
   const waitMs = Math.min(5000, context.getRemainingTimeInMillis() - 3000);
   try {
     const status = await locks.request(`invoice:${id}`, { ttlMs: 10_000, waitMs }, ({ signal }) =>
@@ -21,9 +23,9 @@ export async function handler(
     return { statusCode: 200, body: JSON.stringify({ status }) };
   } catch (error) {
     if (!(error instanceof LockTimeoutError)) throw error;
-    return { statusCode: 409, headers: { "retry-after": "2" }, body: "another request is paying it" };
+    return { statusCode: 409, headers: { "retry-after": "2" }, body: "payment in progress" };
   } finally {
-    // In an outage, clean-up goes on until the lease expires. The answer must not wait for that.
+    // During an outage, cleanup continues until the lease expires. Don't delay the response that long.
     await Promise.race([
       Promise.all(background.splice(0)),
       new Promise((resolve) => setTimeout(resolve, 1000)),
@@ -31,14 +33,14 @@ export async function handler(
   }
 }
 
-/** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
+/** Runs under the lock. `signal` aborts if the lock is lost, because another request may then start paying. */
 async function pay(id: string, signal: AbortSignal): Promise<string> {
   const invoice = `${PAYMENTS_URL}/invoices/${id}`;
   const state = await fetch(invoice, { signal });
-  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
-  if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);
+  if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }

@@ -2,11 +2,11 @@ import { createClient, keepInPage } from "holdfast/client";
 
 const client = createClient({
   url: document.documentElement.dataset.locks,
-  // The page's own server signs a token for the locks that the user may acquire.
+  // Your server signs a token for the locks this user can acquire.
   async getToken() {
-    const answer = await fetch("lock-token", { method: "POST" });
-    if (!answer.ok) throw new Error(`no token: ${answer.status}`);
-    return answer.text();
+    const response = await fetch("lock-token", { method: "POST" });
+    if (!response.ok) throw new Error(`token request failed: ${response.status}`);
+    return response.text();
   },
 });
 /** How long a crashed tab blocks the document. */
@@ -23,7 +23,7 @@ const done = find<HTMLButtonElement>("done");
 const text = find<HTMLTextAreaElement>("text");
 const name = `document:${new URLSearchParams(location.search).get("document") ?? "terms"}`;
 
-/** Shows the state of this tab. While it is "reading", somebody else may hold the lock. */
+/** Shows this tab's state. While it is "reading", someone else may hold the lock. */
 function show(what: "reading" | "waiting" | "yours" | "lost" | "failed", reason?: string): void {
   state.textContent = reason ? `${what}: ${reason}` : what;
   edit.disabled = what === "waiting" || what === "yours";
@@ -33,26 +33,26 @@ function show(what: "reading" | "waiting" | "yours" | "lost" | "failed", reason?
 
 edit.addEventListener("click", async () => {
   show("waiting");
-  const enough = new AbortController();
-  done.addEventListener("click", () => enough.abort(), { once: true });
+  const cancel = new AbortController();
+  done.addEventListener("click", () => cancel.abort(), { once: true });
   try {
     const lease = await client.acquire(name, {
       ttlMs: TTL_MS,
       waitMs: Number.POSITIVE_INFINITY,
-      signal: enough.signal,
+      signal: cancel.signal,
     });
     keepInPage(lease);
     show("yours");
     const { signal } = lease;
-    // Lost: further edits would overwrite somebody else's text.
+    // Once the lock is lost, edits could overwrite someone else's text.
     signal.addEventListener("abort", () => show("lost"));
     const finish = () => {
       show("reading");
-      lease.release().catch(() => {}); // Without a network, the lease expires instead.
+      lease.release().catch(() => {}); // If offline, the lease expires instead.
     };
     done.addEventListener("click", finish, { once: true, signal });
   } catch (error) {
-    if (enough.signal.aborted) show("reading");
+    if (cancel.signal.aborted) show("reading");
     else show("failed", (error as Error).message);
   }
 });

@@ -11,10 +11,12 @@ export default {
   async fetch(request, { PAYMENTS_URL }) {
     const id = new URLPattern({ pathname: "/invoices/:id/pay" }).exec(request.url)?.pathname.groups.id;
     if (request.method !== "POST" || !id) return new Response("not found", { status: 404 });
+    // Reject IDs like `42?x`, which would pay invoice 42 under a different lock name.
+    if (!/^[\w-]{1,64}$/.test(id)) return Response.json({ status: "invalid ID" }, { status: 400 });
     try {
       const status = await locks.request(
         `invoice:${id}`,
-        // The free plan has 50 subrequests. At most 20 for waiting leaves the rest for the work.
+        // The free plan allows 50 subrequests. Spend at most 20 on waiting, and leave the rest for the payment.
         { waitMs: 5000, maxRequests: 20, signal: request.signal },
         ({ signal }) => pay(`${PAYMENTS_URL}/invoices/${id}`, signal),
       );
@@ -22,18 +24,18 @@ export default {
     } catch (error) {
       if (!(error instanceof LockTimeoutError)) throw error;
       const headers = { "retry-after": "2" };
-      return Response.json({ status: "another request is paying it" }, { status: 409, headers });
+      return Response.json({ status: "payment in progress" }, { status: 409, headers });
     }
   },
 } satisfies ExportedHandler<Env>;
 
-/** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
+/** Runs under the lock. `signal` aborts if the lock is lost, because another request may then start paying. */
 async function pay(invoice: string, signal: AbortSignal): Promise<string> {
   const state = await fetch(invoice, { signal });
-  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": invoice }, signal });
-  if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);
+  if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }

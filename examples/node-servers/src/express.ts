@@ -10,38 +10,48 @@ redis.on("error", console.error);
 const locks = createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE || "holdfast" });
 const app = express();
 
+// A payment keeps running after its client disconnects, but closing the server only waits for open connections.
+const running = new Set<Promise<unknown>>();
+function track<T>(work: Promise<T>): Promise<T> {
+  running.add(work);
+  return work.finally(() => running.delete(work));
+}
+
 app.post("/invoices/:id/pay", async (request, response, next) => {
   const { id } = request.params;
+  // Reject IDs like `42?x`, which would pay invoice 42 under a different lock name.
+  if (!/^[\w-]{1,64}$/.test(id)) return void response.status(400).json({ status: "invalid ID" });
   const gone = new AbortController();
-  response.once("close", () => gone.abort()); // a caller that disconnects leaves the queue
+  response.once("close", () => gone.abort()); // Leave the queue if the client disconnects.
   try {
-    const status = await locks.request(`invoice:${id}`, { waitMs: 5000, signal: gone.signal }, ({ signal }) =>
-      pay(id, signal),
+    const status = await track(
+      locks.request(`invoice:${id}`, { waitMs: 5000, signal: gone.signal }, ({ signal }) => pay(id, signal)),
     );
     response.json({ status });
   } catch (error) {
     if (!(error instanceof LockTimeoutError)) return next(error);
-    response.status(409).set("retry-after", "2").json({ status: "another request is paying it" });
+    response.status(409).set("retry-after", "2").json({ status: "payment in progress" });
   }
 });
 
-/** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
+/** Runs under the lock. `signal` aborts if the lock is lost, because another request may then start paying. */
 async function pay(id: string, signal: AbortSignal): Promise<string> {
   const invoice = `${PAYMENTS_URL}/invoices/${id}`;
   const state = await fetch(invoice, { signal });
-  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
-  if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);
+  if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }
 
 const server = app.listen(Number(PORT), "127.0.0.1");
 process.once("SIGTERM", async () => {
   const until = AbortSignal.timeout(25_000);
-  // Closing the locks aborts running payments, so open requests get nearly all of the time.
-  await Promise.race([new Promise((resolve) => server.close(resolve)), sleep(24_000)]);
+  // `locks.close` aborts running payments, so give them most of the grace period first.
+  const drained = new Promise((resolve) => server.close(resolve)).then(() => Promise.allSettled(running));
+  await Promise.race([drained, sleep(24_000)]);
   await locks.close({ until }).catch(console.error);
   process.exit();
 });

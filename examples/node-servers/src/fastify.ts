@@ -10,40 +10,50 @@ redis.on("error", console.error);
 const locks = createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE || "holdfast" });
 const app = fastify({ logger: { level: "error" } });
 
+// A payment keeps running after its client disconnects, but closing the server only waits for open connections.
+const running = new Set<Promise<unknown>>();
+function track<T>(work: Promise<T>): Promise<T> {
+  running.add(work);
+  return work.finally(() => running.delete(work));
+}
+
 app.post<{ Params: { id: string } }>("/invoices/:id/pay", async (request, reply) => {
   const { id } = request.params;
-  // Fastify's `request.signal` will not do, since it aborts as soon as a body has been read.
+  // Reject IDs like `42?x`, which would pay invoice 42 under a different lock name.
+  if (!/^[\w-]{1,64}$/.test(id)) return reply.code(400).send({ status: "invalid ID" });
+  // Don't use Fastify's `request.signal`: it aborts as soon as the body has been read.
   const gone = new AbortController();
-  reply.raw.once("close", () => gone.abort()); // a caller that disconnects leaves the queue
+  reply.raw.once("close", () => gone.abort()); // Leave the queue if the client disconnects.
   try {
-    return await locks.request(
-      `invoice:${id}`,
-      { waitMs: 5000, signal: gone.signal },
-      async ({ signal }) => ({ status: await pay(id, signal) }),
+    return await track(
+      locks.request(`invoice:${id}`, { waitMs: 5000, signal: gone.signal }, async ({ signal }) => ({
+        status: await pay(id, signal),
+      })),
     );
   } catch (error) {
     if (!(error instanceof LockTimeoutError)) throw error;
-    return reply.code(409).header("retry-after", "2").send({ status: "another request is paying it" });
+    return reply.code(409).header("retry-after", "2").send({ status: "payment in progress" });
   }
 });
 
-/** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
+/** Runs under the lock. `signal` aborts if the lock is lost, because another request may then start paying. */
 async function pay(id: string, signal: AbortSignal): Promise<string> {
   const invoice = `${PAYMENTS_URL}/invoices/${id}`;
   const state = await fetch(invoice, { signal });
-  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
-  if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);
+  if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }
 
 await app.listen({ port: Number(PORT), host: "127.0.0.1" });
 process.once("SIGTERM", async () => {
   const until = AbortSignal.timeout(25_000);
-  // Closing the locks aborts running payments, so open requests get nearly all of the time.
-  await Promise.race([app.close(), sleep(24_000)]);
+  // `locks.close` aborts running payments, so give them most of the grace period first.
+  const drained = app.close().then(() => Promise.allSettled(running));
+  await Promise.race([drained, sleep(24_000)]);
   await locks.close({ until }).catch(console.error);
   process.exit();
 });

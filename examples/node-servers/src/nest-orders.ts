@@ -16,7 +16,7 @@ import {
 import type { Request, RequestHandler } from "express";
 import { idempotent } from "holdfast/idempotency/express";
 
-/** Stands for your own service. */
+/** A placeholder for your service. */
 @Injectable()
 export class Orders {
   private count = 0;
@@ -26,7 +26,7 @@ export class Orders {
   }
 }
 
-/** Stands for your own guard, which would verify the token. */
+/** A placeholder for your guard, which would verify the token. */
 @Injectable()
 export class SignedIn implements CanActivate {
   canActivate(context: ExecutionContext): boolean {
@@ -46,7 +46,7 @@ class OrdersController {
   }
 }
 
-/** Makes the rest of the request the handler: its guards, pipes, interceptors, controller and exception filters. */
+/** Wraps everything downstream: guards, pipes, interceptors, the controller, and exception filters. */
 const idempotency = idempotent<RequestHandler>((_request, _response, next) => next());
 
 @Module({ controllers: [OrdersController], providers: [Orders] })

@@ -1,5 +1,7 @@
 import "reflect-metadata";
+import { setTimeout as sleep } from "node:timers/promises";
 import {
+  BadRequestException,
   ConflictException,
   Controller,
   HttpCode,
@@ -21,6 +23,13 @@ const redis = new Redis(REDIS_URL);
 redis.on("error", console.error);
 const LOCKS = Symbol("locks");
 
+// A payment keeps running after its client disconnects, but closing the server only waits for open connections.
+const running = new Set<Promise<unknown>>();
+function track<T>(work: Promise<T>): Promise<T> {
+  running.add(work);
+  return work.finally(() => running.delete(work));
+}
+
 @Controller("invoices")
 class InvoicesController {
   @Inject(LOCKS) readonly locks!: Locks;
@@ -28,31 +37,33 @@ class InvoicesController {
   @Post(":id/pay")
   @HttpCode(200)
   async pay(@Param("id") id: string, @Res({ passthrough: true }) response: Response) {
+    // Reject IDs like `42?x`, which would pay invoice 42 under a different lock name.
+    if (!/^[\w-]{1,64}$/.test(id)) throw new BadRequestException("invalid ID");
     const gone = new AbortController();
-    response.once("close", () => gone.abort()); // a caller that disconnects leaves the queue
+    response.once("close", () => gone.abort()); // Leave the queue if the client disconnects.
     try {
-      return await this.locks.request(
-        `invoice:${id}`,
-        { waitMs: 5000, signal: gone.signal },
-        async ({ signal }) => ({ status: await pay(id, signal) }),
+      return await track(
+        this.locks.request(`invoice:${id}`, { waitMs: 5000, signal: gone.signal }, async ({ signal }) => ({
+          status: await pay(id, signal),
+        })),
       );
     } catch (error) {
       if (!(error instanceof LockTimeoutError)) throw error;
       response.set("retry-after", "2");
-      throw new ConflictException("another request is paying it");
+      throw new ConflictException("payment in progress");
     }
   }
 }
 
-/** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
+/** Runs under the lock. `signal` aborts if the lock is lost, because another request may then start paying. */
 async function pay(id: string, signal: AbortSignal): Promise<string> {
   const invoice = `${PAYMENTS_URL}/invoices/${id}`;
   const state = await fetch(invoice, { signal });
-  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
-  if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);
+  if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }
 
@@ -69,7 +80,10 @@ class AppModule implements OnApplicationShutdown {
   @Inject(LOCKS) readonly locks!: Locks;
 
   async onApplicationShutdown(): Promise<void> {
-    await this.locks.close({ until: AbortSignal.timeout(25_000) }).catch(console.error);
+    const until = AbortSignal.timeout(25_000);
+    // `locks.close` aborts running payments, so give them most of the grace period first.
+    await Promise.race([Promise.allSettled(running), sleep(24_000)]);
+    await this.locks.close({ until }).catch(console.error);
     await redis.quit();
   }
 }

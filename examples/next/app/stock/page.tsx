@@ -11,7 +11,7 @@ export default function Page() {
 }
 
 async function Stock() {
-  // Render for each request. Next.js allows neither a lock nor the clock while it builds a page.
+  // Render per request. Next.js doesn't allow acquiring a lock or reading the clock during prerendering.
   await connection();
   const counted = await createLocks().request("stock", async (lease) => lease.fence);
   return <p>Counted under fencing token {counted}.</p>;

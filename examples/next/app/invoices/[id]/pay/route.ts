@@ -2,7 +2,7 @@ import { createLocks, LockTimeoutError } from "holdfast";
 
 const locks = createLocks();
 
-/** Vercel's time limit in seconds: more than the wait and the work together. */
+/** Vercel's time limit, in seconds. It must cover both the wait and the payment. */
 export const maxDuration = 60;
 
 export async function POST(
@@ -10,6 +10,8 @@ export async function POST(
   { params }: { readonly params: Promise<{ readonly id: string }> },
 ) {
   const { id } = await params;
+  // Reject IDs like `42?x`, which would pay invoice 42 under a different lock name.
+  if (!/^[\w-]{1,64}$/.test(id)) return Response.json({ status: "invalid ID" }, { status: 400 });
   try {
     const status = await locks.request(
       `invoice:${id}`,
@@ -20,18 +22,18 @@ export async function POST(
   } catch (error) {
     if (!(error instanceof LockTimeoutError)) throw error;
     const headers = { "retry-after": "2" };
-    return Response.json({ status: "another request is paying it" }, { status: 409, headers });
+    return Response.json({ status: "payment in progress" }, { status: 409, headers });
   }
 }
 
-/** The work, for one request at a time. `signal` aborts if the lock is lost, since somebody else may then pay. */
+/** Runs under the lock. `signal` aborts if the lock is lost, because another request may then start paying. */
 async function pay(id: string, signal: AbortSignal): Promise<string> {
   const invoice = `${process.env.PAYMENTS_URL}/invoices/${id}`;
   const state = await fetch(invoice, { signal });
-  if (!state.ok) throw new Error(`the payment service answered ${state.status}`);
+  if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
   const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
-  if (!payment.ok) throw new Error(`the payment service answered ${payment.status}`);
+  if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }

@@ -1,0 +1,54 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { Caller } from "../docs/bad-day/callers.ts";
+import { type Pasted, paste } from "../docs/bad-day/paste.ts";
+import { surroundings } from "../docs/bad-day/platforms.ts";
+import { Shutdown } from "../docs/bad-day/shutdown.ts";
+import { type Row, TABLE } from "../docs/bad-day/table.ts";
+
+// The platform samples must validate an ID before using it in a lock name or a key.
+
+const send = vi.fn(async () => Response.json({ error: "unexpected request" }, { status: 401 }));
+
+beforeEach(() => {
+  send.mockClear();
+  vi.stubGlobal("fetch", send);
+  vi.stubEnv("UPSTASH_REDIS_REST_URL", "https://database.test");
+  vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", "test-token");
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+async function start(address: string): Promise<Pasted> {
+  const run = await paste(address, TABLE[address] as Row);
+  const app = {};
+  const around = surroundings((registered) => Object.assign(app, { registered }), new Shutdown());
+  return Object.assign(app, await run(around));
+}
+
+/** Decodes to `42?x`. In the payment service's URL, that would be invoice 42. */
+const ALIAS = "42%3Fx";
+
+it.each([
+  ["examples/aws-lambda/src/handler.ts", ALIAS],
+  ["examples/bun-server/server.ts", ALIAS],
+  ["examples/cloudflare-worker/src/index.ts", ALIAS],
+  ["examples/deno-deploy/main.ts", ALIAS],
+  ["examples/next/app/invoices/[id]/pay/route.ts", ALIAS],
+  ["examples/node-servers/src/express.ts", ALIAS],
+  ["examples/node-servers/src/fastify.ts", ALIAS],
+  ["examples/node-servers/src/nest.ts", ALIAS],
+  ["supabase-create-once", ""],
+])("%s returns 400 for the ID '%s'", { timeout: 60_000 }, async (address, id) => {
+  const response: Pasted = await TABLE[address]?.call?.(await start(address), new Caller(id));
+  expect(response.status ?? response.statusCode).toBe(400);
+  expect(send).not.toHaveBeenCalled();
+});
+
+it.each([undefined, "", "42?x"])("the React page's Server Action rejects the ID %j", async (id) => {
+  const { publish } = await start("react-publish");
+  await expect(publish(id)).rejects.toThrow("Invalid article ID");
+  expect(send).not.toHaveBeenCalled();
+});
