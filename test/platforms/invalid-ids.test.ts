@@ -52,3 +52,12 @@ it.each([undefined, "", "42?x"])("the React page's Server Action rejects the ID 
   await expect(publish(id)).rejects.toThrow("Invalid article ID");
   expect(send).not.toHaveBeenCalled();
 });
+
+// Every uploaded file would become the same key, "[object File]".
+it("the Next.js example's Server Action rejects a file as its key", async () => {
+  const { buy } = await start("examples/next/app/buy/page.tsx");
+  const form = new FormData();
+  form.set("key", new File(["key"], "key.txt"));
+  await expect(buy(form)).rejects.toThrow("The form has no key");
+  expect(send).not.toHaveBeenCalled();
+});

@@ -21,6 +21,11 @@ const node = (name: string) =>
   ({ name, folder: "node-servers", command: process.execPath, args: [`dist/${name}.mjs`] }) as const;
 const SERVERS = [
   ...["express", "fastify", "nest"].map(node),
+  // Nest exits by signaling itself again. PID 1 in a container survives that, so no timer may keep it alive.
+  {
+    ...node("nest, surviving its own signal"),
+    args: ["--import", "data:text/javascript,process.on('SIGTERM',()=>{})", "dist/nest.mjs"],
+  },
   { name: "bun", folder: "bun-server", command: "bun", args: ["server.ts"] },
   {
     name: "deno",

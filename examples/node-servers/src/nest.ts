@@ -82,7 +82,7 @@ class AppModule implements OnApplicationShutdown {
   async onApplicationShutdown(): Promise<void> {
     const until = AbortSignal.timeout(25_000);
     // `locks.close` aborts running payments, so give them most of the grace period first.
-    await Promise.race([Promise.allSettled(running), sleep(24_000)]);
+    await Promise.race([Promise.allSettled(running), sleep(24_000, undefined, { ref: false })]);
     await this.locks.close({ until }).catch(console.error);
     await redis.quit();
   }

@@ -8,7 +8,7 @@ const once = createOnce();
 async function buy(form: FormData) {
   "use server";
   const key = form.get("key");
-  if (!key) throw new Error("The form has no key.");
+  if (typeof key !== "string" || !key) throw new Error("The form has no key.");
   // React sends the second click after the first has ended, so a lock would be free by then. `once` remembers.
   const { result } = await once(`buy:${key}`, async () => {
     const body = JSON.stringify({ item: form.get("item") });
