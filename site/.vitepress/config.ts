@@ -6,11 +6,13 @@ import manifest from "../../package.json" with { type: "json" };
 import { ENTRIES } from "../../scripts/package/entries.ts";
 import { API, PAGES, ROOT } from "../pages/folders.ts";
 import { readSidebar, withOwnReference } from "../pages/sidebar.ts";
+import { defineSearchTerms } from "./theme/search-terms.ts";
 
 // The workflow `site` sets both variables. Without them the site is at the root of its host, and links no repository.
 const base = `${env.SITE_PATH ?? ""}/`.replace(/\/+$/, "/");
 const repository = env.SITE_REPOSITORY;
 const sidebar = readSidebar();
+defineSearchTerms();
 
 /** Pages that a newcomer who searches should not find first. */
 const RARELY_NEEDED = [
@@ -52,7 +54,7 @@ export default defineConfig({
     outline: [2, 3],
     ...(repository && { socialLinks: [{ icon: "github", link: repository }] }),
     footer: {
-      message: `MIT licence. For coding agents: <a href="${base}llms.txt" target="_self">llms.txt</a>`,
+      message: `MIT license. For coding agents: <a href="${base}llms.txt" target="_self">llms.txt</a>`,
     },
     search: {
       provider: "local",
@@ -63,6 +65,7 @@ export default defineConfig({
             ? ""
             : markdown.render(source, page),
         miniSearch: {
+          options: { processTerm: (word) => globalThis.toSearchTerm(word) },
           // The reference repeats a word many times, and would come before the guide that explains it.
           searchOptions: { boostDocument: (id) => (id.includes("/reference/api/") ? 0.3 : 1) },
         },

@@ -170,6 +170,9 @@ describe("in Chromium", () => {
     await expect.poll(results, SOON).toContain("guides/cron");
     await page.locator("#localsearch-input").fill("take over");
     await expect.poll(results, SOON).toContain("guides/one-editor");
+    // Only stemming matches these word forms, and without stop words the rest would outweigh them.
+    await page.locator("#localsearch-input").fill("how do I do it for debouncing");
+    await expect.poll(results, SOON).toContain("guides/sharing");
     await page.locator("#localsearch-input").fill("createLockManager");
     await expect.poll(results, SOON).toContain("api/compat.html#createlockmanager");
   });
