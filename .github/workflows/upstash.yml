@@ -1,6 +1,6 @@
 # Runs `doctor` and the store's contract on a hosted Upstash database, once the repository has the secrets
 # UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN. Without them, the job `verify` shows as skipped.
-# docs/start/check-a-database.md says what a run costs and leaves behind.
+# docs/start/install.md says what a run costs and leaves behind.
 name: upstash
 on:
   schedule:

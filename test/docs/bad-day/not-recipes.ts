@@ -19,7 +19,7 @@ export const NOT_RECIPES: Readonly<Record<string, readonly string[]>> = {
     "testing-cloudflare-test",
     "testing-take-turns",
     "testing-start-gateway",
-    "testing-cron-rest-store",
+    "transactions-credit-test",
     "testing-cron-with-vercel-cron",
     "testing-cron-route",
     "testing-cron-before-each",

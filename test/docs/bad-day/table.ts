@@ -109,7 +109,6 @@ const inNest = (module: string) => ({
   start: `import { NestFactory } from "@nestjs/core";
     await (await NestFactory.create(${module}, { logger: console })).listen(3000);`,
 });
-const ownHono = edit("app.get(", 'import { Hono } from "hono";\nconst app = new Hono().get(');
 const notRenewed = spare("the work is slow", "Like the original, it does not renew.");
 /** A server closes its client when it stops, and not after each call. */
 const keptOpen = edit("await locks.close();", "");
@@ -198,13 +197,9 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "cron-vercel-find-task": job(get),
   "cron-vercel-is-first": job(get, poll, spare("the work is slow", "A slow poll may meet the next one.")),
   "cron-vercel-after": job(async (app, caller) => (await get(app, caller)) && app.registered()),
-  "cron-vercel-reports-url": job(get),
   "cron-vercel-from-vercel": job((app) => app.cleanUp({ name: "cleanup", scheduledAt: scheduledAt() }), inBlock),
   "cron-vercel-res-end": job(vercelFunction, workAt("res.end")),
   "cron-vercel-sveltejs": job(withEvent("GET")),
-  "cron-vercel-astro": job(withEvent("GET")),
-  "cron-vercel-h3event": job((app, caller) => app.default({ req: caller.request() })),
-  "cron-vercel-hono": job(hono("/cron/reminders", { method: "GET", body: null }), ownHono),
 
   "chat-stream-text": inTurn(chat),
   "debounce": sideBySide((app) => app.debounce("index", 1000, work), skipsDuplicates),
@@ -248,7 +243,7 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "token-refresh-rotation": once((app) => app.accessToken(refresh), writesLast, oneToken),
   "transactions-transfer": inTurn((app) => app.transfer("ada", "bob", 1), workIn("([funds]) => {"), writesLast),
   "transactions-ticket": once(program, edit("([assignee])", "async ([assignee])"), workAt("return ["), writesLast, oneId),
-  "transactions-seat": inTurn((app) => app.book("ada", "1A", 1), workIn("([owner, funds]) => {"), writesLast),
+  "transactions-credit": inTurn((app) => app.credit("ada", "pay-1", 1), workIn("([state]) => {"), writesLast),
   "transactions-may-try": inTurn((app) => app.mayTry("ada"), workIn("([[now], [count, endsAt]]) => {"), writesLast),
   "update-add-to-cart": inTurn((app) => app.addToCart("42", "book"), workIn("(cart) =>"), writesLast),
   "update-may-export": inTurn((app) => app.mayExport("ada"), workIn("(used: string | null) => {"), writesLast),
@@ -267,7 +262,6 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "migrating-own-lock-syncing": inTurn(program, inBlock),
   "migrating-own-lock-welcome": once((app, { id }) => app.welcome(id), workAt("sentTo.push")),
   "migrating-redis-semaphore": inTurn(({ locks }) => locks.request("42", work), keptOpen),
-  "migrating-redlock-universal": inTurn(program, workAt('console.log("transferring"'), keptOpen),
   "migrating-redlock": inTurn(program, workAt("console.log"), noNamespace),
   "migrating-upstash-lock": inTurn(program, workAt("console.log"), noNamespace, skipsDuplicates, notRenewed),
 
