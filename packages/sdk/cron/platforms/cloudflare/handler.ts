@@ -75,7 +75,7 @@ export function cloudflareCron<
  * function returns a `Response` that is a refusal, such as a 429, or has any 5xx status.
  *
  * `run.signal` aborts 5 seconds before Cloudflare ends the trigger after 15 minutes. The default `ttlMs` is one and a
- * half times the time until the trigger fires again, and at most 5 minutes. A short run takes about 6 subrequests, and
+ * half times the time until the trigger fires again, and at most 5 minutes. A short run takes 2 or 3 subrequests, and
  * a run of 15 minutes about 13, or 34 if its trigger fires every minute. Waiting for another run takes about 10 more.
  *
  * @param options - The {@link CronHandlerOptions}. Here `store` may also be a function, which gets the arguments of
