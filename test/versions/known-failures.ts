@@ -11,9 +11,4 @@ export const KNOWN_FAILURES: readonly KnownFailure[] = [
     /to be called once, but got 0 times/,
     "Its 6 MB body never has a reader. That held the lock for five minutes and then failed the body. The body is now buffered, so the lock is released and a late reader gets all of it.",
   ],
-  [
-    /forms\.test\.ts > (Express|Fastify) > refuses a request without a key/,
-    /expected '201 1' to be '413 body-too-large'/,
-    "The default limit rejected a body that the app's own parser had accepted.",
-  ],
 ];

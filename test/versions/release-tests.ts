@@ -25,6 +25,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   "they test the repository or the sources of the scripts": [
     "test/docs/",
     "test/support/",
+    "test/groups.",
     "test/rooms.",
     "test/lua/",
     "/memory/judge/",
