@@ -23,7 +23,12 @@ const WITH_THREE_SERVERS = /\b(cron|node|command-line)\.md$/;
 
 test.each(CRON_GUIDES)("%s says from which frequency a job leaves the free tier", async (page) => {
   const runs = [prices.eachMinute.run, ...(WITH_THREE_SERVERS.test(page) ? [prices.threeServers] : [])];
-  await expectFigures(page, "costs.md#upstash-pricing-and-the-free-tier", /\d+(?=[\s-]min)/g, runs.map(freeEveryMinutes));
+  await expectFigures(
+    page,
+    "costs.md#upstash-pricing-and-the-free-tier",
+    /\d+(?=[\s-]min)/g,
+    runs.map(freeEveryMinutes),
+  );
 });
 
 test("an editor's lease costs about 3,800 commands an hour, as docs/guides/service/costs.md says", async () => {
