@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
 
-// The module remembers the platform's clocks. Another test may have loaded it while it had replaced these.
+// The module captures the platform's clocks on load, and another test may have loaded it while they were mocked.
 vi.resetModules();
 const { elapsedMs, foregroundTimer, instant, systemClock } = await import("./clock.ts");
 

@@ -3,23 +3,23 @@ import { invalid } from "./errors.ts";
 import { isPage, PageTimer } from "./page-timer.ts";
 
 /**
- * Time and random numbers, replaceable in tests and simulations. The default uses the platform: `performance`,
- * `Date`, timers and `crypto.getRandomValues`.
+ * A source of time and randomness that tests and simulations can replace. The built-in clock uses `performance`,
+ * `Date`, timers, and `crypto.getRandomValues`.
  */
 export interface Clock {
-  /** Milliseconds that never decrease; may be fractional. */
+  /** Returns monotonic time in milliseconds, possibly fractional. */
   now(): number;
-  /** Milliseconds since the Unix epoch; may jump. */
+  /** Returns milliseconds since the Unix epoch. The value can jump. */
   wall(): number;
   /** Runs `fn` once after `ms` milliseconds (0 to 2,147,483,647). */
   setTimeout(fn: () => void, ms: number): unknown;
-  /** Cancels the timer for which `setTimeout` returned this handle. */
+  /** Cancels a timer created by `setTimeout`. */
   clearTimeout(handle: unknown): void;
-  /** Unguessable bytes, for owner tokens. */
+  /** Returns unguessable bytes for owner tokens. */
   randomBytes(length: number): Uint8Array;
 }
 
-/** The platform's own clock. */
+/** The platform's clock. */
 export const systemClock: Clock = {
   now: () => (globalThis.performance ?? rejectOldRuntime()).now(),
   wall: () => Date.now(),
@@ -37,24 +37,21 @@ function rejectOldRuntime(): never {
 const platformNow = globalThis.performance?.now;
 const platformWall = Date.now;
 
-/**
- * The wall clock for measuring how much time has passed. A test that replaces only the date does not mean that time has
- * passed, and that leases have expired.
- */
+/** Reads the wall clock for measuring elapsed time. A test that mocks only `Date` shouldn't cause leases to expire. */
 function wallTime(clock: Clock): number {
   const readsDate = clock.wall === systemClock.wall;
   return readsDate && performance.now === platformNow ? platformWall() : clock.wall();
 }
 
-/** A draw takes microseconds whatever its length, so draw enough for many tokens. */
+/** Generating random bytes takes microseconds regardless of length, so buffer enough for many tokens. */
 const DRAWN = 1024;
-/** Processes that are resumed from one snapshot must not use the same bytes. */
+/** Processes resumed from the same snapshot must not reuse the buffered bytes. */
 const FRESH_MS = 1000;
 let drawn = new Uint8Array();
 let drawnAt = 0;
 let used = 0;
 
-/** Returns each byte to one caller only. */
+/** Never hands out the same buffered bytes twice. */
 function drawBytes(length: number): Uint8Array {
   const now = Date.now();
   if (used + length > drawn.length || Math.abs(now - drawnAt) > FRESH_MS) {
@@ -66,19 +63,19 @@ function drawBytes(length: number): Uint8Array {
   return drawn.subarray(used - length, used);
 }
 
-/** @throws HoldfastError `invalid-argument` unless it has all functions of a clock. */
+/** @throws HoldfastError `invalid-argument` if a `Clock` method is missing. */
 export function checkClock(clock: Clock): void {
   for (const part of ["now", "wall", "setTimeout", "clearTimeout", "randomBytes"] as const)
     if (typeof clock?.[part] !== "function")
       throw invalid(`clock must have a function ${part}(); see the type Clock.`);
 }
 
-/** The longest delay that all platforms' timers support. A longer one would fire at once. */
+/** The longest timer delay that all platforms support. Longer timers fire immediately. */
 export const MAX_TIMER_MS = 2_147_483_647;
 
 /**
- * A timer that somebody waits for. Rounded up to whole milliseconds, since a timer that fires slightly early would
- * have to be set again, forever if the clock does not advance meanwhile.
+ * Sets a timer that keeps the process alive. The delay is rounded up because a timer that fires early has to be set
+ * again, which loops forever if the clock doesn't advance.
  */
 export function foregroundTimer(clock: Clock, fn: () => void, ms: number): unknown {
   return clock.setTimeout(fn, Math.min(Math.max(Math.ceil(ms), 0), MAX_TIMER_MS));
@@ -97,8 +94,8 @@ export function sleep(clock: Clock, ms: number, signal?: AbortSignal, background
 }
 
 /**
- * The result of the work, or `undefined` if it takes longer than `ms` milliseconds. Rejects with the signal's reason.
- * The work continues.
+ * Resolves to the result of `work`, or `undefined` after `ms` milliseconds. Rejects with the signal's reason on abort.
+ * Doesn't cancel `work`.
  */
 export function atMost<T>(
   clock: Clock,
@@ -131,8 +128,8 @@ export function randomFraction(clock: Clock): number {
 }
 
 /**
- * A moment on both local clocks. Elapsed time is taken from the clock that has advanced more, since either may fall
- * behind: the monotonic clock stops while a virtual machine is paused, and the wall clock may be set back.
+ * A reading of both local clocks. Elapsed time uses whichever advanced more, because either can fall behind: the
+ * monotonic clock stops while a VM is paused, and the wall clock can be set back.
  */
 export interface Instant {
   readonly now: number;
@@ -143,12 +140,11 @@ export function instant(clock: Clock): Instant {
   return { now: clock.now(), wall: wallTime(clock) };
 }
 
-/** Milliseconds since `from`, by the clock that has advanced more. */
 export function elapsedMs(clock: Clock, from: Instant): number {
   return Math.max(clock.now() - from.now, wallTime(clock) - from.wall);
 }
 
-/** The largest difference between the rates of the local and the server's clock that leases allow for. */
+/** The maximum drift between the local and server clocks that leases tolerate. */
 const DRIFT = 0.01;
 /** Allows 1 ms for the server, which counts whole milliseconds, and 1 ms for local timers. */
 const ROUNDING_MS = 2;
@@ -159,15 +155,14 @@ export function driftFree(ms: number): number {
 }
 
 /**
- * How long a holder may rely on a lease with `remainingMs` left on the server. It counts from the moment before the
- * request was sent. The server read its clock after that, so the true expiry is later. As in Redlock: validity = TTL −
+ * How long a holder can rely on a lease with `remainingMs` left on the server, measured from just before the request
+ * was sent. The server read its clock later, so the lease actually expires later. As in Redlock: validity = TTL −
  * elapsed − drift.
  */
 export function reliableMs(remainingMs: number): number {
   return driftFree(remainingMs) - ROUNDING_MS;
 }
 
-/** A time limit that started at `from`. */
 export interface Deadline {
   readonly from: Instant;
   readonly ms: number;
@@ -177,11 +172,10 @@ export function msUntil(clock: Clock, deadline: Deadline): number {
   return deadline.ms - elapsedMs(clock, deadline.from);
 }
 
-/** How many tries should fit into a lease. */
 const TRIES_PER_LEASE = 3;
 const ROUND_TRIP_MS = 500;
 
-/** Time limit for one try: a third of the lease, but at least one round trip if the lease is long enough. */
+/** Per-request timeout: a third of the lease, but at least one round trip if the lease is long enough. */
 export function attemptMs(leaseMs: number): number {
   return Math.max(leaseMs / TRIES_PER_LEASE, Math.min(leaseMs, ROUND_TRIP_MS));
 }

@@ -39,44 +39,44 @@ import { checkName } from "./names.ts";
 import { WakeUps } from "./queue/wake-ups.ts";
 import { perRequest } from "./request-scope.ts";
 
-/** Locks by name: mutexes and all other kinds. Arguments are checked before any request is sent. */
+/** A client for all kinds of named locks. Arguments are validated before any request is sent. */
 export interface Locks extends Mutexes {
   /**
-   * A read/write lock: many readers or one writer. Does no I/O; throws HoldfastError `invalid-argument` for a bad name.
+   * Returns a read/write lock, which allows many readers or one writer. Performs no I/O. Throws HoldfastError
+   * `invalid-argument` if the name is invalid.
    */
   readWrite(name: string): ReadWriteLock;
   /**
-   * A semaphore: a lock with several permits, 1 to 1,000,000. If callers pass different numbers, each respects its own
-   * limit, so versions with different numbers can run side by side. Does no I/O; throws HoldfastError
-   * `invalid-argument` for a bad name or number.
+   * Returns a semaphore with 1 to 1,000,000 permits. If callers pass different limits, each respects its own, so app
+   * versions with different limits can run side by side. Performs no I/O. Throws HoldfastError `invalid-argument` if
+   * the name or permit count is invalid.
    */
   semaphore(name: string, options: { readonly permits: number }): Semaphore;
   /**
-   * Takes 1 to 100 names as one lease, all or none. One request if all are free; otherwise it waits for them in a fixed
-   * order, so two such calls cannot deadlock. Names on different servers of a Redis Cluster are taken in that order
-   * from the start. `lease.fence` is the greatest of their fencing tokens.
+   * Acquires 1 to 100 locks as a single lease, all or nothing. Takes one request if all are free. Otherwise, it waits
+   * for them in a fixed order, so two `acquireAll` calls can't deadlock. Locks on different Redis Cluster nodes are
+   * always acquired in that order. `lease.fence` is the highest of their fencing tokens.
    *
-   * @throws as `acquire`.
+   * @throws The same errors as `acquire`.
    */
   acquireAll(names: readonly string[], options?: AcquireOptions): Promise<Lease>;
   /**
-   * Reads and changes any keys under one or several locks, in place of `WATCH`, `MULTI` and `EXEC`. The reads run with the
-   * grant, and `fn` gets their replies. The writes that it returns run with the release, in one step, and only if the
-   * lease is still held. That takes two round trips if the locks are free. `fn` runs once, and no write is applied twice.
-   * Unlike `WATCH`, it keeps away only those writers that take one of the same locks.
+   * Reads and writes arbitrary keys under one or more locks, replacing `WATCH`, `MULTI`, and `EXEC`. The reads run when
+   * the locks are acquired, and `fn` receives their replies. The writes that `fn` returns run atomically with the
+   * release, and only if the lease is still held. This takes two round trips if the locks are free. `fn` runs once, and
+   * no write is applied twice. Unlike `WATCH`, it only protects against writers that acquire one of the same locks.
    *
-   * Reads and writes are up to 1,000 commands each, with up to 999 arguments in a command and 20,000 in all. They may
-   * be the commands of strings, hashes, lists, sets, sorted sets, streams and JSON that name their keys and do not
-   * block, and `TIME` and `PUBLISH`. Keys get no namespace. Values must be UTF-8 text, and a reply that is an integer is
-   * exact up to 2^53. The reply to a read has the type that its command gives, if the reads are written in the call or
-   * `as const`.
+   * Reads and writes are each limited to 1,000 commands, with up to 999 arguments per command and 20,000 in total. You
+   * can use `TIME`, `PUBLISH`, and the non-blocking string, hash, list, set, sorted set, stream, and JSON commands that
+   * name their keys. Keys aren't namespaced. Values must be UTF-8 text, and integer replies are exact up to 2^53. Reply
+   * types are inferred from the commands if the reads are written inline or declared `as const`.
    *
-   * @param locks - The name of a lock, or 1 to 50 names. Name each lock after its key, as `update` does. On a cluster
-   * it is one name, which is the hash tag of every key.
-   * @throws CommandFailedError if Redis refused a command; the writes before it stay. HoldfastError `unknown-outcome` if
-   * all or the first writes may have been applied. After any other error nothing was written: those of `acquire` and of
-   * `fn`, LockLostError, and `invalid-argument`, which is also the answer of `memoryStore()`, a quorum and the client of
-   * the lock service.
+   * @param locks - One lock name, or an array of 1 to 50. Name each lock after its key, as `update` does. On a cluster,
+   * pass a single name, which must be every key's hash tag.
+   * @throws CommandFailedError if Redis rejected a command; earlier writes aren't rolled back. HoldfastError
+   * `unknown-outcome` if some or all of the writes may have been applied. Any other error means nothing was written:
+   * errors from `acquire` or `fn`, LockLostError, and `invalid-argument`, which is also thrown with `memoryStore()`, a
+   * quorum, or the lock service client.
    * @example
    * ```ts
    * const { written } = await locks.transaction(["funds:ada", "funds:bob"], [["GET", "funds:ada"]], ([funds]) => {
@@ -94,11 +94,14 @@ export interface Locks extends Mutexes {
     fn: TransactionFunction<RepliesTo<Reads>>,
     options?: TransactionOptions,
   ): Promise<TransactionResult<RepliesTo<Reads>>>;
-  /** An election with one leader at a time. Does no I/O; throws HoldfastError `invalid-argument` for a bad name. */
+  /**
+   * Returns an election, which has one leader at a time. Performs no I/O. Throws HoldfastError `invalid-argument` if
+   * the name is invalid.
+   */
   election(name: string): Election;
   /**
-   * A latch that opens when it has been counted down to zero. All callers must pass the same `count`. Does no I/O;
-   * throws HoldfastError `invalid-argument` for a bad name, count or `keepMs`.
+   * Returns a latch that opens when its count reaches zero. All callers must pass the same `count`. Performs no I/O.
+   * Throws HoldfastError `invalid-argument` if the name, `count`, or `keepMs` is invalid.
    *
    * @example
    * ```ts
@@ -108,27 +111,29 @@ export interface Locks extends Mutexes {
    * ```
    */
   latch(name: string, options: LatchOptions): Latch;
-  /** Returns the holders and waiters of a name, with their times. Owners appear as a hash. */
+  /** Returns a lock's holders and waiters, with timestamps. Owners are identified by a hash. */
   inspect(name: string): Promise<Inspection>;
   /**
-   * Lists the names in use, or used within the last minute, in pages and in no particular order. For operators and
-   * dashboards. The memory store and a Durable Object leave out the free locks of keys of `once` and of occurrences.
+   * Lists locks that are in use or were used in the last minute, for operators and dashboards. Results are paginated
+   * and unordered. The memory and Durable Object stores omit free locks that belong to `once` keys or occurrences.
    */
   list(options?: ListOptions): Promise<LockPage>;
   /**
-   * Ends all leases of a name, regardless of their owner. For operators. A holder is notified by its next request; until then
-   * only the fencing token stops its writes.
+   * Revokes all leases on a lock, regardless of owner. Intended for operators. A holder finds out on its next request;
+   * until then, only the fencing token stops its writes.
    *
-   * @param options.fence - Ends only the lease with this fencing token, as `inspect` shows it. If that has ended
-   * meanwhile, the next holder keeps the lock.
-   * @returns whether a lease was ended.
+   * @param options.fence - Revokes only the lease with this fencing token, as shown by `inspect`. If that lease has
+   * already ended, the next holder keeps the lock.
+   * @returns Whether a lease was revoked.
    */
   forceRelease(name: string, options?: { readonly fence?: number }): Promise<boolean>;
   /**
-   * Continues a lease from another process (`lease.toJSON()`). `remainingMs()` is 0 until the first `extend()` or
-   * renewal, since the other process's clock may differ. The store then also decides whether it is a read or a write lease.
+   * Resumes a lease that another process serialized with `lease.toJSON()`. Because that process's clock may differ,
+   * `remainingMs()` is 0 until the first `extend()` or renewal. At that point, the store also determines whether it's a
+   * read or write lease.
    *
-   * @throws HoldfastError `invalid-argument` when the value is not a lease's JSON, and for `renew` after `close()`.
+   * @throws HoldfastError `invalid-argument` if the value isn't a serialized lease, or if you pass `renew` after
+   * `close()`.
    * @example
    * ```ts
    * const lease = locks.adopt(await message.json());
@@ -139,10 +144,10 @@ export interface Locks extends Mutexes {
 }
 
 /**
- * Creates the locks of one client. Does no I/O, and needs no secrets yet: without a `store`, the first call finds the
- * database in `UPSTASH_REDIS_REST_URL` and `UPSTASH_REDIS_REST_TOKEN`, or in Vercel's `KV_REST_API_…`.
+ * Creates a lock client. Performs no I/O and doesn't need credentials yet. Without a `store`, the first call reads the
+ * environment variables `UPSTASH_REDIS_REST_URL` and `UPSTASH_REDIS_REST_TOKEN`, or Vercel's `KV_REST_API_…`.
  *
- * @throws HoldfastError `invalid-argument` for options that cannot work.
+ * @throws HoldfastError `invalid-argument` if an option is invalid.
  * @example
  * ```ts
  * const locks = createLocks(); // in a Worker: createLocks({ env, waitUntil })
@@ -152,7 +157,7 @@ export function createLocks(options: LocksOptions = {}): Locks {
   return createLocksFor("createLocks", options);
 }
 
-/** The same for another public function or class, which messages then name. */
+/** Like `createLocks`, but messages name the public function or class `maker`. */
 export function createLocksFor(maker: string, options: LocksOptions): Locks {
   return locksOver(connectToStore(maker, options, lockCommands), options);
 }
@@ -168,7 +173,6 @@ const CONNECTION_PARTS = [
   "staysOpen",
 ];
 
-/** The locks over a connection. */
 function locksOver(connection: Connection, options: ClientOptions): Locks {
   const context = createContext(connection, options);
   const { clock, subscribe } = context;
@@ -227,7 +231,8 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
       );
     },
     adopt(json, options) {
-      // Nothing would end the renewal. Without one, a request that is still open may finish with its lease.
+      // After `close()`, nothing would stop the renewal. Adopting without renewal is allowed so in-flight requests can
+      // finish.
       if (options?.renew) context.closing.check();
       return adopt(context.current.keeper, json, options);
     },
@@ -235,13 +240,13 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
 }
 
 /**
- * Creates the locks of one client over any connection. They do everything that those of `createLocks` do, such as
- * waiting, renewal and loss notification. Does no I/O.
+ * Creates a lock client over a custom connection. It has all the features of `createLocks`, such as waiting, renewal,
+ * and loss notification. Performs no I/O.
  *
- * The connection must call `onSend` of a command's options right before it sends each try, since leases count from the
- * last call. It must also respect `signal`, `budgetMs` and `attemptMs`.
+ * The connection must call a command's `onSend` option immediately before each send, including retries, because leases
+ * are timed from the last call. It must also respect `signal`, `budgetMs`, and `attemptMs`.
  *
- * @throws HoldfastError `invalid-argument` for a connection or options that cannot work.
+ * @throws HoldfastError `invalid-argument` if the connection or an option is invalid.
  * @example
  * ```ts
  * const locks = createLocksOver({ commands: overHttp(url, token), subscribe: overEvents(url, token) });

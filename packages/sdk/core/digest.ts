@@ -1,9 +1,8 @@
-/** Returns two lower-case digits for each byte. */
 export function toHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-/** Hashes the bytes, or the UTF-8 of a text. */
+/** Strings are hashed as UTF-8. */
 export async function hash(
   algorithm: "SHA-1" | "SHA-256",
   data: string | Uint8Array<ArrayBuffer>,
@@ -12,17 +11,16 @@ export async function hash(
   return new Uint8Array(await crypto.subtle.digest(algorithm, bytes));
 }
 
-/** Returns the SHA-256 in hex. */
 export async function sha256(data: string | Uint8Array<ArrayBuffer>): Promise<string> {
   return toHex(await hash("SHA-256", data));
 }
 
-/** Returns the SHA-1 in hex, as Redis computes it for scripts and in `redis.sha1hex`. */
+/** Returns hex-encoded SHA-1, matching Redis script hashes and `redis.sha1hex`. */
 export async function sha1(text: string): Promise<string> {
   return toHex(await hash("SHA-1", text));
 }
 
-/** Compares all digits, so that the duration does not reveal where they differ. */
+/** Compares in constant time to avoid revealing where the digests differ. */
 export function sameDigest(a: string, b: string): boolean {
   let difference = a.length ^ b.length;
   for (let i = 0; i < a.length; i++) difference |= a.charCodeAt(i) ^ b.charCodeAt(i);

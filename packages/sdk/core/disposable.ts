@@ -1,6 +1,6 @@
 /**
- * Makes an object work with `await using`. Some browsers have no `Symbol.asyncDispose`, and a polyfill may define it
- * after this module was loaded, so call this when the object is created.
+ * Adds `await using` support. Call this when creating the object, because some browsers lack `Symbol.asyncDispose` and
+ * a polyfill may define it after this module loads.
  */
 export function disposable<T extends object>(target: T, dispose: () => Promise<void>): T & AsyncDisposable {
   if (Symbol.asyncDispose && !(Symbol.asyncDispose in target))

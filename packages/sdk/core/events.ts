@@ -1,21 +1,21 @@
 import type { LossReason } from "./errors.ts";
 import type { LeaseMode, ReleaseOutcome } from "./values.ts";
 
-/** The kind of request that an event is about. */
+/** The type of request an event refers to. */
 export type Verb = "acquire" | "extend" | "release" | "inspect" | "latch";
 
 /** Why a request is retried. */
 export type RetryReason = "network" | "timeout" | "status" | "busy";
 
 /**
- * A quorum node's answer: it voted for the lock (`yes`) or against it (`no`), may not vote yet (`barred`), did not
- * answer in time (`silent`), or answered with an error (`refused`).
+ * A quorum node's response: it voted for the lock (`yes`) or against it (`no`), isn't allowed to vote yet (`barred`),
+ * timed out (`silent`), or returned an error (`refused`).
  */
 export type NodeVote = "yes" | "no" | "barred" | "silent" | "refused";
 
-/** What a store reports about a request besides its reply. */
+/** Additional information that a store reports about a request. */
 export type StoreNotice =
-  /** A node of a quorum answered a request, or its time limit passed. */
+  /** A quorum node responded or timed out. */
   | {
       readonly type: "voted";
       readonly node: string;
@@ -30,9 +30,9 @@ export type StoreNotice =
       readonly wanted: number;
     };
 
-/** An event about this client's locks. Durations are in milliseconds. No event contains a secret. */
+/** An event about this client's locks. Durations are in milliseconds. Events never contain secrets. */
 export type LockEvent =
-  /** A lease was granted, `durationMs` after the call. */
+  /** The lock was acquired, `durationMs` after the call started. */
   | {
       readonly type: "acquired";
       readonly name: string;
@@ -41,14 +41,14 @@ export type LockEvent =
       readonly ttlMs: number;
       readonly durationMs: number;
     }
-  /** The lock is busy; reported once per acquire. The current lease ends in `freeInMs` unless it is extended. */
+  /** The lock is busy. Emitted once per acquire. The current lease expires in `freeInMs` unless extended. */
   | {
       readonly type: "contended";
       readonly name: string;
       readonly heldForMs: number;
       readonly freeInMs: number;
     }
-  /** A wait for a busy name ended. */
+  /** A wait for a busy lock ended. */
   | {
       readonly type: "waited";
       readonly name: string;
@@ -78,14 +78,14 @@ export type LockEvent =
       readonly reason: LossReason;
       readonly heldMs: number;
     }
-  /** A request got no answer in time, so its outcome is unknown. A lease that it may have granted is released. */
+  /** A request timed out, so its outcome is unknown. Any lease it may have granted is released. */
   | {
       readonly type: "unknown";
       readonly name: string;
       readonly during: "acquire" | "extend" | "release";
       readonly durationMs: number;
     }
-  /** A request is about to be retried. `names` has several entries if a renewal covered several leases. */
+  /** A request is about to be retried. `names` has multiple entries if a renewal covered multiple leases. */
   | {
       readonly type: "retried";
       readonly names: readonly string[];
@@ -95,28 +95,28 @@ export type LockEvent =
       readonly reason: RetryReason;
     }
   /**
-   * The database's user may not publish, so releases by this client do not notify waiters, which find their grant by
-   * polling. Reported once. Allow the channels `<namespace>:*`.
+   * The database user lacks permission to publish, so this client's releases don't notify waiters, which fall back to
+   * polling. Emitted once. To fix it, allow the `<namespace>:*` channels.
    */
   | { readonly type: "muted"; readonly names: readonly string[]; readonly during: Verb }
-  /** A store's report about a request: the vote of a quorum's node, or too few acknowledgements. */
+  /** A store's notice about a request: a quorum node's vote, or too few acknowledgments. */
   | (StoreNotice & { readonly names: readonly string[]; readonly during: Verb });
 
-/** Receives events. Keep it short, since the lock waits for it. It may be async; its errors are ignored. */
+/** Receives lock events. Keep it fast, because it delays lock operations. It can be async; errors are ignored. */
 export type EventListener = (event: LockEvent) => unknown;
 
-/** @internal Undefined without a listener, so that `emit?.({ … })` does not create an event that nobody receives. */
+/** @internal Undefined without a listener, so `emit?.({ … })` skips creating the event. */
 export type Emit = ((event: LockEvent) => void) | undefined;
 
 export function emitter(listener: EventListener | undefined): Emit {
   return listener && ((event) => notify(listener, event));
 }
 
-/** Calls a user's listener, which may be async. Its errors do not affect the lock. */
+/** Calls a user's sync or async listener, ignoring its errors. */
 export function notify<Value>(listener: ((value: Value) => unknown) | undefined, value: Value): void {
   try {
     const returned = listener?.(value) as PromiseLike<unknown> | undefined;
-    // Handle a rejection here: nothing awaits this promise, and an unhandled one would end a Node process.
+    // Nothing awaits this promise, and an unhandled rejection would terminate a Node process.
     returned?.then?.(undefined, () => {});
   } catch {}
 }

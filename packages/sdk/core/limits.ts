@@ -1,6 +1,6 @@
 import { MAX_TIMER_MS } from "./clock.ts";
 
-// Limits of arguments, for the SDK and for services that forward its commands.
+// Argument limits, shared by the SDK and services that forward its commands.
 
 export const DAY_MS = 86_400_000;
 export const MIN_TTL_MS = 10;
@@ -8,24 +8,24 @@ export const MAX_WAIT_MS: number = MAX_TIMER_MS;
 export const MIN_CLAIM_MS = 100;
 export const MAX_CLAIM_MS = 60_000;
 export const MAX_WAITERS = 1_000_000;
-/** The longest metadata, in characters of JSON. */
+/** In characters of JSON. */
 export const MAX_METADATA_LENGTH = 1024;
-/** The longest name, in UTF-16 units. */
+/** In UTF-16 code units. */
 export const MAX_NAME_LENGTH = 512;
-/** The most names in one lease. */
+/** Maximum number of locks per lease. */
 export const MAX_NAMES = 100;
 export const MAX_PERMITS = 1_000_000;
-/** The capacity of a read/write lock. A reader takes 1, a writer all of it. */
+/** The capacity of a read/write lock. A reader uses 1, and a writer uses all of it. */
 export const READ_WRITE_CAPACITY = 1_000_000_000;
-/** The smallest fencing token that the lock service accepts. A conversion from it only checks the mode of the lease. */
+/** The lowest fencing token the lock service accepts. Converting with this token only checks the lease's mode. */
 export const MODE_CHECK_FENCE = 1;
 export const MAX_LATCH_COUNT = 100_000;
 export const MIN_KEEP_MS = 1000;
 
-/** Attempt ids and owner tokens, whether generated or chosen by callers. */
+/** Matches valid attempt IDs and owner tokens, whether generated or caller-supplied. */
 export const TOKEN_PATTERN: RegExp = /^[\w.:-]{8,128}$/;
 
-/** From `min` to `max`, both included. */
+/** An inclusive range from `min` to `max`. */
 export interface Range {
   readonly min: number;
   readonly max: number;
@@ -45,8 +45,9 @@ type Limited =
   | "latchKeepMs";
 
 /**
- * The limits of `createLocks`, for services that check arguments before they pass them on: whole numbers, durations
- * in milliseconds, lengths in UTF-16 units (of metadata as JSON). A wait may also be `Infinity`.
+ * The limits that `createLocks` enforces, for services that validate arguments before forwarding them. Values are
+ * integers, durations are in milliseconds, and lengths are in UTF-16 code units (metadata is measured as JSON).
+ * `waitMs` can also be `Infinity`.
  */
 export const LIMITS: Readonly<Record<Limited, Range>> = {
   nameLength: { min: 1, max: MAX_NAME_LENGTH },

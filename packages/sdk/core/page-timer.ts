@@ -1,11 +1,11 @@
-/** Whether this is a page in a browser. The stand-ins for pages in tests, such as jsdom, have no workers. */
+/** Detects a real browser page. Emulators such as jsdom don't have `Worker`. */
 export function isPage(): boolean {
   return typeof document === "object" && typeof Worker === "function";
 }
 
 /**
- * A timer of a page. In a hidden tab, Chromium runs a timer only once a minute if a chain of other timers has set it, as
- * with all renewals. This one calls its function from a message, which ends the chain, so it is at most a second late.
+ * In hidden tabs, Chromium throttles chained timers, such as renewals, to once a minute. This timer breaks the chain by
+ * running its callback from a message event, so it's at most a second late.
  */
 export class PageTimer {
   readonly #handle: ReturnType<typeof setTimeout>;

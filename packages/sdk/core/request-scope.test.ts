@@ -4,8 +4,8 @@ import { perRequest } from "./request-scope.ts";
 afterEach(() => void vi.unstubAllGlobals());
 
 /**
- * Like workerd, allows access to a socket only in the request that created it. Returns a function that switches to
- * another request.
+ * Emulates workerd, where only the request that created a socket can access it. Returns a function that switches
+ * requests.
  */
 function inWorkerd(): (request: number) => void {
   let current = 0;

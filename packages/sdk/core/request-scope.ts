@@ -1,12 +1,12 @@
-/** Values are kept for this many requests. A request whose value was dropped gets a new one. */
+/** How many requests' values are cached. An evicted request gets a new value. */
 const MAX_REQUESTS = 3;
 
 /**
- * Gives each request of a Cloudflare Worker its own value. Elsewhere all callers share one.
+ * Creates one value per request in Cloudflare Workers, and a single shared value elsewhere.
  *
- * In a Worker, streams, timers and connections belong to the request that opened them: they end with it, and other
- * requests may not use them. A client that is kept between requests therefore needs new ones in each. Values are
- * created on first use, since a Worker allows neither random numbers nor timers outside of requests.
+ * In a Worker, streams, timers, and connections end with the request that opened them, and other requests can't use
+ * them. A client reused across requests therefore needs new ones each time. Values are created lazily because Workers
+ * don't allow random numbers or timers outside a request.
  */
 export function perRequest<T>(create: () => T): () => T {
   if (!isWorkerd()) {
@@ -30,17 +30,17 @@ interface Socket {
   readonly readyState: number;
 }
 
-/** Only the runtime of Cloudflare Workers has this class. */
+/** Only Cloudflare Workers have this class. */
 type WithPair = { WebSocketPair?: new () => { readonly 0: Socket } };
 
 export function isWorkerd(): boolean {
   return (globalThis as WithPair).WebSocketPair !== undefined;
 }
 
-/** Returns a function that is true while it is called in the current request. */
+/** Returns a function that checks whether it's running in the request that created it. */
 function requestMark(): () => boolean {
   const { WebSocketPair } = globalThis as unknown as Required<WithPair>;
-  // A socket belongs to its request, and using it from another one throws at once.
+  // Accessing a socket from another request throws synchronously.
   const socket = new WebSocketPair()[0];
   return () => {
     try {
@@ -52,12 +52,12 @@ function requestMark(): () => boolean {
   };
 }
 
-/** Runs work in the context in which this function was created. The work begins after the current task's own steps. */
+/** Runs `work` in the captured async context, after the current synchronous code finishes. */
 export type InContext = (work: () => unknown) => void;
 
 /**
- * Captures the caller's context, as `AsyncLocalStorage` and tracing see it. There is no standard function for that yet,
- * but on every platform a promise continues in the context in which `then` was called.
+ * Captures the caller's async context, as seen by `AsyncLocalStorage` and tracing. There's no standard API for this
+ * yet, but every platform runs a promise callback in the context where `then` was called.
  */
 export function captureContext(): InContext {
   const added: (() => unknown)[] = [];

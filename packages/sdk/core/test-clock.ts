@@ -1,6 +1,6 @@
 import { type Clock, systemClock } from "./clock.ts";
 
-/** The system clock, which also counts its pending timers. */
+/** A system clock that counts pending timers. */
 export interface CountingClock extends Clock {
   readonly pending: number;
 }

@@ -1,8 +1,8 @@
 /** A value that JSON can represent. */
 export type Json = string | number | boolean | null | JsonArray | JsonObject;
 
-// Interfaces, which the compiler expands only when needed. It gives up on the recursion of a plain alias where
-// Cloudflare's types check that a value can be serialized, as for a lease's JSON in a Workflow step.
+// These are interfaces because the compiler expands them lazily. A recursive type alias is too deep for Cloudflare's
+// serializability check, for example when a Workflow step returns a lease's JSON.
 interface JsonArray extends ReadonlyArray<Json> {}
 interface JsonObject {
   readonly [key: string]: Json;
@@ -12,8 +12,8 @@ interface JsonObject {
 export type LeaseMode = "exclusive" | "shared";
 
 /**
- * The result of `release()`: the lease was held until now (`released`), had already expired (`expired`), or had been
- * force-released or stolen (`lost`). An expiry that neither the holder's clocks nor the server have noticed counts as
- * `released`: no other client can have taken the lease's place.
+ * The result of `release()`: the lease was still held (`released`), had already expired (`expired`), or had been
+ * force-released or stolen (`lost`). If neither the holder's clocks nor the server noticed an expiration, the result is
+ * `released`, because no other client can have replaced the lease.
  */
 export type ReleaseOutcome = "released" | "expired" | "lost";

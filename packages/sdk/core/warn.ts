@@ -1,6 +1,6 @@
 const warned = /* @__PURE__ */ new Set<string>();
 
-/** Prints a warning once per isolate, since many Workers create a client for each request. */
+/** Warns once per isolate, because many Workers create a client per request. */
 export function warnOnce(message: string): void {
   if (warned.has(message)) return;
   warned.add(message);

@@ -3,10 +3,9 @@ import { LEAVE_MS, leave } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { isWorkerd } from "../request-scope.ts";
 
-/** How often a Worker looks whether a release has ended. Its requests may not wait for each other's promises. */
+/** Workers poll for a release to finish, because one request can't await another's promises. */
 const POLL_MS = 2;
 
-/** A release that is on its way. */
 interface Release {
   readonly name: string;
   readonly startedAt: number;
@@ -14,8 +13,8 @@ interface Release {
 }
 
 /**
- * Releases that their callers do not wait for. The client's next call about the same name waits instead, since it could
- * overtake the release and find the lock busy. It waits no longer than the caller would have.
+ * Tracks releases that callers don't await. The client's next call on the same lock waits instead, because it could
+ * otherwise overtake the release and find the lock busy. It waits no longer than the original caller would have.
  */
 export class BackgroundReleases {
   readonly #clock: Clock;
@@ -26,14 +25,14 @@ export class BackgroundReleases {
   }
 
   start(lease: Lease): void {
-    // No release waits for another: in a Worker, its own request may have ended before that one does.
+    // Don't chain releases: in a Worker, this request could end before the earlier release finishes.
     const forget = () => this.#forget(release);
     const { name } = lease;
     const release: Release = { name, startedAt: this.#clock.now(), ended: leave(lease).then(forget, forget) };
     this.#byName.set(name, (this.#byName.get(name) ?? new Set<Release>()).add(release));
   }
 
-  /** Makes the call after the releases of these names; at once if there are none. */
+  /** Runs `call` after any pending releases of these locks. */
   after<T>(names: readonly string[], signal: AbortSignal | undefined, call: () => Promise<T>): Promise<T> {
     const releases = names.flatMap((name) => [...(this.#byName.get(name) ?? [])]);
     return releases.length === 0 ? call() : this.#awaitEnds(releases, signal).then(call);
@@ -46,7 +45,7 @@ export class BackgroundReleases {
         this.#byName.get(release.name)?.has(release) && clock.now() - release.startedAt < LEAVE_MS;
       while (releases.some(isOpen)) await sleep(clock, POLL_MS, signal);
     } else await atMost(clock, LEAVE_MS, Promise.all(releases.map(({ ended }) => ended)), signal);
-    // A Worker may have dropped a release together with its request.
+    // A Worker may have dropped a release when its request ended.
     for (const release of releases) this.#forget(release);
   }
 

@@ -16,29 +16,29 @@ import type { ClientContext } from "./context.ts";
 import { parseRelease, runToEnd, runUnder } from "./run-under.ts";
 
 /**
- * The three ways to take a lock. Arguments are checked before any request is sent. `Wait` stands for
- * {@link AcquireOptions}, and `Try` for {@link TryAcquireOptions}.
+ * The three methods for acquiring a lock. Arguments are validated before any request is sent. `Wait` stands for {@link
+ * AcquireOptions}, and `Try` for {@link TryAcquireOptions}.
  */
 export interface LockVerbs<
   Wait extends AcquireOptions = AcquireOptions,
   Try extends TryAcquireOptions = TryAcquireOptions,
 > {
   /**
-   * Waits in the queue and takes the lock.
+   * Acquires the lock, waiting in the queue if necessary.
    *
-   * @throws LockTimeoutError when the lock was busy for `waitMs`; HoldfastError `unavailable` when the store did not
-   * answer in time (a lease that it may have granted is released); the signal's reason when it aborts.
+   * @throws LockTimeoutError if the lock stays busy for `waitMs`; HoldfastError `unavailable` if the store doesn't
+   * respond in time (any lease it may have granted is released); or the signal's reason on abort.
    */
   acquire(options?: Wait): Promise<Lease>;
   /**
-   * Takes the lock if it is free and has no waiters; otherwise returns `null`. One request.
+   * Acquires the lock if it's free and has no waiters, or returns `null`. Normally sends one request.
    *
-   * @throws HoldfastError `unavailable` when the store did not answer, so `null` always means busy.
+   * @throws HoldfastError `unavailable` if the store doesn't respond, so `null` always means the lock is busy.
    */
   tryAcquire(options?: Try): Promise<Lease | null>;
   /**
-   * Acquires the lock, runs `fn`, and releases the lock when `fn` settles. The lease is renewed meanwhile. Returns the
-   * result of `fn` even if the lease was lost: `lease.signal` notifies `fn`, and the fencing token protects its writes.
+   * Acquires the lock, runs `fn` while renewing the lease, and releases the lock when `fn` settles. Returns `fn`'s
+   * result even if the lease was lost: `lease.signal` notifies `fn`, and the fencing token protects its writes.
    */
   request<T>(fn: (lease: Lease) => T | Promise<T>): Promise<T>;
   request<T>(options: Wait & RequestOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
@@ -48,7 +48,7 @@ export type RequestArguments<Options, T> =
   | [fn: (lease: Lease) => T | Promise<T>]
   | [options: Options, fn: (lease: Lease) => T | Promise<T>];
 
-/** Returns what a call with this `weight` asks for. Throws if the name or the weight is not allowed. */
+/** Builds the target for a call. Throws if the name or weight is invalid. */
 export type CreateTarget = (weight: number | undefined) => Target;
 
 interface ParsedCall {
@@ -56,7 +56,6 @@ interface ParsedCall {
   readonly options: ParsedOptions;
 }
 
-/** Creates the three methods. */
 export function lockVerbs(context: ClientContext, createTarget: CreateTarget): LockVerbs {
   return {
     acquire: (given) => acquireLock(context, createTarget, given),
@@ -83,7 +82,7 @@ export async function tryAcquireLock(
   return await take(context, parseCall(context, createTarget, given, { isRequest: false }), tryAcquire);
 }
 
-/** Runs the last argument under the lock. `usage` shows a correct call. */
+/** `usage` is the call signature shown in error messages. */
 export async function requestLock<T>(
   context: ClientContext,
   createTarget: CreateTarget,
@@ -112,14 +111,13 @@ function parseCall(
   return { target, options: parseOptions(given && rest, defaults, isRequest, isRequest ? ["release"] : []) };
 }
 
-/** `acquire` or `tryAcquire` of `queue/acquire.ts`. */
+/** `acquire` or `tryAcquire` from `queue/acquire.ts`. */
 export type FromStore<Taken> = (
   context: ClientContext["current"],
   target: Target,
   options: ParsedOptions,
 ) => Promise<Taken>;
 
-/** Takes the lock from the store, unless the call is nested in a lease. */
 function take<Taken>(
   context: ClientContext,
   { target, options }: ParsedCall,

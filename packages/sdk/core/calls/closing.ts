@@ -5,24 +5,25 @@ import { isWorkerd } from "../request-scope.ts";
 
 type WindDown = (until: AbortSignal | undefined) => Promise<void>;
 
-/** Makes the public `close` of a client. It rejects, and closes nothing, if `until` is no signal. */
+/** Creates a client's public `close`, which rejects without closing anything if `until` isn't a signal. */
 export function publicClose(windDown: WindDown): (options?: unknown) => Promise<void> {
-  // As a listener, `close` gets any argument. Test runners would take a visible parameter for `done` or for fixtures.
+  // When used as a listener, `close` can receive any argument. The parameter is hidden because test runners would
+  // mistake it for `done` or fixtures.
   const close = async (options: unknown = {}) => windDown(checkSignal(Object(options).until, "until"));
   return close.bind(undefined);
 }
 
-/** Closes a client of locks, of `once` or of jobs: ends its waiting calls, and refuses new ones. */
+/** Closes a lock, `once`, or job client by aborting waiting calls and rejecting new ones. */
 export class Closing {
   readonly #createError: () => HoldfastError;
   readonly #windDown: WindDown;
-  /** Workers have no signal to stop, and requests may not share a controller. */
+  /** Workers have no shutdown signal, and their requests can't share a controller. */
   readonly #controller = isWorkerd() ? undefined : new AbortController();
   /** Aborts when the client is closed. */
   readonly signal: AbortSignal | undefined = this.#controller && completeSignal(this.#controller.signal);
   #closed: Promise<void> | undefined;
 
-  /** @param windDown - Ends the work that has begun: see `wind-down.ts`. */
+  /** @param windDown - Ends in-progress work. See `wind-down.ts`. */
   constructor(createError: () => HoldfastError, windDown: WindDown) {
     this.#createError = createError;
     this.#windDown = windDown;

@@ -21,33 +21,34 @@ import { BackgroundReleases } from "./background-releases.ts";
 import { Closing } from "./closing.ts";
 import { windDown } from "./wind-down.ts";
 
-/** Options of a client of locks, over a store or over another connection. */
+/** Options for a lock client, whether it uses a store or a custom connection. */
 export interface ClientOptions {
-  /** Replaces the built-in defaults for all calls of this client. */
+  /** Overrides the built-in defaults for all of this client's calls. */
   readonly defaults?: DefaultOptions;
   /** Receives events about this client's locks. */
   readonly onEvent?: EventListener;
   /**
-   * Keeps work alive after the response, like `waitUntil` of a Worker: `request`, renewal, and the cleanup after
-   * failed calls. Default on Vercel, Netlify and Supabase: the platform's own.
+   * Keeps `request` calls, renewal, and cleanup after failed calls running after the response is sent, like a Worker's
+   * `waitUntil`. Defaults to the platform's implementation on Vercel, Netlify, and Supabase.
    */
   readonly waitUntil?: (work: Promise<unknown>) => void;
-  /** Replaces the platform's clock and random numbers, for tests. */
+  /** Replaces the platform's clock and random number source in tests. */
   readonly clock?: Clock;
 }
 
-/** The options of `createLocks` and `createMutexes`. */
+/** Options for `createLocks` and `createMutexes`. */
 export interface LocksOptions extends ClientOptions, StoreOption {
   /**
-   * Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default: the variable
-   * `HOLDFAST_NAMESPACE` if the database comes from variables too, and otherwise `holdfast`.
+   * Isolates applications that share a database. Must be 1 to 64 characters from A-Z a-z 0-9 _ . : - . Default: the
+   * `HOLDFAST_NAMESPACE` environment variable if the database is also configured through the environment, otherwise
+   * `holdfast`.
    */
   readonly namespace?: string | undefined;
 }
 
 export const CLIENT_OPTIONS: readonly string[] = ["defaults", "onEvent", "waitUntil", "clock"];
 
-/** What the locks of one client share. */
+/** State shared by a client's locks. */
 export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly clock: Clock;
   /** @throws HoldfastError `invalid-argument` when the client is closed. */
@@ -61,10 +62,9 @@ export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly current: WaitContext<Commands>;
 }
 
-/** The context of a client that has every kind of lock. */
 export type LocksContext = ClientContext<LockCommands>;
 
-/** Does no I/O. Option names have been checked already. */
+/** Performs no I/O. Assumes option names are already validated. */
 export function createContext<Commands extends LeaseCommands>(
   connection: Connection<Commands>,
   { onEvent, waitUntil, clock = connection.defaultClock ?? systemClock, ...options }: ClientOptions,
@@ -76,7 +76,7 @@ export function createContext<Commands extends LeaseCommands>(
   const emit = emitter(onEvent);
   const commands = typeof given === "function" ? given(emit) : given;
   const background = createBackground(maker, waitUntil);
-  // What several callers share runs in the context in which the client was created. A Worker needs one per request.
+  // Shared work runs in the async context where the client was created. Workers need one context per request.
   const ownContext = isWorkerd() ? undefined : captureContext();
   const current = perRequest((): WaitContext<Commands> => {
     warnWithoutWaitUntil(maker, waitUntil);
@@ -116,7 +116,7 @@ export function createContext<Commands extends LeaseCommands>(
   };
 }
 
-/** The connection from the options. `maker` is the public function that was called. */
+/** `maker` is the name of the public function that was called. */
 export function connectToStore<Commands extends LeaseCommands>(
   maker: string,
   options: LocksOptions,

@@ -27,7 +27,7 @@ const SIGNATURES = new Map([
   ["br", []],
 ]);
 
-/** The headers wait for the inspection, and an event stream may be silent for a long time. */
+/** Limits how long inspecting the body delays the headers, since an event stream can stay idle for a long time. */
 const FIRST_EVENT_MS = 1000;
 const INSPECT_BYTES = 1_048_576;
 
@@ -80,7 +80,7 @@ async function isDecoded(
   const start = (await (isEventStream ? atMost(systemClock, FIRST_EVENT_MS, first, undefined) : first))
     ?.value;
   const signature = SIGNATURES.get(encodingsOf(response).at(-1) ?? "");
-  // For an empty body or a silent event stream, assume the usual case.
+  // For an empty body or an idle event stream, assume it was decoded.
   if (!start || isText(start) || signature?.some((byte, index) => start[index] !== byte)) return true;
   const length = Number(response.headers.get("content-length") ?? Number.NaN);
   return length <= INSPECT_BYTES && hasOtherLength(reader, length - start.length);

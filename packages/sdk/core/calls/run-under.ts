@@ -7,9 +7,9 @@ import { outermost } from "../lease/nested.ts";
 import { checkRelease, type ReleaseMode } from "../lease/options.ts";
 import type { ClientContext } from "./context.ts";
 
-// What the calls with a function share: `request`, `update` and `transaction`.
+// Shared by the methods that take a callback: `request`, `update`, and `transaction`.
 
-/** @throws HoldfastError `invalid-argument` for a release that the platform would end with the response. */
+/** @throws HoldfastError `invalid-argument` if the platform would terminate a background release after the response. */
 export function parseRelease(context: ClientContext, given: unknown): ReleaseMode {
   const release = given === undefined ? context.defaults.release : checkRelease(given);
   if (release === "background" && !context.canWorkInBackground())
@@ -20,10 +20,13 @@ export function parseRelease(context: ClientContext, given: unknown): ReleaseMod
   return release;
 }
 
-/** Runs a call to its end even if the caller forgets to await it. A Worker would end it, and keep the name locked. */
+/**
+ * Completes a call even if the caller forgets to await it. Otherwise, a Worker would terminate it and leave the lock
+ * held.
+ */
 export async function runToEnd<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
   let end = () => {};
-  // This promise is not the result, since the stack of an error only leads through promises that nothing else waits for.
+  // Use a separate promise, because async stack traces only follow promises that nothing else awaits.
   context.current.keeper.background(
     new Promise<void>((resolve) => {
       end = resolve;
@@ -37,7 +40,7 @@ export async function runToEnd<T>(context: ClientContext, call: () => Promise<T>
   }
 }
 
-/** Runs the function, and releases the lease when it settles. */
+/** Runs `fn` and releases the lease when it settles. */
 export async function runUnder<T>(
   context: ClientContext,
   lease: Lease,
@@ -45,18 +48,18 @@ export async function runUnder<T>(
   fn: (lease: Lease) => T | Promise<T>,
 ): Promise<T> {
   const outer = outermost(lease);
-  // Keep a Node process alive: `fn` may wait for `lease.signal` alone.
+  // Keep a Node process alive, since `fn` may be waiting only on `lease.signal`.
   const letExit = keepAlive(outer);
-  // `beginWork` does not count the function of a nested lease, which ends without a release.
+  // `beginWork` doesn't count a nested lease's callback, which ends without a release.
   const nestedWork = outer === lease ? 0 : 1;
   outer.leaseState.openWork += nestedWork;
   let isAwaited = release !== "background";
   try {
-    // Also for a nested lease, which is not extended.
+    // This also covers nested leases, which aren't extended.
     outer.checkHeld();
     return await beginWork(lease, () => fn(lease));
   } catch (error) {
-    // An error that nobody catches ends the process at once, and a release in the background with it.
+    // An uncaught error would terminate the process before a background release finishes.
     isAwaited = true;
     throw restoreAbortReason(error, lease.signal);
   } finally {

@@ -7,25 +7,26 @@ import type { LeaseState } from "../lease/lease-state.ts";
 import { releaseLater } from "../lease/release.ts";
 import { FINISHED_WAIT_MS } from "../store/retry.ts";
 
-// What `close()` does with a lease. The time is up when `until` aborts, and without that option after FINISH_MS.
+// How `close()` handles each lease. The deadline is when `until` aborts, or after FINISH_MS if `until` isn't set.
 //
-//   under the lease runs                   its signal aborts      it is released at the latest
-//   nothing that we can see                at once                at once
-//   a function, as of `request`            at once                when the time is up
-//   a run that follows its signal          at once                when the time is up
-//   a function whose result is stored      when the time is up    CLEAN_UP_MS later
+//   Running under the lease              Signal aborts      Released no later than
+//   nothing we can detect                immediately        immediately
+//   a callback, as in `request`          immediately        the deadline
+//   a run that follows its signal        immediately        the deadline
+//   a callback whose result is stored    at the deadline    CLEAN_UP_MS after the deadline
 //
-// This rule is frozen: docs/guides/locks.md has it as a table. Work that it does not fit needs a later `until`.
+// These rules are documented in docs/guides/locks.md and must not change. Work that doesn't fit them needs a later
+// `until`.
 
-/** Platforms end a process some seconds after they have asked it to stop: Deno Deploy after 5. */
+/** Platforms kill a process seconds after asking it to stop (5 seconds on Deno Deploy). */
 const FINISH_MS = 4000;
 const CLEAN_UP_MS = 500;
 const POLL_MS = 10;
 
-/** A time of `clock.now()`. It is `Infinity` as long as it depends on a signal that has not aborted. */
+/** Returns a `clock.now()` timestamp, or `Infinity` while it depends on a signal that hasn't aborted. */
 type Moment = () => number;
 
-/** When the time of a `close()` that begins now is up. */
+/** Returns the deadline for a `close()` that starts now. */
 export function whenTimeIsUp(clock: Clock, until: AbortSignal | undefined): Moment {
   let at = until ? Number.POSITIVE_INFINITY : clock.now() + FINISH_MS;
   const end = () => {
@@ -36,14 +37,14 @@ export function whenTimeIsUp(clock: Clock, until: AbortSignal | undefined): Mome
   return () => at;
 }
 
-/** Ends all leases of a client. @throws HoldfastError `unavailable` if some could not be released in time. */
+/** Ends all of a client's leases. @throws HoldfastError `unavailable` if any couldn't be released in time. */
 export async function windDown(keeper: LeaseKeeper, until: AbortSignal | undefined): Promise<void> {
   const { clock } = keeper;
   const started = clock.now();
   const finishBy = whenTimeIsUp(clock, until);
   const releaseBy = await endLeases(clock, finishBy, keeper.leases, (lease) => releaseLater(keeper, lease));
   keeper.renewer.stopAll();
-  // Cleanups after failed or cancelled calls get less time and cause no error, since the caller holds no lease from them.
+  // Cleanup after failed or canceled calls gets less time and never throws, because those calls didn't return a lease.
   const isCleaningUp = () => keeper.cleanUp.size > 0 && clock.now() < started + FINISHED_WAIT_MS;
   await waitWhile(clock, releaseBy, () => keeper.openReleases > 0 || isCleaningUp());
   if (keeper.openReleases > 0)
@@ -51,10 +52,10 @@ export async function windDown(keeper: LeaseKeeper, until: AbortSignal | undefin
 }
 
 /**
- * Gives the functions under these leases their time, and releases the leases that are left.
+ * Gives running callbacks time to finish, then releases the remaining leases.
  *
- * @param leases - Those that have not ended. They are read again at each step.
- * @returns until when the releases may be awaited.
+ * @param leases - The active leases, reread at each step.
+ * @returns The deadline for awaiting the releases.
  */
 export async function endLeases(
   clock: Clock,
@@ -64,18 +65,18 @@ export async function endLeases(
 ): Promise<Moment> {
   const started = clock.now();
 
-  /** Ends the leases that may not stay. Returns whether any stays. */
+  /** Ends the leases that fail `mayStay`. Returns whether any remain. */
   function keepOnly(mayStay: (lease: LeaseState) => boolean, { isTimeUp }: { isTimeUp: boolean }): boolean {
     let staysAny = false;
     for (const lease of [...leases]) {
       if (isTimeUp) lease.abortFollowers();
       if (isLeftToAdopter(lease) && !mayStay(lease)) continue;
-      // This comes first, since only the abort shows whether a run follows the signal.
+      // Do this first, because only aborting reveals whether a run follows the signal.
       if (isTimeUp || !lease.storesResult) lease.askToStop();
       if (mayStay(lease)) {
         staysAny = true;
       } else {
-        // The holder must not rely on its lease any more when the release is sent.
+        // The holder must stop relying on the lease before the release is sent.
         lease.revoke({ isClosing: true });
         release(lease);
       }
@@ -85,32 +86,32 @@ export async function endLeases(
 
   const letFinish = () =>
     keepOnly((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
-  // An earlier client may have used up `until`, so that a function is asked to stop only when its time is up.
+  // Closing an earlier client may have exhausted `until`, in which case callbacks aren't asked to stop until the
+  // deadline.
   const cleansUp = (lease: LeaseState) =>
     lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
   const letCleanUp = () => keepOnly((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });
   letFinish();
-  // Calls take some steps to end: a cancelled wait leaves its queue, and a grant that has arrived becomes a lease.
+  // Let in-flight calls settle: canceled waits leave their queues, and received grants become leases.
   await sleep(clock, POLL_MS);
   await waitWhile(clock, finishBy, letFinish);
   const finishedAt = clock.now();
   await waitWhile(clock, () => finishedAt + CLEAN_UP_MS, letCleanUp);
   keepOnly(isWriting, { isTimeUp: true });
-  // The release after a function that took all the time still needs its round trip.
+  // Allow a round trip for the release, even if a callback ran until the deadline.
   return () => Math.max(finishBy(), finishedAt + LEAVE_MS);
 }
 
-/** Resolves when the condition is false, or at the moment `end`. */
 export async function waitWhile(clock: Clock, end: Moment, condition: () => boolean): Promise<void> {
   while (clock.now() < end() && condition()) await sleep(clock, POLL_MS);
 }
 
-/** A lease that ends with the storing of a result is not shared: its JSON was taken for a log. */
+/** A lease that ends by storing a result is never handed over. It was only serialized for logging. */
 function isLeftToAdopter(lease: LeaseState): boolean {
   return lease.isHandedOver && !lease.storesResult;
 }
 
-/** A write that is on its way releases the lease itself. Another release could overtake it. */
+/** An in-flight write releases the lease itself, and a separate release could overtake it. */
 function isWriting(lease: LeaseState): boolean {
   return lease.isReleasing;
 }

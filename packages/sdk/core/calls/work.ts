@@ -8,26 +8,30 @@ import { tryAcquire } from "../queue/acquire.ts";
 import { type FromStore, takeFromStore } from "./calls.ts";
 import type { ClientContext } from "./context.ts";
 
-// Takes and releases mutexes by commands that do more than that: see `commands/work.ts`. `update` and `once` use them.
+// Acquires and releases mutexes with commands that piggyback extra work (see `commands/work.ts`). Used by `update` and
+// `once`.
 
 export type AcquireWork<T> = (...acquire: AcquireArguments) => Promise<AcquiredWith<T>>;
 export type ReleaseWork<T> = (...release: ReleaseArguments) => Promise<ReleasedWith<T>>;
 
 export interface TakenWith<T> {
-  /** `null` if the work had its answer without the lock, or if a call that does not wait found the lock busy. */
+  /** `null` if the work got its result without the lock, or a non-waiting call found the lock busy. */
   readonly lease: HeldLease | null;
-  /** The work's reply to the last request. */
+  /** The work's result from the last request. */
   readonly work: T;
 }
 
-/** Ends a call like any clear refusal: it is cancelled only if an earlier request may have left something. */
+/**
+ * Ends the call like any definite rejection: the attempt is canceled only if an earlier request may have left state
+ * behind.
+ */
 class SkippedError extends HoldfastError {
   constructor() {
     super("refused", "the work needs no lock.");
   }
 }
 
-/** Takes a mutex by `take`. Every request of the call carries the work, so the one that is granted does, too. */
+/** Acquires a mutex using `take`. Every request carries the work, since any of them could be granted. */
 export async function takeWith<T>(
   context: ClientContext,
   name: string,
@@ -52,10 +56,10 @@ export async function takeWith<T>(
 }
 
 /**
- * Releases a lease of `takeWith` by a request that carries work. It is sent even if the lease is lost, so that the store
- * decides. If it fails, the lease goes on as before.
+ * Releases a lease from `takeWith` with a request that carries work. The request is sent even if the lease is lost, so
+ * the store decides the outcome. If the request fails, the lease is unaffected.
  *
- * @throws HoldfastError `invalid-argument` if the lease was released before.
+ * @throws HoldfastError `invalid-argument` if the lease was already released.
  */
 export async function releaseWith<T>(lease: Lease, send: ReleaseWork<T>): Promise<T> {
   const { name, fence, leaseState } = lease as HeldLease;
@@ -68,7 +72,7 @@ export async function releaseWith<T>(lease: Lease, send: ReleaseWork<T>): Promis
   return reply.work;
 }
 
-/** The clients over a store that runs scripts, by the `close` that all copies of such a client share. */
+/** Contexts of clients whose store runs scripts, keyed by `close` because all copies of a client share it. */
 const contexts = /* @__PURE__ */ new WeakMap<object, ClientContext>();
 
 interface Client {
@@ -80,12 +84,12 @@ export function allowWork({ close }: Client, context: ClientContext): void {
   contexts.set(close, context);
 }
 
-/** False for the locks of the service's client, of a quorum, or of another copy of this package. */
+/** False for lock service clients, quorums, and clients from another copy of this package. */
 export function carriesWork(locks: Partial<Client>): boolean {
   return locks.close !== undefined && contexts.has(locks.close);
 }
 
-/** Like `locks.tryAcquire`, with work. Check `carriesWork` first. */
+/** Like `locks.tryAcquire`, but carries work. Check `carriesWork` first. */
 export function tryAcquireWith<T>(
   { close }: Client,
   name: string,

@@ -4,22 +4,23 @@ import type { HeldLease } from "../lease/held-lease.ts";
 import { requestFailed } from "../store/redact.ts";
 import { type ReleaseWork, releaseWith } from "./work.ts";
 
-// The client's side of `lib/write-once.lua`, which `update` and `transaction` share.
+// The client side of `lib/write-once.lua`, shared by `update` and `transaction`.
 
-/** The sentences of the error `unknown-outcome`. */
+/** Message parts for `unknown-outcome` errors. */
 export interface Doubts {
   /** What may have happened, and what to do. */
   readonly outcome: string;
-  /** The cause, if the database has stopped the script after it had begun to write. */
+  /** The cause to report if the database stopped the script after it began writing. */
   readonly stopped: string;
 }
 
 const LEASE_ENDED = "the lease had ended when the request was answered.";
 
 /**
- * Sends writes with the release. Returns the reply if it proves them, or if its status is a failure of the script's own.
+ * Sends writes with the release. Returns the reply if it confirms the writes or reports a script-specific failure.
  *
- * @throws HoldfastError `unknown-outcome` if something may have been written. After any other error nothing was.
+ * @throws HoldfastError `unknown-outcome` if something may have been written. Any other error means nothing was
+ * written.
  */
 export async function writeOnce<T extends { readonly status: string }>(
   { reportsRetries }: WritingCommands,
@@ -31,7 +32,7 @@ export async function writeOnce<T extends { readonly status: string }>(
   const { name, names, fence, leaseState: state } = lease;
   if (state.isGivenUp) throw lease.signal.reason;
   const unknownOutcome = (cause: unknown) => withLock(describeDoubt(doubts, cause), names);
-  /** An earlier try may have written. */
+  /** If true, an earlier request may have applied the writes. */
   let wasRetried = false;
   const onRetry = () => {
     wasRetried = true;
@@ -42,21 +43,22 @@ export async function writeOnce<T extends { readonly status: string }>(
     reply = await releaseWith(lease, (...request) =>
       sendOnce(...request).catch((error) => {
         if (!isTooLarge(error)) throw error;
-        // That may have been the reply, after the writes. A repetition gets a short one.
+        // The writes may have succeeded with an oversized reply. A retry gets a short reply.
         onRetry();
         return sendOnce(...request);
       }),
     );
   } catch (error) {
     const wasTurnedAway = cannotBeSent(error) || (reportsRetries && isPlainRefusal(error));
-    // An error speaks only of the last try. But if even the repetition is too large, so was each request.
+    // The error only describes the last request. But if even the retry was too large, the request itself was too large
+    // every time.
     const mayHaveRun = !isTooLarge(error) && (wasRetried || !wasTurnedAway);
     throw mayHaveRun ? unknownOutcome(error) : error;
   }
   const { status } = reply;
   if (status === "uncertain") throw unknownOutcome(doubts.stopped);
   if (status !== "lost") return reply;
-  // A script that was stopped has left no receipt, and a database may lose one.
+  // A missing receipt proves nothing: a stopped script leaves none, and the database can lose one.
   if (wasRetried) throw unknownOutcome(LEASE_ENDED);
   throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
 }
@@ -65,18 +67,21 @@ function isTooLarge(error: unknown): boolean {
   return hasCode(error, "refused") && error.reason === "too-large";
 }
 
-/** Whether the Redis client is closed, or the keys are in several slots. */
+/** True if the Redis client is closed or the keys span multiple slots. */
 function cannotBeSent(error: unknown): boolean {
   return hasCode(error, "invalid-argument");
 }
 
-/** Whether the database has refused a try before its first write. An unknown command may be found in the middle. */
+/**
+ * Whether the database rejected the request before any write. Unknown commands don't qualify, because they can fail
+ * mid-script.
+ */
 function isPlainRefusal(error: unknown): boolean {
   if (error instanceof UnacknowledgedError) return false;
   return hasCode(error, "unauthorized") || (hasCode(error, "refused") && error.reason !== undefined);
 }
 
-/** `cause`: the error of the request, or a sentence about its answer. */
+/** `cause` is the request's error or a sentence describing its response. */
 function describeDoubt({ outcome }: Doubts, cause: unknown): HoldfastError {
   if (typeof cause === "string") return new HoldfastError("unknown-outcome", `${outcome} Cause: ${cause}`);
   const why = cause instanceof HoldfastError ? cause.message : requestFailed(cause);

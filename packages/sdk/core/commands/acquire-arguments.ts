@@ -4,12 +4,15 @@ import { hasOneSlot } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./target.ts";
 
 /**
- * How to acquire. `try` takes a free name if nobody waits for it, `wait` joins the queue. `barge` and `barge-try` do the
- * same, but take free capacity ahead of the queue. `barge-steal` also ends the current leases.
+ * How to acquire a lock. `try` acquires it only if it's free and has no waiters, and `wait` joins the queue.
+ * `barge-try` and `barge` do the same but jump the queue to take free capacity. `barge-steal` also revokes the current
+ * leases.
  */
 export type AcquireMode = "try" | "wait" | "barge" | "barge-try" | "barge-steal";
 
-/** The arguments of the command `acquire`. It fails instead of queueing behind `maxWaiters` waiters; 0 for no limit. */
+/**
+ * Arguments for the `acquire` command, which fails instead of queuing behind `maxWaiters` waiters (0 means unlimited).
+ */
 export type AcquireArguments = [
   target: Target,
   claim: Claim,
@@ -19,7 +22,7 @@ export type AcquireArguments = [
   options: RunOptions,
 ];
 
-/** The last keys and the arguments of `acquire.lua`, and the options to run it with. */
+/** Builds the trailing keys, arguments, and run options for `acquire.lua`. */
 export function encodeAcquire(
   store: Store,
   namespace: string,
@@ -29,9 +32,9 @@ export function encodeAcquire(
   readonly args: readonly (string | number)[];
   readonly options: RunOptions;
 } {
-  // In a cluster, PUBLISH counts only the subscribers of one node.
+  // In a cluster, PUBLISH only counts one node's subscribers.
   const entry = encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
-  // A call that waits for the lock also waits for the end of an outage.
+  // Calls that wait for the lock also retry through an outage.
   const patienceMs = acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0;
   return {
     keys: cancellationKeys(namespace, [target.name], claim.attempt),

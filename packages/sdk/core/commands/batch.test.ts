@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { parseBatch } from "./batch.ts";
 
-// The tests on real servers are in test/core/commands/transaction. Not all of those servers know IFEQ.
+// Tests against real servers are in test/core/commands/transaction. Some of those servers don't support IFEQ.
 it.each([
   ["SET", "ex", "1.5"],
   ["SET", "key", "px", "EX", 5],

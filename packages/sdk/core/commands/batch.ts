@@ -2,7 +2,7 @@ import { invalid } from "../errors.ts";
 import { commandRules } from "./redis-commands.ts";
 import { checkSyntax } from "./write-syntax.ts";
 
-/** The reads or the writes of a transaction, checked, and encoded for `lib/batch.lua`. */
+/** A transaction's reads or writes, validated and encoded for `lib/batch.lua`. */
 export interface Batch {
   /** The name of each command. */
   readonly names: readonly string[];
@@ -14,12 +14,12 @@ export type BatchKind = "read" | "write";
 
 /** A script must finish within Upstash's time limit of about 250 ms. */
 const MAX_COMMANDS = 1000;
-/** Lua passes the words of a command on its stack, which is small on some servers. */
+/** Lua passes command arguments on its stack, which is small on some servers. */
 const MAX_WORDS = 1000;
-/** ioredis passes all words of a request as the arguments of one function, of which V8 allows about 100,000. */
+/** ioredis spreads a request into a single function call, and V8 allows about 100,000 arguments. */
 const MAX_ARGUMENTS_IN_ALL = 20_000;
 
-/** @throws HoldfastError `invalid-argument` unless these are commands that a transaction can run. */
+/** @throws HoldfastError `invalid-argument` unless a transaction can run these commands. */
 export function parseBatch(kind: BatchKind, commands: unknown): Batch {
   if (!Array.isArray(commands) || !Array.from(commands).every(Array.isArray)) {
     const example = kind === "read" ? '[["GET", "stock"]]' : '[["DECRBY", "stock", 1]]';
@@ -43,7 +43,7 @@ export function parseBatch(kind: BatchKind, commands: unknown): Batch {
   return batch;
 }
 
-/** `which`: how errors name the command. They show none of its arguments, which may be confidential. */
+/** `which` identifies the command in errors. Errors omit arguments, which may be confidential. */
 function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly unknown[]) {
   if (typeof given !== "string" || !/^[\w.]{1,32}$/.test(given))
     throw invalid(`${which} must begin with the name of a command, followed by each argument on its own.`);

@@ -1,14 +1,14 @@
 import { MAX_NAME_LENGTH } from "../limits.ts";
 
-// Channels for notifications. The namespace is added at the store, so that a service in between can choose it. A channel
-// becomes part of a URL, so it has plain characters only.
+// Notification channels. The namespace is added at the store so an intermediate service can choose it. Channel names
+// appear in URLs, so they only use URL-safe characters.
 
-/** The channel for the waiters of one client. Its token is a secret of that client. */
+/** The channel for a client's waiters. The token is that client's secret. */
 export function wakeUpChannel(token: string): string {
   return `wake:${token}`;
 }
 
-/** The channel for the opening of a latch. */
+/** Returns the channel that announces when a latch opens. */
 export function latchChannel(name: string): string {
   const plain = name.replace(
     /[^A-Za-z0-9-]/g,
@@ -17,23 +17,22 @@ export function latchChannel(name: string): string {
   return `latch:${plain}`;
 }
 
-/** The latch that a channel belongs to; `undefined` for all other channels. */
+/** Returns the latch name for a channel, or `undefined` if it isn't a latch channel. */
 export function latchNameOf(channel: string): string | undefined {
   if (!channel.startsWith("latch:")) return undefined;
   const name = channel
     .slice("latch:".length)
     .replace(/_([0-9a-f]{4})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
-  // Accept only the exact spelling: another one would be a different channel.
+  // Require the canonical encoding, since any other would be a different channel.
   const known = name.length > 0 && name.length <= MAX_NAME_LENGTH && latchChannel(name) === channel;
   return known ? name : undefined;
 }
 
-/** Whether it is one of this library's channels, without its namespace. */
+/** Checks whether a value is a Holdfast channel name without a namespace. */
 export function isChannel(value: unknown): value is string {
   return typeof value === "string" && (/^wake:[\w-]{22}$/.test(value) || latchNameOf(value) !== undefined);
 }
 
-/** Adds the namespace to a channel. */
 export function storedChannel(namespace: string, channel: string): string {
   return `${namespace}:${channel}`;
 }

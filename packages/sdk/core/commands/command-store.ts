@@ -4,14 +4,16 @@ import type { StoreCommands } from "./lock-commands.ts";
 import type { ListedLock } from "./records.ts";
 
 /**
- * A store that implements the commands of locks itself, instead of running their scripts: a quorum, or memory.
+ * A store that implements lock commands directly instead of running scripts: the quorum and memory stores.
  *
- * `store` is this store or a wrapper of it (`{ ...store, run }`). Every command passes through its `run`, so that
- * wrappers can count, delay or repeat requests as with any other store.
+ * `store` is this store or a wrapper around it (`{ ...store, run }`). Every command goes through `store.run`, so
+ * wrappers can count, delay, or duplicate requests as with any other store.
  */
 export interface CommandStore extends Store {
   lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands;
-  /** Returns those of the names that are locks in use, as `listLocks` does. Other copies of the package know this name. */
+  /**
+   * Returns the named locks that are in use, like `listLocks`. Other copies of the package depend on this method name.
+   */
   surveyNames(
     store: Store,
     namespace: string,

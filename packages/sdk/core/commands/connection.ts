@@ -7,34 +7,32 @@ import type { LeaseCommands } from "./lease-commands.ts";
 import type { LockCommands } from "./lock-commands.ts";
 import type { Claim } from "./target.ts";
 
-/** How a client reaches its locks: commands and notifications. */
+/** The transport a lock client uses for commands and notifications. */
 export interface Connection<Commands extends LeaseCommands = LockCommands> {
-  /** The public function that creates the client, for messages. Default `createLocksOver`. */
+  /** The name of the public function that creates the client, used in messages. Default: `createLocksOver`. */
   readonly maker?: string | undefined;
-  /** The commands, or a function that creates them with a listener for events (`undefined`: none). */
+  /** The commands, or a factory that receives the event listener (`undefined` if there isn't one). */
   readonly commands: Commands | ((emit: Emit) => Commands);
-  /**
-   * Subscribes to a channel without its namespace: one of the client's waits, or a latch. Without it, waiters poll.
-   */
+  /** Subscribes to a wake-up or latch channel, named without the namespace. If omitted, waiters poll. */
   readonly subscribe?: Subscribe | undefined;
   /**
-   * Receives, once, a function that marks the leases of the client as taken, except those whose JSON was taken. For a
-   * connection that releases them itself, as when a page is closed.
+   * Called once with a function that marks the client's leases as `taken`, except those that were serialized to JSON.
+   * Use it if the connection releases leases itself, such as when a page closes.
    */
   readonly revocable?: ((revoke: () => void) => void) | undefined;
   /**
-   * @internal Like `revocable`, for the start of `close()`. The function spares the leases of functions whose result is
-   * stored, and returns their claims: `close()` gives those functions their time, and releases their leases itself. With
-   * `sparesWork`, it spares those of all running functions.
+   * @internal Like `revocable`, but for the start of `close()`. `revokeIdle` skips leases whose callback's result will
+   * be stored and returns their claims, so `close()` can let those callbacks finish and release the leases itself. With
+   * `sparesWork`, it skips every lease with a running callback.
    */
   readonly closable?: ((revokeIdle: (sparesWork?: boolean) => readonly Claim[]) => void) | undefined;
-  /** @internal Called when the JSON of a lease is taken. A connection that releases leases itself must leave this one. */
+  /** @internal Called when a lease is serialized to JSON. The connection must not automatically release that lease. */
   readonly onHandOver?:
     | ((lease: { readonly names: readonly string[]; readonly claim: Claim }) => void)
     | undefined;
-  /** @internal The owner token of all attempts, for a service that waits on behalf of its caller. */
+  /** @internal The owner token for all attempts, used by a service that waits on its caller's behalf. */
   readonly owner?: string | undefined;
-  /** @internal The clock of a client that is given none. Default: the platform's. */
+  /** @internal Used if the client has no `clock` option. Default: the system clock. */
   readonly defaultClock?: Clock | undefined;
   /** @deprecated Has no effect. */
   readonly staysOpen?: true | undefined;
@@ -45,7 +43,7 @@ export function checkStore(maker: string, store: Store): void {
     throw wrongClient(`${maker} needs a store: { store: restStore({ url, token }) }`, store);
 }
 
-/** Subscribes to the channels of one namespace of a store. */
+/** Returns a `subscribe` function scoped to a namespace. */
 export function subscribeTo(store: Store, namespace: string): Subscribe | undefined {
   const { subscribe } = store;
   return (

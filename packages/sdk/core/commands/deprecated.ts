@@ -1,63 +1,63 @@
-// Names that `holdfast/commands` has exported, and that programs may still import.
+// Former `holdfast/commands` exports that apps may still import.
 
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   guardSignal,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   onAbort,
 } from "../abort.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkFlag,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkKnown,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkMetadata,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkMs,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkSignal,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkWhole,
 } from "../check.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkClock,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   randomFraction as chance,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   sleep,
 } from "../clock.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   notify,
 } from "../events.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   type CleanUp,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   type CleanUpContext,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   createCleanUp,
 } from "../lease/clean-up.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   keepAlive,
 } from "../lease/held-lease.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   perRequest,
 } from "../request-scope.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkKeepsValues,
 } from "../store/adapters.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   parseTiming,
 } from "../store/create-store.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   platformFetch,
 } from "../store/exchange.ts";
 export type {
@@ -65,11 +65,11 @@ export type {
   AcquireMode as Manner,
 } from "./acquire-arguments.ts";
 export {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   checkStore,
 } from "./connection.ts";
 export type {
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   Leftover,
 } from "./lease-commands.ts";
 export {
@@ -89,6 +89,6 @@ export type {
 export {
   /** @deprecated Use `AttemptTerms`. */
   type AttemptTerms as Wish,
-  /** @deprecated An internal helper, without a successor. */
+  /** @deprecated Internal helper with no replacement. */
   randomToken as token,
 } from "./target.ts";

@@ -7,32 +7,31 @@ import { guardScript } from "./scripts.generated.ts";
 export type GuardAction =
   | { readonly type: "get" }
   | { readonly type: "delete" }
-  /** `ttlMs`: `undefined` keeps the value until it is deleted. */
+  /** If `ttlMs` is `undefined`, the value never expires. */
   | { readonly type: "set"; readonly value: string; readonly ttlMs: number | undefined };
 
-/** A read or write that is refused if the key has been used with a greater fencing token. */
+/** A read or write that's rejected if the key has seen a higher fencing token. */
 export interface GuardRequest {
   readonly key: string;
-  /** The key that stores the greatest fencing token of `key`, and for how long. */
+  /** Stores the highest fencing token for `key`, for `keepMs`. */
   readonly fenceKey: string;
   readonly keepMs: number;
   readonly fence: number;
-  /** The guard, and its number for this request, from 1. Together they identify a repetition. */
+  /** The guard's ID. Together with the 1-based request `number`, it identifies retries. */
   readonly writer: string;
   readonly number: number;
   readonly action: GuardAction;
 }
 
 export interface GuardReply {
-  /** The greatest fencing token of the key. The request was carried out if this is its own. */
+  /** The key's highest fencing token. The request succeeded if this matches its token. */
   readonly fence: number;
-  /** What a read found. */
   readonly value: string | null;
 }
 
 export type GuardCommand = (request: GuardRequest, options: RunOptions) => Promise<GuardReply>;
 
-/** A store that implements the guard itself, as a `CommandStore` does for locks. */
+/** A store that implements the guard directly, as `CommandStore` does for locks. */
 export interface GuardStore extends Store {
   guardCommand(store: Store): GuardCommand;
 }
@@ -44,7 +43,7 @@ export function guardCommand(store: Store): GuardCommand {
     const args = [fence, writer, number, keepMs, action.type, value, ttlMs].map(String);
     const reply = await store.run(guardScript, [key, fenceKey], args, options);
     const isRead = action.type === "get";
-    // A read answers with a token only if it was refused.
+    // A read returns a token only if it was rejected.
     if (!Array.isArray(reply)) return { fence: decodeWhole(reply, isRead ? fence + 1 : fence), value: null };
     const [status, found = null, measure] = list(reply);
     if (status === "kind")

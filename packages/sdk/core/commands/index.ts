@@ -1,4 +1,4 @@
-// The entry `holdfast/commands`. Code inside the package imports from the files themselves.
+// The `holdfast/commands` entry point. Internal code imports the individual files directly.
 
 export type { ClientOptions } from "../calls/context.ts";
 export { createLocksOver } from "../create-locks.ts";

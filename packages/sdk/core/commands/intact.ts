@@ -1,11 +1,11 @@
 import type { Reply } from "../store/store.ts";
 import { decodeWhole, list } from "./replies.ts";
 
-/** Continues a sentence about a value that has not arrived as it is stored. */
+/** Error message suffix for a value that was altered in transit. */
 export const NOT_TEXT =
   "is not UTF-8 text, or begins with a byte-order mark that the Redis client drops, so it cannot be read unchanged";
 
-/** Whether the strings of a reply are those that the server has sent. `measure` is its result of `lib/text.lua`. */
+/** Checks that a reply's strings match what the server sent. `measure` comes from `lib/text.lua`. */
 export function isIntact(reply: Reply | undefined, measure: Reply | undefined): boolean {
   const [bytes, replacements] = list(measure);
   const received = joinStrings(reply);

@@ -8,52 +8,55 @@ import type { ValueCommands } from "./value-commands.ts";
 export type { AcquireMode };
 
 /**
- * The commands that every kind of lock needs. Each can be executed any number of times for one call. They reject with a
- * HoldfastError like `Store.run`, or with `kind-mismatch` if the name is in use as another kind of lock.
+ * The commands that every kind of lock needs. Each can safely run multiple times for one call. They reject with the
+ * same HoldfastErrors as `Store.run`, or with `kind-mismatch` if the name is in use as another kind of lock.
  */
 export interface LeaseCommands {
   /**
-   * Returns the slot of a name. Leases in different slots are extended in separate calls. Return the same slot for all
-   * names if any of them can share a call.
+   * Returns a lock's slot. Leases in different slots are extended in separate calls. Return a constant if all locks can
+   * share a call.
    */
   readonly slotOf: SlotOf;
-  /** Takes a free lock, joins the queue of a busy one, polls, or confirms a reservation. */
+  /** Acquires a free lock, joins a busy lock's queue, polls, or confirms a reservation. */
   acquire(...acquire: AcquireArguments): Promise<AcquireReply>;
   /**
-   * Returns the remaining milliseconds of each lease; 0 if it is no longer held, -1 if that is unknown. If this takes
-   * several requests, `onSend` is called for the first one only, so that no lease is relied on for too long.
-   * `minFence` raises the fencing token of a lease, so that names that were taken one by one get a common one.
+   * Extends leases and returns each one's remaining milliseconds: 0 if it's no longer held, or -1 if unknown. If this
+   * takes multiple requests, `onSend` is only called for the first, so no lease is trusted for too long. `minFence`
+   * raises a lease's fencing token so that separately acquired locks can share one.
    */
   extend(
     leases: readonly (Claim & { name: string; ttlMs: number; minFence?: number | undefined })[],
     options: RunOptions,
   ): Promise<number[]>;
-  /** Returns whether this call, or an earlier try of it, released all leases. False if one had ended before. */
+  /**
+   * Releases leases. Returns true if this call, including retries, released them all, or false if any had already
+   * ended.
+   */
   release(
     leases: readonly { name: string; fence: number }[],
     claim: Claim,
     options: RunOptions,
   ): Promise<boolean>;
   /**
-   * Cancels an attempt: releases what it was granted, removes it from the queue, and blocks requests that arrive late.
-   * The targets are of one kind; `terms` is the one from `acquire`.
+   * Cancels an attempt: releases anything it acquired, removes it from the queue, and blocks its late requests. All
+   * targets must be the same kind, and `terms` must match the `acquire` call.
    */
   takeBack(targets: readonly Target[], claim: Claim, terms: AttemptTerms, options: RunOptions): Promise<void>;
 }
 
-/** What an attempt may still have at the store for one name. */
+/** State that an attempt may have left in the store for one lock. */
 export interface Leftover {
   readonly name: string;
   readonly claim: Claim;
-  /** The arguments of its `acquire`, if it may be in the queue or on its way. Otherwise it can only have a lease. */
+  /** The `acquire` arguments, if the attempt may be queued or in flight. Otherwise, only a lease can remain. */
   readonly asked?: { readonly target: Target; readonly terms: AttemptTerms };
 }
 
 export interface LeaseCommandsOfStore extends LeaseCommands {
   /** Cancels many attempts in one request. */
   readonly cancelAll?: (leftovers: readonly Leftover[], options: RunOptions) => Promise<void>;
-  /** Whether a waiter must confirm every reservation, even one that lasts for its whole TTL. By default it need not. */
+  /** Whether waiters must confirm every reservation, even one that covers the full TTL. Off by default. */
   readonly confirmsEveryGrant?: boolean;
-  /** The commands of `update`, if the store keeps values. */
+  /** Commands for `update`, if the store supports values. */
   readonly values?: ValueCommands;
 }

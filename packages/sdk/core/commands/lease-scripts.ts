@@ -12,15 +12,15 @@ import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UN
 import { valueCommands } from "./value-commands.ts";
 import { workScripts } from "./work.ts";
 
-/** A script ends at most 250 expired leases (limits.lua). A call that does not wait sends up to this many. */
+/** A script removes at most 250 expired leases (limits.lua), so a non-waiting call runs it up to this many times. */
 const MAX_EXPIRY_ROUNDS = 20;
 
-/** Nothing else makes a script refuse a name that is free now, and that nobody waits for. */
+/** Leftover expired leases are the only reason a script denies a free lock with no waiters. */
 function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
   return reply.status === "held" && reply.freeInMs === 0 && reply.place === 0;
 }
 
-/** The commands that every lock needs, as calls of their scripts. */
+/** Implements the lease commands with scripts. */
 export function leaseCommands(store: Store, namespace: string, emit: Emit): LeaseCommandsOfStore {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
@@ -28,7 +28,7 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
   return { ...leaseScripts(store, namespace, run), values };
 }
 
-/** The same, but a bundle need not have the commands of `update`. */
+/** Like `leaseCommands`, but lets bundlers drop the `update` commands. */
 export function leaseCommandsWithoutValues(
   store: Store,
   namespace: string,
@@ -44,7 +44,7 @@ function leaseScripts(
   run: ReturnType<typeof scriptCaller>,
 ): LeaseCommandsOfStore {
   const slotOf = createSlotLookup(store, namespace);
-  // In a cluster, PUBLISH counts only the subscribers of one node.
+  // In a cluster, PUBLISH only counts one node's subscribers.
   const encodeEntry = (target: Target, claim: Claim, terms: AttemptTerms) =>
     encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
 

@@ -4,7 +4,7 @@ import type { NamePage, NameQuery } from "./lock-commands.ts";
 import { decodeTexts } from "./replies.ts";
 import { listKeysScript } from "./scripts.generated.ts";
 
-/** Lists the names of a namespace that a store has, whether or not they are locks. */
+/** Lists the names in a namespace, including any that aren't locks. */
 export async function listNames(
   store: Store,
   namespace: string,
@@ -15,7 +15,7 @@ export async function listNames(
   return { names: [...new Set(keys)].map((key) => parseName(namespace, key)), cursor: next };
 }
 
-/** Returns the next cursor and a page of keys: by SCAN if the store can send it, otherwise by a script. */
+/** Returns the next cursor and a page of keys, using SCAN if the store supports it and a script otherwise. */
 export async function scanKeys(
   store: Store,
   cursor: string,

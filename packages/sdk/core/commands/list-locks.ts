@@ -19,37 +19,37 @@ import { scriptCaller } from "./script-caller.ts";
 import { listLocksScript } from "./scripts.generated.ts";
 import { createSlotLookup, perSlot } from "./slots.ts";
 
-/** The options of `listLocks`. */
+/** Options for `listLocks`. */
 export interface ListLocksOptions {
-  /** Only names with this prefix. Default: all. */
+  /** Lists only names with this prefix. Default: all names. */
   readonly prefix?: string;
-  /** The cursor of the previous page. Default: the beginning. */
+  /** The cursor returned by the previous page. Omit it for the first page. */
   readonly cursor?: string;
-  /** About how many locks to return. 1 to 100; default 100. */
+  /** Approximate number of locks to return. Range: 1 to 100. Default: 100. */
   readonly limit?: number;
-  /** Cancels the request, which rejects with the signal's reason. */
+  /** Aborts the request, rejecting with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-/** One page of the locks that `listLocks` has found. */
+/** A page of `listLocks` results. */
 export interface ListedPage {
   readonly locks: readonly ListedLock[];
-  /** For the next page; `undefined` after the last one. A page may be empty without being the last. */
+  /** The next page's cursor, or `undefined` on the last page. An empty page isn't necessarily the last. */
   readonly cursor: string | undefined;
 }
 
 /**
- * Lists the locks in use, or used within the last minute, page by page in no order. For dashboards. Latches are not
- * included. It changes nothing: a name whose lease has expired is shown as free, even before its next waiter is
+ * Lists locks that are in use or were used in the last minute, for dashboards. Results are paginated, unordered, and
+ * exclude latches. The call is read-only: a lock whose lease has expired appears free even before its next waiter is
  * notified.
  *
- * A page is one request of at most 12 billed commands, plus 1 for each mutex and 5 for each other held lock (and 1
- * for each of its leases that has just expired). It scans at most about ten times `limit` keys, and may return fewer
- * locks than `limit` or about twice as many. A lock may appear on two pages. Where scripts may not scan (Upstash's
- * "Lua Strict Key Locking"), a page takes one SCAN over `limit` keys and one request for the result. In a Redis
- * Cluster it takes one request per slot.
+ * Each page takes one request of at most 12 billed commands, plus 1 per mutex, 5 per other held lock, and 1 for each of
+ * that lock's just-expired leases. It scans up to about ten times `limit` keys, and can return fewer than `limit` locks
+ * or about twice as many. A lock can appear on two pages. If scripts can't scan (Upstash's "Lua Strict Key Locking"), a
+ * page takes one SCAN over `limit` keys and one request for the results. On Redis Cluster, it takes one request per
+ * slot.
  *
- * @throws HoldfastError `invalid-argument` for options that cannot work, and as the `run` of a store does.
+ * @throws HoldfastError `invalid-argument` if an option is invalid, or any error from the store's `run`.
  * @example
  * ```ts
  * const { locks, cursor } = await listLocks(store, "tenant-42", { prefix: "invoice:", limit: 50 });
@@ -82,7 +82,7 @@ export async function listLocks(
       const page = decodePage(namespace, reply);
       return { locks: page.locks, cursor: last(page.cursor) };
     } catch (error) {
-      // Scripts may be limited to the keys that they name.
+      // Scripts may be restricted to their declared keys.
       if (!store.scan || signal?.aborted || (error as Error).name !== "HoldfastError") throw error;
     }
 
@@ -94,7 +94,7 @@ export async function listLocks(
   return { locks: await listNamedLocks(store, namespace, names, { signal }), cursor: last(next) };
 }
 
-/** Returns those of the names that are locks in use. */
+/** Returns the named locks that are in use. */
 export async function listNamedLocks(
   store: Store,
   namespace: string,
@@ -111,7 +111,7 @@ export async function listNamedLocks(
   return locks.filter((lock) => lock !== undefined);
 }
 
-/** The columns of `list-locks.lua`. Without a holder, its hash is empty. */
+/** Columns returned by `list-locks.lua`. `hash` is empty if there's no holder. */
 const COLUMNS = {
   key: text,
   kind: decodeLockKind,

@@ -5,45 +5,45 @@ import type { AcquireAllReply, ConvertReply, InspectReply } from "./replies.ts";
 import type { AttemptTerms, Claim, Target } from "./target.ts";
 import type { TransactionCommands } from "./transaction-commands.ts";
 
-/** A latch, and how to count it down. An empty `attempt` only reads it. */
+/** A request to count down a latch, or only read it if `attempt` is empty. */
 export interface LatchAsk {
   readonly count: number;
-  /** The TTL of the latch; 0 leaves it as it is. */
+  /** The latch's TTL, or 0 to leave it unchanged. */
   readonly keepMs: number;
-  /** Identifies this call, so that a repetition counts once. */
+  /** Identifies this call so retries aren't counted twice. */
   readonly attempt: string;
   /** How much to count down. */
   readonly n: number;
 }
 
-/** Where a list continues. */
+/** A query for one page of lock names. */
 export interface NameQuery {
   readonly prefix: string;
   /** "0" for the first page. */
   readonly cursor: string;
-  /** How many keys of the database to scan. */
+  /** How many database keys to scan. */
   readonly limit: number;
 }
 
-/** One page of the names of locks. */
+/** A page of lock names. */
 export interface NamePage {
   readonly names: readonly string[];
-  /** The state of each name, if it came with the page. */
+  /** Each lock's state, if the page includes it. */
   readonly inspections?: readonly InspectReply[] | undefined;
-  /** "0" after the last page. */
+  /** The next page's cursor, or "0" on the last page. */
   readonly cursor: string;
 }
 
-/** All commands of locks: those that every lock needs, and those of the other kinds. */
+/** The full set of commands for all kinds of locks. */
 export interface LockCommands extends LeaseCommands {
-  /** Takes several mutexes, all or none. */
+  /** Acquires multiple mutexes, all or nothing. */
   acquireAll(
     names: readonly string[],
     claim: Claim,
     terms: AttemptTerms,
     options: RunOptions,
   ): Promise<AcquireAllReply>;
-  /** Changes a lease of a read/write lock from writing to reading, or the other way. */
+  /** Upgrades or downgrades a lease on a read/write lock. */
   convert(
     name: string,
     claim: Claim,
@@ -52,12 +52,12 @@ export interface LockCommands extends LeaseCommands {
     weight: number,
     options: RunOptions,
   ): Promise<ConvertReply>;
-  /** `attempt` identifies this call. */
+  /** Changes a lock's capacity. `attempt` identifies this call. */
   resize(target: Target, attempt: string, options: RunOptions): Promise<void>;
-  /** `most`: the limit for listed holders and waiters. */
+  /** Returns a lock's state. `most` limits the holders and waiters listed. */
   inspect(name: string, most: number, options: RunOptions): Promise<InspectReply>;
   /**
-   * Inspects many names with few requests; `undefined` for a name that is no lock. Without it, each name is inspected
+   * Inspects locks in bulk, returning `undefined` for names that aren't locks. If omitted, each lock is inspected
    * separately.
    */
   inspectAll?(
@@ -66,19 +66,18 @@ export interface LockCommands extends LeaseCommands {
     options: RunOptions,
   ): Promise<(InspectReply | undefined)[]>;
   /**
-   * Returns whether a lease was broken. `attempt` identifies this call. `holder`, the hash of an attempt or a fencing
-   * token, limits it to that lease.
+   * Force-releases a lock and returns whether a lease was revoked. `attempt` identifies this call. `holder` (an attempt
+   * hash or fencing token) restricts it to one lease.
    */
   forceRelease(name: string, attempt: string, options: RunOptions, holder?: string): Promise<boolean>;
-  /** Returns the remaining count of the latch. */
+  /** Returns the latch's remaining count. */
   latch(name: string, ask: LatchAsk, options: RunOptions): Promise<number>;
-  /** A page of known names. Some may turn out not to be locks when they are inspected. */
+  /** Returns a page of names, some of which may not be locks. */
   list(query: NameQuery, options: RunOptions): Promise<NamePage>;
 }
 
-/** The commands of locks as a store has them. */
 export type StoreCommands = LeaseCommandsOfStore &
   Required<LockCommands> & {
-    /** The commands of `transaction`, if the store is one Redis database. */
+    /** Commands for `transaction`, if the store is a single Redis database. */
     readonly transactions?: TransactionCommands;
   };

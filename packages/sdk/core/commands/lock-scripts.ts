@@ -29,7 +29,7 @@ import { encodeQueueEntry, mutex } from "./target.ts";
 import { transactionCommands } from "./transaction-commands.ts";
 import { workScripts } from "./work.ts";
 
-/** All commands of locks, as calls of their scripts. */
+/** Implements all lock commands with scripts. */
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
@@ -79,7 +79,7 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
   };
 }
 
-/** Decodes a script's reply for one of several names. */
+/** Decodes one lock's entry in a multi-lock reply. */
 function inspected(name: string, reply: Reply = null): InspectReply | undefined {
   try {
     checkReadable(name, list(reply));
@@ -89,7 +89,7 @@ function inspected(name: string, reply: Reply = null): InspectReply | undefined 
   }
 }
 
-/** The database may have other keys that look like ours, and one record of a newer version must not end a list. */
+/** Unrelated keys that look like ours, or records from a newer version, must not fail the whole listing. */
 export function noLock(error: unknown): undefined {
   if (!isUnreadable(error)) throw error;
 }

@@ -4,64 +4,64 @@ import { decodeMetadata, decodeMode } from "./replies.ts";
 import type { LockKind } from "./target.ts";
 
 /**
- * Reads the records of many locks with plain commands. `listLocks` runs a script, which is billed for each lock; an MGET
- * of a thousand records is billed as one command and takes the server little time.
+ * Reads lock records in bulk with plain commands. The `listLocks` script is billed per lock, whereas an MGET of a
+ * thousand records is billed as one command and uses little server time.
  */
 
-/** A lock as its record describes it. Times are the server's, in milliseconds since the epoch. */
+/** A lock as stored in its record. Timestamps are server time, in milliseconds since the epoch. */
 export interface RecordedLock {
   readonly name: string;
   readonly kind: LockKind;
   readonly capacity: number;
   /** The weight in use. */
   readonly used: number;
-  /** The number of holders. With more than 8, the older ones count by their weight. */
+  /** The number of holders. Beyond 8, older holders are counted by weight. */
   readonly holders: number;
   readonly waiting: number;
-  /** Since when the first waiter has waited. */
+  /** When the first waiter joined the queue. */
   readonly waitingSince: number | undefined;
   readonly lastFence: number;
-  /** The holder whose lease ends first, as far as the record knows. */
+  /** The holder whose lease expires first, among those in the record. */
   readonly holder: RecordedHolder | undefined;
 }
 
-/** A holder as the record of its lock stores it. */
+/** A holder as stored in a lock's record. */
 export interface RecordedHolder {
-  /** A secret: hash it before you show it. */
+  /** The attempt ID. It's secret, so hash it before displaying it. */
   readonly attempt: string;
   readonly fence: number;
-  /** When the lease was last extended; missing if it never was. */
+  /** When the lease was last extended, if ever. */
   readonly renewedAt?: number | undefined;
   readonly expiresAt: number;
   readonly mode: LeaseMode;
   readonly metadata: Json | undefined;
 }
 
-/** One line about a lock. Times are the server's, in milliseconds since the epoch. */
+/** A lock summary. Timestamps are server time, in milliseconds since the epoch. */
 export interface ListedLock extends Omit<RecordedLock, "waitingSince" | "holder"> {
   /** The server's time. */
   readonly serverNow: number;
-  /** The holder whose lease ends first. */
+  /** The holder whose lease expires first. */
   readonly holder: ListedHolder | undefined;
 }
 
-/** A holder in a list of locks, without its secret. */
+/** A holder in a lock listing, without its secret attempt ID. */
 export interface ListedHolder extends Omit<RecordedHolder, "attempt" | "fence"> {
-  /** SHA-1 of the attempt, in hex. */
+  /** The hex-encoded SHA-1 of the attempt ID. */
   readonly hash: string;
   readonly since: number;
 }
 
-/** A pattern for the record keys of all names with this prefix. */
+/** Returns a pattern matching the record keys of locks with this prefix. */
 export function recordPattern(namespace: string, prefix = ""): string {
   checkNamespace(namespace);
   return keyPattern(namespace, prefix);
 }
 
 /**
- * Decodes a record at a given server time, without expired leases.
+ * Decodes a record, omitting leases that have expired by `serverNow`.
  *
- * @returns undefined if it is no lock, has nothing to report, or was written by a later version.
+ * @returns `undefined` if the record isn't a lock, has nothing to report, or was written by a newer version.
  */
 export function readRecord(
   namespace: string,
@@ -69,7 +69,7 @@ export function readRecord(
   record: string,
   serverNow: number,
 ): RecordedLock | undefined {
-  // record.lua describes the fields. Later versions append theirs after a tab.
+  // See record.lua for the fields. Newer versions append fields after a tab.
   const fields = (record.split("\t", 1)[0] ?? "").split(" ");
   const [kind, capacity, used, fence, , expiry, , attempt = "-", , metadata = "-"] = fields;
   const [closed, , waiting, , head] = fields.slice(13);
@@ -104,21 +104,24 @@ export function readRecord(
   };
 }
 
-/** When the holder with this token was last extended (extra-fields.lua). */
+/** When the lease with this fencing token was last extended (extra-fields.lua). */
 function findRenewal(record: string, fence: number): number | undefined {
   const renewals = record.split("\t").find((field) => field.startsWith("renewed ")) ?? "";
   const renewal = renewals.split(" ").find((pair) => pair.startsWith(`${fence}:`));
   return renewal === undefined ? undefined : Number(renewal.split(":")[1]);
 }
 
-/** The holders of a shared lock (shared-field.lua). The record has the latest ones, and the total weight of the others. */
+/**
+ * Parses a shared lock's holders (shared-field.lua). The record lists the newest holders and only the total weight of
+ * the rest.
+ */
 function sharedHolders(used: number, closed: number, text: string) {
   if (text === "-") return { hashed: used, holders: [] };
   const [header = "", ...rows] = text.split("\x1f");
   const [version, storedClosed, , , added] = header.split(",");
   if (version !== "2") return undefined;
   const hashed = Math.max(used - Number(added), 0);
-  // Legacy: a client of b1fa972 has stolen the lock (legacy.lua).
+  // Legacy: a b1fa972 client stole the lock (legacy.lua).
   if (closed < Number(storedClosed)) return { hashed, holders: [] };
   const holders = rows.map((row) => {
     const [attempt = "-", expiry, fence, , weight = "1", mode = "shared", , ...metadata] = row.split(",");

@@ -1,13 +1,13 @@
-// The Redis commands that a transaction can run. The client must know them for three reasons: their keys have to be
-// declared, a read is repeated with its request and so must change nothing, and a write with too few arguments should
-// be refused before the writes in front of it are applied.
+// The Redis commands that a transaction supports. The client needs this list for three reasons: keys must be declared,
+// reads can be retried and so must not modify anything, and a write with too few arguments should be rejected before
+// earlier writes are applied.
 
-/** Whether the word at `at` is a key. The command's name is at 0. */
+/** Whether index `at` holds a key. Index 0 is the command name. */
 type IsKey = (at: number, words: readonly string[]) => boolean;
 
 export interface CommandRule {
   readonly isRead: boolean;
-  /** The number of its words, with the name. As in Redis' `COMMAND INFO`, -3 means 3 or more. */
+  /** The argument count, including the command name. As in `COMMAND INFO`, -3 means 3 or more. */
   readonly arity: number;
   readonly isKey: IsKey;
 }
@@ -20,12 +20,12 @@ const allButFirst: IsKey = (at) => at >= 2;
 const allButLast: IsKey = (at, words) => at >= 1 && at < words.length - 1;
 const everyOther: IsKey = (at) => at % 2 === 1;
 const everyThird: IsKey = (at) => at % 3 === 1;
-/** The first argument says how many keys follow. */
+/** The first argument is the number of keys. */
 const counted: IsKey = (at, words) => at >= 2 && at < 2 + Number(words[1]);
 const countedPairs: IsKey = (at, words) => at >= 2 && at < 2 + 2 * Number(words[1]) && at % 2 === 0;
 const firstAndCounted: IsKey = (at, words) => at === 1 || (at >= 3 && at < 3 + Number(words[2]));
 
-/** Where the keys are, and the commands as "name:arity". */
+/** A key layout and the commands that use it, as "name:arity". */
 type Group = readonly [IsKey, string];
 
 const READS: readonly Group[] = [
@@ -69,13 +69,13 @@ const WRITES: readonly Group[] = [
   [countedPairs, "MSETEX:-4"],
   [counted, "LMPOP:-4 ZMPOP:-4"],
   [firstAndCounted, "ZDIFFSTORE:-4 ZINTERSTORE:-4 ZUNIONSTORE:-4"],
-  // A channel is no key.
+  // A channel isn't a key.
   [none, "PUBLISH:3"],
 ];
 
 let rules: ReadonlyMap<string, CommandRule> | undefined;
 
-/** The rules by the command's name in upper case. */
+/** Rules keyed by uppercase command name. */
 export function commandRules(): ReadonlyMap<string, CommandRule> {
   rules ??= new Map([...listRules(READS, true), ...listRules(WRITES, false)]);
   return rules;

@@ -4,11 +4,11 @@ import type { Reply } from "../store/store.ts";
 import type { Json, LeaseMode } from "../values.ts";
 import type { LockKind } from "./target.ts";
 
-/** The state of a busy lock. Durations in milliseconds. */
+/** The state of a busy lock. Durations are in milliseconds. */
 export interface Busy {
-  /** When the current lease ends unless it is extended, or when the name opens again. */
+  /** Time until the current lease expires (unless extended) or the lock-delay ends. */
   readonly freeInMs: number;
-  /** Time since the latest grant. */
+  /** Time since the lock was last acquired. */
   readonly heldForMs: number;
 }
 
@@ -16,11 +16,11 @@ export interface Busy {
 export interface Unqueued {
   /** When to retry. */
   readonly retryInMs?: number;
-  /** A node may still have a vote for this attempt, so cancel the attempt when it gives up. */
+  /** A node may still hold a vote for this attempt, so cancel the attempt when giving up. */
   readonly unsettled?: boolean;
 }
 
-/** The store's reply to an attempt to take a lock. */
+/** The store's reply to an acquire request. */
 export type AcquireReply =
   | {
       readonly status: "granted";
@@ -29,7 +29,7 @@ export type AcquireReply =
       readonly owner: string;
       readonly serverNow: number;
     }
-  /** `place`: the caller's position if it is queued, from 1; otherwise the number of waiters. */
+  /** `place` is the caller's 1-based position if queued, otherwise the number of waiters. */
   | (Busy & {
       readonly status: "held" | "full" | "queued";
       readonly place: number;
@@ -37,19 +37,19 @@ export type AcquireReply =
     } & Unqueued)
   | { readonly status: "ended" };
 
-/** The store's reply to an attempt to take several names at once. */
+/** The store's reply to a request for multiple locks. */
 export type AcquireAllReply =
   | {
       readonly status: "granted";
       readonly remainingMs: number;
       readonly owner: string;
       readonly serverNow: number;
-      /** One for each name. */
+      /** One fencing token per lock. */
       readonly fences: readonly number[];
     }
-  /** `blocked`: the index of the busy name. */
+  /** `blocked` is the index of the busy lock. */
   | (Busy & { readonly status: "held"; readonly blocked: number; readonly serverNow: number } & Unqueued)
-  /** The names are in different slots, so nothing was requested. Take them one after the other. */
+  /** The locks are in different slots, so nothing was requested. Acquire them one at a time. */
   | { readonly status: "apart" }
   | { readonly status: "ended" };
 
@@ -58,7 +58,7 @@ export type ConvertReply =
   | { readonly status: "converted"; readonly fence: number; readonly remainingMs: number }
   | { readonly status: "refused" | "lost" };
 
-/** `hash` is the SHA-1 of the attempt, in hex, so that a client can find itself in the list. */
+/** A holder in an `inspect` reply. `hash` is the attempt ID's hex-encoded SHA-1, which lets a client find itself. */
 export interface HolderReply {
   readonly hash: string;
   readonly expiry: number;
@@ -66,22 +66,22 @@ export interface HolderReply {
   readonly weight: number;
   readonly mode: LeaseMode;
   readonly metadata: Json | undefined;
-  /** When it was last extended, if ever. Of more than 8 holders, this is known only for the latest. */
+  /** When the lease was last extended, if ever. With more than 8 holders, only the newest report this. */
   readonly renewedAt?: number | undefined;
 }
 
-/** A waiter in the store's reply to an inspection. */
+/** A waiter in an `inspect` reply. */
 export interface WaiterReply {
   readonly hash: string;
   readonly since: number;
   readonly weight: number;
   readonly mode: LeaseMode;
   readonly metadata: Json | undefined;
-  /** Whether its wait is over, or its client's event stream is closed. */
+  /** Whether the wait has ended or the client's event stream has closed. */
   readonly gone?: boolean;
 }
 
-/** What one node of a quorum knows about a name. */
+/** One quorum node's view of a lock. */
 export interface NodeReply {
   readonly node: string;
   readonly state: string;
@@ -91,7 +91,7 @@ export interface NodeReply {
   readonly fence: number;
 }
 
-/** Times are the server's, in milliseconds since the epoch. */
+/** A lock's state. Timestamps are server time, in milliseconds since the epoch. */
 export interface InspectReply {
   readonly kind: LockKind | "unused";
   readonly capacity: number;
@@ -102,7 +102,7 @@ export interface InspectReply {
   readonly waiting: number;
   readonly holders: readonly HolderReply[];
   readonly waiters: readonly WaiterReply[];
-  /** Only from a quorum. */
+  /** Present only for a quorum. */
   readonly nodes?: readonly NodeReply[];
 }
 
@@ -195,24 +195,23 @@ export function decodeInspect(reply: Reply): InspectReply {
   return decodeRow(INSPECTED, list(reply));
 }
 
-/** A number for each lease. */
 export function decodeNumbers(reply: Reply, count: number, min = 0): number[] {
   const items = list(reply);
   if (items.length !== count) throw garbage();
   return items.map((value) => decodeWhole(value, min, DAY_MS));
 }
 
-/** A lease's remaining time. More than a day is not a reply of a lock store. */
+/** Leases never exceed a day, so a larger value is an invalid reply. */
 function duration(value: Reply | undefined): number {
   return decodeWhole(value, 0, DAY_MS);
 }
 
-/** A fencing token. 0 belongs to no grant. */
+/** Fencing tokens are never 0. */
 function fence(value: Reply | undefined): number {
   return decodeWhole(value, 1);
 }
 
-/** The kind of a name, or "unused". Unknown words are not repeated in errors, since a reply may contain anything. */
+/** Errors don't echo unknown values, because a reply could contain anything. */
 export function decodeKind(value: Reply | undefined): LockKind | "latch" | "unused" {
   if (!["mutex", "readwrite", "semaphore", "latch", "unused"].includes(value as string)) throw garbage();
   return value as LockKind | "latch" | "unused";
@@ -229,7 +228,7 @@ export function decodeMode(value: Reply | undefined): LeaseMode {
   return value;
 }
 
-/** Returns `undefined` for metadata that is not JSON: this library did not write it. */
+/** Returns `undefined` for invalid JSON, which Holdfast can't have written. */
 export function decodeMetadata(value: Reply | undefined): Json | undefined {
   const json = text(value);
   try {
@@ -239,7 +238,7 @@ export function decodeMetadata(value: Reply | undefined): Json | undefined {
   }
 }
 
-/** Scripts send 0 for no time. */
+/** Scripts send 0 for a missing timestamp. */
 export function decodeOptionalTime(value: Reply | undefined): number | undefined {
   return decodeWhole(value) || undefined;
 }
@@ -259,7 +258,7 @@ export function decodeWhole(
   return value;
 }
 
-/** The names of columns in their order, and how to decode them. */
+/** Column decoders, in reply order. */
 type Columns = Readonly<Record<string, (value: Reply | undefined) => unknown>>;
 type Row<C extends Columns> = { readonly [Name in keyof C]: ReturnType<C[Name]> };
 
@@ -287,7 +286,7 @@ export function text(value: Reply | undefined): string {
   return value;
 }
 
-/** The reply has an unknown format, so what the server did is unknown, too. */
+/** The reply is unrecognized, so the request's outcome is unknown. */
 export function garbage(): HoldfastError {
   return new HoldfastError(
     "unavailable",

@@ -1,17 +1,19 @@
 import type { Reply } from "../store/store.ts";
 
-/** A Redis command as its name and its arguments, such as `["HINCRBY", "user:7", "funds", -20]`. */
+/** A Redis command name followed by its arguments, such as `["HINCRBY", "user:7", "funds", -20]`. */
 export type RedisCommand = readonly (string | number)[];
 
-/** Any command. Its second form makes the compiler keep the name of one that a callback returns, as in `map`. */
+/**
+ * Any command. The second variant preserves the name's literal type when a callback returns the command, as in `map`.
+ */
 export type ReadCommand = RedisCommand | readonly [name: keyof ReadReplies<[]>, ...args: RedisCommand];
 
 /**
- * The reply to each of the commands, with the type that its command gives. Code that takes any commands, such as a
- * test's stub of `transaction`, gives and gets `Reply[]`.
+ * The reply types inferred from a list of commands. Code that accepts arbitrary commands, such as a test stub for
+ * `transaction`, uses `Reply[]`.
  */
 export type RepliesTo<Commands extends readonly RedisCommand[]> = {
-  // The compiler lets generic code assign to a type that is looked up by a key, but not to a mapped or conditional one.
+  // Generic code can assign to an indexed access type, but not to a mapped or conditional type.
   any: Reply[];
   known: { -readonly [At in keyof Commands]: ReplyTo<Commands[At]> };
 }[KindOf<Commands>];
@@ -22,7 +24,7 @@ type KindOf<Commands> = Commands extends unknown
     : "known"
   : never;
 
-/** The compiler knows the name of a command that is written in the call, or `as const`. Any other gets `Reply`. */
+/** Command names are only inferred when written inline or `as const`. Other commands fall back to `Reply`. */
 type ReplyTo<Command> = Command extends readonly [infer Name extends string, ...infer Args]
   ? ReplyByName<Uppercase<Name>, Args>
   : Reply;
@@ -49,7 +51,7 @@ type ByLength<
 type Key = [key: unknown];
 type KeyAndItem = [key: unknown, item: unknown];
 
-/** The replies over RESP2, which scripts get: a score is a string, and a hash is a flat list of fields and values. */
+/** RESP2 replies, as scripts receive them: scores are strings, and hashes are flat lists of fields and values. */
 type ReadReplies<Args extends readonly unknown[]> = Record<NumberRead, number> &
   Record<"GET" | "HGET" | "LINDEX" | "ZSCORE" | "GEODIST" | "DIGEST" | "JSON.GET", string | null> &
   Record<"GETRANGE" | "TYPE", string> &

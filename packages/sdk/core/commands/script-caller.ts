@@ -5,8 +5,8 @@ import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
 import { decodeKind, decodeWhole } from "./replies.ts";
 
 /**
- * Runs a script on the keys of names, reports retries and notices as events, and refuses names that are in use as
- * something else. `moreKeys` follow the keys of the names.
+ * Runs a script on the named locks' keys, followed by `moreKeys`. Emits retries and notices as events, and rejects if a
+ * name is in use as something else.
  */
 export type ScriptCaller = (
   script: Script,
@@ -20,7 +20,7 @@ export type ScriptCaller = (
 export function scriptCaller(store: Store, namespace: string, emit: Emit): ScriptCaller {
   let muted = false;
   return async (script, during, names, args, options, moreKeys = []) => {
-    // Every request passes here, and `flatMap` is slow.
+    // This is a hot path, and `flatMap` is slow.
     const keys: string[] = [];
     for (const name of names) keys.push(...buildKeys(namespace, name));
     for (const key of moreKeys) keys.push(key);
@@ -39,7 +39,7 @@ export function scriptCaller(store: Store, namespace: string, emit: Emit): Scrip
   };
 }
 
-/** The options, which also report retries and notices as events. */
+/** Wraps the options to emit retries and notices as events. */
 export function reporting(
   options: RunOptions,
   emit: Emit,
@@ -59,7 +59,7 @@ export function reporting(
 
 const BY_NEWER_VERSION = "was last written by a newer version of Holdfast";
 
-/** The error for a record in a later format. `subject` begins its sentence. */
+/** The error for a record in a newer format. `subject` starts the message. */
 export function writtenByNewerVersion(subject: string): HoldfastError {
   return new HoldfastError(
     "refused",
@@ -67,17 +67,17 @@ export function writtenByNewerVersion(subject: string): HoldfastError {
   );
 }
 
-/** Whether `checkReadable` has thrown this error. */
+/** Whether this error came from `checkReadable`. */
 export function isUnreadable(error: unknown): boolean {
   const { code, message = "" } = (error ?? {}) as Partial<HoldfastError>;
   return code === "kind-mismatch" || (code === "refused" && message.includes(BY_NEWER_VERSION));
 }
 
-/** @throws HoldfastError if the key of a name holds something else, or a record of a later version. */
+/** @throws HoldfastError if a lock's key holds other data or a record from a newer version. */
 export function checkReadable(names: string | undefined | readonly string[], reply: readonly Reply[]): void {
   const [status] = reply;
   if (status !== "kind" && status !== "newer") return;
-  // Of several names, the script adds the number of the one that it means.
+  // With multiple locks, the script appends the 1-based index of the offending one.
   const all = [names].flat();
   const name = all[Number(reply.at(-1)) - 1] ?? all[0];
   const error = status === "kind" ? kindMismatch(name, reply) : writtenByNewerVersion(JSON.stringify(name));

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { RunOptions, Store } from "../store/store.ts";
 import { lockCommands } from "./lock-scripts.ts";
 
-// Requests to a store with several slots, such as a Redis Cluster. packages/sdk/stores/redis tests the same on a real one.
+// Tests multi-slot stores such as Redis Cluster. packages/sdk/stores/redis tests the same behavior on a real cluster.
 
 interface Request {
   readonly script: string;

@@ -1,13 +1,13 @@
 import { buildKeys } from "../names.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 
-/** The slot of a name. One script can use several names of the same slot. */
+/** Returns a lock's slot. One script can operate on multiple locks in the same slot. */
 export type SlotOf = (name: string) => number | string;
 
 /**
- * Stores that have refused a script for several names. A single address may hide a cluster (Azure Managed Redis,
- * Redis Cloud), which only such a refusal reveals. Two names rarely share one of 16,384 slots, so each name then gets
- * its own request.
+ * Stores that rejected a multi-lock script. A single endpoint can hide a cluster (Azure Managed Redis, Redis Cloud),
+ * and only that rejection reveals it. Two locks rarely share one of the 16,384 slots, so each lock then gets its own
+ * request.
  */
 const divided = new WeakSet<Store>();
 
@@ -15,22 +15,19 @@ export function createSlotLookup(store: Store, namespace: string): SlotOf {
   return (name) => store.slotOf?.(buildKeys(namespace, name)[0] as string) ?? (divided.has(store) ? name : 0);
 }
 
-/** Whether one script can use any names together, as far as is known. */
+/** Whether one script can use any combination of locks, as far as we know. */
 export function hasOneSlot(store: Store): boolean {
   return !store.slotOf && !divided.has(store);
 }
 
-/**
- * Whether a script failed because its names are in several slots. The store's later scripts then get one name each.
- */
+/** Checks for a cross-slot error. After one occurs, the store's scripts get one lock each. */
 export function failedAcrossSlots(store: Store, error: unknown): boolean {
-  // By its text, since the store may come from another copy of this package.
+  // Match on the message, because the store may come from another copy of this package.
   const refused = String((error as Error | undefined)?.message).includes("(CROSSSLOT)");
   if (refused) divided.add(store);
   return refused;
 }
 
-/** Groups items by what `keyOf` returns. */
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): [T, ...T[]][] {
   const groups = new Map<unknown, [T, ...T[]]>();
   for (const item of items) {
@@ -43,15 +40,15 @@ export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): [T
 }
 
 /**
- * The most names in one script, which must finish within Upstash's time limit of about 250 ms. Each name that is changed
- * may need a handover, which takes about twice as long as reading it.
+ * Maximum locks per script, to stay within Upstash's time limit of about 250 ms. Modifying a lock may require a
+ * handover, which takes about twice as long as a read.
  */
 export const MAX_CHANGED_NAMES = 50;
 const MAX_READ_NAMES = 100;
 
 /**
- * Sends a request for each slot and up to `maxRows` rows, or for each row if the store turns out to be divided. Returns the
- * answers in the order of `rows`.
+ * Sends one request per slot with up to `maxRows` rows each, falling back to one request per row after a cross-slot
+ * error. Returns results in the order of `rows`.
  */
 export async function perSlot<Row, T>(
   store: Store,
@@ -76,8 +73,8 @@ export async function perSlot<Row, T>(
 }
 
 /**
- * Options for the requests of one call, if there are several: `onSend` is called for the first one only, so that no
- * lease is relied on for too long.
+ * Wraps options for a call with multiple requests. `onSend` only fires for the first, so no lease is trusted for too
+ * long.
  */
 export function forSeveral(options: RunOptions): RunOptions {
   let sent = false;

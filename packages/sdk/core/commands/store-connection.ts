@@ -7,25 +7,25 @@ import { checkStore, subscribeTo } from "./connection.ts";
 import type { LockCommands } from "./lock-commands.ts";
 import { lockCommands } from "./lock-scripts.ts";
 
-/** The options of `storeConnection`. */
+/** Options for `storeConnection`. */
 export interface StoreConnectionOptions {
   /** Receives an event for each retry. */
   readonly onEvent?: EventListener;
 }
 
-/** The store's end of a connection. */
+/** The store side of a connection. */
 export interface StoreConnection {
   readonly commands: LockCommands;
-  /** Subscribes to a channel as the commands name it; `undefined` if the store cannot subscribe. */
+  /** Subscribes to a channel, named as in the commands. `undefined` if the store doesn't support subscriptions. */
   readonly subscribe: Subscribe | undefined;
 }
 
 /**
- * The commands of a namespace of a store, for code that passes them on to clients without access to the store. Does
- * no I/O, so you can create one per namespace as needed. It does not validate arguments: check those from outside
- * with `LIMITS`, `TOKEN_PATTERN`, `isChannel` and the types.
+ * Returns a store's commands for one namespace, for proxying to clients that can't access the store. Performs no I/O,
+ * so you can create one per namespace as needed. The commands don't validate their arguments, so check untrusted input
+ * against `LIMITS`, `TOKEN_PATTERN`, `isChannel`, and the types.
  *
- * @throws HoldfastError `invalid-argument` for a store or namespace that cannot work.
+ * @throws HoldfastError `invalid-argument` if the store or namespace is invalid.
  * @example
  * ```ts
  * const { commands, subscribe } = storeConnection(store, "tenant-42");
@@ -41,7 +41,7 @@ export function storeConnection(
   checkStore("storeConnection", store);
   checkNamespace(namespace);
   if (onEvent !== undefined && typeof onEvent !== "function") throw invalid("onEvent must be a function.");
-  // Omitted, since a service that changes claims must see the command of each attempt.
+  // Omitted because a service that rewrites claims must see each attempt's command.
   const { cancelAll: _, values: _values, ...commands } = lockCommands(store, namespace, emitter(onEvent));
   return {
     commands,

@@ -27,7 +27,7 @@ describe("token", () => {
 
   it("takes bytes from crypto.getRandomValues, each of them once", () => {
     const random = vi.spyOn(crypto, "getRandomValues");
-    // Uses up what was drawn before.
+    // Drain the buffered random bytes.
     systemClock.randomBytes(1024);
     const bytes = [1000, 24].flatMap((length) => [...systemClock.randomBytes(length)]);
     expect(bytes).toEqual(Array.from(random.mock.lastCall?.[0] as Uint8Array));

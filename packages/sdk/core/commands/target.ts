@@ -2,11 +2,11 @@ import type { Clock } from "../clock.ts";
 import type { LeaseMode } from "../values.ts";
 import { storedChannel } from "./channels.ts";
 
-/** One attempt of one prospective holder. */
+/** Identifies one attempt to acquire a lock. */
 export interface Claim {
-  /** Tells a repetition from a new request. */
+  /** The attempt ID, which distinguishes retries from new requests. */
   readonly attempt: string;
-  /** Proves ownership. A secret, and so is an attempt that nobody named. */
+  /** The secret token that proves ownership. Generated attempt IDs are also secret. */
   readonly owner: string;
 }
 
@@ -14,7 +14,10 @@ const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 
 const LENGTH = 22;
 
-/** 22 characters of base64url: 132 random bits. `count`: as many tokens in one text, since each draw takes long. */
+/**
+ * Returns 22 base64url characters (132 random bits). `count` concatenates multiple tokens, because each request for
+ * random bytes is slow.
+ */
 export function randomToken(clock: Clock, count = 1): string {
   let text = "";
   const bytes = clock.randomBytes(count * LENGTH);
@@ -22,10 +25,10 @@ export function randomToken(clock: Clock, count = 1): string {
   return text;
 }
 
-/** The kinds of locks. They differ in capacity, and in whether leases can share it. */
+/** The kinds of locks, which differ in capacity and whether leases can share it. */
 export type LockKind = "mutex" | "readwrite" | "semaphore";
 
-/** The lock that an attempt is for, and how much of its capacity. */
+/** The lock an attempt requests, and how much of its capacity. */
 export interface Target {
   readonly name: string;
   readonly kind: LockKind;
@@ -38,24 +41,23 @@ export function mutex(name: string): Target {
   return { name, kind: "mutex", capacity: 1, weight: 1, mode: "exclusive" };
 }
 
-/** The options of an attempt. All its requests carry the same. */
+/** An attempt's options, which are the same for all its requests. */
 export interface AttemptTerms {
   readonly ttlMs: number;
-  /** JSON without line breaks, as `JSON.stringify` returns it; empty for no metadata. */
+  /** Single-line JSON, as returned by `JSON.stringify`, or an empty string for no metadata. */
   readonly metadata: string;
-  /** How long the name stays locked after this lease has expired, in milliseconds. */
+  /** How long the lock stays unavailable after this lease expires, in milliseconds. */
   readonly lockDelayMs: number;
-  /** How long a waiter has to confirm its grant, in milliseconds. */
+  /** How long a waiter has to confirm its reservation, in milliseconds. */
   readonly claimMs: number;
-  /** How long the attempt may stay in the queue, in milliseconds; 0 for no limit. */
+  /** How long the attempt can stay queued, in milliseconds. 0 means unlimited. */
   readonly placeMs: number;
-  /** The channel for its wake-up, without the namespace; `undefined` if the waiter only polls. */
+  /** The wake-up channel without the namespace, or `undefined` if the waiter only polls. */
   readonly channel: string | undefined;
-  /** Identifies the attempt in the wake-up. */
+  /** Identifies the attempt in wake-up messages. */
   readonly nonce: string;
 }
 
-/** The options of an attempt that does not queue. */
 export const UNQUEUED: AttemptTerms = {
   ttlMs: 0,
   metadata: "",
@@ -67,9 +69,9 @@ export const UNQUEUED: AttemptTerms = {
 };
 
 /**
- * Encodes an attempt as its queue entry, which is also how scripts receive it. `waiter.lua` describes the format.
+ * Encodes an attempt as a queue entry, which is also how scripts receive it. See `waiter.lua` for the format.
  *
- * @param counted whether PUBLISH returns the number of all subscribers.
+ * @param counted Whether PUBLISH counts all subscribers.
  */
 export function encodeQueueEntry(
   namespace: string,
@@ -82,7 +84,7 @@ export function encodeQueueEntry(
   const marks = `${kind === "mutex" ? "" : capacity}${counted ? "" : "!"}`;
   const channel = terms.channel === undefined ? "-" : storedChannel(namespace, terms.channel);
   const nonce = marks === "" ? terms.nonce : `${terms.nonce}~${marks}`;
-  // Spaces separate the fields. In JSON they only occur in strings, where the escape has the same meaning.
+  // Spaces separate the fields. In this JSON, they only occur inside strings, where escaping them is safe.
   const metadata = terms.metadata === "" ? "-" : terms.metadata.replaceAll(" ", "\\u0020");
   return (
     `${claim.attempt} ${claim.owner} ${terms.ttlMs} ${target.weight} ${target.mode} ` +
