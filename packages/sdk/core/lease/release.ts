@@ -6,19 +6,22 @@ import type { ReleaseOutcome } from "../values.ts";
 import type { LeaseKeeper } from "./keeper.ts";
 import type { LeaseState } from "./lease-state.ts";
 
-/** Sends a request that releases a lease. Returns whether the lease was still held. */
+/** Sends a release request. Resolves to whether the lease was still held. */
 export type SendRelease = (options: RunOptions) => Promise<boolean>;
 
-/** The least time for a release that carries work. It may exceed the lease, since the answer says what was done. */
+/**
+ * Minimum time budget for a release that includes a write. It can outlast the lease, because the response reports what
+ * was written.
+ */
 const MIN_WORK_MS = 5000;
 
 /**
- * Ends a lease for its holder, then on the server.
+ * Ends a lease locally, then releases it on the server.
  *
- * @throws the store's error. If that may be temporary, releasing goes on in the background.
+ * @throws the store's error. If the error may be transient, the release is retried in the background.
  */
 export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<ReleaseOutcome> {
-  // A listener of the signal may release the lease before the runs that follow it have heard of `close()`.
+  // An abort listener may release the lease before the runs following it have been notified of `close()`.
   if (lease.isGivenUp) await Promise.resolve();
   if (lease.followers.size > 0) {
     lease.leaveToClose();
@@ -26,7 +29,8 @@ export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<R
   }
   const { loss } = lease;
   if (loss) {
-    // An expired lease lasts slightly longer on the server. If one of several names was taken, the others are still held.
+    // An expired lease lasts slightly longer on the server. And if one of multiple locks was taken, the rest are still
+    // held.
     if (loss !== "taken" || lease.terms.names.length > 1) void releaseLater(keeper, lease);
     return report(keeper, lease, loss === "taken" ? "lost" : "expired");
   }
@@ -41,9 +45,9 @@ export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<R
 }
 
 /**
- * Releases a lease by a request that does more than that. That work is not finished before it is written, so the request
- * is repeated until the lease is over. It is sent even if the lease is lost, so that the store decides. If it fails, the
- * lease goes on as before.
+ * Releases a lease with a request that also writes. The work isn't complete until it's written, so the request is
+ * retried until the lease expires. It's sent even if the lease is lost, letting the store decide. If it fails, the
+ * lease is left as it was.
  */
 export async function releaseWith(
   keeper: LeaseKeeper,
@@ -65,7 +69,7 @@ export async function releaseWith(
   }
 }
 
-/** Releases a lease in the background. Resolves when it is released, or has expired. */
+/** Releases a lease in the background. Resolves once it's released or expired. */
 export async function releaseLater(keeper: LeaseKeeper, lease: LeaseState): Promise<void> {
   const { claim, names, ttlMs } = lease.terms;
   const leftovers = names.map((name) => ({ name, claim }));

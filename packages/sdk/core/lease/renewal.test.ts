@@ -9,7 +9,6 @@ const DAY_MS = 86_400_000;
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Leases that are renewed. */
 function renewing() {
   const bench = leaseBench();
   const hold = (ttlMs = TTL_MS) => bench.hold(ttlMs, { maxHoldMs: DAY_MS });
@@ -96,7 +95,7 @@ describe("renewal of many leases", () => {
     });
     for (let i = 0; i < 1000; i++) hold(30_000);
     const urgent = Array.from({ length: 100 }, () => hold(15_000).name);
-    // All are due at the same time, as after a pause of the process, and only 800 fit into the concurrent requests.
+    // All leases come due together, as after a process pause, and only 800 fit in the concurrent requests.
     vi.setSystemTime(Date.now() + 11_000);
     await vi.advanceTimersByTimeAsync(1001);
     expect(names()[0]).toEqual(expect.arrayContaining(urgent));

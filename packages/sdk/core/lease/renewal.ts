@@ -3,7 +3,7 @@ import { captureContext, type InContext } from "../request-scope.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { LeaseTimer } from "./lease-timer.ts";
 
-/** Renew when this share of the lease is left. The rest is the time that an outage may take. */
+/** Renew when this fraction of the lease remains, leaving that much time to survive an outage. */
 const RENEW_AT = 2 / 3;
 
 interface RenewalListener {
@@ -12,10 +12,10 @@ interface RenewalListener {
   onLimit(): void;
 }
 
-/** Decides when one lease is renewed. The `Renewer` sends the requests. */
+/** Decides when to renew a lease. `Renewer` sends the requests. */
 export class Renewal {
   readonly lease: LeaseState;
-  /** The context of the call that took the lease. */
+  /** The context of the call that acquired the lease. */
   readonly inContext: InContext = captureContext();
   readonly #clock: Clock;
   readonly #maxHold: NonNullable<LeaseState["maxHold"]>;
@@ -38,24 +38,24 @@ export class Renewal {
     this.#timer.set();
   }
 
-  /** The duration of the lease as of the latest answer, but no longer than that of a renewal. */
+  /** The lease duration as of the latest response, capped at the renewal TTL. */
   get spanMs(): number {
     return Math.min(this.lease.deadline.ms, this.lease.terms.ttlMs);
   }
 
   dueInMs(): number {
     if (this.#isRequested || this.#maxHold.isReached) return Number.POSITIVE_INFINITY;
-    // An adopted lease may be about to end.
+    // An adopted lease may be about to expire.
     if (!this.lease.isConfirmed) return 0;
     return this.lease.leftMs() - this.spanMs * RENEW_AT;
   }
 
-  /** Call this when the renewal is passed to the scheduler, which repeats it until the store answers. */
+  /** Call after passing the renewal to the scheduler, which retries until the store responds. */
   requested(): void {
     this.#isRequested = true;
   }
 
-  /** Call this when the store has extended the lease to `ttlMs`. */
+  /** Call after the store extends the lease to `ttlMs`. */
   renewed(ttlMs: number): void {
     this.#isRequested = false;
     if (ttlMs < this.lease.terms.ttlMs) this.#maxHold.isReached = true;

@@ -6,16 +6,16 @@ import type { LeaseState } from "./lease-state.ts";
 import { Renewal } from "./renewal.ts";
 import type { Scheduler } from "./scheduler.ts";
 
-/** A request also includes leases that will be due within this share of their duration. */
+/** A batch also includes leases coming due within this fraction of their duration. */
 const EARLY_SHARE = 1 / 4;
 const RESEND_SHARE = 1 / 4;
 const MIN_RESEND_MS = 500;
-/** The time limit of a request that is sent while an earlier one is still open. Workers have six connections. */
+/** Timeout for a request sent while an earlier one is still in flight. Workers allow six connections. */
 const RESENT_BUDGET_MS = 2000;
 
 /**
- * When a renewal without an answer is sent again. There are few requests while there is time, and two a second at the
- * end: so a lease survives every outage that ends a second and a round trip before it does.
+ * Delay before resending an unanswered renewal. Retries speed up to two per second as expiration nears, so a lease
+ * survives any outage that ends at least a second plus one round trip before it expires.
  */
 function resendAfterMs(leftMs: number): number {
   return Math.max(leftMs * RESEND_SHARE, MIN_RESEND_MS);
@@ -27,7 +27,7 @@ interface RenewalTask extends Task {
   readonly letExit: () => void;
 }
 
-/** Renews the leases of one client, many in one request. */
+/** Renews a client's leases in batches. */
 export class Renewer {
   readonly #context: ExtendContext & { readonly background: Background };
   readonly #scheduler: Scheduler;
@@ -38,7 +38,7 @@ export class Renewer {
     this.#scheduler = scheduler;
   }
 
-  /** Renews the lease until it ends. After `maxHoldMs` it is lost, and `onLimit` is called to release it. */
+  /** Renews the lease until it ends. After `maxHoldMs`, marks it lost and calls `onLimit` to release it. */
   start(lease: LeaseState, maxHoldMs: number, onLimit: () => void): void {
     const { clock, background } = this.#context;
     const renewal = new Renewal(clock, lease, maxHoldMs, {
@@ -71,7 +71,7 @@ export class Renewer {
     this.#context.commands.onRenewal?.(lease);
   }
 
-  /** Ends all renewals, but not their leases. */
+  /** Stops all renewals without ending the leases. */
   stopAll(): void {
     for (const task of this.#tasks) this.#stop(task);
   }
@@ -83,7 +83,7 @@ export class Renewer {
     task.letExit();
   }
 
-  /** Requests a renewal together with all others that are due, and with those that will be soon if there is room. */
+  /** Schedules this renewal with all others that are due, plus those due soon if the batch has room. */
   #requestDue(first: RenewalTask): void {
     let names = 0;
     for (const task of [first, ...this.#tasks]) {
@@ -92,7 +92,7 @@ export class Renewer {
       if (renewal.dueInMs() > earlyMs) continue;
       names += task.names.length;
       renewal.requested();
-      // To the end of the set, so that the others come first the next time.
+      // Move the task to the end of the set so the others go first next time.
       this.#tasks.delete(task);
       this.#tasks.add(task);
       this.#scheduler.add(task);
@@ -112,12 +112,12 @@ export class Renewer {
     const answers = await sendExtensions(this.#context, extensions, {
       background: true,
       budgetMs: isResent ? Math.min(longestMs, RESENT_BUDGET_MS) : longestMs,
-      // The scheduler retries, since it knows what is most urgent.
+      // Leave retries to the scheduler, which knows what's most urgent.
       retryWhile: () => false,
     });
     for (const [i, { renewal }] of tasks.entries()) {
       const answer = answers[i] as TimedExtendAnswer;
-      // If several leases were refused, one of them may be the cause. Their outcome is known after the retry.
+      // A single lease may have caused the whole batch to be rejected. The retry determines each outcome.
       if (tasks.length > 1 && isRefusal(answer.error)) continue;
       renewal.inContext(() => this.#apply(renewal, answer, extensions[i]?.ttlMs ?? 0));
     }
@@ -126,7 +126,8 @@ export class Renewer {
 
   #apply(renewal: Renewal, answer: TimedExtendAnswer, ttlMs: number): void {
     applyExtension(this.#context.emit, renewal.lease, answer);
-    // A lease that the store no longer has stays open here while its release is being answered. Asking again is useless.
+    // A lease the store no longer has stays open locally while its release is in flight. Renewing it again is
+    // pointless.
     if (answer.remainingMs > 0) renewal.renewed(ttlMs);
   }
 }

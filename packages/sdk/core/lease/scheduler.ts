@@ -6,15 +6,15 @@ import { Lane, type Task } from "./lane.ts";
 export interface Scheduler {
   add(task: Task): void;
   delete(task: Task): void;
-  /** Call this when the store has answered any request: tasks that wait for the end of an outage are then sent. */
+  /** Call whenever the store responds, to resume tasks that are waiting out an outage. */
   answered(): void;
 }
 
 /**
- * Sends the renewals of one client, or its cleanups. Each slot has a lane of its own: slots may be on different servers, and
- * one that does not answer must not delay the others.
+ * Sends a client's renewals or cleanups. Each slot gets its own lane, because slots may be on different servers and an
+ * unresponsive server must not delay the others.
  *
- * A request for a single task runs in that task's context, all other work in `shared`.
+ * A single-task request runs in that task's context. Everything else runs in `shared`.
  */
 export function createScheduler(clock: Clock, shared: InContext, slotOf: SlotOf = () => 0): Scheduler {
   const lanes = new Map<string, Lane>();

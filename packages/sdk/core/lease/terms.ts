@@ -2,21 +2,21 @@ import type { Claim, LockKind, Target } from "../commands/target.ts";
 import type { Json, LeaseMode } from "../values.ts";
 import type { LeaseJSON } from "./lease.ts";
 
-/** What was granted: the part of a lease that time does not change. */
+/** The part of a lease that doesn't change over time. */
 export interface LeaseTerms {
   readonly names: readonly string[];
   readonly kind: LockKind;
   readonly weight: number;
   readonly mode: LeaseMode;
   readonly claim: Claim;
-  /** One for each name. */
+  /** One per lock name. */
   readonly fences: readonly number[];
   readonly metadata: Json | undefined;
   readonly ttlMs: number;
   readonly acquiredAt: number;
 }
 
-/** Whether a lease with these terms includes all that the target asks for. */
+/** Whether a lease with these terms satisfies the target. */
 export function covers(
   terms: LeaseTerms,
   { name, kind, weight }: Pick<Target, "name" | "kind" | "weight">,
@@ -42,11 +42,11 @@ export function toLeaseJSON(terms: LeaseTerms, expiresAt: number): LeaseJSON {
   };
 }
 
-/** A lease with at least this share of its TTL counts as a whole one. */
+/** A lease with at least this fraction of its TTL left is treated as full-length. */
 export const WHOLE_SHARE = 0.9;
 const MAX_USUAL_REPLY_MS = 1000;
 
-/** How much of a lease may pass on its way to the caller. One that has lost more was held up. */
+/** How much of a lease can normally elapse before it reaches the caller. Anything more indicates a stall. */
 export function usualDelayMs(ttlMs: number): number {
   return Math.max(ttlMs * (1 - WHOLE_SHARE), MAX_USUAL_REPLY_MS);
 }

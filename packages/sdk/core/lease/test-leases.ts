@@ -9,24 +9,23 @@ import { type HeldLease, startLease } from "./held-lease.ts";
 import { LeaseKeeper } from "./keeper.ts";
 import type { LeaseTerms } from "./terms.ts";
 
-/** Leases of one client, under vitest's fake timers, with mocked commands. */
+/** A client's leases with mocked commands, for use with Vitest's fake timers. */
 export interface LeaseBench {
   readonly keeper: LeaseKeeper;
-  /** By default grants each lease the requested TTL. */
+  /** By default, grants each lease the requested TTL. */
   readonly extend: Mock<LeaseCommands["extend"]>;
-  /** By default finds each lease held. */
+  /** By default, reports each lease as held. */
   readonly release: Mock<LeaseCommands["release"]>;
   readonly events: LockEvent[];
-  /** The promises given to `waitUntil`. */
+  /** The promises passed to `waitUntil`. */
   readonly work: Promise<unknown>[];
-  /** Creates a lease that was granted now for `ttlMs`. */
+  /** Creates a newly acquired lease lasting `ttlMs`. */
   hold(ttlMs: number, terms?: Partial<LeaseTerms> & { maxHoldMs?: number }): HeldLease;
 }
 
-/** Never settles, whatever time passes. */
 export const neverSettles = (): Promise<never> => new Promise(() => {});
 
-/** Fails like a store that got no answer within its time limit. */
+/** Simulates a store request that times out. */
 export async function unanswered(_: unknown, ...rest: unknown[]): Promise<never> {
   const { budgetMs = 0 } = rest.at(-1) as RunOptions;
   await new Promise((resolve) => setTimeout(resolve, budgetMs));
@@ -35,7 +34,7 @@ export async function unanswered(_: unknown, ...rest: unknown[]): Promise<never>
 
 let clock = countingClock();
 
-/** The number of timers of the latest bench. Others may belong to an earlier test file in this process. */
+/** Counts only the latest bench's timers. Others may belong to an earlier test file in this process. */
 export const pendingTimers = (): number => clock.pending;
 
 export function leaseBench(): LeaseBench {

@@ -3,8 +3,8 @@ import { isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
 
 /**
- * Aborts when the lease is lost, with the reason of `lease.signal`. That one aborts earlier if the client is being closed,
- * so it cannot say whether finished work still counts.
+ * Returns a signal that aborts with `lease.signal`'s reason when the lease is actually lost. `lease.signal` aborts
+ * early when the client is closing, so it can't tell you whether completed work is still valid.
  */
 export function trueLoss(lease: Lease): AbortSignal {
   const { signal } = lease;

@@ -1,12 +1,12 @@
--- Like acquire.lua. With the grant it reads a string, which write-and-release.lua then changes.
+-- Like acquire.lua, but on success also reads a string for write-and-release.lua to update.
 --
--- KEYS   the five keys of the name (lib/lock.lua), the key to read, and the attempt's cancellation key
--- ARGV   as for acquire.lua
--- reply  {the reply of acquire.lua, what was read}
---        what was read: the result of Value.read (lib/value.lua), or {} without a grant
+-- KEYS   the lock's five keys (lib/lock.lua), the key to read, and the attempt's cancellation key
+-- ARGV   same as acquire.lua
+-- reply  {acquire.lua's reply, value}
+--        value: the result of Value.read (lib/value.lua), or {} if not acquired
 --        {"kind", kind, capacity, 1} | {"newer", 1}
 --
--- One step, to save a round trip.
+-- Combined into one script to save a round trip.
 --@acknowledged grantedWithWork
 local AcquireWith = require('locks.acquire-with')
 local Value = require('locks.value')

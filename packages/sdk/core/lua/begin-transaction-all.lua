@@ -1,12 +1,13 @@
--- Like acquire-all.lua. With the grant it runs the reads of a transaction, which commit-transaction.lua ends.
+-- Like acquire-all.lua, but on success also runs a transaction's reads. commit-transaction.lua finishes the
+-- transaction.
 --
--- KEYS   five keys for each name (lib/lock.lua), the keys of the reads, and the attempt's cancellation keys
--- ARGV   1 queue entry (lib/waiter.lua), the same for all names
---        2 the number of names
+-- KEYS   five keys per lock (lib/lock.lua), the keys to read, and the attempt's cancellation keys
+-- ARGV   1 queue entry (lib/waiter.lua), the same for all locks
+--        2 number of locks
 --        then the reads (lib/batch.lua)
--- reply  {the reply of acquire-all.lua, the result of the reads (lib/batch.lua) or {} without a grant}
+-- reply  {acquire-all.lua's reply, read results (lib/batch.lua) or {} if not acquired}
 --
--- One step, to save a round trip.
+-- Combined into one script to save a round trip.
 --@acknowledged grantedWithWork
 local AcquireAll = require('locks.acquire-all')
 local Batch = require('locks.batch')

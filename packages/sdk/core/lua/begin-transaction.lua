@@ -1,11 +1,12 @@
--- Like acquire.lua. With the grant it runs the reads of a transaction, which commit-transaction.lua ends.
+-- Like acquire.lua, but on success also runs a transaction's reads. commit-transaction.lua finishes the
+-- transaction.
 --
--- KEYS   the five keys of the name (lib/lock.lua), the keys of the reads, and the attempt's cancellation key
--- ARGV   1 to 5 as for acquire.lua, then the reads (lib/batch.lua)
--- reply  {the reply of acquire.lua, the result of the reads (lib/batch.lua) or {} without a grant}
+-- KEYS   the lock's five keys (lib/lock.lua), the keys to read, and the attempt's cancellation key
+-- ARGV   1 to 5 as in acquire.lua, then the reads (lib/batch.lua)
+-- reply  {acquire.lua's reply, read results (lib/batch.lua) or {} if not acquired}
 --        {"kind", kind, capacity, 1} | {"newer", 1}
 --
--- One step, to save a round trip.
+-- Combined into one script to save a round trip.
 --@acknowledged grantedWithWork
 local AcquireWith = require('locks.acquire-with')
 local Batch = require('locks.batch')

@@ -1,12 +1,11 @@
--- Cancels attempts: releases their leases, removes them from the queue, and blocks their acquires that are
--- still on the way.
+-- Cancels attempts: releases their leases, removes them from the queue, and blocks their in-flight acquires.
 --
--- KEYS   five keys for each attempt (lib/lock.lua), then the cancellation key of each (lib/attempts.lua)
--- ARGV   three for each attempt: kind, capacity, queue entry (lib/waiter.lua). Kind and capacity are empty
---        if the attempt can only have a lease: it is not queued, and no acquire is on the way
--- reply  1 | {"newer", index}: the script has ended at this attempt, and cancelled only those before it
+-- KEYS   five keys per attempt (lib/lock.lua), then each attempt's cancellation key (lib/attempts.lua)
+-- ARGV   three per attempt: kind, capacity, queue entry (lib/waiter.lua). Kind and capacity are empty
+--        if the attempt can only have a lease (it isn't queued and has no acquire in flight)
+-- reply  1 | {"newer", index}: the script stopped at this attempt and canceled only the earlier ones
 --
--- One step, because the acquire must not run between the check and the cancellation.
+-- Atomic because an acquire must not run between the check and the cancellation.
 local Attempts = require('locks.attempts')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
@@ -36,7 +35,7 @@ for i = 1, Lock.count() do
   local request = request_at(i)
   local lock, refusal = Lock.read(Lock.keys(i), request.kind, request.capacity)
   if Lock.is_newer(refusal) then return refusal end
-  -- A name without a record has no lease. It gets a record only if an acquire has to be blocked.
+  -- A lock with no record has no lease. Create a record only if an acquire must be blocked.
   local may_still_acquire = request.kind ~= nil
   if lock and (may_still_acquire or not lock.is_new) then cancel(lock, request.waiter) end
 end

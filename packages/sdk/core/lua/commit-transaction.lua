@@ -1,18 +1,18 @@
--- Runs the writes of a transaction and releases its lease, only if that is still held for all names. The
--- writes are begun at most once. They end at the first that fails, and nothing is rolled back.
+-- Runs a transaction's writes and releases its lease, only if the lease is still held on every lock. The
+-- writes start at most once and stop at the first failure, with no rollback.
 --
--- KEYS   five keys for each name (lib/lock.lua), the keys of the writes, and the receipt (lib/write-once.lua)
+-- KEYS   five keys per lock (lib/lock.lua), the keys to write, and the receipt (lib/write-once.lua)
 -- ARGV   1 attempt
 --        2 owner
---        3 fence, the same for all names
---        4 the number of names
+--        3 fence, the same for all locks
+--        4 number of locks
 --        then the writes (lib/batch.lua)
 -- reply  {1 if the lease was held or else 0, status, result}
---        status: one of lib/write-once.lua, or "failed-<the number of the write>"
---        result: that of the writes (lib/batch.lua), or {} if this execution has not run them
+--        status: see lib/write-once.lua, or "failed-<write number>"
+--        result: the write results (lib/batch.lua), or {} if this execution didn't run them
 --        {"newer", index}
 --
--- One step, because a lease could end between the checks and the writes.
+-- Atomic because the lease could otherwise end between the checks and the writes.
 --@acknowledged written
 local Batch = require('locks.batch')
 local Lock = require('locks.lock')
@@ -25,7 +25,7 @@ local writes = Batch.decode(5 * name_count + 1, 5)
 local result = {}
 
 local function write(begin, was_stopped)
-  -- No key shows whether an HINCRBY has run, so a repetition can neither continue nor begin again.
+  -- There's no way to tell whether an HINCRBY already ran, so a retry can neither resume nor restart.
   if was_stopped then return 'uncertain' end
   begin()
   result = Batch.run(writes)

@@ -1,13 +1,14 @@
--- Changes the weight of a lease: the writer becomes a reader, or the only reader the writer. An upgrade is
--- refused if others hold the lock too, or if an expired reader with a lock-delay may still read.
+-- Changes a lease's weight, downgrading the writer to a reader or upgrading the only reader to a writer. An
+-- upgrade is rejected if there are other holders, or if an expired reader with a lock-delay may still be
+-- reading.
 --
--- KEYS   the five keys of the name (lib/lock.lua)
+-- KEYS   the lock's five keys (lib/lock.lua)
 -- ARGV   1 attempt  2 owner  3 the lease's current fencing token  4 new mode  5 new weight
 -- reply  {"converted", fence, remaining ms} | {"refused"} | {"lost"}
 --        {"kind", kind, capacity, 1} | {"newer", 1}
 --
--- One step, so that nobody gets the lock in between. Every conversion gives a new fencing token, so a
--- repetition that arrives after a later conversion changes nothing.
+-- Atomic so that no one can acquire the lock in between. Every conversion issues a new fencing token, so a
+-- retry that arrives after a later conversion has no effect.
 --@acknowledged converted
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')

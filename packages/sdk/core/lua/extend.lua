@@ -1,14 +1,14 @@
--- Makes leases last at least their TTL from now.
+-- Extends leases to last at least their TTL from now.
 --
--- KEYS   five keys for each lease (lib/lock.lua)
--- ARGV   three for each lease: attempt, owner, TTL in ms
---        then, optionally, a minimum fencing token for each lease. acquireAll uses it to give one token to
---        names that it has taken one by one
+-- KEYS   five keys per lease (lib/lock.lua)
+-- ARGV   three per lease: attempt, owner, TTL in ms
+--        then, optionally, a minimum fencing token per lease. acquireAll uses this to assign one token to
+--        locks it acquired individually
 -- reply  for each lease: its remaining ms
---        | 0: not held by that owner, or the minimum token is refused
---        | -1: a later version wrote the record
+--        | 0: not held by that owner, or the minimum token was rejected
+--        | -1: a newer version wrote the record
 --
--- One step, because between the owner check and the write the lock could pass to somebody else.
+-- Atomic because the lock could otherwise change hands between the owner check and the write.
 --@acknowledged extended
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')
@@ -20,11 +20,11 @@ local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 
 local NOT_HELD, UNREADABLE = 0, -1
--- A fencing token is also a time (Holders.next_fence). One far in the future would keep the record alive
--- until then (lib/lifetimes.lua). So a minimum token that is more than a day ahead is refused.
+-- Fencing tokens are also timestamps (Holders.next_fence), and a far-future token would keep the record alive
+-- until then (lib/lifetimes.lua). Reject minimum tokens more than a day ahead.
 local MAX_AHEAD_MICROS = 86400000000
 
--- One lease, without a minimum token.
+-- The fast path handles a single lease with no minimum token.
 local mutex = #ARGV == 3 and FastPath.find_own({ attempt = ARGV[1], owner = ARGV[2] })
 if mutex and not FastPath.has_expired(mutex) then return { FastPath.extend(mutex, tonumber(ARGV[3])) } end
 
@@ -36,14 +36,14 @@ end
 
 local function extend(lock, lease)
   local holder = Holders.find_own(lock, lease.attempt, lease.owner)
-  -- An expired lease can still be there if more have expired than one script ends (lib/limits.lua).
+  -- An expired lease can linger if more leases expired than one script can process (lib/limits.lua).
   if not holder or holder.expires_at <= Clock.now() then return NOT_HELD end
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
   Holders.extend(lock, holder, lease.ttl_ms)
   Holders.raise_fence(lock, holder, lease.min_fence)
-  -- A request with a minimum token is the last step of acquireAll, and not a renewal.
+  -- A request with a minimum token is acquireAll's final step, not a renewal.
   local is_renewal = lease.min_fence == 0
-  -- inspect.lua shows this time.
+  -- Reported by inspect.lua.
   if is_renewal then holder.renewed_at = Clock.now() end
   return holder.expires_at - Clock.now()
 end

@@ -1,11 +1,11 @@
--- Ends all leases of a name, or one of them, without their owners, and passes the lock on.
+-- Revokes one or all of a lock's leases, regardless of owner, and hands the lock over to its waiters.
 --
--- KEYS   the five keys of the name (lib/lock.lua)
--- ARGV   1 an id of this call, so that a repetition does not end a later lease
---        2 the lease to end: the SHA-1 of its attempt, or its fencing token; missing for all leases
--- reply  1: a lease was broken | 0: there was none | {"kind", kind, capacity, 1} | {"newer", 1}
+-- KEYS   the lock's five keys (lib/lock.lua)
+-- ARGV   1 call ID, so that a retry doesn't revoke a later lease
+--        2 lease to revoke: its attempt's SHA-1 or its fencing token; omit to revoke all
+-- reply  1: a lease was revoked | 0: there was none | {"kind", kind, capacity, 1} | {"newer", 1}
 --
--- One step, so that it ends exactly the leases that it found, and never that of the next holder.
+-- Atomic so that it revokes exactly the leases it found, never the next holder's.
 local Commit = require('locks.commit')
 local Form = require('locks.form')
 local Handover = require('locks.handover')
@@ -16,7 +16,7 @@ local Overflow = require('locks.overflow')
 local Recent = require('locks.recent')
 
 local call_id, wanted = ARGV[1], ARGV[2]
--- The call is remembered among the broken attempts, with a prefix that says what it did.
+-- The call ID is stored in `record.broken`, with a prefix indicating the outcome.
 local mark_if_broken, mark_if_none = '!' .. call_id, '.' .. call_id
 
 local function find_wanted(holders)
@@ -26,7 +26,7 @@ local function find_wanted(holders)
   return nil
 end
 
--- Holders are stored by attempt, so this search has no limit. It writes nothing, and can safely be stopped.
+-- Holders are keyed by attempt, so this scan is unbounded. It's read-only and safe to interrupt.
 local function search(lock)
   local found = find_wanted(lock.record.holders)
   local offset, has_more = 0, true
@@ -39,7 +39,7 @@ local function search(lock)
   return found
 end
 
--- Returns whether there was a lease to break.
+-- Returns whether any lease was revoked.
 local function break_leases(lock)
   if wanted then
     local holder = search(lock)

@@ -1,15 +1,15 @@
--- Reads, writes or deletes a key, unless a greater fencing token has read or written it before.
+-- Reads, writes, or deletes a key, unless it's already been read or written with a higher fencing token.
 --
 -- KEYS   1 the key  2 its fence record
--- ARGV   1 fence  2 writer  3 the writer's number for this write  4 TTL of the fence record in ms
+-- ARGV   1 fence  2 writer  3 the writer's sequence number  4 TTL of the fence record in ms
 --        5 "get" | "set" | "delete"  6 value  7 TTL of the value in ms; 0 for none
--- reply  the greatest fencing token of the key: the write happened if that is the given one
+-- reply  the key's highest fencing token; the write succeeded if this equals the given token
 --        {"found", value or nil, its measure (lib/text.lua)} | {"kind"}
 --
--- The fence record is "fence writer:number ...": the writers with this token, the latest first, and the
--- latest number of each. So a repetition is recognized, and does not undo a later write of the same writer.
+-- The fence record, "fence writer:number ...", lists the writers using this token, newest first, each with
+-- its latest sequence number. This detects retries, so they can't undo a later write by the same writer.
 --
--- One step, because a greater token could write between the check and the write.
+-- Atomic because a caller with a higher token could otherwise write between the check and the write.
 --@acknowledged guarded
 local Form = require('locks.form')
 local Text = require('locks.text')
@@ -67,14 +67,14 @@ local function change_value()
   end
 end
 
--- Fails before anything is written if the key is not a string.
+-- Fail before writing anything if the key isn't a string.
 redis.call('STRLEN', key)
 local record = decode(redis.call('GET', fence_key) or '0')
 if not record then return { 'kind' } end
 if record.fence > fence then return record.fence end
 
--- The token is saved before the value, so that no smaller token can overwrite that. The write's number is
--- saved after the value, so that the repetition of a stopped script still writes.
+-- Save the token before the value so a lower token can't overwrite the value. Save the sequence number after
+-- the value so that retrying an interrupted script still performs the write.
 if record.fence < fence then
   record = { fence = fence, writes = {} }
   save(record)

@@ -1,15 +1,15 @@
--- Reads the state of names, after ending expired leases and serving their waiters.
+-- Returns the state of locks after removing expired leases and serving waiters.
 --
--- KEYS   five keys for each name (lib/lock.lua)
--- ARGV   1 how many holders and waiters to list at the most
+-- KEYS   five keys per lock (lib/lock.lua)
+-- ARGV   1 maximum number of holders and waiters to list
 -- reply  {kind, capacity, used, fence, now, closed until, number of waiters, holders, waiters}
 --        {"kind", kind, capacity, index} | {"newer", index}
---        for several names, a list of these
+--        for multiple locks, a list of these
 --
 --        holders  {SHA-1 of the attempt, expiry, fence, weight, mode, metadata, renewed at or 0, ...}
 --        waiters  {SHA-1 of the attempt, joined at, weight, mode, metadata, 1 if it seems gone or 0, ...}
 --
--- Owners and attempts are secrets, so attempts leave the server only as a hash.
+-- Owner tokens and attempt IDs are secret, so attempt IDs are only returned hashed.
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')
 local Form = require('locks.form')
@@ -23,7 +23,7 @@ local Queue = require('locks.queue')
 
 local max_listed = tonumber(ARGV[1])
 
--- A waiter is only shown as gone if it has had plenty of time to open its stream.
+-- Only report a waiter as gone after it's had plenty of time to subscribe.
 local MIN_GONE_AGE_MS = 5000
 -- No waiter has the nonce "-", so clients ignore this message.
 local PING = 'ping -'
@@ -44,7 +44,7 @@ local function list_holders(lock)
   return rows
 end
 
--- `search.has_subscriber`: by channel, true or false; nil if the channel has not been pinged.
+-- `search.has_subscriber` maps each channel to a boolean, or nil if it hasn't been pinged.
 local function seems_gone(search, waiter)
   local age_ms = Clock.now() - Clock.to_ms(waiter.ticket)
   if waiter.max_queue_ms > 0 and age_ms > waiter.max_queue_ms then return true end
@@ -69,7 +69,7 @@ local function list_waiters(lock)
   return rows
 end
 
--- The record has only an estimate of the waiters in the set, so those are counted.
+-- The record's waiter count is only an estimate, so count the sorted set.
 local function count_waiters(lock)
   if lock.record.waiters_behind == 0 or not lock.record.first then return Queue.length(lock.record) end
   return Queue.count_behind(lock) + 1

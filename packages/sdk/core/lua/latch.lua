@@ -1,15 +1,15 @@
--- Counts a latch down, or reads it. At zero it opens, once, and stays open until it is forgotten.
+-- Counts down or reads a latch. At zero, the latch opens once and stays open until its record is gone.
 --
--- KEYS   1 the record; the other keys of the name are not used
--- ARGV   1 count  2 TTL in ms; 0 to leave it as it is  3 attempt; "" to read  4 by how much  5 channel
--- reply  the remaining count, 0 when it is open; a repeated attempt gets its first reply
+-- KEYS   1 the record; the name's other keys are unused
+-- ARGV   1 count  2 TTL in ms; 0 to leave unchanged  3 attempt; "" to read  4 decrement  5 channel
+-- reply  the remaining count, or 0 if open; a retried attempt gets its original reply
 --        {"kind", kind, capacity}
 --
--- The record is a hash, which the scripts of locks refuse, as this one refuses their strings. Its fields are
--- "count", "left", "keep" (its TTL), and "+<attempt>" for each attempt that has counted: its reply.
--- The TTL starts again with every count and every read of a waiter, until the latch opens.
+-- The record is a hash, so lock scripts reject it, just as this script rejects their string records. Its
+-- fields are "count", "left", "keep" (the TTL), and "+<attempt>", which stores the reply for each attempt
+-- that counted down. Until the latch opens, every countdown and every read by a waiter resets the TTL.
 --
--- One step, because a repetition must find its attempt, and only one attempt may be the last.
+-- Atomic because a retry must find its attempt, and only one attempt can be the last.
 --@acknowledged counted
 local NewKey = require('locks.new-key')
 local Record = require('locks.record')
@@ -22,19 +22,19 @@ local attempt_field = '+' .. attempt
 local NOT_A_LATCH = { 'kind', '', 0 }
 local NEW_LATCH = { is_new = true, count = count, left = count, ttl_ms = 0 }
 
--- For a key that is not a hash.
+-- Handles a key that isn't a hash.
 local function read_other_type()
   local text = redis.pcall('GET', key)
   if type(text) ~= 'string' then return nil, NOT_A_LATCH end
   local record = Record.decode(text)
   if not record then return nil, NOT_A_LATCH end
   if record.kind ~= 'unused' then return nil, { 'kind', record.kind, record.capacity } end
-  -- Nobody has used the name. The record only remembers a force-release that found nothing.
+  -- The name is unused. Its record only notes a force release that found no lease.
   redis.call('DEL', key)
   return NEW_LATCH
 end
 
--- Returns the latch, or nil and the reply that refuses the name.
+-- Returns the latch, or nil and a rejection reply.
 local function read_latch()
   local values = redis.pcall('HMGET', key, 'count', 'left', 'keep', attempt_field)
   if type(values) ~= 'table' or values.err then return read_other_type() end
@@ -44,7 +44,7 @@ local function read_latch()
     if first_reply then latch.first_reply = tonumber(first_reply) end
     return latch
   end
-  -- Any other hash is foreign, unless a stopped script has just created it.
+  -- Any other hash isn't ours, unless an interrupted script just created it.
   if redis.call('EXISTS', key) == 1 and not NewKey.has_placeholder(key) then return nil, NOT_A_LATCH end
   return NEW_LATCH
 end
@@ -57,7 +57,7 @@ local function count_down(latch)
   if latch.is_new then
     NewKey.hset(key, keep, unpack(fields))
   else
-    -- The TTL first: the repetition of a script that was stopped after HSET would not set it.
+    -- Set the TTL first. If the script were interrupted after HSET, the retry wouldn't set it.
     redis.call('PEXPIRE', key, keep)
     redis.call('HSET', key, unpack(fields))
   end
@@ -79,6 +79,6 @@ if attempt == '' then
   return latch.left
 end
 local left = count_down(latch)
--- Also for a repetition, whose first execution may have been stopped before this.
+-- Publish on retries too, in case the first execution was interrupted before this point.
 if left == 0 then redis.pcall('PUBLISH', channel, 'ask') end
 return left

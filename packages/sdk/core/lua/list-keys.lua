@@ -1,6 +1,6 @@
--- Lists keys page by page, for stores that can only run scripts.
+-- Lists a page of keys, for stores that can only run scripts.
 --
--- KEYS   none: the script searches for them
+-- KEYS   none; the script scans for them
 -- ARGV   1 cursor  2 pattern  3 how many keys to scan
 -- reply  {next cursor, key, ...}
 --@plain

@@ -1,11 +1,11 @@
--- Lists locks, one row each, without changing anything: expired leases are left out, but no waiter is
--- served. Keys that are no locks, or were written by a later version, are left out, too.
+-- Lists locks, one per row. It's read-only: expired leases are omitted, but no waiters are served. Also omits
+-- keys that aren't locks or were written by a newer version.
 --
--- KEYS   five keys for each name (lib/lock.lua); none to search for names
--- ARGV   for a search: 1 cursor  2 pattern  3 about how many locks to find
+-- KEYS   five keys per lock (lib/lock.lua); none to scan for locks
+-- ARGV   for a scan: 1 cursor  2 pattern  3 approximate number of locks to find
 -- reply  {next cursor, now, rows}
 --
---        rows  {key, kind, capacity, used, holders, waiters, fence, and of the lease that ends first:
+--        rows  {key, kind, capacity, used, holders, waiters, fence, then for the first lease to expire:
 --               SHA-1 of the attempt or "", expiry, fence, mode, metadata, renewed at or 0, ...}
 --@plain
 local Clock = require('locks.clock')
@@ -23,7 +23,7 @@ local rows, row_count, seen_keys = {}, 0, {}
 
 local function read_lock(key)
   local text = redis.pcall('GET', key)
-  -- Other errors must reach the client: the server may forbid keys that are not in KEYS.
+  -- Other errors must reach the client, because the server may forbid keys that aren't in KEYS.
   if type(text) == 'table' and not string.find(text.err, 'WRONGTYPE', 1, true) then error(text.err) end
   if type(text) ~= 'string' then return nil end
   local keys = { record = key, holders = key .. ':holders', expiries = key .. ':expiries' }
@@ -49,7 +49,7 @@ local function add_row(key)
   local lock = read_lock(key)
   if not lock or lock.record.kind == 'unused' then return end
   local record = lock.record
-  -- Only in memory: this script never commits.
+  -- In memory only; this script never commits.
   Holders.expire(lock)
   Listing.append(rows, { key, record.kind, record.capacity, Holders.used_weight(record) })
   Listing.append(rows, { count_holders(lock), Queue.length(record), record.fence })
@@ -57,7 +57,7 @@ local function add_row(key)
   row_count = row_count + 1
 end
 
--- Adds rows, and moves `cursor` on.
+-- Adds rows and advances `cursor`.
 local function search()
   for _ = 1, MAX_SCANS do
     local keys

@@ -1,16 +1,16 @@
--- Reads this server's membership in a quorum. If asked to, admits it: lets it vote, for the first time or
--- after a recovery.
+-- Reads this server's quorum membership. On request, admits the server so it can vote, either for the first
+-- time or after recovery.
 --
 -- KEYS   1 the membership (lib/membership.lua)
--- ARGV   1 the epoch, in case a recovery begins  2 how long a recovery takes, in ms
---        3 "lossy" or "durable": what a restart does to the data
---        4 the epoch to admit; "" to initialize the quorum, whatever its epoch; missing to read only
---        5 the minimum token: at least every token that the server may have forgotten
--- reply  {epoch, "voting" or "barred" (recovering), ms until it can be admitted, the greatest token that is
---        possible here, now} | {"newer"}
+-- ARGV   1 epoch to use if recovery starts  2 recovery duration in ms
+--        3 "lossy" or "durable": whether a restart can lose data
+--        4 epoch to admit; "" to initialize the quorum regardless of epoch; omit to only read
+--        5 minimum token: at least as high as any token the server may have lost
+-- reply  {epoch, "voting" or "barred" (recovering), ms until it can be admitted, highest token possible
+--        on this server, now} | {"newer"}
 --
--- One step, because the first client that notices a loss must record it, and no other epoch may begin
--- before the server votes.
+-- Atomic because the first client to detect data loss must record it, and no other epoch may start before the
+-- server votes.
 local Clock = require('locks.clock')
 local Membership = require('locks.membership')
 

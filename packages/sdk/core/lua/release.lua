@@ -1,13 +1,13 @@
--- Ends the leases of one attempt, and passes the locks on to their waiters. lib/release.lua has the steps.
+-- Releases an attempt's leases and hands the locks over to their waiters. Implemented in lib/release.lua.
 --
--- KEYS   five keys for each name (lib/lock.lua)
+-- KEYS   five keys per lock (lib/lock.lua)
 -- ARGV   1 attempt
 --        2 owner
---        then the fence of each name
--- reply  for each name 1: released, now or by an earlier execution | 0: not held by this owner
---        {"newer", index}: the script has ended at this name, and released only those before it
+--        then each lock's fence
+-- reply  for each lock 1: released, now or by an earlier execution | 0: not held by this owner
+--        {"newer", index}: the script stopped at this lock and released only the earlier ones
 --
--- One step, because the owner check, the removal and the next grant must see the same holder.
+-- Atomic because the owner check, the removal, and the next grant must see the same holder.
 local FastPath = require('locks.fast-path')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')

@@ -1,11 +1,11 @@
--- Changes the capacity of a semaphore. From then on it limits all callers, whatever number they pass.
--- Current leases stay; with fewer permits, new ones wait until enough are released.
+-- Changes a semaphore's capacity, which then limits all callers regardless of the capacity they pass.
+-- Existing leases are kept. After a decrease, new callers wait until enough permits are released.
 --
--- KEYS   the five keys of the name (lib/lock.lua)
--- ARGV   1 kind  2 capacity  3 an id of this call, so that a repetition does not undo a later call
+-- KEYS   the lock's five keys (lib/lock.lua)
+-- ARGV   1 kind  2 capacity  3 call ID, so that a retry doesn't undo a later call
 -- reply  the capacity | {"kind", kind, capacity, 1} | {"newer", 1}
 --
--- One step, because it also grants the lock to the waiters that now fit.
+-- Atomic because it also grants the lock to waiters that now fit.
 --@acknowledged resized
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')
@@ -14,7 +14,7 @@ local Lock = require('locks.lock')
 local Recent = require('locks.recent')
 
 local kind, capacity, call_id = ARGV[1], tonumber(ARGV[2]), ARGV[3]
--- The call is remembered among the broken attempts, none of which begins with "=".
+-- The call ID is stored in `record.broken`. No attempt ID starts with "=".
 local call_mark = '=' .. call_id
 
 local lock, refusal = Lock.read_as(Lock.keys(1), kind, capacity)

@@ -1,18 +1,18 @@
--- Gives this server's vote for one or several names to a try, if all of them are free; otherwise for none.
--- A vote is a lease of a mutex on this server.
+-- Gives a try (one voting round of an attempt) this server's vote for one or more locks, only if all are
+-- free. A vote is a mutex lease on this server.
 --
--- KEYS   five keys for each name (lib/lock.lua); the cancellation keys of the attempt and of the try
+-- KEYS   five keys per lock (lib/lock.lua); the attempt's and the try's cancellation keys
 --        (lib/attempts.lua); last, the membership (lib/membership.lua)
--- ARGV   1 queue entry (lib/waiter.lua), the same for all names; its owner is that of a try (lib/tries.lua)
---        2 the epoch, in case a recovery begins  3 how long a recovery takes, in ms
---        4 "lossy" or "durable": what a restart does to the data
---        5 the fencing token that the client proposes
--- reply  {epoch, "granted", remaining ms, owner, now, the fence of each name ...}
---        {epoch, "held", index of the busy name, free in ms, ms since its latest grant, now}
+-- ARGV   1 queue entry (lib/waiter.lua), the same for all locks, with the try's owner (lib/tries.lua)
+--        2 epoch to use if recovery starts  3 recovery duration in ms
+--        4 "lossy" or "durable": whether a restart can lose data
+--        5 the client's proposed fencing token
+-- reply  {epoch, "granted", remaining ms, owner, now, each lock's fence ...}
+--        {epoch, "held", index of the held lock, free in ms, ms since its latest grant, now}
 --        {epoch, "barred", ms until it can be admitted}: the server is recovering
 --        {epoch, "ended"} | {"kind", kind, capacity, index} | {"newer", index}
 --
--- One step, because the server must not lose its data between the membership check and the vote.
+-- Atomic because the server must not lose its data between the membership check and the vote.
 --@acknowledged voted
 local Attempts = require('locks.attempts')
 local Clock = require('locks.clock')
@@ -29,10 +29,10 @@ local candidate = Waiter.decode(ARGV[1])
 local client = { new_epoch = ARGV[2], recovery_ms = tonumber(ARGV[3]), restarts = ARGV[4] }
 local proposed_fence = tonumber(ARGV[5])
 
--- A proposal that is further ahead of the clock is ignored, since the record would be kept for as long.
+-- Ignore proposed tokens further ahead of the clock than this, since the record would be kept that long.
 local MAX_AHEAD_MICROS = 10000000
 
--- The vote that another try of the same client has, or nil.
+-- Returns the vote held by another try from the same client, or nil.
 local function find_other_try(lock)
   local holder = Holders.find(lock, candidate.attempt)
   if not holder or holder.owner == candidate.owner then return nil end
@@ -40,7 +40,7 @@ local function find_other_try(lock)
   return holder
 end
 
--- Whether the attempt has ended, this try was withdrawn, or a later try has replaced it.
+-- Whether the attempt ended, or this try was withdrawn or superseded.
 local function has_ended(lock)
   if Attempts.has_ended(lock, candidate.attempt) then return true end
   if Attempts.has_ended(lock, candidate.owner) then return true end
@@ -62,11 +62,11 @@ local function find_busy(locks)
   return nil
 end
 
--- The proposed token, unless this server knows one that is as great: then the next after that. If all servers
--- accept the proposal, the client needs no write-back (write-back.lua).
+-- Returns the proposed token, or the latest known token plus one if that's higher. If every server accepts
+-- the proposal, the client can skip write-back.lua.
 local function choose_fence(member, lock)
   local latest = math.max(lock.record.fence, member.min_fence)
-  -- If the clock was set back, a forgotten name may have had any token that the server has given.
+  -- If the clock moved backward, a lock whose record is gone may have had any token this server issued.
   if lock.is_new then latest = math.max(latest, member.max_fence) end
   if proposed_fence > Clock.micros() + MAX_AHEAD_MICROS then return math.max(latest + 1, Clock.micros()) end
   return math.max(latest + 1, proposed_fence)
@@ -87,7 +87,7 @@ local function give_votes(member, locks)
   return reply
 end
 
--- A repetition, perhaps by another client. As for any acquire, "granted" means the whole TTL from now.
+-- Handles a retry, possibly from another client. As with any acquire, "granted" means the full TTL from now.
 local function confirm_votes(member, locks)
   local owner = Holders.find(locks[1], candidate.attempt).owner
   local reply = { member.epoch, 'granted', candidate.ttl_ms, owner, Clock.now() }
@@ -113,10 +113,10 @@ for i = 1, Lock.count() do
   local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
   if not lock then return refusal end
   Handover.catch_up(lock)
-  -- An unused name must not become a mutex unless it is granted.
+  -- An unused name must not become a mutex unless it's acquired.
   if not lock.was_unused then Commit.run(lock) end
   if has_ended(lock) then return { member.epoch, 'ended' } end
-  -- An earlier try has failed, but its withdrawal has not arrived here.
+  -- An earlier try failed, but its withdrawal hasn't reached this server.
   local earlier_try = find_other_try(lock)
   if earlier_try then Holders.remove(lock, earlier_try) end
   locks[i] = lock

@@ -1,16 +1,16 @@
--- Withdraws this server's vote, and blocks a late request for it.
+-- Withdraws this server's vote and blocks any late request for it.
 --
--- KEYS   five keys for each name (lib/lock.lua), then the cancellation keys (lib/attempts.lua) of the
---        attempt for "final"; of the try and of its mark (lib/tries.lua) for "try"
+-- KEYS   five keys per lock (lib/lock.lua), then cancellation keys (lib/attempts.lua): the attempt's for
+--        "final"; the try's and its mark's (lib/tries.lua) for "try"
 -- ARGV   1 attempt
---        2 "try": only this try ends | "final": the attempt ends, with all its tries
---        3 owner of a try (lib/tries.lua); for "final" it may also be the owner of the attempt
--- reply  for each name
+--        2 "try": end only this try | "final": end the attempt and all its tries
+--        3 the try's owner (lib/tries.lua); for "final", this can also be the attempt's owner
+-- reply  for each lock
 --          1: the try had the vote until now, or until an earlier execution with "final"
---          0: it did not have the vote
---         -1: a later version wrote the record
+--          0: it didn't have the vote
+--         -1: a newer version wrote the record
 --
--- One step, because the vote must not be given between the check and the cancellation.
+-- Atomic because the vote must not be granted between the check and the cancellation.
 local Attempts = require('locks.attempts')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
@@ -24,7 +24,7 @@ local attempt, scope, owner = ARGV[1], ARGV[2], ARGV[3]
 
 local HAD_VOTE, HAD_NO_VOTE, UNREADABLE = 1, 0, -1
 
--- The attempt may try again, so only the try's owner is blocked.
+-- The attempt may retry, so block only this try's owner.
 local function end_try(lock)
   local holder = Holders.find_own(lock, attempt, owner)
   if holder and not Tries.is_shared(lock, owner) then Holders.remove(lock, holder) end
@@ -39,7 +39,7 @@ local function end_attempt(lock)
     Holders.release(lock, holder)
     return HAD_VOTE
   end
-  -- The request for the vote may still be on its way.
+  -- The vote request may still be in flight.
   Attempts.cancel(lock, attempt)
   if Recent.has(lock.record.released, attempt) then return HAD_VOTE end
   return HAD_NO_VOTE

@@ -1,19 +1,19 @@
--- Changes a string and releases the lease, only if the lease is still held and the key still holds what was
--- read.
+-- Updates a string and releases the lease, only if the lease is still held and the value is unchanged since
+-- it was read.
 --
--- KEYS   the five keys of the name (lib/lock.lua), the key to change, and the receipt (lib/write-once.lua)
+-- KEYS   the lock's five keys (lib/lock.lua), the key to update, and the receipt (lib/write-once.lua)
 -- ARGV   1 attempt
 --        2 owner
 --        3 fence
---        4 the digest of what was read (lib/value.lua)
+--        4 digest of the value that was read (lib/value.lua)
 --        5 "set" | "delete"
---        6 the value
---        7 its TTL in milliseconds; 0 keeps the one that it has
--- reply  {1 if the lease was held or else 0, a status of lib/write-once.lua}
---        {1, "conflict"}: the key holds something else, so nothing was written
+--        6 new value
+--        7 its TTL in milliseconds; 0 keeps the existing TTL
+-- reply  {1 if the lease was held or else 0, a status from lib/write-once.lua}
+--        {1, "conflict"}: the value changed, so nothing was written
 --        {"newer", 1}
 --
--- One step, because another client could read or write between the checks and the write.
+-- Atomic because another client could otherwise read or write between the checks and the write.
 --@acknowledged written
 local Form = require('locks.form')
 local Notifications = require('locks.notifications')
@@ -26,14 +26,14 @@ local read_digest, change, value, ttl_ms = ARGV[4], ARGV[5], ARGV[6], tonumber(A
 
 local current_text = WriteOnce.read(key)
 
--- Changes a key that MGET has shown as missing. Returns false if it has another type instead.
+-- Handles a key that MGET reported as missing. Returns false if it actually exists with another type.
 local function create()
   if change == 'delete' then return redis.call('EXISTS', key) == 0 end
   if ttl_ms > 0 then return redis.call('SET', key, value, 'NX', 'PX', Form.digits(ttl_ms)) ~= false end
   return redis.call('SET', key, value, 'NX') ~= false
 end
 
--- Returns whether it has written.
+-- Returns whether the write succeeded.
 local function write()
   if read_digest == '' then return create() end
   if change == 'delete' then
@@ -41,7 +41,7 @@ local function write()
   elseif ttl_ms > 0 then
     redis.call('SET', key, value, 'PX', Form.digits(ttl_ms))
   else
-    -- Some servers let a key expire while a script runs. It would then come back without a TTL.
+    -- Some servers let keys expire mid-script. Without XX, the key would be recreated with no TTL.
     return redis.call('SET', key, value, 'XX', 'KEEPTTL') ~= false
   end
   return true
@@ -57,7 +57,7 @@ local function write_if_unchanged(begin, was_stopped)
     begin()
     if write() then return 'written' end
   end
-  -- The new value alone proves nothing: two clients that add 1 to the same counter write the same.
+  -- Finding the new value proves nothing by itself: two clients incrementing a counter write the same value.
   if not was_stopped then return 'conflict' end
   if is_new_value() then return 'written' end
   return 'uncertain'

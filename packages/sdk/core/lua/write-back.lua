@@ -1,15 +1,15 @@
--- Records the fencing tokens that a quorum has decided on, for the try that has this server's vote. All
--- later tokens of these names will be greater.
+-- Records the quorum's chosen fencing tokens for the try that has this server's vote. All later tokens for
+-- these locks will be higher.
 --
--- KEYS   five keys for each name (lib/lock.lua); last, the membership (lib/membership.lua)
--- ARGV   1 attempt  2 owner of the try  3 "lossy" or "durable": what a restart does to the data
---        then the fence of each name
+-- KEYS   five keys per lock (lib/lock.lua); last, the membership (lib/membership.lua)
+-- ARGV   1 attempt  2 the try's owner  3 "lossy" or "durable": whether a restart can lose data
+--        then each lock's fence
 -- reply  1: done
---        0: nothing has changed. The try has lost the vote, a record has a greater token, or the server may
---        have forgotten one
+--        0: nothing changed. The try lost the vote, a record has a higher token, or the server may have
+--        lost a token
 --
--- One step, because a token counts only if it was written while the try had the vote, and no greater one
--- was there.
+-- Atomic because a token is valid only if it was written while the try had the vote and no higher token
+-- existed.
 --@acknowledged raised
 local Clock = require('locks.clock')
 local Holders = require('locks.holders')

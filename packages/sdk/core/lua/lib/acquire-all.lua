@@ -1,4 +1,4 @@
--- Takes several mutexes, all or none. Its replies are listed in ../acquire-all.lua.
+-- Acquires multiple mutexes, all or nothing. See ../acquire-all.lua for the replies.
 local Attempts = require('locks.attempts')
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')
@@ -10,7 +10,7 @@ local Waiter = require('locks.waiter')
 
 local AcquireAll = {}
 
--- The reply that refuses the whole request because of this name, or nil.
+-- Returns a rejection reply if this lock blocks the request, or nil.
 local function find_obstacle(lock, waiter)
   local record = lock.record
   if Attempts.has_ended(lock, waiter.attempt) then return { 'ended' } end
@@ -19,25 +19,25 @@ local function find_obstacle(lock, waiter)
   return { 'held', lock.keys.index, Holders.free_in(lock), Holders.last_granted_ago(record), Clock.now() }
 end
 
--- Takes the first `count` names in KEYS, commits them, and returns the reply.
+-- Acquires and commits the first `count` locks in KEYS, and returns the reply.
 function AcquireAll.run(count, entry)
   local waiter = Waiter.decode(entry)
   Limits.divide(count)
-  -- First check all names, and choose the token. Nothing is granted yet.
+  -- Check every lock and choose the token before granting anything.
   local locks, fence = {}, 0
   for i = 1, count do
     local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
     if not lock then return refusal end
     Handover.catch_up(lock)
-    -- Save what catch_up has done for other waiters, even if this request is refused. But an unused name
-    -- must not become a mutex unless it is granted.
+    -- Save catch_up's changes for other waiters even if this request is rejected. However, an unused name
+    -- must not become a mutex unless it's acquired.
     if not lock.was_unused then Commit.run(lock) end
     local obstacle = find_obstacle(lock, waiter)
     if obstacle then return obstacle end
 
     local holder = Holders.find(lock, waiter.attempt)
     if holder then
-      -- A repetition, perhaps by another process, continues the lease with its first owner.
+      -- A retry, possibly from another process, keeps the lease's original owner.
       waiter.owner = holder.owner
       fence = math.max(fence, holder.fence)
     else

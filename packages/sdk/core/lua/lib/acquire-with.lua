@@ -1,22 +1,21 @@
--- Acquires the first name in KEYS, and does more work in the same step, such as a read. ARGV 1 to 5 are those
--- of ../acquire.lua. The reply is {the reply of acquire.lua, the result of the work}, or a refusal.
+-- Acquires the first lock in KEYS and does extra work, such as a read, in the same script. ARGV 1 to 5 match
+-- ../acquire.lua. The reply is {acquire.lua's reply, the work's result}, or a rejection.
 --
--- A script calls `fast`, and then `general` in a statement of its own. The linker defines a module right
--- before the first statement that needs it, so one function for both would make the fast path pay for all
--- modules.
+-- Call `fast`, then `general` in a separate statement. The linker defines each module just before the first
+-- statement that needs it, so a combined function would make the fast path pay for every module.
 local Acquire = require('locks.acquire')
 local FastPath = require('locks.fast-path')
 local Notifications = require('locks.notifications')
 
 local AcquireWith = {}
 
--- `on_grant` gets the fencing token. Returns nil if the fast path does not apply.
+-- `on_grant` receives the fencing token. Returns nil if the fast path doesn't apply.
 function AcquireWith.fast(on_grant)
   local granted = FastPath.acquire(unpack(ARGV, 1, 5))
   return granted and { granted, on_grant(granted[2]) }
 end
 
--- Without a grant, the result of the work is that of `on_busy`, or {} if there is no such function.
+-- If the lock isn't acquired, the result comes from `on_busy`, or is {} if that's omitted.
 function AcquireWith.general(on_grant, on_busy)
   local reply, refusal = Acquire.run(unpack(ARGV, 1, 5))
   if refusal then return refusal end

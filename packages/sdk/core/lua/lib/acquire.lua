@@ -1,5 +1,5 @@
--- Takes the lock if it has room and nobody waits; otherwise joins the queue. The same request also polls,
--- and confirms a reservation. Its replies are listed in ../acquire.lua.
+-- Acquires the lock if it has capacity and no waiters; otherwise joins the queue. The same request also polls
+-- and confirms reservations. See ../acquire.lua for the replies.
 local Attempts = require('locks.attempts')
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')
@@ -41,16 +41,16 @@ local function busy(lock, status, place)
   return { status, Holders.free_in(lock), Holders.last_granted_ago(lock.record), place, Clock.now() }
 end
 
--- The attempt holds the lock already: by a reservation, or because this request is a repetition.
--- "granted" always means the whole TTL from now.
+-- The attempt already holds the lock, either through a reservation or because this request is a retry.
+-- "granted" always means the full TTL from now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
-  -- An expired lease can still be there if more have expired than one script ends (limits.lua).
+  -- An expired lease can linger if more leases expired than one script can process (limits.lua).
   if holder.expires_at <= Clock.now() then return { 'ended' } end
-  -- The lease has less weight than requested: ../convert.lua has downgraded it, or the attempt id was reused.
+  -- The lease has less weight than requested: ../convert.lua downgraded it, or the attempt ID was reused.
   if waiter.weight > holder.weight then return { 'ended' } end
-  -- A holder can still be waiting in the queue in two cases: it barged, and that script was stopped before it
-  -- deleted the entry; or a second process uses the same attempt id.
+  -- A holder can still be queued in two cases: it jumped the queue and that script was interrupted before
+  -- deleting its entry, or a second process is using the same attempt ID.
   local may_be_queued = request.barges or holder.owner ~= waiter.owner
   if may_be_queued and lock.record.first then Queue.leave(lock, waiter) end
   Holders.extend(lock, holder, waiter.ttl_ms)
@@ -58,7 +58,7 @@ local function confirm(lock, request, holder)
 end
 
 local function take(lock, waiter)
-  -- The caller may be in the queue, for example if it barges after an earlier request has joined.
+  -- The caller may be queued, for example if it jumps the queue after an earlier request joined it.
   if lock.record.first then Queue.leave(lock, waiter) end
   return granted(Holders.grant(lock, waiter, waiter.ttl_ms, Holders.next_fence(lock.record)))
 end
@@ -69,7 +69,7 @@ local function wait(lock, request)
   if not request.waits then return busy(lock, 'held', waiter_count) end
   if Join.is_full(lock, waiter, request.max_waiters) then return busy(lock, 'full', waiter_count) end
   local position = Join.queue(lock, waiter)
-  -- A skipped waiter that has returned to the front may fit where the waiter behind it does not.
+  -- A skipped waiter returning to the front may fit even though the waiter behind it doesn't.
   if position == 1 and Holders.has_room(lock.record, waiter) then return take(lock, waiter) end
   lock.caller_position = position
   return busy(lock, 'queued', position)
@@ -80,22 +80,22 @@ local function decide(lock, request)
   local holder = Holders.find(lock, waiter.attempt)
   if holder then return confirm(lock, request, holder) end
   if Attempts.has_ended(lock, waiter.attempt) then return { 'ended' } end
-  -- A resize may have made the capacity smaller than this weight.
+  -- A resize may have reduced the capacity below this weight.
   if waiter.weight > Holders.capacity_for(record, waiter) then return Lock.mismatch(lock) end
 
   if request.steals then
     Holders.break_all(lock)
     record.closed_until = 0
   end
-  -- Waiters are served by Handover.promote. Here the caller takes the lock directly, if nobody waits or it
-  -- barges.
+  -- Handover.promote serves waiters. The caller acquires directly only if the queue is empty or it can jump
+  -- the queue.
   local may_bypass_queue = not record.first or request.barges
   if may_bypass_queue and Holders.has_room(record, waiter) then return take(lock, waiter) end
   return wait(lock, request)
 end
 
--- Acquires the first name in KEYS, and commits it. `...`: the arguments of ../acquire.lua. Returns the reply,
--- or nil and the reply that refuses a record which this version cannot read.
+-- Acquires and commits the first lock in KEYS. Takes ../acquire.lua's arguments. Returns the reply, or nil
+-- and a rejection reply if this version can't read the record.
 function Acquire.run(...)
   local request = decode_request(...)
   local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
@@ -103,8 +103,8 @@ function Acquire.run(...)
   if lock.record.kind ~= request.kind then return Lock.mismatch(lock) end
   lock.caller = request.waiter
   Handover.expire(lock)
-  -- The queue is served before this request is decided, so a caller at its front gets its reservation here
-  -- and confirms it below. A steal would end such reservations at once, so it serves the queue afterwards.
+  -- Serve the queue first, so a caller at the front gets its reservation here and confirms it below. A steal
+  -- would immediately revoke those reservations, so it serves the queue afterward.
   if not request.steals then Handover.promote(lock) end
   local reply = decide(lock, request)
   if request.steals then Handover.promote(lock) end

@@ -1,8 +1,8 @@
--- Remembers attempts that have ended, so that a late request of theirs is not granted the lock. The record
--- lists the latest attempts that had a lease. A cancelled attempt is a key of its own, for a minute.
+-- Tracks ended attempts so their late requests can't acquire the lock. The record lists the most recent
+-- attempts that held a lease. Each canceled attempt gets its own key for one minute.
 --
--- Under key locking a script may use only the keys in KEYS, and a client can name only those of its own
--- attempt. So the record also lists the latest cancelled attempts that others may still find in the queue.
+-- With key locking, a script can only access keys in KEYS, and a client only knows its own attempt's keys.
+-- The record therefore also lists recently canceled attempts that other clients may still find in the queue.
 local Clock = require('locks.clock')
 local Legacy = require('locks.legacy')
 local Lock = require('locks.lock')
@@ -13,7 +13,7 @@ local Attempts = {}
 
 local CANCELLED_MS = 60000
 
--- The client has put this key into KEYS (`cancellationKeys` in names.ts).
+-- The client includes this key in KEYS (`cancellationKeys` in names.ts).
 local function cancellation_key(lock, attempt)
   return lock.keys.cancelled .. ':' .. attempt
 end
@@ -22,9 +22,9 @@ local function has_cancellations(record)
   return record.cancelled_until > Clock.now()
 end
 
--- Notes in the record that there is a cancellation from now on. Returns how long that lasts.
+-- Marks the record as having an active cancellation. Returns the cancellation's TTL.
 local function note_cancellation(record)
-  -- If all earlier cancellations have expired, so has the set in which legacy clients keep theirs.
+  -- If all earlier cancellations have expired, so has the legacy clients' cancellation set.
   if not has_cancellations(record) then record.has_cancelled_set = false end
   -- Rounded up to a whole second: see legacy.lua.
   record.cancelled_until = math.ceil((Clock.now() + CANCELLED_MS) / 1000) * 1000
@@ -41,7 +41,7 @@ function Attempts.cancel(lock, attempt)
   end
 end
 
--- Like Attempts.cancel, for an attempt whose key is not in KEYS.
+-- Like Attempts.cancel, for an attempt whose key isn't in KEYS.
 function Attempts.cancel_other(lock, attempt)
   Legacy.cancel(lock, attempt, note_cancellation(lock.record))
 end
@@ -55,7 +55,7 @@ local function had_lease(record, attempt)
   return Recent.has(record.released, attempt) or Recent.has(record.broken, attempt)
 end
 
--- For the attempt that has sent this request.
+-- Only for the attempt that sent this request.
 function Attempts.has_ended(lock, attempt)
   return had_lease(lock.record, attempt) or Attempts.is_cancelled(lock, attempt)
 end
@@ -68,8 +68,8 @@ local function is_cancelled_waiter(lock, attempt)
   return Legacy.is_cancelled(lock, attempt)
 end
 
--- For any waiter. A cancellation removes its waiter, so this finds only the entry that a stopped script has
--- left, or that of a second process with the same attempt id. One that it misses gets a reservation.
+-- Works for any waiter. Canceling removes the waiter, so this only catches entries left by an interrupted
+-- script or by a second process with the same attempt ID. Any entry it misses gets a reservation.
 function Attempts.has_waiter_ended(lock, waiter)
   if Lock.is_caller(lock, waiter) then return Attempts.has_ended(lock, waiter.attempt) end
   return had_lease(lock.record, waiter.attempt) or is_cancelled_waiter(lock, waiter.attempt)

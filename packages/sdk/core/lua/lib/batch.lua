@@ -1,15 +1,15 @@
--- The caller's own commands: the reads or the writes of a transaction.
+-- Runs the caller's own commands: a transaction's reads or writes.
 --
--- In ARGV, each command is its shape and then its words. The shape has a letter for each word: "a" for an
--- argument, "k" for a key. The word of a key is empty, and stands for the next of KEYS, where a cluster, key
--- locking and a client's key prefix expect it. So HGET cart:1 total is "aka", "HGET", "", "total", with
--- cart:1 in KEYS.
+-- In ARGV, each command is a shape followed by its words. The shape has one letter per word: "a" for an
+-- argument, "k" for a key. A key's word is an empty placeholder for the next entry in KEYS, where clusters,
+-- key locking, and client key prefixes expect it. For example, HGET cart:1 total becomes "aka", "HGET", "",
+-- "total", with cart:1 in KEYS.
 local Text = require('locks.text')
 
 local Batch = {}
 
--- Lua rounds the greatest integers of Redis up to 2^63, which a reply would show as negative. This is the
--- next number below that.
+-- Lua rounds the largest Redis integers up to 2^63, which would be negative in a reply. This is the next
+-- representable number below that.
 local MAX_INTEGER = 2 ^ 63 - 1024
 
 local function keep_sign(reply)
@@ -22,7 +22,7 @@ local function keep_sign(reply)
   return reply
 end
 
--- Returns the commands that begin at these positions of KEYS and ARGV, each as a list of words.
+-- Decodes the commands starting at these positions in KEYS and ARGV, each as a list of words.
 function Batch.decode(key_at, shape_at)
   local commands = {}
   while shape_at <= #ARGV do
@@ -38,21 +38,21 @@ function Batch.decode(key_at, shape_at)
   return commands
 end
 
--- Runs the commands until one fails. Returns {"done", their replies} | {"failed", its number, its error}.
+-- Runs commands until one fails. Returns {"done", replies} | {"failed", command number, error}.
 function Batch.run(commands)
   local replies = {}
   for i, words in ipairs(commands) do
-    -- Raising an error would hide from the client what has become of its lease.
+    -- Raising an error would leave the client unsure what happened to its lease.
     local reply = redis.pcall(unpack(words))
     if type(reply) == 'table' and reply.err then return { 'failed', i, reply.err } end
     if type(reply) == 'table' and reply.ok then reply = reply.ok end
-    -- A nil would end the list.
+    -- A nil would truncate the list.
     replies[i] = keep_sign(reply) or false
   end
   return { 'done', replies }
 end
 
--- Like Batch.run. After the replies, it adds the measure of each (text.lua).
+-- Like Batch.run, but also returns Text.measure of each reply (text.lua).
 function Batch.read(commands)
   local result = Batch.run(commands)
   if result[1] == 'failed' then return result end

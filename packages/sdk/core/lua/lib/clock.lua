@@ -1,4 +1,4 @@
--- The server's clock. A script reads it at most once, and only if it needs it: TIME is billed.
+-- The server's clock. It's read lazily and at most once per script, because TIME is a billed command.
 local Clock = {}
 
 local micros, ms

@@ -1,8 +1,8 @@
--- The text of a record may end with extra fields, each after a tab. A version keeps those that it does not
--- know. This version knows these, and leaves them out when they are empty:
+-- A serialized record may end with extra fields, each preceded by a tab. Unknown fields are preserved. This
+-- version supports the following, and omits them when empty:
 --
---   <tab>cancelled_waiters time:attempt,...  attempts that are cancelled until that time (attempts.lua)
---   <tab>writing fence                       the holder that has begun to write (write-once.lua)
+--   <tab>cancelled_waiters time:attempt,...  attempts canceled until that time (attempts.lua)
+--   <tab>writing fence                       the holder that has started writing (write-once.lua)
 --   <tab>renewed fence:time fence:time ...   when each holder in the record was last renewed
 local Form = require('locks.form')
 local Recent = require('locks.recent')
@@ -10,7 +10,7 @@ local Recent = require('locks.recent')
 local ExtraFields = {}
 
 function ExtraFields.decode(record, text)
-  -- Removes a field from the text. Returns its value, or nil.
+  -- Removes a field from `text` and returns its value, or nil.
   local function take(name)
     if text == '' then return nil end
     local before, value, after = string.match(text, '^(.-)\t' .. name .. ' ([^\t]*)(.*)$')
@@ -46,7 +46,7 @@ function ExtraFields.encode(record)
   return text .. '\trenewed' .. renewals
 end
 
--- For Record.decode_uncontended. Returns false if the text is anything but the renewal of the holder.
+-- For Record.decode_uncontended. Returns false unless `text` contains only the holder's renewal time.
 function ExtraFields.decode_uncontended(mutex, text)
   local fence, time = string.match(text, '^\trenewed (%d+):(%d+)$')
   mutex.renewed_at = time

@@ -1,8 +1,8 @@
--- Acquire, extend and release for a mutex that nobody waits for, which is what most requests are. A script
--- tries this first, since the general way costs several times the CPU. Where a function returns nil, it has
--- written nothing, and the general way goes on with the record and the time that were read here.
+-- Acquire, extend, and release for a mutex with no waiters, which covers most requests. Scripts try this
+-- first because the general path uses several times more CPU. A function that returns nil has written
+-- nothing, and the general path reuses the record and time read here.
 --
--- Both ways must send the same commands and give the same reply: test/stores/memory/judge/both-ways.ts.
+-- Both paths must send the same commands and return the same reply (test/stores/memory/judge/both-ways.ts).
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Holders = require('locks.holders')
@@ -14,14 +14,14 @@ local Waiter = require('locks.waiter')
 
 local FastPath = {}
 
--- Returns the first name in KEYS as Record.decode_uncontended has it, or nil.
+-- Returns the first lock in KEYS, decoded by Record.decode_uncontended, or nil.
 local function read()
   local text = Lock.peek() or Record.blank_text('mutex', '1')
   if type(text) ~= 'string' then return nil end
   return Record.decode_uncontended(text)
 end
 
--- `...`: the options of SET.
+-- `...`: SET options.
 local function save(mutex, ...)
   local text = Record.encode_uncontended(mutex)
   if text ~= Lock.peek() then redis.call('SET', KEYS[1], text, ...) end
@@ -33,7 +33,7 @@ local function save_lease(mutex, expires_at)
   save(mutex, 'PX', Form.digits(Lifetimes.of_uncontended(mutex, expires_at)))
 end
 
--- Takes a free mutex. The arguments and the reply are those of ../acquire.lua.
+-- Acquires a free mutex. The arguments and reply match ../acquire.lua.
 function FastPath.acquire(kind, capacity, entry)
   if kind ~= 'mutex' or capacity ~= '1' then return nil end
   local attempt, owner, ttl_ms, metadata = Waiter.decode_uncontended(entry)
@@ -63,7 +63,7 @@ function FastPath.has_expired(mutex)
   return tonumber(mutex.expires_at) <= Clock.now()
 end
 
--- Returns the remaining ms of the lease.
+-- Returns the lease's remaining ms.
 function FastPath.extend(mutex, ttl_ms)
   local expires_at = math.max(tonumber(mutex.expires_at), Clock.now() + ttl_ms)
   mutex.renewed_at = Form.digits(Clock.now())

@@ -1,30 +1,30 @@
--- Reads and writes texts that consist of fields with a separator between them. A form is
+-- Parses and serializes delimited strings. A form describes the format:
 --
 --   { separator = ' ', fields = { { name, tonumber or tostring }, ... } }
 --
--- Only the last field may contain the separator. The build replaces a call that names its form with code that
--- does the same without a loop (scripts/lua/forms.ts).
+-- Only the last field may contain the separator. When a call references its form by name, the build replaces
+-- it with equivalent unrolled code (scripts/lua/forms.ts).
 local Form = {}
 
--- A number with all its digits. Lua's own conversion keeps only 14, and a fencing token has 16.
+-- Formats a number at full precision. Lua's own conversion keeps only 14 digits, and a fencing token has 16.
 function Form.digits(number)
   -- Half of a record's numbers are 0, and formatting is slow.
   if number == 0 then return '0' end
   return string.format('%.17g', number)
 end
 
--- A boolean as records and replies have it: 1 or 0.
+-- Records and replies encode booleans as 1 or 0.
 function Form.flag(is_true)
   if is_true then return 1 end
   return 0
 end
 
--- Returns the fields by name, or nil if the text has another form.
+-- Returns the fields by name, or nil if `text` doesn't match the form.
 function Form.decode(form, text)
   local values, from = {}, 1
   for i, field in ipairs(form.fields) do
     local name, convert = field[1], field[2]
-    -- The last field takes the rest of the text.
+    -- The last field takes the rest of the string.
     local separator_at = i == #form.fields and #text + 1 or string.find(text, form.separator, from, true)
     if not separator_at then return nil end
     values[name] = convert(string.sub(text, from, separator_at - 1))

@@ -1,5 +1,5 @@
--- The holders of a lock. Each takes its weight from the capacity until its lease is released or broken.
--- A mutex is a lock of capacity 1.
+-- A lock's holders. Each consumes its weight in capacity until its lease is released, expires, or is revoked.
+-- A mutex is a lock with capacity 1.
 local Clock = require('locks.clock')
 local Overflow = require('locks.overflow')
 local Recent = require('locks.recent')
@@ -13,14 +13,14 @@ local function index_in_record(record, attempt)
   return nil
 end
 
--- The holder with this attempt, or nil. Its lease may have expired.
+-- Returns this attempt's holder, or nil. Its lease may have expired.
 function Holders.find(lock, attempt)
   local i = index_in_record(lock.record, attempt)
   if i then return lock.record.holders[i] end
   return Overflow.find(lock, attempt)
 end
 
--- Like Holders.find, but only if the caller has proven that the lease is its own.
+-- Like Holders.find, but the owner token must also match.
 function Holders.find_own(lock, attempt, owner)
   local holder = Holders.find(lock, attempt)
   if holder and holder.owner == owner then return holder end
@@ -35,8 +35,8 @@ function Holders.used_weight(record)
   return used
 end
 
--- The capacity that applies to a waiter: the one that its client passed, but at most that of the latest
--- resize. A waiter that joined before the resize gets the new capacity, even if that is greater.
+-- A waiter's effective capacity is the value its client passed, capped by the latest resize. A waiter that
+-- joined before the resize gets the new capacity, even if that's higher.
 function Holders.capacity_for(record, waiter)
   local passed = waiter.capacity or record.capacity
   if record.resized_at == 0 then return passed end
@@ -45,7 +45,7 @@ function Holders.capacity_for(record, waiter)
   return math.min(passed, record.capacity)
 end
 
--- Whether a lock-delay is running.
+-- Whether a lock-delay is in effect.
 function Holders.is_closed(record)
   return record.closed_until > Clock.now()
 end
@@ -55,7 +55,7 @@ function Holders.has_room(record, waiter)
   return Holders.used_weight(record) + waiter.weight <= Holders.capacity_for(record, waiter)
 end
 
--- Greater than the latest token. It is also at least the time, so tokens increase after a loss of data.
+-- Higher than the latest token and at least the current time, so tokens keep increasing after data loss.
 function Holders.next_fence(record)
   return math.max(record.fence + 1, Clock.micros())
 end
@@ -75,27 +75,27 @@ function Holders.grant(lock, waiter, lease_ms, fence)
   table.insert(record.holders, holder)
   record.fence = fence
   if record.oldest_fence == 0 then record.oldest_fence = fence end
-  -- A lock-delay is over by now. Its time would keep a busy name off the fast path.
+  -- Any lock-delay is over. Leaving its timestamp would keep a frequently used lock off the fast path.
   record.closed_until = 0
   return holder
 end
 
--- Call this before a holder is changed: only changes in the record are committed.
+-- Call before modifying a holder, because only changes in the record are committed.
 function Holders.move_to_record(lock, holder)
   if index_in_record(lock.record, holder.attempt) then return end
   Overflow.remove(lock, holder)
   table.insert(lock.record.holders, holder)
 end
 
--- Makes the lease last at least `ttl_ms` from now. It never shortens the lease, so a repeated or late
--- request does no harm.
+-- Extends the lease to at least `ttl_ms` from now. It never shortens a lease, so retried or late requests are
+-- harmless.
 function Holders.extend(lock, holder, ttl_ms)
   if holder.expires_at >= Clock.now() + ttl_ms then return end
   Holders.move_to_record(lock, holder)
   holder.expires_at = Clock.now() + ttl_ms
 end
 
--- Gives the holder a token that is at least `fence`. All later grants have a greater one.
+-- Raises the holder's token to at least `fence`. All later grants get a higher token.
 function Holders.raise_fence(lock, holder, fence)
   if holder.fence >= fence then return end
   Holders.move_to_record(lock, holder)
@@ -103,12 +103,12 @@ function Holders.raise_fence(lock, holder, fence)
   lock.record.fence = math.max(lock.record.fence, fence)
 end
 
--- Ends a lease without listing its attempt as released or broken, so the attempt can be granted again.
+-- Ends a lease without listing its attempt in `released` or `broken`, so the attempt can acquire again.
 function Holders.remove(lock, holder)
   local i = index_in_record(lock.record, holder.attempt)
   if i then
     table.remove(lock.record.holders, i)
-    -- A stopped script may have left a copy in the overflow, which must not count now.
+    -- An interrupted script may have left a copy in the overflow, which must now be ignored.
     Overflow.hide(lock, holder.attempt)
   else
     Overflow.remove(lock, holder)
@@ -120,7 +120,7 @@ function Holders.release(lock, holder)
   lock.record.released = Recent.add(lock.record.released, holder.attempt)
 end
 
--- Ends a lease that its owner has not released: it has expired, or is stolen or force-released.
+-- Ends a lease that expired, was stolen, or was force-released.
 function Holders.break_lease(lock, holder)
   Holders.remove(lock, holder)
   lock.record.broken = Recent.add(lock.record.broken, holder.attempt)
@@ -128,12 +128,12 @@ end
 
 function Holders.break_all(lock)
   local record = lock.record
-  -- `broken` may be too short to list all these holders, and none of them must count as released.
-  -- Release.was_released is false for tokens below `oldest_fence`, so raise that above all their tokens.
+  -- `broken` may be too short to list all these holders, but none may be treated as released.
+  -- Release.was_released is false for tokens below `oldest_fence`, so raise it above all their tokens.
   if record.overflow_weight > 0 or #record.holders > Recent.MAX_LENGTH then
     record.oldest_fence = record.fence + 1
   end
-  -- List as many holders of the overflow as `broken` can take. The others are dropped with the overflow.
+  -- List as many overflow holders as fit in `broken`. The rest are dropped with the overflow.
   local some_of_overflow = Overflow.read(lock, '+inf', 0, Recent.MAX_LENGTH)
   for _, holder in ipairs(some_of_overflow) do
     Holders.break_lease(lock, holder)
@@ -144,7 +144,7 @@ function Holders.break_all(lock)
   end
 end
 
--- Breaks the leases that have expired, and returns their holders. A lock-delay closes the name.
+-- Removes expired leases, starts their lock-delays if any, and returns their holders.
 function Holders.expire(lock)
   local record = lock.record
   local expired, has_more = Overflow.find_expired(lock)
@@ -156,21 +156,21 @@ function Holders.expire(lock)
     Holders.break_lease(lock, holder)
     if holder.lock_delay_ms > 0 then
       record.closed_until = math.max(record.closed_until, holder.expires_at + holder.lock_delay_ms)
-      -- This lease had a lock-delay, so those that are left for the next script probably have one too.
-      -- Closing the name for 1 ms ensures that this script grants nothing.
+      -- This lease had a lock-delay, so the expired leases left for the next script probably do too. Blocking
+      -- the lock for 1 ms ensures this script grants nothing.
       if has_more then record.closed_until = math.max(record.closed_until, Clock.now() + 1) end
     end
   end
   return expired
 end
 
--- Milliseconds until a waiter may get the lock without a release: the name opens, or a lease expires.
+-- Milliseconds until a waiter could acquire without a release, when the lock-delay ends or a lease expires.
 function Holders.free_in(lock)
   local record, now = lock.record, Clock.now()
   -- If work is unfinished or a roll call is running, a waiter should poll now.
   if lock.is_unfinished or record.roll_call_since > 0 then return 0 end
   if Holders.is_closed(record) then return record.closed_until - now end
-  -- The overflow can still contain expired leases. Ignore them, or waiters would poll at once for nothing.
+  -- Ignore expired leases still in the overflow, or waiters would poll immediately for nothing.
   local earliest = Overflow.next_expiry(lock, now + 1)
   for _, holder in ipairs(record.holders) do
     if not earliest or holder.expires_at < earliest then earliest = holder.expires_at end
@@ -179,7 +179,7 @@ function Holders.free_in(lock)
   return math.max(earliest - now, 0)
 end
 
--- Milliseconds since the latest grant. A fencing token is the time of its grant (Holders.next_fence).
+-- Milliseconds since the latest grant. A fencing token doubles as the grant's timestamp (Holders.next_fence).
 function Holders.last_granted_ago(record)
   return math.max(Clock.now() - Clock.to_ms(record.fence), 0)
 end

@@ -1,11 +1,11 @@
--- Everything that exists only for legacy clients, which run the build b1fa972. Their data must
--- be read whole, and there must never be two holders while they run beside this version.
+-- Compatibility with legacy clients (build b1fa972). Their data must be read in full, and there must never be
+-- two holders while they run alongside this version.
 --
--- record.lua calls the functions that encode and decode, with
+-- record.lua calls the encode and decode functions with:
 --
 --   record   the record as all other code sees it
---   stored   the fields of its text. Legacy clients read and write these, too
---   shared   the contents of one of those fields (shared-field.lua), which legacy clients keep unread
+--   stored   its serialized fields, which legacy clients also read and write
+--   shared   the contents of one of those fields (shared-field.lua), which legacy clients preserve unread
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local NewKey = require('locks.new-key')
@@ -13,11 +13,11 @@ local Recent = require('locks.recent')
 
 local Legacy = {}
 
--- 1. Cancelled attempts
+-- 1. Canceled attempts
 --
--- Legacy clients keep them all in one sorted set. This version uses a key for each, and needs to search that
--- set only if something was put there. `cancelled_until` shows this: this version rounds it to a whole
--- second, and legacy clients do not.
+-- Legacy clients keep these in one sorted set. This version uses a key per attempt, and only needs to search
+-- the set if it's in use. `cancelled_until` indicates that: this version rounds it to a whole second, and
+-- legacy clients don't.
 
 local function is_whole_second(time)
   return time % 1000 == 0
@@ -34,7 +34,8 @@ function Legacy.encode_cancelled(record, stored)
   end
 end
 
--- Every version searches the set, so this one also uses it when it cannot name a key (tries.lua).
+-- Every version searches the set, so this version also uses it when an attempt's key isn't in KEYS
+-- (tries.lua).
 function Legacy.cancel(lock, attempt, ttl_ms)
   local key = lock.keys.cancelled
   lock.record.has_cancelled_set = true
@@ -47,16 +48,16 @@ function Legacy.is_cancelled(lock, attempt)
   return redis.call('ZSCORE', lock.keys.cancelled, attempt) ~= false
 end
 
--- 2. Holders of a semaphore or a read/write lock
+-- 2. Semaphore and read/write lock holders
 --
--- A legacy client knows only the holders in the overflow. It cannot see those in the record, and would grant
--- their permits again. So two stored fields show it other values than the real ones:
+-- A legacy client only sees holders in the overflow, so it would reissue the permits of holders in the
+-- record. To prevent that, two fields are stored with adjusted values:
 --
---   closed_until   The name looks closed until the leases in the record have ended, so it grants nothing.
---   used           Even on a closed name, it upgrades a reader that it believes to be the only one. So the
---                  weight of the holders in the record is added to this field. That part is the padding.
+--   closed_until   The lock appears blocked until the record's leases end, so the client grants nothing.
+--   used           Even on a blocked lock, the client upgrades a reader it believes is the only one. To
+--                  prevent that, the weight of the record's holders is added to this field as padding.
 --
--- `shared` keeps the real `closed_until`, the one that was shown, and the padding.
+-- `shared` stores the real `closed_until`, the adjusted value, and the padding.
 
 local function choose_shown_closed_until(record)
   local shown = record.closed_until
@@ -67,7 +68,7 @@ local function choose_shown_closed_until(record)
 end
 
 local function choose_padding(record)
-  -- Without an overflow, a legacy client has no reader that it could upgrade.
+  -- With no overflow, a legacy client has no reader to upgrade.
   if record.kind ~= 'readwrite' or record.overflow_weight == 0 then return 0 end
   local padding = 0
   for _, holder in ipairs(record.holders) do
@@ -90,25 +91,25 @@ local function break_holders_in_record(record)
   record.holders = {}
 end
 
--- Undoes encode_shared, and adopts any change that a legacy client has made to `closed_until` since.
+-- Reverses encode_shared, adopting any change a legacy client has since made to `closed_until`.
 function Legacy.decode_shared(record, stored, shared)
   record.overflow_weight = math.max(stored.used - shared.padding, 0)
   if stored.closed_until > shared.shown_closed_until then
-    -- A legacy client has started a lock-delay.
+    -- A legacy client started a lock-delay.
     record.closed_until = stored.closed_until
   elseif stored.closed_until < shared.shown_closed_until then
-    -- A legacy client has stolen the lock, which opens the name. It could not see the leases in the record,
-    -- so they are ended here.
+    -- A legacy client stole the lock, which unblocks it. That client couldn't see the leases in the record,
+    -- so revoke them here.
     record.closed_until = stored.closed_until
     break_holders_in_record(record)
   end
 end
 
--- 3. Waiters for a semaphore or a read/write lock
+-- 3. Semaphore and read/write lock waiters
 --
--- This version puts every new holder into the record, where a legacy client could not find its lease to
--- extend or release it. So handover.lua grants nothing to the waiters of legacy clients. They are recognized
--- by their queue entry, which has no capacity.
+-- This version puts every new holder in the record, where a legacy client couldn't find its lease to extend
+-- or release it. handover.lua therefore grants nothing to legacy waiters, which are recognized by a queue
+-- entry with no capacity.
 
 function Legacy.is_legacy_waiter(record, waiter)
   return record.kind ~= 'mutex' and not waiter.capacity

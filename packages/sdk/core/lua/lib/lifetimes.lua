@@ -1,19 +1,19 @@
--- How long the keys of a name live: the record, and the "other keys" of its queue and its overflow. The
--- record counts what is in the other keys. So while they are in use, all keys expire at the same time.
+-- TTLs for a lock's keys: the record, and the "other keys" that store its queue and overflow. The record
+-- counts the other keys' contents, so while they're in use, all keys expire together.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 
 local Lifetimes = {}
 
--- How long a name is remembered after its last lease, so that late requests get the right answer.
+-- How long a record is kept after its last lease, so late requests get the right reply.
 local MEMORY_MS = 60000
--- How long a name with waiters is kept at least, counted from the latest change of its record.
+-- Minimum TTL for a lock with waiters, measured from the record's latest change.
 local QUEUE_MS = 120000
--- The other keys get this much more than they need, so that their TTL is set about once a minute.
+-- Extra TTL for the other keys, so it only needs refreshing about once a minute.
 local SLACK_MS = 60000
 
 local function needed_until(record)
-  -- Without a record, the next token is the time. So the record stays until the clock has passed its token.
+  -- With no record, the next token is the current time, so keep the record until the clock passes its token.
   local token_time = math.ceil(record.fence / 1000)
   local last_event = math.max(Clock.now(), record.closed_until, token_time)
   for _, holder in ipairs(record.holders) do
@@ -34,9 +34,9 @@ local function other_keys_in_use(lock)
   return keys
 end
 
--- Makes the other keys live long enough, and returns their TTL. `needed_until` does not see the holders in
--- the overflow. They are still covered: each was in the record once, and `keys_until` only grows for as
--- long as one of these keys is in use.
+-- Extends the other keys' TTL as needed and returns it. `needed_until` ignores overflow holders, but they're
+-- still covered: each was once in the record, and `keys_until` never decreases while any of these keys is in
+-- use.
 function Lifetimes.renew_other_keys(lock)
   local record = lock.record
   local needed = needed_until(record)
@@ -49,14 +49,14 @@ function Lifetimes.renew_other_keys(lock)
   return record.keys_until - Clock.now()
 end
 
--- Call this right before the record is saved. Returns its TTL.
+-- Call just before saving the record. Returns its TTL.
 function Lifetimes.renew(lock)
   if #other_keys_in_use(lock) > 0 then return Lifetimes.renew_other_keys(lock) end
   lock.record.keys_until = 0
   return needed_until(lock.record) - Clock.now()
 end
 
--- Like Lifetimes.renew, for a mutex of fast-path.lua whose lease ends at this time.
+-- Like Lifetimes.renew, for a fast-path.lua mutex whose lease ends at `expires_at`.
 function Lifetimes.of_uncontended(mutex, expires_at)
   local last_event = math.max(expires_at, math.ceil(tonumber(mutex.fence) / 1000))
   return math.max(last_event + MEMORY_MS, tonumber(mutex.cancelled_until)) - Clock.now()

@@ -1,9 +1,9 @@
--- Lists holders, for scripts that show a lock.
+-- Lists holders for scripts that inspect locks.
 local Overflow = require('locks.overflow')
 
 local Listing = {}
 
--- So many more entries are read, since a stopped script may have left some that no longer count.
+-- Read this many extra entries, since an interrupted script may have left stale ones.
 local MAX_STALE = 24
 
 local function expires_earlier(one, other)
@@ -11,7 +11,7 @@ local function expires_earlier(one, other)
   return one.fence < other.fence
 end
 
--- The `count` holders whose leases end first.
+-- Returns the `count` holders that expire first.
 function Listing.holders(lock, count)
   local holders = Overflow.read(lock, '+inf', 0, count + MAX_STALE)
   for _, holder in ipairs(lock.record.holders) do
@@ -24,7 +24,7 @@ function Listing.holders(lock, count)
   return holders
 end
 
--- Replies list their rows one after the other, in one flat list.
+-- Replies flatten their rows into a single list.
 function Listing.append(list, row)
   for _, value in ipairs(row) do
     table.insert(list, value)

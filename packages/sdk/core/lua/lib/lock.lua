@@ -1,19 +1,19 @@
--- A lock is one name while one script works on it: its keys, its record, and what this run has learned.
--- A script reads it, changes `lock.record` in memory, and commits it (commit.lua).
+-- A lock object holds a lock's keys, record, and working state during one script execution. The script reads
+-- it, modifies `lock.record` in memory, and commits it (commit.lua).
 --
--- Two replies refuse a name. `index` is its number among the names of the request, from 1.
+-- Two replies reject a lock name. `index` is the name's 1-based position in the request.
 --
---   {"kind", kind, capacity, index}   it is another kind of lock, or too small for the weight that is asked
---                                     for; "" and 0 if it is no lock at all
---   {"newer", index}                  a later version wrote its record
+--   {"kind", kind, capacity, index}   the lock is a different kind, or too small for the requested weight;
+--                                     "" and 0 if the key isn't a lock
+--   {"newer", index}                  a newer version wrote the record
 local Record = require('locks.record')
 
 local Lock = {}
 
 local KEYS_PER_NAME = 5
 
--- Further keys may follow those of the names, such as the cancellation keys of the caller (attempts.lua).
--- The keys of a name are recognized by the last of them.
+-- Other keys, such as the caller's cancellation keys (attempts.lua), may follow the lock keys. Each lock's
+-- group of keys is recognized by its last key.
 local function count_names()
   local count = 0
   for first = 1, #KEYS, KEYS_PER_NAME do
@@ -25,12 +25,11 @@ end
 
 local name_count = count_names()
 
--- The number of names in KEYS.
 function Lock.count()
   return name_count
 end
 
--- The keys of the i-th name in KEYS.
+-- Returns the keys for the i-th lock in KEYS.
 function Lock.keys(i)
   local before = KEYS_PER_NAME * (i - 1)
   return {
@@ -47,7 +46,7 @@ local function not_a_lock(keys)
   return { 'kind', '', 0, keys.index }
 end
 
--- When the first lease in the record ends, or when the name opens if that is later. 0 if there is neither.
+-- When the record's first lease expires or the lock-delay ends, whichever is later. 0 if there's neither.
 local function next_change(record)
   local earliest
   for _, holder in ipairs(record.holders) do
@@ -56,7 +55,8 @@ local function next_change(record)
   return math.max(earliest or 0, record.closed_until)
 end
 
--- These values decide when the first waiter should poll. If one changes, it is told again (watchers.lua).
+-- These values determine when the first waiter should poll. If any changes, the waiter is notified again
+-- (watchers.lua).
 function Lock.outlook(record)
   return {
     first = record.first,
@@ -74,7 +74,7 @@ local function collect_attempts(holders)
   return attempts
 end
 
--- Returns the lock with this record, or nil and the reply that refuses the name.
+-- Returns the lock for this serialized record, or nil and a rejection reply.
 function Lock.from_text(keys, text)
   local record, reason = Record.decode(text)
   if reason == 'newer' then return nil, { 'newer', keys.index } end
@@ -82,50 +82,51 @@ function Lock.from_text(keys, text)
   return {
     keys = keys,
     record = record,
-    -- The text that was read, or last saved. For a name without a record it is the blank text, so that
-    -- an extend of such a name, which changes nothing, writes no record.
+    -- The serialized record as last read or saved. If there's no record, this is Record.blank_text, so a
+    -- no-op extend doesn't create one.
     saved_text = text,
     -- The set of attempts whose holders were in the record when it was read.
     saved_attempts = collect_attempts(record.holders),
     -- Lock.outlook before this script changed anything.
     outlook_before = Lock.outlook(record),
-    -- Whether the name had no record.
+    -- Whether the lock had no record.
     is_new = false,
-    -- Whether it had no record, or one of the kind "unused".
+    -- Whether it had no record, or one of kind "unused".
     was_unused = false,
-    -- The waiter that sent this request, if it is an acquire; and its position, if it is in the queue.
+    -- For an acquire, the requesting waiter and its position, if queued.
     caller = nil,
     caller_position = nil,
     -- Whether a limit was reached (limits.lua).
     is_unfinished = false,
 
-    -- The rest says what to delete and to publish once the record is saved.
+    -- The remaining fields track what to delete and publish after saving the record.
 
-    -- Whether this script has left new leftovers in the queue's set (queue.lua).
+    -- Whether this script left new stale entries in the queue's sorted set (queue.lua).
     has_new_leftovers = false,
-    -- Whether this script has skipped absent waiters.
+    -- Whether this script skipped absent waiters.
     has_skipped = false,
-    -- An entry to delete from the queue's set.
+    -- An entry to delete from the queue's sorted set.
     entry_to_delete = nil,
-    -- Whether to delete both keys of the overflow (overflow.lua).
+    -- Whether to delete both overflow keys (overflow.lua).
     is_overflow_cleared = false,
-    -- The set of attempts whose entries to delete from the overflow.
+    -- The set of attempts to delete from the overflow.
     obsolete_holders = {},
-    -- The messages to publish: a list of { channel, text } (notifications.lua).
+    -- A list of { channel, text } to publish (notifications.lua).
     messages = {},
   }
 end
 
--- The reply of GET for the first name, from Lock.peek until Lock.read takes it. Each command is billed.
+-- Caches the first lock's GET reply from Lock.peek until Lock.read consumes it, since every command is
+-- billed.
 local peeked
 
--- For fast-path.lua. Returns the text of the first name's record, false if it has none, or an error.
+-- For fast-path.lua. Returns the first lock's serialized record, false if there's none, or an error.
 function Lock.peek()
   if peeked == nil then peeked = redis.pcall('GET', KEYS[1]) end
   return peeked
 end
 
--- Call this when the fast path has saved the record, or a script has read it by another command.
+-- Call after the fast path saves the record, or a script reads it with another command.
 function Lock.replace_peeked(text)
   peeked = text
 end
@@ -137,11 +138,10 @@ local function read_text(keys)
   return text
 end
 
--- Returns the lock, or nil and the reply that refuses the name. An unused name gets `kind` and `capacity`,
--- if they are given.
+-- Returns the lock, or nil and a rejection reply. An unused name gets `kind` and `capacity`, if provided.
 function Lock.read(keys, kind, capacity)
   local text = read_text(keys)
-  -- An error: the key is not a string.
+  -- GET returned an error: the key isn't a string.
   if type(text) == 'table' then return nil, not_a_lock(keys) end
   local lock, refusal = Lock.from_text(keys, text or Record.blank_text(kind or 'unused', capacity or 1))
   if not lock then return nil, refusal end
@@ -154,19 +154,19 @@ function Lock.read(keys, kind, capacity)
   return lock
 end
 
--- The reply to a request that does not match the kind or the capacity of the lock.
+-- The reply to a request that doesn't match the lock's kind or capacity.
 function Lock.mismatch(lock)
   return { 'kind', lock.record.kind, lock.record.capacity, lock.keys.index }
 end
 
--- Like Lock.read, but it also refuses a lock of another kind.
+-- Like Lock.read, but also rejects a lock of a different kind.
 function Lock.read_as(keys, kind, capacity)
   local lock, refusal = Lock.read(keys, kind, capacity)
   if lock and lock.record.kind ~= kind then return nil, Lock.mismatch(lock) end
   return lock, refusal
 end
 
--- Whether Lock.read has refused a record of a later version.
+-- Whether Lock.read rejected a newer version's record.
 function Lock.is_newer(refusal)
   return refusal ~= nil and refusal[1] == 'newer'
 end

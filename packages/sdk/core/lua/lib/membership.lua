@@ -1,31 +1,31 @@
--- Whether this server may vote in a quorum. Each namespace has one key for that, the last of KEYS.
+-- Tracks whether this server may vote in a quorum, using one key per namespace (the last in KEYS).
 --
--- A server without the key is new, or has lost its data. With another run_id it was restarted, or is a
--- promoted replica, and may have lost the latest writes. Either way it may have forgotten leases that
--- others rely on, so it is recovering until those have ended.
+-- If the key is missing, the server is new or lost its data. If run_id changed, the server restarted or is a
+-- promoted replica, and may have lost recent writes. Either way, it may have lost leases that clients rely
+-- on, so it stays in recovery until those expire.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 
--- "barred" is the stored word for a server that is recovering.
+-- "barred" is the stored value for a recovering server.
 local Membership = { VOTING = 'voting', RECOVERING = 'barred' }
 
 local UNKNOWN_RUN = '-'
 
--- Later versions may add fields after a tab, which are kept. A legacy client mistakes such a text for a
--- missing key and begins a new epoch, so nothing may be added while its clients are in use.
+-- Newer versions may append fields after a tab, which are preserved. A legacy client treats such a value as a
+-- missing key and starts a new epoch, so don't add fields while legacy clients are in use.
 local STORED = {
   separator = ' ',
   fields = {
     { 'state', tostring },
-    -- A new random name for every recovery.
+    -- A new random ID for each recovery.
     { 'epoch', tostring },
-    -- When the recovery is over, so that the server can be admitted.
+    -- When recovery ends and the server can be admitted.
     { 'recovered_at', tonumber },
-    -- At least every token that it may have forgotten. It gives only greater ones.
+    -- At least as high as any token the server may have lost. It only issues higher tokens.
     { 'min_fence', tonumber },
-    -- The greatest token that it has given or accepted, for any name.
+    -- The highest token the server has issued or accepted for any lock.
     { 'max_fence', tonumber },
-    -- How long a recovery takes: the greatest value of any client.
+    -- Recovery duration: the highest value from any client.
     { 'recovery_ms', tonumber },
     { 'run_id', tostring },
   },
@@ -44,7 +44,7 @@ function Membership.save(member)
   redis.call('SET', KEYS[#KEYS], Form.encode(STORED, member) .. member.extra)
 end
 
--- Returns the membership or nil, and whether the key holds something that only a later version can read.
+-- Returns the membership or nil, and whether the key holds data only a newer version can read.
 function Membership.read()
   local text = redis.pcall('GET', KEYS[#KEYS])
   if not text then return nil, false end
@@ -53,7 +53,7 @@ function Membership.read()
   return member, member == nil
 end
 
--- `restarts`: "durable" if a restart loses no write, and so need not be noticed.
+-- `restarts` is "durable" if restarts don't lose writes, and so don't need detecting.
 local function read_run_id(restarts)
   if restarts == 'durable' then return UNKNOWN_RUN end
   local info = redis.pcall('INFO', 'server')
@@ -65,7 +65,7 @@ local function has_restarted(member, run_id)
   return run_id ~= UNKNOWN_RUN and member.run_id ~= UNKNOWN_RUN and run_id ~= member.run_id
 end
 
--- `before`: the membership until now, or nil. Its tokens are kept: the real ones are at least as great.
+-- `before` is the previous membership, or nil. Its tokens are kept as lower bounds for the real ones.
 local function begin_recovery(before, client, run_id)
   before = before or { min_fence = 0, max_fence = 0, recovery_ms = 0, extra = '' }
   local recovery_ms = math.max(before.recovery_ms, client.recovery_ms)
@@ -83,7 +83,7 @@ local function begin_recovery(before, client, run_id)
   return member
 end
 
--- Stores the run_id if it was unknown. Makes the recovery longer if this client allows longer leases.
+-- Stores run_id if it was unknown, and lengthens recovery if this client allows longer leases.
 local function update(member, client, run_id)
   local longer_by_ms = math.max(client.recovery_ms - member.recovery_ms, 0)
   local is_run_new = run_id ~= UNKNOWN_RUN and run_id ~= member.run_id
@@ -94,7 +94,7 @@ local function update(member, client, run_id)
   Membership.save(member)
 end
 
--- Returns the membership, after beginning a recovery if one is needed; nil if a later version wrote it.
+-- Starts recovery if needed and returns the membership, or nil if a newer version wrote it.
 -- `client`: { new_epoch, recovery_ms, restarts }.
 function Membership.check(client)
   local member, is_newer = Membership.read()
@@ -105,7 +105,7 @@ function Membership.check(client)
   return member
 end
 
--- Returns the membership if the server votes, and has not restarted since. Changes nothing.
+-- Returns the membership if the server is voting and hasn't restarted. Read-only.
 function Membership.read_if_voting(restarts)
   local member = Membership.read()
   if not member or member.state ~= Membership.VOTING then return nil end
@@ -118,7 +118,7 @@ function Membership.recovers_in(member)
   return math.max(member.recovered_at - Clock.now(), 0)
 end
 
--- Call this for every token that the server gives or accepts, before the record is saved.
+-- Call before saving the record, for every token the server issues or accepts.
 function Membership.note_fence(member, fence)
   if fence <= member.max_fence then return end
   member.max_fence = fence

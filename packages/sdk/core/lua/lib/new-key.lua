@@ -1,25 +1,25 @@
--- Writes to a sorted set or a hash that may not exist yet, so that it has a TTL from the start. A script
--- may be stopped between a write and PEXPIRE, and only RESTORE creates such a key together with its TTL.
--- There are no empty keys, so it is restored with a placeholder.
+-- Writes to a sorted set or hash that may not exist yet, ensuring it has a TTL from the start. A script can
+-- be interrupted between a write and PEXPIRE, and only RESTORE creates these types and their TTL atomically.
+-- Redis has no empty collections, so the key is restored with a placeholder.
 local Form = require('locks.form')
 local Reply = require('locks.reply')
 
 local NewKey = {}
 
--- A stopped script may leave this member in a queue. So it is a valid queue entry (waiter.lua), of a waiter
--- that has timed out. Its score is 0.
+-- An interrupted script may leave this member in a queue, so it's a valid queue entry (waiter.lua) for a
+-- timed-out waiter. Its score is 0.
 local SET_PLACEHOLDER = '- - 0 0 - 0 0 1 - - -'
 local HASH_PLACEHOLDER = '-'
--- What DUMP returns for keys that contain only these.
+-- DUMP output for keys containing only these placeholders.
 local SET_DUMP = '\003\001\021' .. SET_PLACEHOLDER .. '\001\048\006\000\160\154\185\101\068\161\184\213'
 local HASH_DUMP = '\004\001\001' .. HASH_PLACEHOLDER .. '\000\006\000\187\107\222\254\155\209\022\073'
 
--- Returns false if the key exists, or the server refuses RESTORE. The TTL is then set after the write.
+-- Returns false if the key exists or the server rejects RESTORE. The TTL is then set after the write.
 local function restore(key, ttl_ms, dump)
   return Reply.is_ok(redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump))
 end
 
--- `...`: the arguments of ZADD after the key. Returns the reply of ZADD.
+-- `...`: ZADD's arguments after the key. Returns ZADD's reply.
 function NewKey.zadd(key, ttl_ms, ...)
   local is_restored = restore(key, ttl_ms, SET_DUMP)
   local added = redis.call('ZADD', key, ...)
@@ -31,7 +31,7 @@ function NewKey.zadd(key, ttl_ms, ...)
   return added
 end
 
--- `...`: the arguments of HSET after the key.
+-- `...`: HSET's arguments after the key.
 function NewKey.hset(key, ttl_ms, ...)
   local is_restored = restore(key, ttl_ms, HASH_DUMP)
   redis.call('HSET', key, ...)
@@ -42,7 +42,7 @@ function NewKey.hset(key, ttl_ms, ...)
   end
 end
 
--- Whether a stopped script has left this hash behind.
+-- Whether an interrupted script left this hash behind.
 function NewKey.has_placeholder(key)
   return redis.call('HGET', key, HASH_PLACEHOLDER) ~= false
 end

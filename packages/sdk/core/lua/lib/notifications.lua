@@ -1,22 +1,22 @@
--- Notifications to waiters, on the channel of their client. The nonce says which waiter is meant.
+-- Notifies waiters on their client's channel. The nonce identifies the waiter.
 --
---   granted nonce fence time ms   the lock is reserved for the waiter, from this time for so long
---   first nonce ms                poll in so many milliseconds
---   first nonce ms deputy         the same for a waiter that is not the first (watchers.lua)
+--   granted nonce fence time ms   the lock is reserved for the waiter for `ms`, starting at `time`
+--   first nonce ms                poll in `ms` milliseconds
+--   first nonce ms deputy         the same, for a waiter that isn't first (watchers.lua)
 --
--- Waiters also poll, so a lost message usually only costs time. At worst the waiter misses its reservation,
+-- Waiters also poll, so a lost message usually only adds latency. At worst, the waiter misses its reservation
 -- and its client queues a new attempt.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 
 local Notifications = {}
 
--- A waiter opens its stream after it has joined the queue, which may take this long.
+-- How long a waiter may take to subscribe after joining the queue.
 local OPENING_MS = 500
 
 local is_muted = false
 
--- Returns false if the channel has no subscriber. If PUBLISH is refused, it assumes that there is one.
+-- Returns false if the channel has no subscriber. If PUBLISH is rejected, assumes there is one.
 function Notifications.publish(channel, message)
   local subscribers = redis.pcall('PUBLISH', channel, message)
   if type(subscribers) == 'number' then return subscribers > 0 end
@@ -24,8 +24,8 @@ function Notifications.publish(channel, message)
   return true
 end
 
--- Locks work without the right to publish, but more slowly. Acquire, release and extend then append "muted"
--- to their reply, and the client warns.
+-- Without PUBLISH permission, locks still work but are slower. Acquire, release, and extend then append
+-- "muted" to their reply so the client can warn.
 function Notifications.mark_if_muted(reply)
   if is_muted then table.insert(reply, 'muted') end
   return reply
@@ -35,8 +35,8 @@ local function poll_message(waiter, in_ms)
   return 'first ' .. waiter.nonce .. ' ' .. Form.digits(in_ms)
 end
 
--- Tells the waiter when to poll. Returns false if nobody has received that. A waiter without a channel
--- polls often anyway, so it counts as told.
+-- Tells the waiter when to poll. Returns false if no one received the message. A waiter with no channel polls
+-- frequently anyway, so it's treated as notified.
 function Notifications.tell_to_poll(waiter, in_ms)
   if not waiter.channel then return true end
   return Notifications.publish(waiter.channel, poll_message(waiter, in_ms))
@@ -47,14 +47,14 @@ function Notifications.tell_deputy_to_poll(waiter, in_ms)
   return Notifications.publish(waiter.channel, poll_message(waiter, in_ms) .. ' deputy')
 end
 
--- Whether the waiter's channel must show a subscriber by now, if the waiter is alive.
+-- Whether a live waiter would have a visible subscription by now.
 function Notifications.expects_subscriber(waiter)
   if not waiter.channel or not waiter.counts_subscribers then return false end
   local waited_ms = Clock.now() - Clock.to_ms(waiter.ticket)
   return waited_ms >= math.min(OPENING_MS, waiter.claim_ms / 2)
 end
 
--- Nobody may learn of a change that is not saved, so these messages wait for commit.lua.
+-- Clients must not learn of unsaved changes, so these messages are deferred to commit.lua.
 local function postpone(lock, waiter, message)
   if waiter.channel then table.insert(lock.messages, { channel = waiter.channel, text = message }) end
 end

@@ -1,12 +1,13 @@
--- With more than MAX_IN_RECORD holders in the record, the older ones move to the overflow: a hash by attempt
--- (`keys.holders`) and a sorted set by expiry (`keys.expiries`). They come back when their lease changes.
+-- When the record has more than MAX_IN_RECORD holders, the oldest move to the overflow: a hash keyed by
+-- attempt (`keys.holders`) and a set sorted by expiry (`keys.expiries`). A holder moves back when its lease
+-- changes.
 --
--- The record decides which entries count, so its SET still commits every change:
+-- The record determines which entries are valid, so its SET still commits every change:
 --
---   * A holder is copied to the overflow before that SET. The copy is ignored while the holder is in the
---     record. A holder that this script has added cannot move yet: if the SET never came, it would be in no
---     record, and its copy would count.
---   * A holder leaves the overflow by being listed in `record.hidden`. Its entry is deleted after the SET.
+--   * A holder is copied to the overflow before the SET, and the copy is ignored while the holder is in the
+--     record. A holder added by this script can't move yet: if the SET never ran, the holder wouldn't be in
+--     the record, so its copy would be treated as valid.
+--   * Listing a holder in `record.hidden` removes it from the overflow. Its entry is deleted after the SET.
 --   * While `record.overflow_weight` is 0, both keys are ignored.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
@@ -17,7 +18,7 @@ local NewKey = require('locks.new-key')
 local Overflow = {}
 
 local MAX_IN_RECORD = 8
--- How many stay in the record when some must move, so that not every grant moves one.
+-- How many holders stay in the record after a move, so that not every grant triggers one.
 local LEFT_IN_RECORD = 4
 local MAX_HIDDEN = 16
 
@@ -54,8 +55,8 @@ function Overflow.find(lock, attempt)
   return decode(attempt, entry)
 end
 
--- Reads a page of the entries that expire by `max_expiry` (a score, as text), in the order of their expiry.
--- Returns the holders among them, and whether there may be more. Ignored entries are noted for deletion.
+-- Reads a page of entries that expire by `max_expiry` (a score string), in expiry order. Returns the valid
+-- holders and whether there may be more. Marks ignored entries for deletion.
 function Overflow.read(lock, max_expiry, offset, count)
   if lock.record.overflow_weight == 0 then return {}, false end
   local attempts = redis.call('ZRANGEBYSCORE', lock.keys.expiries, '-inf', max_expiry, 'LIMIT', offset, count)
@@ -72,7 +73,7 @@ function Overflow.read(lock, max_expiry, offset, count)
   return holders, #attempts == count
 end
 
--- The earliest expiry from this time on, or nil.
+-- Returns the earliest expiry at or after `from`, or nil.
 function Overflow.next_expiry(lock, from)
   if lock.record.overflow_weight == 0 then return nil end
   local key = lock.keys.expiries
@@ -88,11 +89,11 @@ function Overflow.clear(lock)
   lock.is_overflow_cleared = true
 end
 
--- Returns holders whose leases have expired, and whether there may be more than this script can end.
+-- Returns expired holders, and whether there may be more than this script can process.
 function Overflow.find_expired(lock)
   local earliest = Overflow.next_expiry(lock, 0)
   if not earliest then
-    -- There is no overflow, or its keys were lost. Their weight must not stay taken for ever.
+    -- There's no overflow, or its keys were lost. Free its weight so the capacity doesn't leak.
     Overflow.clear(lock)
     return {}, false
   end
@@ -100,7 +101,7 @@ function Overflow.find_expired(lock)
   return Overflow.read(lock, Form.digits(Clock.now()), 0, Limits.expiries)
 end
 
--- From now on, an entry of this attempt does not count.
+-- Invalidates any overflow entry for this attempt.
 function Overflow.hide(lock, attempt)
   if lock.record.overflow_weight > 0 then lock.record.hidden[attempt] = true end
 end
@@ -119,11 +120,11 @@ local function delete_entries(lock, attempts)
   redis.call('ZREM', lock.keys.expiries, unpack(attempts))
 end
 
--- Keeps `record.hidden` short. Call it before the record is saved.
+-- Keeps `record.hidden` small. Call before saving the record.
 --
--- An attempt may leave that set only when its entry is gone. The script that hid it may have been stopped
--- before it deleted the entry, so that is repeated here. Attempts in `obsolete_holders` stay hidden: the
--- record in the database may still count them, so they can be deleted only after the SET.
+-- An attempt can leave `hidden` only once its entry is gone. The script that hid it may have been interrupted
+-- before deleting the entry, so delete it again here. Attempts in `obsolete_holders` stay hidden: the stored
+-- record may still count them, so they can only be deleted after the SET.
 function Overflow.forget_hidden(lock)
   local attempts = {}
   for attempt in pairs(lock.record.hidden) do
@@ -151,26 +152,25 @@ local function copy_oldest(lock, count)
     redis.call('HSET', keys.holders, unpack(entries))
     redis.call('ZADD', keys.expiries, unpack(expiries))
   else
-    -- The keys have been ignored so far, and a stopped script may have left entries in them.
+    -- The keys were ignored until now, and may contain entries from an interrupted script.
     redis.call('DEL', keys.holders, keys.expiries)
     NewKey.hset(keys.holders, ttl_ms, unpack(entries))
     NewKey.zadd(keys.expiries, ttl_ms, unpack(expiries))
   end
 end
 
--- How many of the oldest holders may move.
 local function count_movable(lock)
   local holders = lock.record.holders
   local max_count = #holders - LEFT_IN_RECORD
   for i = 1, max_count do
-    -- Holders that this script has added are at the end of the list.
+    -- Holders added by this script are at the end of the list.
     if not lock.saved_attempts[holders[i].attempt] then return i - 1 end
   end
   return max_count
 end
 
--- Moves the oldest holders out of a full record, before it is saved. Holders that this script has added
--- cannot move yet; a later script moves them.
+-- Moves the oldest holders out of a full record before it's saved. Holders added by this script are left for
+-- a later script to move.
 function Overflow.make_room(lock)
   local record = lock.record
   if #record.holders <= MAX_IN_RECORD then return end
@@ -182,13 +182,13 @@ function Overflow.make_room(lock)
   for _ = 1, count do
     local holder = table.remove(record.holders, 1)
     record.overflow_weight = record.overflow_weight + holder.weight
-    -- Its entry has just been written and counts from now on, so it must be neither hidden nor deleted.
+    -- The entry was just written and is now valid, so it must not be hidden or deleted.
     record.hidden[holder.attempt] = nil
     lock.obsolete_holders[holder.attempt] = nil
   end
 end
 
--- Deletes what no longer counts, after the record is saved.
+-- Deletes stale entries after the record is saved.
 function Overflow.clean_up(lock)
   local attempts = {}
   for attempt in pairs(lock.obsolete_holders) do

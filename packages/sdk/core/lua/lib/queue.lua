@@ -1,13 +1,14 @@
--- The waiters of a lock, in the order of their tickets. The first one is in the record, because every
--- handover needs it. The others are in a sorted set of queue entries (`keys.queue`), where the score is
+-- A lock's waiters, ordered by ticket (join time in microseconds). The first waiter is stored in the record,
+-- because every handover needs it. The rest are in a sorted set of queue entries (`keys.queue`), with these
+-- scores:
 --
---   greater than the first waiter's ticket   for a waiter behind it: its ticket
---   from 0 up to that ticket                 for a leftover: the entry of a waiter that is or was the first
---   negative                                 for a waiter that was skipped: minus its ticket (join.lua)
+--   greater than the first waiter's ticket   a waiter behind it, scored by its ticket
+--   from 0 up to that ticket                 a leftover: the stale entry of a current or former first waiter
+--   negative                                 a skipped waiter, scored by its negated ticket (join.lua)
 --
--- So the queue advances with the SET of the record alone, and leftovers are deleted afterwards.
+-- This lets the record's SET alone advance the queue. Leftovers are deleted afterward.
 --
--- Legacy builds wrote tickets with a fraction. Where a whole number is needed, it is cut off.
+-- Legacy builds wrote fractional tickets, which are truncated where an integer is needed.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Lifetimes = require('locks.lifetimes')
@@ -17,23 +18,22 @@ local Waiter = require('locks.waiter')
 
 local Queue = {}
 
--- The age at which a skipped waiter's entry may be deleted, counted from when it joined.
+-- How long after joining a skipped waiter's entry can be deleted.
 local SKIPPED_MS = 3600000
 
--- The lower bound of the scores behind the first waiter. "(" excludes the bound itself.
+-- Lower score bound for waiters behind the first. "(" makes it exclusive.
 local function behind_first(record)
   return '(' .. Form.digits(record.first.ticket)
 end
 
--- ZADD with these arguments, which creates the set with its TTL if it may not exist.
+-- Runs ZADD, creating the set with a TTL if it might not exist.
 function Queue.add(lock, ...)
-  -- The set exists while the record counts waiters in it and its TTL has not run out.
+  -- The set exists as long as the record counts waiters in it and its TTL hasn't expired.
   local key_exists = lock.record.waiters_behind > 0 and lock.record.keys_until > Clock.now()
   if key_exists then return redis.call('ZADD', lock.keys.queue, ...) end
   return NewKey.zadd(lock.keys.queue, Lifetimes.renew_other_keys(lock), ...)
 end
 
--- The score of the waiter's entry, or nil.
 function Queue.score(lock, waiter)
   local score = redis.call('ZSCORE', lock.keys.queue, waiter.entry)
   if not score then return nil end
@@ -44,20 +44,20 @@ function Queue.is_behind_first(record, score)
   return score ~= nil and record.first ~= nil and score > record.first.ticket
 end
 
--- The number of waiters according to the record, which costs no command.
+-- The waiter count according to the record, which doesn't cost a command.
 function Queue.length(record)
   if not record.first then return 0 end
   return record.waiters_behind + 1
 end
 
--- Counts the waiters behind the first, up to this ticket. Without one, it counts all of them.
+-- Counts the waiters behind the first, up to `ticket` if provided.
 function Queue.count_behind(lock, ticket)
   local max_score = '+inf'
   if ticket then max_score = Form.digits(ticket) end
   return redis.call('ZCOUNT', lock.keys.queue, behind_first(lock.record), max_score)
 end
 
--- Up to `count` waiters behind the first, leaving out the nearest `offset` of them.
+-- Returns up to `count` waiters behind the first, starting at `offset`.
 function Queue.read_behind(lock, offset, count)
   if lock.record.waiters_behind == 0 then return {} end
   local key, from = lock.keys.queue, behind_first(lock.record)
@@ -70,7 +70,7 @@ function Queue.read_behind(lock, offset, count)
   return waiters
 end
 
--- Up to `count` of the waiters that joined last.
+-- Returns up to `count` of the newest waiters.
 function Queue.read_last(lock, count)
   local waiters = {}
   for _, entry in ipairs(redis.call('ZREVRANGE', lock.keys.queue, 0, count - 1)) do
@@ -79,7 +79,7 @@ function Queue.read_last(lock, count)
   return waiters
 end
 
--- `waiter`: nil if nobody waits any more.
+-- `waiter` is nil if the queue is now empty.
 function Queue.set_first(record, waiter)
   record.first = waiter
   if not waiter then
@@ -88,17 +88,18 @@ function Queue.set_first(record, waiter)
     return
   end
   record.last_ticket = math.max(record.last_ticket, math.floor(waiter.ticket))
-  -- A new first waiter with a channel has yet to be told of a roll call, so its time to answer starts now.
+  -- A new first waiter with a channel hasn't been notified of the roll call yet, so restart its response
+  -- window.
   if record.roll_call_since > 0 and waiter.channel then record.roll_call_since = Clock.now() end
 end
 
--- Removes the first waiter. The next one takes its place.
+-- Replaces the first waiter with the next one.
 function Queue.advance(lock)
   local record = lock.record
-  -- Two are needed: the new first waiter, and one that shows whether anybody stays behind it. The third is
-  -- a spare, since read_behind omits an entry that has just left.
+  -- Read the new first waiter, plus one to see whether anyone is behind it. The third is a spare, since
+  -- read_behind omits an entry that just left.
   local behind = Queue.read_behind(lock, 0, 3)
-  -- The entry of the new first waiter stays in the set, as a leftover.
+  -- The new first waiter's entry stays in the set as a leftover.
   if record.waiters_behind > 0 then lock.has_new_leftovers = true end
   if #behind > 1 then
     -- The count is an estimate, and must not reach 0 while the set has a waiter.
@@ -109,23 +110,23 @@ function Queue.advance(lock)
   Queue.set_first(record, behind[1])
 end
 
--- Removes the waiter, wherever it is. Its entry is deleted after the record is saved: deleting the last
--- entry deletes the key, which must exist for as long as the saved record counts waiters in it.
+-- Removes the waiter from any position. Its entry is deleted after the record is saved, because deleting the
+-- last entry deletes the key, which must exist as long as the saved record counts waiters in it.
 function Queue.leave(lock, waiter)
   local record = lock.record
   if record.first and record.first.entry == waiter.entry then return Queue.advance(lock) end
   local score = Queue.score(lock, waiter)
   if not score then return end
   lock.entry_to_delete = waiter.entry
-  -- The record counts nobody in the set, so there is no count to correct.
+  -- The record counts no waiters in the set, so there's nothing to correct.
   if Queue.length(record) <= 1 then return end
-  -- Count again even if this entry is a skipped one. The record still counts it if the script that skipped
-  -- it was stopped between Queue.skip and the SET.
+  -- Recount even for a skipped entry. The record still includes it if the script that skipped it was
+  -- interrupted between Queue.skip and the SET.
   record.waiters_behind = Queue.count_behind(lock)
   if Queue.is_behind_first(record, score) then record.waiters_behind = record.waiters_behind - 1 end
 end
 
--- Marks absent waiters as skipped. `waiters`: the first waiter and some right behind it, in their order.
+-- Marks absent waiters as skipped. `waiters` is a contiguous run from the front of the queue, in order.
 function Queue.skip(lock, waiters)
   local record = lock.record
   local entries = {}
@@ -134,17 +135,17 @@ function Queue.skip(lock, waiters)
     table.insert(entries, waiter.entry)
   end
   Queue.add(lock, unpack(entries))
-  -- The count is an estimate, so it may become 0 only by reading the set, as Queue.advance does.
+  -- The count is an estimate, so it may only reach 0 after reading the set, as Queue.advance does.
   local skipped_behind = #waiters - 1
   if record.waiters_behind > 0 then
     record.waiters_behind = math.max(record.waiters_behind - skipped_behind, 1)
   end
-  -- The skipped waiters have negative scores now, so one step reaches the waiter behind all of them.
+  -- The skipped waiters now have negative scores, so a single advance moves past all of them.
   Queue.advance(lock)
   lock.has_skipped = true
 end
 
--- Deletes the entries with a score from 0 up to this ticket. The record must be saved before.
+-- Deletes entries scored from 0 through `ticket`. The record must be saved first.
 function Queue.delete_leftovers(lock, ticket)
   redis.call('ZREMRANGEBYSCORE', lock.keys.queue, 0, Form.digits(ticket))
 end
@@ -153,9 +154,9 @@ local function second_of(ticket)
   return math.floor(ticket / 1000000)
 end
 
--- Leftovers are harmless, and every command is billed. So they are deleted only when the set has no more
--- waiters, or when the new first waiter joined in another second than the previous one. That makes at most
--- one deletion for all waiters that joined in the same second.
+-- Leftovers are harmless and every command is billed, so delete them only when the set has no more waiters,
+-- or when the new first waiter joined in a different second than the previous one. All waiters that joined in
+-- the same second then share at most one deletion.
 local function delete_leftovers_if_due(lock)
   local record = lock.record
   if record.waiters_behind == 0 then
@@ -165,13 +166,14 @@ local function delete_leftovers_if_due(lock)
   end
 end
 
--- Deletes what no longer counts, after the record is saved.
+-- Deletes stale entries after the record is saved.
 function Queue.clean_up(lock)
   local key = lock.keys.queue
   if lock.entry_to_delete then redis.call('ZREM', key, lock.entry_to_delete) end
   if lock.has_new_leftovers then delete_leftovers_if_due(lock) end
   if lock.has_skipped then
-    -- Forget skipped waiters that joined more than SKIPPED_MS ago. Their scores are from -cutoff_ticket to 0.
+    -- Delete skipped waiters that joined more than SKIPPED_MS ago. Their scores range from -cutoff_ticket to
+    -- 0.
     local cutoff_ticket = (Clock.now() - SKIPPED_MS) * 1000
     redis.call('ZREMRANGEBYSCORE', key, Form.digits(-cutoff_ticket), '(0')
   end

@@ -1,14 +1,14 @@
--- A list of the latest attempts, as the record stores it: newest first, with commas; "-" if it is empty.
+-- A comma-separated list of recent attempts as stored in the record: newest first, or "-" if empty.
 local Recent = {}
 
 Recent.EMPTY = '-'
 Recent.MAX_LENGTH = 16
 
--- Returns the list with the attempt in front. The oldest one makes room.
+-- Returns the list with the attempt prepended, dropping the oldest if it's full.
 function Recent.add(list, attempt)
   if list == Recent.EMPTY then return attempt end
   local longer = attempt .. ',' .. list
-  -- Cut it at the comma that follows its MAX_LENGTH-th attempt, if there is one.
+  -- Truncate after MAX_LENGTH attempts.
   local find, comma_at = string.find, 0
   for _ = 1, Recent.MAX_LENGTH do
     comma_at = find(longer, ',', comma_at + 1, true)
@@ -18,7 +18,7 @@ function Recent.add(list, attempt)
 end
 
 function Recent.has(list, attempt)
-  -- Mostly it is not there. Finding that out needs no copy of the list, which Redis would hash whole.
+  -- The attempt is usually absent. This check avoids copying the list, which Redis would hash in full.
   if not string.find(list, attempt, 1, true) then return false end
   return string.find(',' .. list .. ',', ',' .. attempt .. ',', 1, true) ~= nil
 end

@@ -1,28 +1,28 @@
--- The record of a name is one string, so that one SET changes the state of a lock and its TTL. Only this
--- file and those that it requires know the text. All other code sees these fields:
+-- A lock's record is a single string, so one SET updates both its state and its TTL. Only this file and its
+-- dependencies know the serialized format. All other code sees these fields:
 --
 --   kind, capacity    "mutex", "semaphore", "readwrite" or "unused" (no kind yet); the stored capacity.
 --                     A grant is checked against Holders.capacity_for, which may differ
 --   resized_at        when the capacity was last changed, or 0
 --   fence             the fencing token of the latest grant
---   oldest_fence      the token of the first grant that this record remembers, or 0
+--   oldest_fence      the token of the earliest grant this record tracks, or 0
 --   holders           a list of { attempt, owner, fence, expires_at, weight, mode, lock_delay_ms,
 --                     metadata, renewed_at, is_writing }
---   overflow_weight   the weight of further holders, which are in other keys (overflow.lua)
---   hidden            the set of attempts whose entries in those keys no longer count
---   closed_until      nobody is granted the name before this time (lock-delay)
---   released, broken  the latest attempts that released their lease, and that lost it (attempts.lua).
---                     `broken` also lists the ids of calls of ../force-release.lua and ../resize.lua.
---                     Legacy entries of `released` begin with "+", and match no attempt
---   cancelled_until   until when there may be cancelled attempts (attempts.lua)
---   has_cancelled_set whether some of them are in the set of legacy clients (legacy.lua)
---   cancelled_waiters the latest of them that may still be in the queue (attempts.lua)
+--   overflow_weight   total weight of the holders stored in other keys (overflow.lua)
+--   hidden            the set of attempts whose entries in those keys are stale
+--   closed_until      the lock can't be acquired before this time (lock-delay)
+--   released, broken  recent attempts that released or lost their lease, respectively (attempts.lua).
+--                     `broken` also lists call IDs from ../force-release.lua and ../resize.lua.
+--                     Legacy entries in `released` start with "+" and never match an attempt
+--   cancelled_until   when the last cancellation expires (attempts.lua)
+--   has_cancelled_set whether any cancellations are in the legacy clients' set (legacy.lua)
+--   cancelled_waiters recently canceled attempts that may still be queued (attempts.lua)
 --   first             the first waiter (waiter.lua), or nil
---   waiters_behind    an estimate of the waiters behind it (queue.lua); 0 only if there are none
+--   waiters_behind    estimated number of waiters behind it (queue.lua); 0 only if there are none
 --   last_ticket       the latest ticket given to a waiter
---   roll_call_since   when the first waiter's time to answer a roll call began (roll-call.lua), or 0
---   keys_until        until when the other keys of the name live (lifetimes.lua)
---   unknown_fields    text that a later version has added (extra-fields.lua)
+--   roll_call_since   when the first waiter's roll call response window started (roll-call.lua), or 0
+--   keys_until        when the lock's other keys expire (lifetimes.lua)
+--   unknown_fields    fields added by a newer version (extra-fields.lua)
 local ExtraFields = require('locks.extra-fields')
 local Legacy = require('locks.legacy')
 local Form = require('locks.form')
@@ -36,17 +36,17 @@ local STORED = {
   fields = {
     { 'kind', tostring },
     { 'capacity', tonumber },
-    -- A mutex: 1 if it is held. A semaphore or read/write lock: the overflow's weight (but see legacy.lua).
+    -- Mutex: 1 if held. Semaphore or read/write lock: the overflow's weight (but see legacy.lua).
     { 'used', tonumber },
     { 'fence', tonumber },
     { 'oldest_fence', tonumber },
-    -- A held mutex: when its lease expires. Any other lock: `roll_call_since`.
+    -- Held mutex: when its lease expires. Otherwise: `roll_call_since`.
     { 'time', tonumber },
-    -- The holder of a mutex; otherwise "-", "-" and 0.
+    -- The mutex's holder; otherwise "-", "-", and 0.
     { 'owner', tostring },
     { 'attempt', tostring },
     { 'lock_delay_ms', tonumber },
-    -- A mutex: the metadata of its holder, or "-". Other kinds: their holders (shared-field.lua).
+    -- Mutex: the holder's metadata, or "-". Other kinds: the holders (shared-field.lua).
     { 'details', tostring },
     { 'released', tostring },
     { 'broken', tostring },
@@ -62,7 +62,7 @@ local STORED = {
 
 local FIRST = { separator = ' ', fields = { { 'ticket', tonumber }, { 'entry', tostring } } }
 
--- The fields that are stored as they are.
+-- Fields that are stored without conversion.
 local function copy_plain_fields(from)
   return {
     kind = from.kind,
@@ -129,8 +129,8 @@ local function encode_shared(record, stored)
   stored.details = SharedField.encode(shared)
 end
 
--- Returns the record. Otherwise it returns nil and the reason: "newer" for a later version's format, which
--- begins with "v" and a number; "foreign" for a text that is no record.
+-- Returns the record, or nil and a reason: "newer" for a newer version's format, which starts with "v" and a
+-- number, or "foreign" for a string that isn't a record.
 function Record.decode(text)
   if string.find(text, '^v%d') then return nil, 'newer' end
   local extra_fields_at = string.find(text, '\t', 1, true) or #text + 1
@@ -149,7 +149,7 @@ function Record.decode(text)
   end
   local first = Form.decode(FIRST, stored.first)
   if first then record.first = Waiter.decode(first.entry, first.ticket) end
-  -- A held mutex needs the field `time` for its expiry, so it stores no roll call.
+  -- A held mutex uses `time` for its expiry, so it can't store a roll call.
   local has_mutex_holder = stored.attempt ~= '-'
   if record.first and not has_mutex_holder then record.roll_call_since = stored.time end
   Legacy.decode_cancelled(record, stored)
@@ -171,17 +171,18 @@ function Record.encode(record)
   return Form.encode(STORED, stored) .. ExtraFields.encode(record)
 end
 
--- The text of a record without holders, waiters or history.
+-- A serialized record with no holders, waiters, or history.
 function Record.blank_text(kind, capacity)
   return kind .. ' ' .. capacity .. ' 0 0 0 0 - - 0 - - - 0 0 0 0 0 -'
 end
 
--- STORED for a mutex without waiters or a lock-delay: the fields before `released`, and those after it. A
--- pattern would be slow over that long list.
+-- Patterns for the STORED fields before and after `released`, for a mutex with no waiters or lock-delay.
+-- Matching a pattern across that long list would be slow.
 local UNCONTENDED_FRONT = '^mutex 1 [01] (%d+) (%d+) (%d+) (%S+) (%S+) 0 (%S+) ()'
 local UNCONTENDED_BACK = '^ (%S+) (%d+) 0 0 0 (%d+) %-(.*)'
 
--- For fast-path.lua. Returns nil for any other record. Numbers stay texts, since most are only written back.
+-- For fast-path.lua. Returns nil for any other record. Numbers stay strings, since most are just written
+-- back.
 function Record.decode_uncontended(text)
   local fence, oldest_fence, time, owner, attempt, details, released_at =
     string.match(text, UNCONTENDED_FRONT)

@@ -1,4 +1,4 @@
--- Ends a lease for its owner, and passes the lock on.
+-- Releases a lease for its owner and hands the lock over to its waiters.
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
@@ -7,9 +7,9 @@ local Save = require('locks.save')
 
 local Release = {}
 
--- Whether a lease that is no longer held ended by a release. The record lists only the latest releases. An
--- older lease counts as released if this record granted its token, and does not list it as broken. That list
--- is short too, so the answer is wrong for a lease that has dropped out of it (docs/guarantees.md).
+-- Whether a lease that's no longer held was released. The record lists only recent releases, so an older
+-- lease is treated as released if this record issued its token and doesn't list it in `broken`. That list is
+-- short too, so the result is wrong for a lease that has dropped off it (docs/guarantees.md).
 function Release.was_released(record, lease)
   if Recent.has(record.released, lease.attempt) then return true end
   if record.oldest_fence == 0 then return false end
@@ -26,12 +26,11 @@ function Release.run(lock, lease)
   if is_held then Holders.release(lock, holder) end
 
   if lock.record.first then
-    -- Somebody waits, so hand the lock over. A repeated request does this too, in case its first execution
-    -- left waiters unserved (limits.lua).
+    -- Hand the lock over. Retries do this too, in case the first execution left waiters unserved
+    -- (limits.lua).
     Handover.catch_up(lock)
     Commit.run(lock)
   elseif is_held then
-    -- Nobody waits, so there is nothing to hand over.
     Save.keeping_ttl(lock)
   end
   return is_held or is_repetition
