@@ -4,13 +4,13 @@ import { type Clock, systemClock } from "../clock.ts";
 import { pollingPace, unanswered, unheardMs, wokenPace } from "./pace.ts";
 
 const whole = fc.oneof(fc.nat({ max: 20 }), fc.nat({ max: 5000 }), fc.nat({ max: Number.MAX_SAFE_INTEGER }));
-/** Any state that a server may report, even if it makes no sense, such as position 0 for a waiter. */
+/** Any state a server may report, including nonsense such as a waiter at position 0. */
 const look = fc.record({
   position: whole,
   freeInMs: fc.oneof(whole, fc.constant(Number.POSITIVE_INFINITY)),
 });
 const claims = fc.integer({ min: 100, max: 60_000 });
-/** A clock whose random numbers consist of the same two bytes. */
+/** For a clock whose random source always returns the same two bytes. */
 const byte = fc.oneof(fc.constantFrom(0, 255), fc.nat({ max: 255 }));
 const clocks = fc
   .tuple(byte, byte)
@@ -91,7 +91,7 @@ test("after its stream opened, a waiter polls within its claim window, and soone
       expect(pauseMs).toBeLessThan(claimMs);
       expect(unheardMs(claimMs, 1, deafMs)).toBe(0);
       expect(unheardMs(claimMs, position + 1, deafMs)).toBeGreaterThanOrEqual(pauseMs);
-      // The queue may have reached it before its stream was open.
+      // The waiter may have reached the front before its stream opened.
       if (position <= deafMs / 10) expect(pauseMs).toBeLessThanOrEqual(Math.max(claimMs / 2 - deafMs, 0));
     }),
   );

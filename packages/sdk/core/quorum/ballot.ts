@@ -7,16 +7,16 @@ import type { QuorumClient, QuorumNode } from "./quorum.ts";
 import { createRound, type Round } from "./round.ts";
 import { askForVote, type Candidate, raiseFences, type Vote, type VoteResult } from "./vote.ts";
 
-/** A node that has voted yes. */
+/** A node that voted yes. */
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
 
-/** After a rejection, a try waits for slow nodes for this time, or for this multiple of the time that it has taken. */
+/** After a rejection, a try waits for slow nodes for at least this long, or this multiple of its elapsed time. */
 const SLOW_MS = 30;
 const SLOW_FACTOR = 3;
-/** A try that cannot win waits for missing answers for this share of its time so far. */
+/** A try that can't win waits this fraction of its elapsed time for outstanding responses. */
 const SETTLING_SHARE = 0.25;
 
-/** The requests of one try to all nodes, and their answers so far. No step waits for a node that it does not need. */
+/** Tracks one try's requests to all nodes and their responses. No step waits for a node it doesn't need. */
 export class Ballot {
   readonly votes: Map<QuorumNode, VoteResult> = new Map();
   /** Whether a voter has recorded the lease's fencing tokens. */
@@ -28,11 +28,11 @@ export class Ballot {
   readonly #round: Round;
   readonly #pending: Pending;
   readonly #started: Instant;
-  /** When missing votes are given up, in milliseconds since the start. */
+  /** When to give up on missing votes, in milliseconds since the start. */
   #givesUpAtMs = Number.POSITIVE_INFINITY;
   #hasGivenUp = false;
 
-  /** @param patience multiplies the time to wait for slow nodes. */
+  /** @param patience - Multiplier for the time spent waiting for slow nodes. */
   constructor(client: QuorumClient, candidate: Candidate, patience: number, options: RunOptions) {
     this.#client = client;
     this.#candidate = candidate;
@@ -42,7 +42,7 @@ export class Ballot {
     this.#started = instant(client.clock);
   }
 
-  /** Asks a node for its vote, once. */
+  /** Requests a node's vote, at most once. */
   ask(node: QuorumNode): Promise<VoteResult> {
     const known = this.#requests.get(node);
     if (known) return known;
@@ -54,14 +54,14 @@ export class Ballot {
     return request;
   }
 
-  /** Asks all nodes. Returns the voters once they are a majority; `undefined` if they cannot become one. */
+  /** Requests all votes. Returns the voters once they form a majority, or `undefined` if they can't. */
   async collectVotes(): Promise<Voter[] | undefined> {
     const { majority, nodes } = this.#client;
     this.#round.signal?.throwIfAborted();
     for (const node of nodes) this.#pending.add(this.ask(node));
     do {
       const voters = this.#countVoters();
-      // An existing lease already has its tokens. Wait for all answers, since they show which.
+      // An existing lease already has fencing tokens. Wait for every response to determine them.
       const isComplete = voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
       if (voters.length >= majority && isComplete) return voters;
     } while (await this.#waitForAnswer());
@@ -69,8 +69,8 @@ export class Ballot {
   }
 
   /**
-   * Writes the tokens to the voters that have smaller ones, also to those that vote later. Returns the voters that have
-   * recorded them once they are a majority; `undefined` if they cannot become one.
+   * Writes the fencing tokens to voters that have smaller ones, including late voters. Returns the voters that recorded
+   * them once they form a majority, or `undefined` if they can't.
    */
   async recordFences(fences: readonly number[]): Promise<Voter[] | undefined> {
     for (const node of this.#client.nodes) this.#pending.add(this.#writeBack(node, fences));
@@ -81,12 +81,12 @@ export class Ballot {
     return undefined;
   }
 
-  /** Failed requests are no longer retried. */
+  /** Stops retrying failed requests. */
   close(): void {
     this.#round.decided();
   }
 
-  /** How long a node that is merely slow may need for another answer. */
+  /** How long a slow but healthy node may take to respond again. */
   slowAnswerMs(): number {
     return SLOW_FACTOR * Math.max(this.#elapsedMs(), SLOW_MS);
   }
@@ -98,7 +98,7 @@ export class Ballot {
     if (!this.#client.writeBack || differences.every((difference) => difference === 0)) {
       this.#recorded.set(node, true);
     } else if (differences.some((difference) => difference > 0)) {
-      // A late vote with a greater token: there may have been other leases in between.
+      // A late vote with a greater token means other leases may have been granted in between.
       this.#recorded.set(node, false);
     } else {
       const voted = { ...this.#candidate, claim: { ...this.#candidate.claim, owner: vote.owner } };
@@ -106,7 +106,7 @@ export class Ballot {
     }
   }
 
-  /** The nodes that vote for this try, or the majority that votes for an earlier try of the attempt. */
+  /** Returns this try's voters, or the majority that voted for an earlier try of the same attempt. */
   #countVoters(): Voter[] {
     const votes = [...this.votes];
     checkDistinct(votes.flatMap(([{ label }, vote]) => ("epoch" in vote ? [[label, vote.epoch]] : [])));
@@ -115,7 +115,7 @@ export class Ballot {
     return winners ?? yes.filter(({ owner }) => owner === this.#candidate.claim.owner);
   }
 
-  /** Waits for the next answer, or until missing votes are given up. Returns false if waiting is of no use. */
+  /** Waits for the next response or until missing votes time out. Returns false if waiting is pointless. */
   async #waitForAnswer(): Promise<boolean> {
     if (this.#pending.count === 0) return false;
     if (this.#hasGivenUp) return this.#canWin() && this.#pending.next();
@@ -133,17 +133,17 @@ export class Ballot {
     return usable.length + missing >= majority;
   }
 
-  /** How long to wait for missing votes from now on. */
+  /** How much longer to wait for missing votes. */
   #patienceMs(): number {
     const { majority, nodes } = this.#client;
     const votes = [...this.votes.values()].map(({ vote }) => vote);
     const isRejected = votes.includes("no");
     if (!this.#canWin()) {
-      // Each missing answer costs a request to withdraw a vote. An error is reported at once.
+      // Each missing response costs a request to withdraw the vote. Errors are reported immediately.
       return isRejected || votes.includes("ended") ? this.#elapsedMs() * SETTLING_SHARE : 0;
     }
     if (!isRejected || votes.length < majority) return Number.POSITIVE_INFINITY;
-    // This try's votes block others, and most likely another client has the lock.
+    // Another client probably holds the lock, and this try's votes are blocking others.
     const usualMs = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
     return this.#patience * Math.max(SLOW_FACTOR * this.#elapsedMs(), SLOW_MS, 2 * Math.max(...usualMs));
   }

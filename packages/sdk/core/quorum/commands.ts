@@ -10,14 +10,14 @@ import { createQuorumClient, type Quorum } from "./quorum.ts";
 import { endAttempt, forceRelease } from "./release.ts";
 import { toAttempt, tryToAcquire } from "./tries.ts";
 
-/** The commands of locks over a quorum. `store` is the quorum's store, or a wrapper of it. */
+/** Lock commands for a quorum. `store` is the quorum store or a wrapper around it. */
 export function quorumCommands(quorum: Quorum, store: Store, namespace: string, emit: Emit): StoreCommands {
   const client = createQuorumClient(quorum, namespace, emit);
   const run = runThrough(store, namespace, emit);
   const inspectAll: StoreCommands["inspectAll"] = (names, limit, options) =>
     run("inspect", "inspect", names, options, (options) => inspect(client, names, limit, options));
   return {
-    // A node has all names, so one request can be about several.
+    // Every node stores every lock, so one request can cover multiple locks.
     slotOf: () => 0,
     async acquire({ name, kind }, claim, terms, acquireMode, maxWaiters, options) {
       if (kind !== "mutex") return refuse();
@@ -74,14 +74,14 @@ function toNames(items: readonly { readonly name: string }[]): string[] {
   return items.map(({ name }) => name);
 }
 
-/** What the `run` of a quorum gets in place of a Lua script. */
+/** Passed to a quorum's `run` instead of a Lua script. */
 export interface QuorumScript extends Script {
   readonly execute: (options: RunOptions) => Promise<unknown>;
 }
 
 /**
- * Executes commands through the `run` of a store, which reports them as events. The quorum's own `run` only calls
- * `execute`, but a wrapper (`{ ...store, run }`) may do more.
+ * Executes commands through a store's `run` so they're reported as events. The quorum's own `run` only calls `execute`,
+ * but a wrapper (`{ ...store, run }`) may do more.
  */
 export function runThrough(store: Store, namespace: string, emit: Emit) {
   const run = scriptCaller(store, namespace, emit);
@@ -104,7 +104,7 @@ async function refuse(): Promise<never> {
   );
 }
 
-/** @throws HoldfastError `invalid-argument` for a lease that would outlast the wait of a recovering node. */
+/** @throws HoldfastError `invalid-argument` if the lease would outlast a recovering node's waiting period. */
 function checkTtl({ maxTtlMs }: Quorum, ttlMs: number, lockDelayMs = 0): void {
   if (ttlMs + lockDelayMs > maxTtlMs)
     throw invalid(

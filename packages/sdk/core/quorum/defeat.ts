@@ -8,12 +8,12 @@ import type { VoteResult } from "./vote.ts";
 export type Outcome =
   | Extract<AcquireAllReply, { status: "granted" | "ended" }>
   | (Extract<AcquireAllReply, { status: "held" }> & {
-      /** The first node that rejected the try, if a majority did or if it was the only one asked. */
+      /** The first node that rejected the try. Set if a majority rejected it or only this node was asked. */
       readonly rejectedBy: QuorumNode | undefined;
     });
 
 /**
- * The result of a try that got no majority.
+ * Returns the outcome of a try that didn't win a majority.
  *
  * @throws HoldfastError if too few nodes voted.
  */
@@ -43,7 +43,7 @@ export function explainDefeat(quorum: Quorum, votes: ReadonlyMap<QuorumNode, Vot
   throw noMajority(quorum, errors, `${message} ${explainMissingVotes(all)}.`);
 }
 
-/** Says of each node why it did not vote, and what to do about it. */
+/** Explains why each node didn't vote and how to fix it. */
 function explainMissingVotes(all: readonly (VoteResult & { readonly node: QuorumNode })[]): string {
   const waits = all.flatMap((vote) => (vote.vote === "barred" && vote.forMs > 0 ? [vote.forMs] : []));
   const explain = (vote: VoteResult) => {

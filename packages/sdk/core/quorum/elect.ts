@@ -8,12 +8,12 @@ import { createRound } from "./round.ts";
 import { type Candidate, type VoteResult, withdrawVote } from "./vote.ts";
 
 /**
- * One try to take names on a majority of the nodes. Voting works as in Redlock (redis.io, "Distributed Locks with
- * Redis"). docs/maintainers/quorum-tokens.md explains why the fencing tokens increase.
+ * Tries once to acquire locks on a majority of nodes. Voting works as in Redlock (redis.io, "Distributed Locks with
+ * Redis"). docs/maintainers/quorum-tokens.md explains why fencing tokens increase.
  *
- * @param first a node to ask before the others. If it rejects, the others are not asked. Most waiters then need one
- * request each, and split the votes less often.
- * @param patience multiplies the time to wait for slow nodes: 1 plus the number of tries in a row that split the votes.
+ * @param first - A node to ask first. If it rejects the try, the others are skipped, so most waiters need only one
+ * request and split votes are rarer.
+ * @param patience - Multiplier for the time spent waiting for slow nodes: 1 plus the number of consecutive split votes.
  */
 export async function elect(
   client: QuorumClient,
@@ -37,12 +37,12 @@ export async function elect(
     throw error;
   }
   if (outcome.status === "granted" && outcome.owner === candidate.claim.owner) return outcome;
-  // This try has failed, or an earlier one of the attempt has the lease.
+  // Either this try failed or an earlier try of the same attempt holds the lease.
   const unsettled = await withdrawVotes(client, candidate, ballot, options.signal);
   return outcome.status === "held" ? { ...outcome, unsettled } : outcome;
 }
 
-/** Returns the lease once a majority has voted for it and has recorded its token; `undefined` if that fails. */
+/** Returns the lease once a majority has voted for it and recorded its token, or `undefined` on failure. */
 async function win(client: QuorumClient, candidate: Candidate, ballot: Ballot): Promise<Outcome | undefined> {
   try {
     const voters = await ballot.collectVotes();
@@ -61,8 +61,8 @@ async function win(client: QuorumClient, candidate: Candidate, ballot: Ballot): 
 }
 
 /**
- * A new lease gets the greatest token that a voter has for any of its names. Its holder sends that one token with all
- * its writes, so every name must record it. An existing lease keeps the tokens that a majority has recorded.
+ * A new lease gets the greatest token any voter has for any of its locks. The holder sends that one token with every
+ * write, so every lock must record it. An existing lease keeps the tokens that a majority recorded.
  */
 function chooseFences(
   { majority }: QuorumClient,
@@ -78,9 +78,9 @@ function chooseFences(
 }
 
 /**
- * Withdraws the votes of a try, and returns whether any may be left. It waits for nodes that voted, for about as long
- * as voting took, since their votes block others. Nodes that did not answer are notified in the background. Rejects
- * with the reason of an abort.
+ * Withdraws a try's votes and returns whether any may remain. Because votes block other clients, it waits for the nodes
+ * that voted, for about as long as voting took. Unresponsive nodes are notified in the background. Rejects with the
+ * abort reason if aborted.
  */
 async function withdrawVotes(
   client: QuorumClient,
@@ -95,7 +95,7 @@ async function withdrawVotes(
       .filter((node) => matches(ballot.votes.get(node)))
       .map((node) => round.ask(node, (options) => withdrawVote(client, node, names, claim, "try", options)));
   const known = withdrawWhere((vote) => vote?.vote === "yes" && vote.owner === claim.owner);
-  // An error may come from replicas that did not acknowledge a vote.
+  // An error may just mean that replicas didn't acknowledge the vote.
   const unknown = withdrawWhere((vote) => !vote || "error" in vote);
   client.background(Promise.all([...known, ...unknown]));
   const answers = await atMost(client.clock, ballot.slowAnswerMs(), Promise.all(known), signal);

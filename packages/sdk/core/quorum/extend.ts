@@ -14,10 +14,10 @@ interface HeldName extends Claim {
 }
 
 /**
- * Extends leases. Returns the milliseconds that a majority grants each of them; 0 if no majority has it any more, in
- * which case the remaining votes are withdrawn; -1 if too few nodes answer.
+ * Extends leases. For each lease, returns the milliseconds granted by a majority, 0 if it lost its majority (its
+ * remaining votes are then withdrawn), or -1 if too few nodes responded.
  *
- * @throws HoldfastError `unavailable` if that is so for all leases.
+ * @throws HoldfastError `unavailable` if too few nodes responded for every lease.
  */
 export async function extend(
   client: QuorumClient,
@@ -36,7 +36,10 @@ export async function extend(
     return numbers;
   };
   const polling = poll(client, { count: leases.length, retries: 0, ask }, options);
-  /** Restores leases that only this node lacks. It may answer before or after the majority is known. */
+  /**
+   * Restores leases that the majority has but this node lacks. The node may respond before or after the result is
+   * known.
+   */
   async function restore(node: QuorumNode, numbers: readonly number[]): Promise<void> {
     const { results } = await polling;
     const lacking = leases.map((lease, i) => {
@@ -53,10 +56,10 @@ export async function extend(
 }
 
 /**
- * Asks a node for the vote of a lease that a majority has but this node lacks, because it lost its data or was
- * unreachable. Otherwise a long lease would lose a vote with each replaced node, and finally its majority.
+ * Regains the vote of a node that lacks a majority-held lease because it lost its data or was unreachable. Otherwise a
+ * long-lived lease would lose a vote with each replaced node and eventually lose its majority.
  *
- * @param holding a node that knows the lease's fencing token and metadata.
+ * @param holding - A node that knows the lease's fencing token and metadata.
  */
 async function regain(
   client: QuorumClient,

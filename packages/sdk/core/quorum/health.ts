@@ -4,19 +4,19 @@ import type { QuorumClient } from "./quorum.ts";
 import { askAll } from "./round.ts";
 
 /**
- * `voting`: the node votes. `barred`: it is new or recovering, and does not vote yet. `silent`: it does not answer.
- * `refused`: it answers with an error.
+ * A quorum node's state: `voting` (healthy), `barred` (new or recovering, and not yet voting), `silent` (unresponsive),
+ * or `refused` (responding with an error).
  */
 export type NodeState = "voting" | "barred" | "silent" | "refused";
 
-/** The state of one database of a quorum, as `health` reports it. */
+/** The state of one quorum database, as reported by `health`. */
 export interface NodeHealth {
-  /** Its label. */
+  /** The node's label. */
   readonly node: string;
   readonly state: NodeState;
-  /** How long its answer took, in milliseconds. */
+  /** Response time in milliseconds. */
   readonly latencyMs: number;
-  /** How long until it can vote again, in milliseconds; 0 unless it is barred. */
+  /** Milliseconds until the node can vote again. 0 unless it's `barred`. */
   readonly barredForMs: number;
 }
 

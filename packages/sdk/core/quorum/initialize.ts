@@ -8,19 +8,19 @@ import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
 import { askAll } from "./round.ts";
 
-/** `nodeTimeoutMs` is 5,000 by default. */
+/** Options for `foundQuorum`. Here, `nodeTimeoutMs` is 5,000 by default. */
 export interface FoundingOptions
   extends Omit<QuorumOptions, "maxTtlMs" | "driftFactor" | "writeBack" | "membership"> {
-  /** The namespace of the locks, or the quorum's `membership`. Default `holdfast`. */
+  /** The locks' namespace, or the quorum's `membership`. Default: `holdfast`. */
   readonly namespace?: string;
 }
 
 /**
- * Initializes a quorum, so that its nodes vote at once. Otherwise they wait for `maxTtlMs`, since a new node looks
- * like one that lost its data. Use it only while nobody holds a lock: it also ends the wait of restarted nodes.
- * Repeating it changes nothing.
+ * Initializes a quorum so its nodes can vote immediately. Otherwise they wait for `maxTtlMs`, because a new node looks
+ * like one that lost its data. Call it only while no locks are held, because it also ends the waiting period for
+ * restarted nodes. It's idempotent.
  *
- * @throws HoldfastError `unavailable` when a node does not answer: run it again; `invalid-argument` when two nodes are
+ * @throws HoldfastError `unavailable` if a node doesn't respond (run it again), or `invalid-argument` if two nodes are
  * the same database.
  * @example
  * ```ts
@@ -33,7 +33,7 @@ export async function foundQuorum(stores: readonly Store[], options: FoundingOpt
   checkKnown(rest, ["nodeTimeoutMs", "restarts", "labels", "waitUntil", "clock"], "foundQuorum option");
   // This waits for every node, so it needs no `waitUntil`.
   const defaults = { nodeTimeoutMs: 5000, waitUntil() {} };
-  // With the shortest `maxTtlMs`, since nodes keep the greatest that they have seen: clients bring the real one.
+  // Nodes keep the greatest `maxTtlMs` they've seen, so pass the minimum. Clients supply the real value later.
   const parsed = createQuorum("foundQuorum", stores, { ...defaults, ...rest, maxTtlMs: MIN_TTL_MS });
   const quorum = createQuorumClient(parsed, namespace, undefined);
   const known = await askAll(quorum, {}, (node, options) => readMembership(quorum, node, options));

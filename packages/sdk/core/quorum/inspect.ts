@@ -11,10 +11,10 @@ import type { QuorumClient } from "./quorum.ts";
 import { askAll } from "./round.ts";
 
 /**
- * Returns the states of names, and what each node knows of them; `undefined` for a name that is no lock. A name is held
- * if a majority reports the same attempt, or could: nodes that do not answer may be among them.
+ * Returns each lock's state with per-node details, or `undefined` for a name that isn't a lock. A lock is considered
+ * held if the nodes reporting the same attempt, plus any unresponsive nodes, form a majority.
  *
- * @throws HoldfastError `unavailable` if no majority answers.
+ * @throws HoldfastError `unavailable` if no majority responds.
  */
 export async function inspect(
   client: QuorumClient,
@@ -32,7 +32,7 @@ export async function inspect(
   if (values.length < client.majority) throw noMajority(client, errors);
   return names.map((_, i) => {
     const states = values.flatMap((known) => known[i] ?? []);
-    // A node has something else at the key of this name.
+    // A node has something other than a lock at this key.
     if (states.length < values.length) return undefined;
     const nodes = health.map(({ latencyMs, ...node }, at) => {
       const answer = answers[at];
@@ -44,7 +44,7 @@ export async function inspect(
   });
 }
 
-/** For a name that is no lock: the error with which a node says what it has instead, if one does. */
+/** For a name that isn't a lock, returns a node's error describing what's stored there, if any. */
 export async function findUnreadable(
   client: QuorumClient,
   name: string,
@@ -56,7 +56,7 @@ export async function findUnreadable(
   return errors.find(isUnreadable);
 }
 
-/** Merges the states of a name on several nodes into what a majority agrees on. */
+/** Merges a lock's per-node states into the majority view. */
 function merge(client: QuorumClient, states: readonly InspectReply[]): InspectReply {
   const { majority } = client;
   const holding = findAgreeing(client, states.length, states, ({ holders }) => holders[0]?.hash);
@@ -90,17 +90,17 @@ function merge(client: QuorumClient, states: readonly InspectReply[]): InspectRe
 }
 
 /**
- * The fencing token that a majority has recorded. A late voter may know a greater one that was never granted. If too
- * few nodes answer, the smallest is returned, which never exceeds the lease's.
+ * Returns the fencing token recorded by a majority. A late voter may have a greater one that was never granted. If too
+ * few nodes respond, returns the smallest, which never exceeds the lease's token.
  */
 function agreeOnFence(fences: readonly number[], majority: number): number {
   return sharedBy(fences, majority) ?? Math.min(...fences);
 }
 
 /**
- * The states that report the same holder, if their nodes are a majority together with those that did not answer.
+ * Returns the states that report the same holder, if those nodes plus the unresponsive ones form a majority.
  *
- * @param answered the number of nodes that answered.
+ * @param answered - The number of nodes that responded.
  */
 function findAgreeing<T>(
   { majority, nodes }: QuorumClient,
@@ -112,7 +112,7 @@ function findAgreeing<T>(
   return groupBy(states.filter(identify), identify).find((group) => group.length >= needed);
 }
 
-/** Returns those of the names that are locks in use. A holder is missing unless a majority reports the same. */
+/** Returns the locks in use among `names`. The holder is omitted unless a majority agrees on it. */
 export async function listQuorumLocks(
   client: QuorumClient,
   names: readonly string[],

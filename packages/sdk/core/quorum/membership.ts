@@ -5,27 +5,25 @@ import type { RunOptions } from "../store/store.ts";
 import type { Quorum, QuorumClient, QuorumNode } from "./quorum.ts";
 import { askAll, createRound } from "./round.ts";
 
-/** A node's membership in the quorum. */
 interface Membership {
   /** Changes whenever the node may have lost data. */
   readonly epoch: string;
   readonly votes: boolean;
-  /** How long until the node can be admitted, in milliseconds. */
+  /** Milliseconds until the node can be admitted. */
   readonly barredForMs: number;
-  /** At least as great as every fencing token that the node has known. */
+  /** An upper bound on every fencing token the node has seen. */
   readonly greatest: number;
 }
 
-/** The arguments with which a script starts a new epoch if the node has lost its membership (`member.lua`). */
+/** Script arguments for starting a new epoch if the node lost its membership (`member.lua`). */
 export function epochArgs({ epochName, maxTtlMs, restarts }: Quorum): string[] {
   return [epochName(), String(maxTtlMs), restarts];
 }
 
-/** What lets a node vote. */
 interface Admission {
-  /** The epoch to admit; "" admits any, even before the node's wait is over. */
+  /** The epoch to admit. "" admits any epoch, even during the node's waiting period. */
   readonly epoch: string;
-  /** The node votes only with greater fencing tokens. */
+  /** The node only votes with fencing tokens above this value. */
   readonly minimum: number;
 }
 
@@ -50,11 +48,11 @@ export async function readMembership(
 }
 
 /**
- * Admits a recovered node, so that it votes again. Returns whether it does.
+ * Admits a recovered node and returns whether it can vote again.
  *
- * Every majority that has recorded a fencing token shares a node with a majority of those that lost nothing, so the
- * greatest token known to these is a safe minimum. If a majority has lost its data, tokens continue from the greatest
- * that is known, and from the time.
+ * Any majority that recorded a fencing token overlaps any majority of nodes that kept their data, so the greatest token
+ * on those intact nodes is a safe minimum. If a majority lost its data, tokens continue from the greatest known token
+ * and the current time.
  */
 export async function admit(quorum: QuorumClient, node: QuorumNode, epoch: string): Promise<boolean> {
   const { values } = await askAll(quorum, {}, (other, options) => readMembership(quorum, other, options));

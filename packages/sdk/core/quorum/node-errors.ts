@@ -3,11 +3,11 @@ import { HoldfastError, invalid, OutageError, REFUSAL_REASONS } from "../errors.
 import { requestFailed } from "../store/redact.ts";
 import type { Quorum } from "./quorum.ts";
 
-/** Why a node gave no usable answer. The message begins with the node's label. */
+/** Explains why a node gave no usable response. The message starts with the node's label. */
 export class NodeError extends HoldfastError {
   /**
-   * Whether the store threw something other than a HoldfastError, which is then the `cause`. Next.js, for one, signals
-   * with an error of its own that a page is dynamic.
+   * Whether the store threw something other than a HoldfastError, available as `cause`. For example, Next.js throws its
+   * own error to signal that a page is dynamic.
    */
   readonly isForeign: boolean;
   readonly isOutage: boolean;
@@ -23,15 +23,15 @@ export class NodeError extends HoldfastError {
   }
 }
 
-/** Checks numbers that a script returned for several names: -1 stands for a record of a newer version. */
+/** Checks a script's per-lock results. -1 means a newer version wrote the record. */
 export function checkVersions([name]: readonly string[], numbers: number[]): number[] {
   if (numbers.includes(-1)) checkReadable(name, ["newer"]);
   return numbers;
 }
 
 /**
- * Returns what to throw if too few nodes answered as needed. If so many failed for the same reason that no majority is
- * left, that is the first refusal, or the error that a store threw and that is none of this library.
+ * Returns the error to throw when too few nodes succeeded. If rejections alone rule out a majority, returns the first
+ * one. The same goes for non-Holdfast errors thrown by stores.
  */
 export function noMajority(
   { majority, nodes }: Quorum,
@@ -52,9 +52,9 @@ export function noMajority(
 }
 
 /**
- * Refuses a database that is listed as two nodes, since it would have two votes.
+ * Rejects a database that's listed as two nodes, because it would get two votes.
  *
- * @param epochs of each node's membership, by its label.
+ * @param epochs - Each node's label and membership epoch.
  * @throws HoldfastError `invalid-argument`
  */
 export function checkDistinct(epochs: readonly (readonly [label: string, epoch: string])[]): void {

@@ -5,48 +5,50 @@ import { DAY_MS, MIN_TTL_MS } from "../limits.ts";
 import { checkNamespace } from "../names.ts";
 import type { Store } from "../store/store.ts";
 
-/** Options of a quorum. All its clients must use the same, except `labels`, `clock` and `waitUntil`. */
+/** Quorum options. All clients must use the same values, except for `labels`, `clock`, and `waitUntil`. */
 export interface QuorumOptions {
   /**
-   * The longest lease, lock-delay included; a longer `ttlMs` is refused. A node that may have forgotten leases does
-   * not vote for this long. An extension does not count the lock-delay. 10 to 86,400,000 ms; default 60,000.
+   * Maximum lease duration, including lock-delay. A longer `ttlMs` is rejected. A node that may have lost leases
+   * doesn't vote for this long. For extensions, the lock-delay isn't counted. Range: 10 to 86,400,000 ms. Default:
+   * 60,000.
    */
   readonly maxTtlMs?: number;
   /**
-   * The time limit for one request to one node. A call waits for it only if no majority has answered. 1 to
-   * 2,147,483,647 ms; default 1,000.
+   * Timeout for one request to one node. A call waits this long only if no majority has responded. Range: 1 to
+   * 2,147,483,647 ms. Default: 1,000.
    */
   readonly nodeTimeoutMs?: number;
   /**
-   * How much the rates of clocks may differ, as a share. A lease can be relied on for that much less than its TTL.
-   * Above 0.1, each grant also costs an extension. 0.01 to 0.5; default 0.01.
+   * Maximum clock drift, as a fraction. A lease's reliable duration is its TTL reduced by this fraction. Above 0.1,
+   * each acquisition also requires an extension. Range: 0.01 to 0.5. Default: 0.01.
    */
   readonly driftFactor?: number;
   /**
-   * Whether a majority must have the fencing token before a grant counts. That needs a second round trip if the nodes
-   * know different tokens. Without it, tokens may decrease, and a running job may be shown as `abandoned`. Default true.
+   * Whether a majority must record the fencing token before the lock is acquired. This takes a second round trip if the
+   * nodes have different tokens. If disabled, tokens may decrease and a running job may appear as `abandoned`. Default:
+   * true.
    */
   readonly writeBack?: boolean;
   /**
-   * Whether a restart of a node, or a failover to its replica, may lose acknowledged writes. With `lossy` (the
-   * default), a restarted node does not vote for `maxTtlMs`. With `durable` (`appendfsync always` on a reliable
-   * disk), only a node without its data waits.
+   * Whether a node restart or replica failover can lose acknowledged writes. With `lossy` (the default), a restarted
+   * node doesn't vote for `maxTtlMs`. With `durable` (`appendfsync always` on a reliable disk), only a node that lost
+   * its data waits.
    */
   readonly restarts?: "lossy" | "durable";
   /**
-   * The namespace for the nodes' membership. Default: that of the locks. Set it if several namespaces use the same
-   * nodes, so that they are initialized, and recover, only once.
+   * The namespace that stores node membership. Set it if multiple namespaces share the same nodes, so the nodes
+   * initialize and recover only once. Default: the locks' namespace.
    */
   readonly membership?: string;
-  /** Node names in events and errors, in order. Default `node-1`, `node-2` and so on. */
+  /** Node names for events and errors, in order. Default: `node-1`, `node-2`, and so on. */
   readonly labels?: readonly string[];
-  /** Keeps clean-up on slow nodes alive after the response, like `ctx.waitUntil` of a Worker. */
+  /** Keeps cleanup on slow nodes running after the response is sent, like a Worker's `ctx.waitUntil`. */
   readonly waitUntil?: (work: Promise<unknown>) => void;
-  /** Replaces the platform's clock and random numbers, for tests. */
+  /** Overrides the platform's clock and random source in tests. */
   readonly clock?: Clock;
 }
 
-/** The options, checked and with their defaults. */
+/** Validated options with defaults applied. */
 export interface QuorumSettings extends Required<Omit<QuorumOptions, "labels" | "waitUntil" | "membership">> {
   readonly membership: string | undefined;
   readonly waitUntil: QuorumOptions["waitUntil"];
@@ -67,7 +69,7 @@ const KNOWN = [
   "clock",
 ];
 
-/** @throws HoldfastError `invalid-argument` for nodes or options that cannot work. */
+/** @throws HoldfastError `invalid-argument` for invalid nodes or options. */
 export function parseOptions(
   caller: string,
   stores: readonly Store[],

@@ -1,7 +1,7 @@
 import { atMost, MAX_TIMER_MS } from "../clock.ts";
 import type { Quorum } from "./quorum.ts";
 
-/** Requests to nodes that are on their way. A decision waits for some of them, and the others finish in the background. */
+/** In-flight requests to nodes. A decision waits for some of them, and the rest finish in the background. */
 export class Pending {
   readonly #quorum: Quorum;
   readonly #signal: AbortSignal | undefined;
@@ -28,12 +28,12 @@ export class Pending {
     );
   }
 
-  /** Waits until the next request has ended. Returns false if none has after `ms`. Rejects with the reason of an abort. */
+  /** Waits for the next request to finish. Returns false after `ms`. Rejects with the abort reason if aborted. */
   async next(ms: number = MAX_TIMER_MS): Promise<boolean> {
     const answer = new Promise<true>((resolve) => {
       this.#onAnswer = () => resolve(true);
     });
-    // Without a limit, the requests themselves keep a process alive if they must.
+    // Without a timeout, leave it to the requests to keep the process alive.
     const isBackground = ms >= MAX_TIMER_MS;
     return (await atMost(this.#quorum.clock, ms, answer, this.#signal, isBackground)) ?? false;
   }

@@ -8,18 +8,18 @@ import { createRound } from "./round.ts";
 export interface Question {
   /** How many numbers each node returns. 0 means no. */
   readonly count: number;
-  /** How often a failed request is retried after the decision. */
+  /** How many times to retry a failed request after the decision. */
   readonly retries: number;
   ask(node: QuorumNode, options: RunOptions): Promise<number[]>;
 }
 
 export interface PollResult {
-  /** What a majority reaches; 0 if that is impossible; `undefined` if too few nodes answered. */
+  /** The greatest value a majority reached, 0 if no majority is possible, or `undefined` if too few nodes responded. */
   readonly results: readonly (number | undefined)[];
   readonly errors: readonly NodeError[];
 }
 
-/** Asks all nodes for a number per name, until a majority has decided each or no more answers can come. */
+/** Asks all nodes for one number per lock, waiting until a majority decides each or all requests finish. */
 export async function poll(quorum: Quorum, question: Question, options: RunOptions): Promise<PollResult> {
   options.signal?.throwIfAborted();
   const round = createRound(quorum, options, question.retries);

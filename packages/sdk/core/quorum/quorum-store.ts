@@ -10,16 +10,16 @@ import { createQuorum, createQuorumClient } from "./quorum.ts";
 import { scan } from "./scan.ts";
 import { callScript } from "./script-calls.ts";
 
-/** The options of a quorum's `health`. */
+/** Options for a quorum's `health` method. */
 export interface HealthOptions {
-  /** Cancels the request, which rejects with the signal's reason. */
+  /** Aborts the request, rejecting with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-/** A store of several databases. */
+/** A store backed by multiple databases. */
 export interface QuorumStore extends Store {
   /**
-   * Returns the state of each node for a namespace. If a node turns out to be new or restarted, this starts its wait.
+   * Returns each node's state for a namespace. If a node is new or has restarted, this starts its waiting period.
    *
    * @throws HoldfastError `invalid-argument` for an invalid namespace or option.
    */
@@ -27,18 +27,18 @@ export interface QuorumStore extends Store {
 }
 
 /**
- * A store that keeps locks on a majority of 3 to 9 independent databases, so that they survive the loss of any
- * minority. Does no I/O.
+ * Creates a store that keeps locks on a majority of 3 to 9 independent databases, so they survive the loss of any
+ * minority. Creating it performs no I/O.
  *
- * It supports exclusive locks of one or several names, with renewal, `adopt` and elections. Semaphores, read/write
- * locks, latches, guarded writes and queues are refused, since independent nodes cannot agree on counts, values or an
- * order. Waiters retry at random times.
+ * It supports exclusive locks on one or more names, including renewal, `adopt`, and elections. Semaphores, read/write
+ * locks, latches, guarded writes, and queues are rejected because independent nodes can't agree on counts, values, or
+ * ordering. Waiters retry at random intervals.
  *
- * A lease takes one round of requests to all nodes, and a second one if they know different fencing tokens. An
- * extension and a release take one. No round waits for a node that it does not need. New and restarted nodes vote
- * after `maxTtlMs`; before the first use, see {@link foundQuorum}.
+ * Acquiring takes one round of requests to all nodes, or two if their fencing tokens differ. Extending and releasing
+ * take one each. No round waits for a node it doesn't need. New and restarted nodes start voting after `maxTtlMs`; see
+ * {@link foundQuorum} before first use.
  *
- * @throws HoldfastError `invalid-argument` for stores or options that cannot work.
+ * @throws HoldfastError `invalid-argument` for invalid stores or options.
  * @example
  * ```ts
  * const store = quorumStore([restStore(paris), restStore(oregon), restStore(tokyo)]);

@@ -7,44 +7,44 @@ import type { Emit } from "../events.ts";
 import type { Store } from "../store/store.ts";
 import { parseOptions, type QuorumOptions, type QuorumSettings } from "./options.ts";
 
-/** A node, and what its latest answer has shown. */
+/** A node and measurements from its latest response. */
 export interface QuorumNode {
   readonly label: string;
   readonly store: Store;
-  /** How long it took, in milliseconds; missing if there was none. */
+  /** Response time in milliseconds. Unset if the node didn't respond. */
   latencyMs?: number | undefined;
-  /** This node's own clock showed `serverNow` at some moment after `sentAt`. */
+  /** The node's clock read `serverNow` sometime after `sentAt`. */
   seen?: { readonly sentAt: Instant; readonly serverNow: number };
 }
 
-/** What earlier tries of a waiting attempt have shown. */
+/** State carried between a waiting attempt's tries. */
 export interface EarlierTries {
-  /** The node to ask before the others, in the next `left` tries. */
+  /** The node to ask first for the next `left` tries. */
   readonly first: QuorumNode | undefined;
   left: number;
-  /** How many tries in a row have split the votes, so that no attempt got a majority. */
+  /** Number of consecutive split votes, in which no attempt won a majority. */
   readonly splits: number;
 }
 
-/** The nodes and settings of a quorum, and what this process has learned of them. */
+/** A quorum's nodes, settings, and in-process state. */
 export interface Quorum extends Omit<QuorumSettings, "waitUntil"> {
   readonly nodes: readonly QuorumNode[];
   readonly majority: number;
-  /** By the id of the attempt. */
+  /** Keyed by attempt ID. */
   readonly waiting: Map<string, EarlierTries>;
-  /** Creates the name of the next try: 8 characters, as in `vote.lua`. A node knows by the last 4 which try is later. */
+  /** Generates the next try's 8-character name (see `vote.lua`). Nodes order tries by the last 4 characters. */
   readonly tryName: () => string;
-  /** Creates a name for the next membership epoch, in case one begins. */
+  /** Generates a name in case a new membership epoch starts. */
   readonly epochName: () => string;
   readonly background: Background;
 }
 
-/** @throws HoldfastError `invalid-argument` for nodes or options that cannot work. */
+/** @throws HoldfastError `invalid-argument` for invalid nodes or options. */
 export function createQuorum(caller: string, stores: readonly Store[], options: QuorumOptions): Quorum {
   const { waitUntil, ...settings } = parseOptions(caller, stores, options);
   const { clock, nodes } = settings;
-  // Random, since another process may repeat the same attempt. Created on first use: a Worker has no random numbers
-  // outside of requests.
+  // Random because another process may retry the same attempt. Generated lazily because Workers can't generate random
+  // numbers outside a request.
   let random: string | undefined;
   let tries = 0;
   let epochs = 0;
@@ -65,12 +65,12 @@ export function createQuorum(caller: string, stores: readonly Store[], options: 
   };
 }
 
-/** A quorum as one client uses it, for the names of one namespace. */
+/** One client's view of a quorum, scoped to a namespace. */
 export interface QuorumClient extends Quorum {
   readonly namespace: string;
-  /** The key of each node's membership. */
+  /** The membership key on each node. */
   readonly memberKey: string;
-  /** The commands that a node has like any other store. */
+  /** Returns a node's ordinary single-store commands. */
   readonly commandsFor: (node: QuorumNode) => StoreCommands;
 }
 
@@ -86,7 +86,7 @@ export function createQuorumClient(quorum: Quorum, namespace: string, emit: Emit
   };
 }
 
-/** The part of a remaining time that can be relied on with the configured drift. Leases allow for 1 % themselves. */
+/** Reduces a remaining duration by the configured clock drift. Leases already allow for 1%. */
 export function deductDrift({ driftFactor }: Quorum, ms: number): number {
   return Math.floor((ms * (1 - driftFactor)) / 0.99);
 }

@@ -7,9 +7,9 @@ import { askAll } from "./round.ts";
 import { withdrawVote } from "./vote.ts";
 
 /**
- * Ends an attempt with all its tries on every node. Returns whether all names were held until now, as far as is known.
+ * Ends an attempt and all its tries on every node. Returns whether all locks were still held, as far as we know.
  *
- * @throws HoldfastError `unavailable` if no majority answers.
+ * @throws HoldfastError `unavailable` if no majority responds.
  */
 export async function endAttempt(
   client: QuorumClient,
@@ -20,18 +20,18 @@ export async function endAttempt(
   const { majority, nodes } = client;
   const question: Question = {
     count: names.length,
-    // A vote that is left over blocks the name, so a node gets a second request even if it is not needed.
+    // A leftover vote blocks the lock, so retry a failed node even after the result is known.
     retries: 1,
     ask: (node, nodeOptions) => withdrawVote(client, node, names, attempt, "final", nodeOptions),
   };
   const { results, errors } = await poll(client, question, options);
   if (results.includes(undefined) && errors.length > nodes.length - majority)
     throw noMajority(client, errors);
-  // If it is undecided, the lease may have been held on a node that did not answer.
+  // If the result is undecided, an unresponsive node may have had the lease.
   return results.every((held) => held !== 0);
 }
 
-/** Ends the leases of a name on every node. Returns whether any node had one. */
+/** Revokes a lock's leases on every node. Returns whether any node had one. */
 export async function forceRelease(
   client: QuorumClient,
   name: string,

@@ -4,7 +4,6 @@ import type { RunOptions } from "../store/store.ts";
 import { NodeError } from "./node-errors.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
 
-/** What a node returned, or why it did not. */
 type Answer<T> = ({ readonly value: T } | { readonly error: NodeError }) & {
   readonly durationMs: number;
 };
@@ -12,7 +11,7 @@ type Answer<T> = ({ readonly value: T } | { readonly error: NodeError }) & {
 /**
  * Sends a request to one node and reports its vote as an event. Never rejects.
  *
- * @param toVote the vote that an answer means; `yes` by default.
+ * @param toVote - Maps a response to a vote. Default: `yes`.
  */
 export type AskNode = <T>(
   node: QuorumNode,
@@ -20,15 +19,15 @@ export type AskNode = <T>(
   toVote?: (value: T) => NodeVote,
 ) => Promise<Answer<T>>;
 
-/** Requests to several nodes for one purpose. */
+/** The requests sent to multiple nodes for one operation. */
 export interface Round {
   readonly ask: AskNode;
   readonly signal: AbortSignal | undefined;
-  /** Ends the round: from now on, a failed request is retried at most `retries` times. */
+  /** Ends the round. Failed requests are then retried at most `retries` times. */
   decided(): void;
 }
 
-/** Starts a round. Each request has the node's time limit, within that of the caller. */
+/** Starts a round. Each request uses the node timeout, capped by the caller's remaining budget. */
 export function createRound(quorum: Quorum, options: RunOptions, retries = 0): Round {
   const { clock, nodeTimeoutMs } = quorum;
   const { signal, background, onRetry } = options;
@@ -67,11 +66,11 @@ export function createRound(quorum: Quorum, options: RunOptions, retries = 0): R
 
 function errorToVote({ code }: NodeError): NodeVote {
   if (code === "unavailable") return "silent";
-  // The node works, but the name is in use as another kind of lock.
+  // The node is healthy, but the name belongs to a different kind of lock.
   return code === "kind-mismatch" ? "no" : "refused";
 }
 
-/** Sends a request to every node, and returns the answers in the order of the nodes. Rejects with the reason of an abort. */
+/** Sends a request to every node and returns the responses in node order. Rejects with the abort reason if aborted. */
 export async function askAll<T>(
   quorum: Quorum,
   options: RunOptions,

@@ -6,21 +6,21 @@ import { noMajority } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
 import { type AskNode, createRound } from "./round.ts";
 
-/** Where a scan continues. */
+/** Where a scan resumes. */
 interface Position {
   readonly index: number;
-  /** How many nodes before that one did not answer. */
+  /** Number of earlier nodes that didn't respond. */
   readonly silent: number;
   readonly nodeCursor: string;
 }
 
 /**
- * Returns a page of record keys, after the next cursor.
+ * Returns the next cursor followed by a page of record keys.
  *
- * A lock is on a majority of the nodes, so scanning `nodes.length - majority + 1` of them finds every lock. They are
- * scanned one after the other, and each page omits keys that an earlier node has.
+ * Every lock exists on a majority of nodes, so scanning `nodes.length - majority + 1` nodes finds them all. Nodes are
+ * scanned sequentially, and each page omits keys found on an earlier node.
  *
- * @throws HoldfastError `unavailable` when too few nodes answer.
+ * @throws HoldfastError `unavailable` if too few nodes respond.
  */
 export async function scan(
   quorum: Quorum,
@@ -49,7 +49,7 @@ export async function scan(
   return [isLast ? "0" : encodeCursor({ index: index + 1, silent, nodeCursor: "0" }), ...keys];
 }
 
-/** Returns the keys of locks that none of the earlier nodes has. */
+/** Filters out locks that exist on an earlier node. */
 async function omitListed(
   ask: AskNode,
   earlier: Quorum["nodes"],
@@ -67,7 +67,7 @@ async function omitListed(
   return keys.filter((_, i) => !listed.has(names[i] ?? ""));
 }
 
-/** One digit for the node's index, one for the silent nodes, a dot, and the node's own cursor. */
+/** Format: the node index and the unresponsive node count (one digit each), a dot, and the node's cursor. */
 function encodeCursor({ index, silent, nodeCursor }: Position): string {
   return `${index * 10 + silent}.${nodeCursor}`;
 }

@@ -7,8 +7,8 @@ import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { quorumCommands } from "./commands.ts";
 import type { Quorum } from "./quorum.ts";
 
-// A wrapper that passes on nothing but `run` hides the commands of a quorum. The SDK then calls `run` with its Lua
-// scripts. This file understands their arguments and replies as the scripts do; without such wrappers, nobody uses it.
+// A wrapper that forwards only `run` hides the quorum's commands, so the SDK calls `run` with its Lua scripts instead.
+// This file emulates those scripts' arguments and replies, and is used only with such wrappers.
 
 export async function callScript(
   quorum: Quorum,
@@ -18,7 +18,7 @@ export async function callScript(
   args: readonly string[],
   options: RunOptions,
 ): Promise<Reply> {
-  // The keys of the names may be followed by cancellation keys.
+  // The lock keys may be followed by cancellation keys.
   const records = keys.filter((key, i) => i % KEYS_PER_NAME === 0 && keys[i + 1] === `${key}:queue`);
   const [first = ""] = records;
   const namespace = first.slice(0, first.indexOf(":{"));
@@ -36,7 +36,7 @@ export async function callScript(
       if (reply.status === "granted")
         return ["granted", reply.fence, reply.remainingMs, reply.owner, reply.serverNow];
       if (reply.status === "ended") return ["ended"];
-      // The reply of the script cannot say that votes are left.
+      // The script's reply format can't report leftover votes.
       if (reply.unsettled) await commands.takeBack([target], claim, terms, options);
       return ["held", reply.freeInMs, reply.heldForMs, 0, reply.serverNow];
     }
@@ -88,7 +88,7 @@ export async function callScript(
   }
 }
 
-/** What a quorum needs of a queue entry; see `encodeQueueEntry`. */
+/** Decodes the queue entry fields that a quorum needs. See `encodeQueueEntry`. */
 function decodeEntry(entry: string): { claim: { attempt: string; owner: string }; terms: AttemptTerms } {
   const [attempt = "", owner = "", ttlMs, , , lockDelayMs, , , , , json = "-"] = entry.split(" ");
   const metadata = decodeMetadata(json) === undefined ? "" : json;

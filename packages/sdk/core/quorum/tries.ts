@@ -6,13 +6,16 @@ import { elect } from "./elect.ts";
 import type { Quorum, QuorumClient } from "./quorum.ts";
 import { proposeFence } from "./vote.ts";
 
-/** How many tries ask the node first that rejected the last one. Then all are asked at once: it may have missed a release. */
+/**
+ * How many tries start with the node that last rejected. After that, all nodes are asked concurrently in case that node
+ * missed a release.
+ */
 const TRIES_WITH_FIRST = 3;
 const LONG_IN_ROUND_TRIPS = 5;
-/** More than a process usually waits for. Older attempts are forgotten, and their next try asks all nodes. */
+/** More waiting attempts than a process usually has. Older ones are evicted, and their next try asks all nodes. */
 const MAX_WAITING = 1000;
 
-/** Tries once to take names, all or none. If they are busy, the reply says when to retry. */
+/** Tries once to acquire all the locks or none. If they're busy, the reply includes a retry delay. */
 export async function tryToAcquire(
   client: QuorumClient,
   names: readonly string[],
@@ -23,8 +26,8 @@ export async function tryToAcquire(
   const { waiting } = client;
   const earlier = waiting.get(attempt) ?? { first: undefined, left: 0, splits: 0 };
   const first = names.length === 1 && earlier.left-- > 0 ? earlier.first : undefined;
-  // Each try has an owner of its own: with one for all, withdrawing the votes of a failed try could remove those of the
-  // next one. A lease belongs to the try that got it.
+  // Each try has its own owner. Otherwise, withdrawing a failed try's votes could remove the next try's votes. A lease
+  // belongs to the try that won it.
   const claim = { attempt, owner: `${owner}.${client.tryName()}` };
   const candidate = { names, claim, terms, fence: proposeFence(client) };
   const outcome = await elect(client, candidate, first, 1 + earlier.splits, options);
@@ -44,14 +47,14 @@ export async function tryToAcquire(
   return { ...busy, retryInMs: retryInMs(client, busy, splits) };
 }
 
-/** The claim of the whole attempt, from that of a try. */
+/** Converts a try's claim to its attempt's claim. */
 export function toAttempt({ attempt, owner }: Claim): Claim {
   return { attempt, owner: owner.slice(0, owner.lastIndexOf(".")) };
 }
 
 /**
- * Whether the name has been held for long compared with a round trip. Asking one node first spares the others while
- * the name is held, but costs a round trip once it is free. With short leases, that is most of the time.
+ * Whether the lock has been held for a long time relative to a round trip. Asking one node first reduces load while the
+ * lock is held, but adds a round trip once it's free, which is the usual case with short leases.
  */
 function isHeldLong({ nodes, majority }: Quorum, heldForMs: number): boolean {
   const roundTrips = nodes.flatMap(({ latencyMs }) => latencyMs ?? []).sort((a, b) => a - b);
@@ -63,9 +66,9 @@ const MIN_RANGE_MS = 150;
 const MAX_RANGE_MS = 1000;
 
 /**
- * When to retry, in milliseconds. The time is random, because clients that split the votes would otherwise do so again.
- * Its range grows with the number of splits in a row, and with the time that the name has been held. If a majority will
- * be free sooner, the retry comes shortly after that.
+ * Returns the retry delay in milliseconds, randomized so clients don't split the vote again. The range grows with
+ * consecutive splits and with how long the lock has been held. If a majority will be free sooner, the retry follows
+ * shortly after that.
  */
 function retryInMs(
   { clock }: Quorum,

@@ -15,7 +15,7 @@ const CLIENT_ID = JSON.stringify([
   ["CLIENT", "ID"],
   ["CLIENT", "ID"],
 ]);
-/** Upstash refuses CLIENT over REST. */
+/** Upstash rejects CLIENT over REST. */
 const NO_CLIENT = { error: "ERR Command is not available: 'CLIENT'." };
 
 /** A store whose server returns these replies in order, and repeats the last one. */

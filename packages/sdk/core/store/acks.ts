@@ -5,45 +5,45 @@ import { serverError } from "./server-error.ts";
 import type { RunOptions, Subscribe } from "./store.ts";
 import type { ServerTraits } from "./traits.ts";
 
-/** How many servers must have a write before its answer counts. */
+/** Specifies how many servers must acknowledge a write before it's considered successful. */
 export interface AcksOptions {
-  /** How many replicas must acknowledge the write. 1 to 100, or from 0 with `fsync`. */
+  /** Number of replicas that must acknowledge the write. Range: 1 to 100, or 0 to 100 with `fsync`. */
   readonly replicas: number;
   /**
-   * How long the server waits for the replicas, in milliseconds. 1 to half the store's `timeoutMs`. A try with a
-   * shorter time limit, as for a short lease, waits for at most half of that limit.
+   * How long the server waits for replicas, in milliseconds. Range: 1 to half the store's `timeoutMs`. A request with a
+   * shorter timeout, such as for a short lease, waits at most half that timeout.
    */
   readonly timeoutMs: number;
   /**
-   * What to do if too few replicas acknowledge the write in time: fail the request (`fail`, the default), or only emit
-   * the event `under-replicated` (`warn`).
+   * What to do if too few replicas acknowledge the write in time. `fail` (the default) fails the request, and `warn`
+   * only emits an `under-replicated` event.
    */
   readonly onTooFew?: "fail" | "warn";
   /**
-   * Waits until the write is on disk, in the append-only files of the primary and of `replicas` replicas. Needs Redis
-   * 7.2 or newer, or Valkey. Default false: replicas must have it in memory.
+   * Waits until the write is on disk, in the append-only files of the primary and `replicas` replicas. Otherwise,
+   * replicas only need it in memory. Requires Redis 7.2 or later, or Valkey. Default: false.
    */
   readonly fsync?: boolean;
 }
 
-/** The implementation of the option `acks`. An object, so that bundles without the option do not contain the code. */
+/** Implements the `acks` option. It's an object so that bundles without the option can omit the code. */
 export interface Acks extends Required<AcksOptions> {
   /**
-   * Call this before each run of a script. WAIT covers only the writes of its own connection, so the first call checks
-   * that the server runs both commands of a request on the same connection.
+   * Call this before each script execution. WAIT only covers its own connection's writes, so the first call verifies
+   * that the server runs both commands in a request on one connection.
    *
-   * @throws HoldfastError `refused` if it does not, `unauthorized` if that cannot be checked.
+   * @throws HoldfastError `refused` if it doesn't, or `unauthorized` if the check isn't permitted.
    */
   begin(send: SendCommand, traits: ServerTraits): Promise<Acknowledgement>;
   /**
-   * Makes waiters confirm a grant that they are notified of. It was written by another client's release, which did not
-   * wait for replicas. So the lease in the notification is changed to 0 ms, and the waiter sends an acquire request,
-   * whose answer is acknowledged.
+   * Forces waiters to confirm grants received by notification. Another client's release wrote the grant without waiting
+   * for replicas, so this sets the notification's lease to 0 ms. The waiter then sends an acquire request, which does
+   * wait for acknowledgment.
    */
   unproven(subscribe: Subscribe): Subscribe;
 }
 
-/** @throws HoldfastError `invalid-argument` for an option that cannot work. `timeoutMs` is the store's. */
+/** @throws HoldfastError `invalid-argument` for an invalid option. `timeoutMs` is the store's timeout. */
 export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): Acks | undefined {
   if (options === undefined) return undefined;
   const known = ["replicas", "timeoutMs", "onTooFew", "fsync"];
@@ -65,13 +65,13 @@ export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): 
   };
 }
 
-/** How often to check. With a pool of two connections, a single check succeeds by luck every other time. */
+/** With a two-connection pool, a single check would pass by luck half the time. */
 const CHECKS = 10;
 
 /**
- * Compares the ids of the connections that run the two commands of a request. Upstash refuses CLIENT over REST, which
- * is fine, since its WAIT covers the writes of all connections. Other REST endpoints forward commands to a pool, which
- * must not use two connections for one request.
+ * Compares the IDs of the connections that run a request's two commands. Upstash rejects CLIENT over REST, which is
+ * fine because its WAIT covers writes from all connections. Other REST endpoints forward commands to a pool, which must
+ * not split a request across connections.
  */
 async function checkSameConnection(send: SendCommand): Promise<void> {
   const clientId = ["CLIENT", "ID"];
@@ -90,15 +90,15 @@ async function checkSameConnection(send: SendCommand): Promise<void> {
   }
 }
 
-/** The acknowledgement of one script. */
+/** Handles replica acknowledgment for one script. */
 export interface Acknowledgement {
-  /** Returns the command to send right after the script, on the same connection, in a try of `limitMs`. */
+  /** Returns the command to send right after the script on the same connection, given a timeout of `limitMs`. */
   readonly command: NextCommand;
   /**
-   * Checks the answer to that command. `required`: whether the script's reply depends on its writes.
+   * Checks the reply to `command`. `required` indicates whether the script's reply depends on its writes.
    *
-   * @throws HoldfastError `unavailable` when too few servers have the write, `refused` or `unauthorized` when the
-   * server refused the command.
+   * @throws HoldfastError `unavailable` if too few servers have the write, or `refused` or `unauthorized` if the server
+   * rejected the command.
    */
   check(answer: CommandReply | undefined, required: boolean, options: RunOptions): void;
 }
@@ -121,8 +121,8 @@ function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<Acks
               : "WAIT: acks needs a token or user with the right to run it"
           }.`,
         );
-      // WAIT returns the number of replicas, WAITAOF those of the primary (0 or 1) and the replicas. Check each number,
-      // since other servers than Redis may return anything.
+      // WAIT returns the replica count. WAITAOF returns counts for the primary (0 or 1) and the replicas. Validate
+      // each, because non-Redis servers may return anything.
       const counts: unknown[] = [answer.result].flat();
       const upTo = (most: number, i: number) =>
         Number.isSafeInteger(counts[i]) ? Math.min(counts[i] as number, most) : 0;

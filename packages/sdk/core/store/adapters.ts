@@ -2,8 +2,8 @@ import { type HoldfastError, invalid } from "../errors.ts";
 import type { Store } from "./store.ts";
 
 /**
- * How to create a store from a client of Redis, or `undefined` for other values. Checks functions instead of classes,
- * which may come from another copy of a package.
+ * Names the store adapter for a Redis client, or returns `undefined` for other values. Checks methods instead of
+ * classes, which may come from another copy of the package.
  */
 function storeFor(client: unknown): string | undefined {
   const has = (name: string) => hasFunction(client, name);
@@ -22,12 +22,12 @@ export function isRedisClient(value: unknown): boolean {
 }
 
 /**
- * The error of a call that got something else than it needs. Names the right call if that was another client, the
- * binding of a Durable Object, or an object that imitates a client.
+ * Builds the error for an unexpected argument. Suggests the right call if it was a different client, a Durable Object
+ * binding, or a mock client.
  */
 export function wrongClient(needs: string, client: unknown): HoldfastError {
   const right = storeFor(client);
-  // An old client, or a pipeline of one, is nothing that any store can use.
+  // Don't suggest the adapter that was just called. No store can use an outdated client or a pipeline.
   const isOther = right !== undefined && !needs.startsWith(right.slice(0, right.indexOf("(")));
   if (isOther) return invalid(`${needs}. For this client, use ${right}.`);
   if (hasFunction(client, "idFromName"))
@@ -36,12 +36,12 @@ export function wrongClient(needs: string, client: unknown): HoldfastError {
   return invalid(hasCommands ? `${needs}. ${INSTEAD_OF_A_FAKE}` : `${needs}.`);
 }
 
-/** No imitation of a client runs the scripts of locks. */
+/** Mock clients can't run the lock scripts. */
 const INSTEAD_OF_A_FAKE = "In a test, replace a fake client with the store memoryStore() of holdfast/memory.";
 
 /**
- * @throws HoldfastError `invalid-argument` unless it is a store that can keep values: a quorum supports exclusive locks
- * only. `maker` is the public function that was called.
+ * @throws HoldfastError `invalid-argument` unless `store` can hold values. A quorum only supports exclusive locks.
+ * `maker` is the public function that was called.
  */
 export function checkKeepsValues(maker: string, store: Store): void {
   if (typeof store?.run !== "function")

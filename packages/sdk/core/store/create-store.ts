@@ -23,42 +23,41 @@ import { withTimeLimit } from "./time-limit.ts";
 import type { ServerTraits } from "./traits.ts";
 
 /**
- * Sends commands to a server and returns its replies. `createStore` adds what all stores have in common: retries, time
- * limits, acks and errors.
+ * Sends commands to a server and returns its replies. `createStore` adds the behavior common to all stores: retries,
+ * timeouts, acks, and error handling.
  */
 export interface Transport {
-  /** The public function that creates the store, for errors about its options. Default `createStore`. */
+  /** Name of the public function that creates the store, used in option errors. Default: `createStore`. */
   readonly maker?: string;
-  /** The server as errors name it, without credentials, such as `eu1.upstash.io` or `10.0.0.5:6379`. */
+  /** The host to show in errors, without credentials, such as `eu1.upstash.io` or `10.0.0.5:6379`. */
   readonly host?: string | undefined;
-  /** Called before each try. Throws if no command can be sent, for example because the client was closed. */
+  /** Called before each attempt. Throws if commands can't be sent, for example because the client is closed. */
   check?(): void;
   /**
-   * Makes one try: sends one command, or two in this order on the same connection, and returns a reply for each. If the
-   * first reply is an error or a failure, it may be the only one. Return a failure if a retry may help, otherwise
-   * throw.
+   * Sends one command, or two in order on the same connection, without retrying. Returns one reply per command, but may
+   * stop after the first if it's an error or failure. Return a failure if a retry might help; otherwise, throw.
    *
-   * @param signal - Returns a signal that aborts when the try has timed out or was cancelled. The replies are then
+   * @param signal - Returns a signal that aborts when the attempt times out or is canceled. The replies are then
    * ignored.
    */
   send(commands: readonly (readonly string[])[], signal: () => AbortSignal): Promise<readonly SendOutcome[]>;
   /**
-   * Set if each call of `send` opens a connection, as `fetch` does. The store then limits the calls at a time, and
-   * passes up to 100 commands that wait meanwhile to one call.
+   * Set this if each `send` call opens a connection, as `fetch` does. The store then limits concurrent calls and
+   * batches up to 100 waiting commands into one call.
    */
   readonly opensConnections?: boolean;
   /** Subscribes to a channel. Without it, waiters poll. */
   readonly listen?: Listen | undefined;
   /**
-   * What is known about the server. Pass the same object to other stores for this server, so that they need not find
-   * out.
+   * Known server capabilities. Share this object among stores for the same server so they don't have to rediscover
+   * them.
    */
   readonly traits?: ServerTraits;
-  /** Lists keys by command: `scanBy` if one server has all keys. Without it, a script lists them. */
+  /** Lists keys with a command instead of a script. Use `scanBy` if one server has all the keys. */
   scan?(send: Ask): Pick<Store, "scan" | "scriptsScan">;
 }
 
-/** Sends a command with the retries and time limits of the store. `send` replaces the function of the transport. */
+/** Sends a command with the store's retries and timeouts. `send` overrides the transport's function. */
 export type Ask = (
   command: readonly string[],
   options: RunOptions,
@@ -68,7 +67,7 @@ export type Ask = (
 /**
  * Creates a store from a transport.
  *
- * @throws HoldfastError `invalid-argument` for an option that cannot work.
+ * @throws HoldfastError `invalid-argument` for an invalid option.
  */
 export function createStore(transport: Transport, options: StoreTiming = {}): Store {
   return storeOver(transport, parseStoreTiming(transport.maker ?? "createStore", options));
@@ -78,7 +77,7 @@ export function createStore(transport: Transport, options: StoreTiming = {}): St
 export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks }: ParsedTiming): Store {
   const { listen, traits = {} } = transport;
   const subscribe = listen && subscribeBy(clock, timeoutMs, listen);
-  /** In a Worker, requests may not wait for each other's answers. */
+  /** In a Worker, one request isn't allowed to await another's responses. */
   const scope = perRequest(() => ({
     send: transport.opensConnections ? shareRequests(clock, transport.send) : transport.send,
     loaders: new Map(),
@@ -127,21 +126,21 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
   };
 }
 
-/** Names the server in the text of a failure, since a wrong address looks like an outage. */
+/** Adds the host to a failure message, because a wrong address looks like an outage. */
 function withHost<T>(outcome: TryOutcome<T>, host: string | undefined): TryOutcome<T> {
   if (!host || "answer" in outcome) return outcome;
   return { ...outcome, text: `${outcome.text ?? outcome.retry}. Its host is ${host}` };
 }
 
-/** The wait for replicas is a part of the try, so even a hurried try gets its usual share of the time. */
+/** Waiting for replicas is part of the attempt, so even an urgent attempt gets its usual share of the budget. */
 function withTimeForReplicas(options: RunOptions): RunOptions {
   const { budgetMs = 0, attemptMs: givenMs = Number.POSITIVE_INFINITY } = options;
   return { ...options, attemptMs: Math.max(givenMs, attemptMs(budgetMs)) };
 }
 
 /**
- * Lists keys with the command SCAN, for a server that has all keys. A script would cost more, and Upstash's option "Lua
- * Strict Key Locking" forbids scripts to scan.
+ * Lists keys with SCAN, for a server that has all the keys. A script would cost more, and Upstash's "Lua Strict Key
+ * Locking" option forbids scanning in scripts.
  */
 export function scanBy(
   send: (command: readonly string[], options: RunOptions) => Promise<CommandReply>,
@@ -156,15 +155,17 @@ export function scanBy(
   };
 }
 
-/** The options that all stores share. */
+/** Options shared by all stores. */
 export interface StoreTiming {
-  /** Time limit for one try. 1 to 2,147,483,647 ms; default 5,000. Shorter for a short lease. */
+  /** Timeout for each attempt, reduced for short leases. Range: 1 to 2,147,483,647 ms. Default: 5,000. */
   readonly timeoutMs?: number;
-  /** Retries after temporary failures. All requests can be repeated safely: see {@link Store}. */
+  /** Retry policy for transient failures. All requests are safe to retry; see {@link Store}. */
   readonly retry?: RetryPolicy;
-  /** How many replicas must have a grant before it counts. Default: none. See {@link AcksOptions}. */
+  /**
+   * How many replicas must acknowledge a lock before it's considered acquired. Default: none. See {@link AcksOptions}.
+   */
   readonly acks?: AcksOptions;
-  /** Replaces the platform's clock and random numbers, for tests. */
+  /** Overrides the platform's clock and random source in tests. */
   readonly clock?: Clock;
 }
 
@@ -176,9 +177,9 @@ export interface ParsedTiming {
 }
 
 /**
- * Fills in the defaults. `maker` is the public function that was called.
+ * Validates the options and applies defaults. `maker` is the public function that was called.
  *
- * @throws HoldfastError `invalid-argument` for an option that cannot work.
+ * @throws HoldfastError `invalid-argument` for an invalid option.
  */
 export function parseStoreTiming(maker: string, options: StoreTiming): ParsedTiming {
   return parseTiming(maker, options, parseAcks);
@@ -186,7 +187,7 @@ export function parseStoreTiming(maker: string, options: StoreTiming): ParsedTim
 
 const KNOWN = ["timeoutMs", "retry", "acks", "clock"];
 
-/** `acksOf` parses the option `acks`. */
+/** `acksOf` parses the `acks` option. */
 export function parseTiming(maker: string, options: StoreTiming, acksOf: typeof parseAcks): ParsedTiming {
   const {
     timeoutMs = 5000,

@@ -2,7 +2,7 @@ import { type HoldfastError, invalid } from "../errors.ts";
 import { parseUrl } from "../parse-url.ts";
 import { isWorkerd } from "../request-scope.ts";
 
-/** The start of a value that was copied with its quotes, or with the name of its variable. */
+/** Matches a value pasted with its quotes or environment variable name. */
 const NOT_ALONE = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
 
 function notAlone(name: "url" | "token", variable: string): HoldfastError {
@@ -11,11 +11,11 @@ function notAlone(name: "url" | "token", variable: string): HoldfastError {
   );
 }
 
-/** Upstash always offers TLS, and serves nothing below a path. */
+/** Upstash always supports TLS, and its endpoint URLs never have a path. */
 export const UPSTASH: RegExp =
   /^https?:\/\/([^/]+\.)?(upstash\.(com|io)|kv\.vercel-storage\.com)\.?(:\d+)?\//i;
 
-/** @throws HoldfastError `invalid-argument` unless it can be the URL of a REST endpoint. */
+/** @throws HoldfastError `invalid-argument` for an invalid REST endpoint URL. */
 export function checkUrl(text: string, variable: string): string {
   if (NOT_ALONE.test(text)) throw notAlone("url", variable);
   if (isTcpUrl(text)) throw tcpUrl(text, variable);
@@ -35,7 +35,7 @@ export function isTcpUrl(text: string): boolean {
   return /^(redis|valkey)s?:\/\//i.test(text);
 }
 
-/** The URL has a password, so the error shows at most its host. */
+/** The URL contains a password, so the error shows at most the host. */
 function tcpUrl(text: string, variable: string): HoldfastError {
   const [scheme] = text.split("//");
   const problem = `restStore: url must begin with https://, but ${scheme}// is an address for TCP.`;
@@ -52,7 +52,7 @@ function tcpUrl(text: string, variable: string): HoldfastError {
 }
 
 /**
- * Refuses a URL of Upstash that begins with `http:`.
+ * Rejects `http:` Upstash URLs.
  *
  * @throws HoldfastError `invalid-argument` for a URL that would send the token unencrypted over the internet.
  */
@@ -61,7 +61,7 @@ export function checkEncrypted(maker: string, url: string): void {
     throw invalid(`${maker}: url must begin with https://, since http:// sends the token unencrypted.`);
 }
 
-/** @throws HoldfastError `invalid-argument` unless it can be a bearer token. */
+/** @throws HoldfastError `invalid-argument` for a malformed bearer token. */
 export function checkToken(text: string, variable: string): string {
   if (NOT_ALONE.test(text) || /[^!-~]/.test(text)) throw notAlone("token", variable);
   return text;

@@ -1,12 +1,12 @@
 import type { Store } from "./store.ts";
 
-/** What a store over one REST endpoint can do. */
+/** A store backed by one REST endpoint. */
 export type EndpointStore = Store & Required<Pick<Store, "subscribe" | "scan">>;
 
 /**
- * A store that is created by its first call. Builds import modules without their secrets, and a program may load its
- * variables after its imports, so a missing one must not fail earlier. If `create` throws, the call rejects with that
- * error and the next one tries again.
+ * Creates a store lazily on first use. Builds import modules without secrets, and apps may load environment variables
+ * after their imports, so a missing variable must not fail any earlier. If `create` throws, the call rejects with that
+ * error and the next call tries again.
  */
 export function deferredStore(create: () => EndpointStore): Store {
   let created: EndpointStore | undefined;

@@ -7,9 +7,9 @@ import { findRetryReason } from "./server-error.ts";
 import type { Reply, RunOptions, Script, Subscribe } from "./store.ts";
 import { withTimeLimit } from "./time-limit.ts";
 
-// The deprecated names of `holdfast` and `holdfast/store`: functions for custom stores from before `createStore`.
+// Deprecated exports of `holdfast` and `holdfast/store`: custom store helpers that predate `createStore`.
 export {
-  /** @deprecated Use `createStore` of `holdfast/store`. */
+  /** @deprecated Use `createStore` from `holdfast/store`. */
   parseStoreTiming,
 } from "./create-store.ts";
 export {
@@ -43,21 +43,21 @@ export {
 
 /** @deprecated Import it from `holdfast/store`. */
 export interface TryFailure<T = never> extends Failure<T> {
-  /** A string that explains the failure in the error message. */
-  // biome-ignore lint/suspicious/noExplicitAny: b1fa972 required the field and later builds did not, and programs of both must compile.
+  /** Explains the failure in the error message. */
+  // biome-ignore lint/suspicious/noExplicitAny: b1fa972 required the field and later builds did not, and code written for either must compile.
   readonly text?: any;
 }
 
 /** @deprecated Import it from `holdfast/store`. */
 export type TryOutcome<T> = { readonly answer: T } | TryFailure<T>;
 
-/** @deprecated Use that of `holdfast/store`. `behind` is the reply to the command sent right after the first. */
+/** @deprecated Import it from `holdfast/store`. `behind` is the reply to the command sent right after the first. */
 export type CommandReply = AnyReply & { readonly behind?: CommandReply | undefined };
 
-/** @deprecated Use `createStore` of `holdfast/store`. */
+/** @deprecated Use `createStore` from `holdfast/store`. */
 export type SendCommand = (command: readonly string[], behind?: NextCommand) => Promise<CommandReply>;
 
-/** @deprecated Use `createStore` of `holdfast/store`. */
+/** @deprecated Use `createStore` from `holdfast/store`. */
 export type ScriptRunner = (
   send: SendCommand,
   script: Script,
@@ -66,7 +66,7 @@ export type ScriptRunner = (
   options?: RunOptions,
 ) => Promise<Reply>;
 
-/** @deprecated Use `createStore` of `holdfast/store`. */
+/** @deprecated Use `createStore` from `holdfast/store`. */
 export function createScriptRunner(acks?: Required<AcksOptions>): ScriptRunner {
   const server = { clock: systemClock, traits: {}, acks: acks && toAcks(acks), loaders: () => new Map() };
   return (send, script, keys, args, options = {}) => {
@@ -78,13 +78,13 @@ export function createScriptRunner(acks?: Required<AcksOptions>): ScriptRunner {
   };
 }
 
-/** @deprecated Use `createStore` of `holdfast/store`. Subtracts the time since `from` from the budget. */
+/** @deprecated Use `createStore` from `holdfast/store`. Subtracts the time since `from` from the budget. */
 export function spent(clock: Clock, from: Instant, options: RunOptions): RunOptions {
   const { budgetMs } = options;
   return budgetMs === undefined ? options : { ...options, budgetMs: budgetMs - elapsedMs(clock, from) };
 }
 
-/** @deprecated Use `createStore` of `holdfast/store`. */
+/** @deprecated Use `createStore` from `holdfast/store`. */
 export function unproven<S extends Subscribe | undefined>(
   acks: Required<AcksOptions> | undefined,
   subscribe: S,
@@ -92,19 +92,19 @@ export function unproven<S extends Subscribe | undefined>(
   return acks && subscribe ? (toAcks(acks).unproven(subscribe) as S) : subscribe;
 }
 
-/** @deprecated Use `createStore` of `holdfast/store`, which retries while a server is busy. */
+/** @deprecated Use `createStore` from `holdfast/store`, which retries while a server is busy. */
 export function isBusy(line: string): boolean {
   return findRetryReason(line) === "busy";
 }
 
-/** @deprecated Use `createStore` of `holdfast/store`, which limits each try. */
+/** @deprecated Use `createStore` from `holdfast/store`, which applies a timeout to each attempt. */
 export async function within<T>(
   clock: Clock,
   limitMs: number,
   options: RunOptions,
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T | (Failure & { readonly text: string })> {
-  // In an object, since the result may be falsy.
+  // Wrapped in an object because the result may be falsy.
   const outcome = await withTimeLimit(clock, limitMs, options, async (signal) => ({
     answer: await work(signal()),
   }));

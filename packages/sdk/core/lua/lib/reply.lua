@@ -1,5 +1,5 @@
--- Reads the replies of `redis.pcall`. Upstash has a Lua engine of its own, and does not document the form
--- of an error there. So ask whether a command has succeeded: a reply without `err` may still be a failure.
+-- Interprets `redis.pcall` replies. Upstash has its own Lua engine with an undocumented error format, so always test
+-- for success: a reply without `err` may still be a failure.
 
 local Reply = {}
 
@@ -7,7 +7,7 @@ function Reply.is_ok(reply)
   return reply == 'OK' or (type(reply) == 'table' and reply.ok == 'OK')
 end
 
--- Whether the reply of a command that has failed is known to have this error code.
+-- Whether a failed command's reply is known to contain this error code.
 function Reply.has_code(reply, code)
   local text = type(reply) == 'table' and reply.err or reply
   return type(text) == 'string' and string.find(text, code, 1, true) ~= nil

@@ -1,9 +1,9 @@
--- Finds dead waiters, so that many of them cost about as much time as one.
+-- Detects dead waiters so that many of them delay the queue about as long as one.
 --
--- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so after
--- one such reservation no further one is made blindly. Instead there is a roll call: the first waiter is
--- told to poll, and gets the lock when it does. Absent waiters are skipped meanwhile. They get their place
--- back if they poll again while others still wait (join.lua), so a wrong guess usually costs them one turn.
+-- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so one unconfirmed
+-- reservation starts a roll call: the first waiter is told to poll and gets the lock only when it does. Absent waiters
+-- are skipped. They regain their place if they poll again while others are still waiting (join.lua), so a wrong guess
+-- usually costs them one turn.
 local Clock = require('locks.clock')
 local Limits = require('locks.limits')
 local Notifications = require('locks.notifications')
@@ -12,47 +12,46 @@ local Waiter = require('locks.waiter')
 
 local RollCall = {}
 
--- The share of its claim window that a waiter has to answer. A waiter without a channel is not told, but it
+-- The fraction of its claim window that a waiter has to respond. A waiter without a channel isn't notified, but it
 -- polls at least every 5/8 of its claim window (pace.ts).
 local ANSWER_SHARE = 3 / 4
 
--- Whether the lease lasted at most one claim window. Its fencing token is the time at which it began.
+-- Whether the lease lasted at most one claim window. The fencing token doubles as its start time.
 --
--- This is a guess, since a holder does not store its claim window: `claim_ms` is that of the first waiter.
--- A wrong guess only starts a needless roll call, or delays one.
+-- This is a guess: holders don't store their claim window, so `claim_ms` comes from the first waiter. A wrong guess
+-- only starts an unnecessary roll call or delays one.
 local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end
 
--- Call this for each lease that has expired. It starts a roll call if the lease was an unconfirmed
--- reservation. It also starts one if the first waiter has no channel: that waiter only learns of a grant by
--- polling, so a roll call does not delay it.
+-- Call this for each expired lease. Starts a roll call if the lease was an unconfirmed reservation or the first waiter
+-- has no channel. Such a waiter only learns of a grant by polling, so a roll call doesn't delay it.
 function RollCall.consider(record, holder)
   local first = record.first
   if not first then return end
   local is_unconfirmed = was_unconfirmed(holder, first.claim_ms)
   local has_no_channel = first.channel == nil
   if is_unconfirmed and has_no_channel then
-    -- It need not be told, so its time to answer began when the reservation ended.
+    -- This waiter needs no notification, so its response window opened when the reservation expired.
     record.roll_call_since = math.max(record.roll_call_since, holder.expires_at)
   elseif is_unconfirmed or has_no_channel then
     if record.roll_call_since == 0 then record.roll_call_since = Clock.now() end
   end
 end
 
--- Milliseconds that the first waiter has left to answer.
+-- Milliseconds the first waiter has left to respond.
 function RollCall.remaining_ms(record)
   local ends_at = record.roll_call_since + math.ceil(record.first.claim_ms * ANSWER_SHARE)
   return math.max(ends_at - Clock.now(), 0)
 end
 
--- If this request is an acquire, its client is alive, and so are all waiters of that client.
+-- An acquire request proves that its client is alive, along with all of that client's waiters.
 function RollCall.is_present(lock, waiter)
   return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
 end
 
--- Tells the waiter to poll, and learns from that whether its channel has a subscriber. In doubt, it has one.
--- `search`: what one search for absent waiters has learned (find_absent).
+-- Tells the waiter to poll, which reveals whether its channel has a subscriber. When in doubt, assumes it does.
+-- `search` holds the state of the current find_absent call.
 local function has_no_subscriber(lock, search, waiter)
   if not Notifications.expects_subscriber(waiter) then return false end
   if search.silent_channels[waiter.channel] then return true end
@@ -67,35 +66,35 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
--- find_absent asks this for one waiter after the other, from the front, and stops at the first "no". So if
--- the caller is in the queue, no waiter behind it is examined.
+-- find_absent checks waiters from the front and stops at the first one present, so waiters behind a queued caller are
+-- never examined.
 local function is_absent(lock, search, waiter)
   if RollCall.is_present(lock, waiter) then return false end
   if search.is_overdue then
-    -- The client of the first waiter has not answered in time, so all its waiters are absent.
+    -- The first waiter's client didn't respond in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel cannot be probed. Guess that it is absent if the caller waits behind it.
-    -- Clients poll more often the nearer they are to the front (pace.ts), so a live waiter would have run
-    -- this search before the caller did. A caller outside the queue tells nothing.
+    -- A waiter without a channel can't be probed. Assume it's absent if the caller is queued behind it: waiters nearer
+    -- the front poll more often (pace.ts), so a live one would have run this search first. A caller outside the queue
+    -- tells us nothing.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
 end
 
--- The first waiter and those right behind it, for as long as they are absent.
+-- Returns the consecutive absent waiters at the front of the queue.
 local function find_absent(lock)
   local record = lock.record
   local search = {
-    -- Whether the first waiter's time to answer is over.
+    -- Whether the first waiter's response window has closed.
     is_overdue = RollCall.remaining_ms(record) == 0,
-    -- Whether the caller waits behind the first waiter. It is set below.
+    -- Whether the caller is queued behind the first waiter. Set below.
     is_caller_queued = false,
-    -- The channels that have no subscriber, and the number of messages that were sent to find them.
+    -- Channels without a subscriber, and the number of messages sent to find them.
     silent_channels = {},
     probes = 0,
   }
   if not is_absent(lock, search, record.first) then return {} end
-  -- This costs a command, and matters only for the waiters behind an absent first one.
+  -- This costs a command, and only matters once the first waiter is absent.
   if search.is_overdue and lock.caller then
     search.is_caller_queued = Queue.is_behind_first(record, Queue.score(lock, lock.caller))
   end
@@ -109,20 +108,20 @@ local function find_absent(lock)
   return absent
 end
 
--- Whether the waiter that is first after a skip gets its own time to answer. Otherwise the time runs on.
+-- Whether the new first waiter gets a fresh response window after a skip, rather than inheriting the current one.
 local function gets_own_time(lock, old_first, new_first)
   local has_found_all_absent = not lock.is_unfinished
   if has_found_all_absent then return true end
-  -- The search stopped at a limit. If both waiters belong to one client, that client has had its time.
+  -- The search hit a limit. If both waiters share a client, that client already had its chance.
   if Waiter.is_same_client(old_first, new_first) then return false end
-  -- A waiter with a channel must be told to answer. One without has been polling all the time.
+  -- A waiter with a channel must be notified first. One without has been polling all along.
   return new_first.channel ~= nil
 end
 
 -- Skips the absent waiters at the front. Returns whether there were any.
 function RollCall.skip_absent(lock)
   local record = lock.record
-  -- Queue.skip may restart the time to answer, so remember when that time began.
+  -- Queue.skip may restart the response window, so save its start time.
   local since = record.roll_call_since
   local absent = find_absent(lock)
   if #absent == 0 then return false end

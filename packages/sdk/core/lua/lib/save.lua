@@ -1,4 +1,4 @@
--- Writes the record, if it has changed. This SET is the moment at which a script's changes take effect.
+-- Writes the record if it changed. This SET is the script's commit point.
 local Form = require('locks.form')
 local Lifetimes = require('locks.lifetimes')
 local Overflow = require('locks.overflow')
@@ -6,7 +6,7 @@ local Record = require('locks.record')
 
 local Save = {}
 
--- `...`: the options of SET.
+-- `...`: options for SET.
 local function set_record(lock, ...)
   local text = Record.encode(lock.record)
   if text ~= lock.saved_text then redis.call('SET', lock.keys.record, text, ...) end
@@ -21,7 +21,7 @@ function Save.record(lock)
   Overflow.clean_up(lock)
 end
 
--- For a change that only removes a holder. That never needs a longer TTL, so the clock is not read.
+-- For changes that only remove a holder. They never need a longer TTL, so this skips reading the clock.
 function Save.keeping_ttl(lock)
   Overflow.forget_hidden(lock)
   set_record(lock, 'KEEPTTL')

@@ -1,5 +1,5 @@
--- A semaphore or read/write lock stores its holders in one field of the record: a header, and a row for
--- each holder, separated by the character 31.
+-- A semaphore or read/write lock stores its holders in one record field: a header and one row per holder, separated by
+-- ASCII 31.
 local Form = require('locks.form')
 
 local SharedField = {}
@@ -20,7 +20,7 @@ local HEADER = {
     { 'padding', tonumber },
     -- 1 or 0. Only legacy builds read it.
     { 'has_overflow', tonumber },
-    -- Attempts with commas between them, or "-".
+    -- Comma-separated attempt IDs, or "-".
     { 'hidden_list', tostring },
   },
 }
@@ -48,7 +48,7 @@ local function decode_set(list)
   return set
 end
 
--- Sorted, so that the same set always has the same text.
+-- Sorted so that equal sets encode identically.
 local function encode_set(set)
   local attempts = {}
   for attempt in pairs(set) do
@@ -59,7 +59,7 @@ local function encode_set(set)
   return table.concat(attempts, ',')
 end
 
--- Returns the header's fields with `holders` and the set `hidden`, or nil for a later version's format.
+-- Returns the header fields plus `holders` and the `hidden` set, or nil for a newer format.
 function SharedField.decode(text)
   if text == '-' then text = EMPTY_HEADER end
   local rows = {}

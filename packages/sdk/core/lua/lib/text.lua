@@ -1,13 +1,13 @@
--- Lets a client notice that a string has not reached it unchanged (commands/intact.ts).
+-- Lets a client detect that a string was altered in transit (commands/intact.ts).
 --
--- Every client decodes replies as UTF-8, and puts U+FFFD in place of other bytes. So it then counts more of
--- these than the server. Some also drop a byte-order mark, which shows in the length. Checking each byte here
--- instead would take too long for a large value.
+-- Clients decode replies as UTF-8 and replace invalid bytes with U+FFFD, so they count more of those characters than
+-- the server did. Some also drop a byte-order mark, which changes the length. Validating every byte here would be too
+-- slow for large values.
 local Text = {}
 
 local REPLACEMENT = '\239\191\189'
 
--- Returns the number of bytes and of U+FFFD in all strings of a reply.
+-- Returns the byte count and U+FFFD count across all strings in a reply.
 function Text.measure(reply)
   local bytes, replacements = 0, 0
   if type(reply) == 'string' then

@@ -1,7 +1,7 @@
--- In a quorum, an attempt tries several times to get a majority. Each try has its own owner, so that
--- withdrawing the vote of a failed try cannot remove the vote of the next one (quorum/options.ts):
+-- In a quorum, an attempt may need multiple tries to win a majority. Each try has its own owner so that withdrawing a
+-- failed try's vote can't remove the next try's vote (quorum/tries.ts):
 --
---   "<owner of the attempt>.<client><counter>"
+--   "<attempt owner>.<client><counter>"
 local Attempts = require('locks.attempts')
 
 local Tries = {}
@@ -12,7 +12,7 @@ local function without_counter(owner)
   return string.sub(owner, 1, #owner - COUNTER_LENGTH)
 end
 
--- Whether both are tries of one client. Then the greater owner is the later try.
+-- Whether both tries come from the same client. If so, the greater owner is the later try.
 function Tries.are_of_one_client(owner, other_owner)
   return without_counter(owner) == without_counter(other_owner)
 end
@@ -21,9 +21,9 @@ function Tries.belongs_to(owner, attempt_owner)
   return string.sub(owner, 1, #attempt_owner + 1) == attempt_owner .. '.'
 end
 
--- Another client of the same attempt now counts on this try's vote, so the try alone cannot withdraw it.
--- The mark is stored like a cancelled attempt; no attempt begins with "+". The client that sets it does not
--- know the owner beforehand, and so cannot name its key.
+-- Another client with the same attempt now relies on this try's vote, so the try can't withdraw it alone. The marker is
+-- stored like a canceled attempt (no attempt ID starts with "+"). The client that sets it doesn't know the owner in
+-- advance, so it can't declare the marker's key.
 function Tries.mark_as_shared(lock, owner)
   Attempts.cancel_other(lock, '+' .. owner)
 end

@@ -1,5 +1,5 @@
--- A waiter is an attempt with everything that is needed to grant it the lock. Its text, the queue entry,
--- is both the argument of acquire.lua and what the queue stores. The client encodes it (target.ts).
+-- A waiter is an attempt plus everything needed to grant it the lock. Its encoded form, the queue entry, is both passed
+-- to acquire.lua and stored in the queue. The client encodes it (target.ts).
 local Form = require('locks.form')
 
 local Waiter = {}
@@ -11,14 +11,14 @@ local ENTRY = {
     { 'owner', tostring },
     { 'ttl_ms', tonumber },
     { 'weight', tonumber },
-    -- "exclusive" or "shared": the mode of its lease, which is not the mode of an acquire.
+    -- "exclusive" or "shared". This is the lease mode, not the acquire mode.
     { 'mode', tostring },
     { 'lock_delay_ms', tonumber },
-    -- How long it has to confirm a reservation.
+    -- Time allowed to confirm a reservation.
     { 'claim_ms', tonumber },
-    -- How long it may stay in the queue; 0 for no limit.
+    -- Maximum time in the queue, or 0 for unlimited.
     { 'max_queue_ms', tonumber },
-    -- The channel of its client, or "-" if it only polls.
+    -- The client's channel, or "-" if it only polls.
     { 'channel', tostring },
     -- "nonce" or "nonce~[capacity][!]"
     --   nonce      identifies the waiter in notifications
@@ -29,7 +29,7 @@ local ENTRY = {
   },
 }
 
--- `ticket`: its place in the queue, if it has one. A ticket is the time of joining, in microseconds.
+-- `ticket` orders a queued waiter. It's the time the waiter joined, in microseconds.
 function Waiter.decode(entry, ticket)
   local waiter = Form.decode(ENTRY, entry)
   if not waiter then return nil end
@@ -43,17 +43,17 @@ function Waiter.decode(entry, ticket)
   return waiter
 end
 
--- For fast-path.lua: ENTRY with the weight 1, and without a lock-delay or a capacity.
+-- For fast-path.lua: matches an ENTRY with weight 1 and no lock-delay or capacity.
 local UNCONTENDED = '^(%S+) (%S+) (%d+) 1 exclusive 0 %d+ %d+ %S+ [^~ ]*~?!? (%S+)$'
 
--- Returns the attempt, the owner, the TTL and the metadata, or nil for any other entry.
+-- Returns the attempt, owner, TTL, and metadata, or nil for any other entry.
 function Waiter.decode_uncontended(entry)
   local attempt, owner, ttl_ms, metadata = string.match(entry, UNCONTENDED)
   if not attempt then return nil end
   return attempt, owner, tonumber(ttl_ms), metadata
 end
 
--- As far as the server can tell: all waiters of a client have the same channel.
+-- The server can only identify a client by the channel its waiters share.
 function Waiter.is_same_client(one, other)
   if one.channel then return one.channel == other.channel end
   return one.entry == other.entry

@@ -1,6 +1,6 @@
--- Makes sure that a live waiter polls when the current lease ends, in case its holder is dead. Every poll is
--- billed, so normally only the first waiter does. If that one may be dead, too, a waiter of another client
--- is told as well: the deputy. The others poll later, the further back they are (pace.ts).
+-- Ensures that a live waiter polls when the current lease expires, in case the holder died. Every poll is billed, so
+-- normally only the first waiter does. If it may be dead too, a backup from another client (the deputy) is also
+-- notified. The other waiters poll later, staggered by position (pace.ts).
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
@@ -11,9 +11,9 @@ local Waiter = require('locks.waiter')
 
 local Watchers = {}
 
--- How many waiters are told in the hope that one of them is alive.
+-- How many waiters to notify in the hope that one is alive.
 local MAX_GUESSES = 4
--- A live waiter normally confirms its reservation within this share of its claim window.
+-- A live waiter normally confirms its reservation within this fraction of its claim window.
 local CONFIRM_SHARE = 1 / 4
 
 local function has_outlook_changed(lock)
@@ -25,22 +25,22 @@ local function has_outlook_changed(lock)
     or after.roll_call_since ~= before.roll_call_since
 end
 
--- Whether the caller waits behind what looks like the reservation of a dead waiter. The watchers are then
--- notified again: the caller may have missed a message to be the deputy while its stream was opening.
+-- Whether the caller is queued behind what looks like a dead waiter's reservation. If so, the watchers are notified
+-- again, because the caller may have missed a deputy notification while its stream was opening.
 local function is_caller_stuck(lock)
   if not lock.caller_position then return false end
   local claim_ms = lock.caller.claim_ms
   local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms * CONFIRM_SHARE
-  -- A reservation has at most a claim window left. A confirmed lease near its end looks the same, which
-  -- only costs a needless message.
+  -- A reservation has at most one claim window left. A confirmed lease about to expire looks the same, but that only
+  -- costs an extra message.
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
 
--- Up to this position, a waiter polls by itself within a claim window after the lease has ended.
+-- Up to this position, a waiter polls unprompted within one claim window after the lease ends.
 local NEAR_FRONT = 10
 
--- Whether the caller is far back, and all waiters ahead of it belong to one other client. If that
--- client also holds the lock and dies, nobody ahead is left to poll, so the caller must watch the lease.
+-- Whether the caller is far back and all waiters ahead of it belong to one other client. If that client also holds the
+-- lock and dies, nobody ahead is left to poll, so the caller must watch the lease.
 local function is_caller_behind_one_client(lock)
   local first, position = lock.record.first, lock.caller_position
   if not position or position <= NEAR_FRONT then return false end
@@ -48,7 +48,7 @@ local function is_caller_behind_one_client(lock)
   if Waiter.is_same_client(first, lock.caller) then return false end
   -- The number of waiters between the first one and the caller.
   local others_ahead = position - 2
-  -- Check the waiter right ahead of the caller first. It mostly settles the question, with one entry read.
+  -- Check the waiter directly ahead first. That one read usually settles it.
   local offset_of_last = others_ahead - 1
   local right_ahead = Queue.read_behind(lock, offset_of_last, 1)[1]
   if not right_ahead or not Waiter.is_same_client(first, right_ahead) then return false end
@@ -58,8 +58,8 @@ local function is_caller_behind_one_client(lock)
   return true
 end
 
--- Milliseconds until the deputy should poll. In a roll call, that is the first waiter's remaining time to
--- answer. Otherwise it is the time until the lock may be free.
+-- Milliseconds until the deputy should poll: the first waiter's remaining response time during a roll call, or
+-- otherwise the time until the lock may be free.
 local function deputy_polls_in(lock)
   if lock.record.roll_call_since > 0 and not lock.is_unfinished then
     return RollCall.remaining_ms(lock.record)
@@ -67,16 +67,16 @@ local function deputy_polls_in(lock)
   return Holders.free_in(lock)
 end
 
--- Tells these waiters in turn to be the deputy, one for each client, until one has received the message.
--- Returns whether there is a deputy now.
+-- Notifies these waiters in order, one per client, until one receives the message and becomes the deputy. Returns
+-- whether there's now a deputy.
 local function tell_any(lock, waiters, in_ms, max_messages)
   local told_channels = {}
-  -- The deputy must be of another client than the first waiter.
+  -- The deputy and the first waiter must belong to different clients.
   if lock.record.first.channel then told_channels[lock.record.first.channel] = true end
   local messages = 0
   for _, waiter in ipairs(waiters) do
     if messages == max_messages then return false end
-    -- A waiter without a channel polls often anyway, so it is as good as a deputy.
+    -- A waiter without a channel polls often enough to serve as the deputy.
     if not waiter.channel then return true end
     if not told_channels[waiter.channel] then
       if Notifications.tell_deputy_to_poll(waiter, in_ms) then return true end
@@ -90,17 +90,17 @@ end
 local function appoint_deputy(lock)
   if lock.record.waiters_behind == 0 then return end
   local in_ms = deputy_polls_in(lock)
-  -- A caller that waits is the best choice, since it is known to be alive.
+  -- A queued caller is the best choice because it's known to be alive.
   if lock.caller_position and Notifications.tell_deputy_to_poll(lock.caller, in_ms) then return end
 
   local max_messages = Limits.probes
-  -- If PUBLISH does not count subscribers, every message seems lost. So only a few are sent.
+  -- If PUBLISH doesn't count subscribers, every message appears lost, so send only a few.
   if not lock.record.first.counts_subscribers then max_messages = MAX_GUESSES end
   local behind = Queue.read_behind(lock, 0, Limits.reads)
   local has_deputy = tell_any(lock, behind, in_ms, max_messages)
   local has_tried_all = lock.record.waiters_behind <= max_messages
   if has_deputy or has_tried_all then return end
-  -- There are too many to try them all. The latest are the most likely to be alive.
+  -- There are too many to try them all. The newest are most likely to be alive.
   tell_any(lock, Queue.read_last(lock, MAX_GUESSES), in_ms, MAX_GUESSES)
 end
 
@@ -108,7 +108,7 @@ end
 function Watchers.notify(lock)
   local record = lock.record
   if not record.first then return end
-  -- If the first waiter is the caller, it is alive and needs no deputy. Its reply says when to poll.
+  -- If the caller is the first waiter, it's alive and needs no deputy. The reply tells it when to poll.
   if Lock.is_caller(lock, record.first) then return end
   if lock.is_unfinished or has_outlook_changed(lock) or is_caller_stuck(lock) then
     local is_received = Notifications.tell_to_poll(record.first, Holders.free_in(lock))

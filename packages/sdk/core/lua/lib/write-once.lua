@@ -1,28 +1,28 @@
--- Lets a holder write other keys with its release, so that a repeated request gets the first answer.
+-- Lets a holder write other keys as part of its release, such that a retry gets the original result.
 --
--- That answer is kept in a receipt: a key of the attempt, and the last of KEYS. It outlives the lease that
--- was released, however many others have the lock meanwhile. A script can be stopped after any command, so it
--- takes four steps in this order. Of several names, the first has the mark and the receipt.
+-- The result is stored in a receipt, a per-attempt key passed last in KEYS. The receipt outlives the released lease, no
+-- matter who acquires the lock next. A script can be interrupted after any command, so it follows four ordered steps.
+-- With multiple locks, the first has the marker and the receipt.
 --
---   step                               what a repetition does if the script was stopped after it
+--   step                               what a retry does if the script was interrupted after this step
 --   1. mark the holder as writing      calls `write` with `was_stopped`, which must not apply anything twice
---   2. write                           the same: the keys do not show who wrote them
---   3. store the status as a receipt   answers with the receipt, and releases
---   4. release                         answers with the receipt
+--   2. write                           the same, because the keys don't show who wrote them
+--   3. store the status as a receipt   returns the receipt and releases
+--   4. release                         returns the receipt
 --
--- The mark is in the record, so it lasts exactly as long as the lease that could write again.
+-- The marker lives in the record, so it lasts exactly as long as the lease that could write again.
 --
--- The statuses, besides the failures that a script adds:
+-- Statuses, in addition to each script's own failures:
 --
---   written     the lease was held, and everything is written
---   uncertain   a stopped execution had begun to write, and it is unknown how far it came
---   lost        the lease has ended, and there is no receipt
+--   written     the lease was held and everything was written
+--   uncertain   an interrupted execution started writing, and its progress is unknown
+--   lost        the lease has ended and there's no receipt
 --
--- A script passes two things:
+-- The calling script passes:
 --
 --   lease                      { attempt, owner, fence }
 --   write(begin, was_stopped)  calls `begin` right before its first write, and returns "written" or a
---                              failure. `was_stopped`: an earlier execution has called `begin`
+--                              failure. `was_stopped`: an earlier execution called `begin`
 local Clock = require('locks.clock')
 local FastPath = require('locks.fast-path')
 local Form = require('locks.form')
@@ -34,14 +34,14 @@ local Save = require('locks.save')
 
 local WriteOnce = {}
 
--- How long a receipt outlives the lease. A client repeats its request until the lease is over.
+-- How long a receipt outlives the lease. Clients retry until the lease expires.
 local SPARE_MS = 60000
 
--- The status that an earlier execution has stored, or false.
+-- The status stored by an earlier execution, or false.
 local receipt
 
--- Call this first. One billed command reads the receipt, the first record and the given keys. Returns the
--- strings in those keys. MGET shows a key of another type as missing.
+-- Call this first. Reads the receipt, the first record, and the given keys in one billed command, and returns those
+-- keys' values. MGET reports non-string keys as missing.
 function WriteOnce.read(...)
   local texts = redis.call('MGET', KEYS[#KEYS], KEYS[1], ...)
   receipt = texts[1]
@@ -53,8 +53,8 @@ local function store_receipt(status, expires_at)
   redis.call('SET', KEYS[#KEYS], status, 'PX', Form.digits(expires_at + SPARE_MS - Clock.now()))
 end
 
--- The holder of a lease that is still valid, or nil. A holder with another token does not count: the lock was
--- lost with its data, and then granted to a late request.
+-- Returns the holder of a valid lease, or nil. A different fencing token doesn't match: it means the lock's data was
+-- lost and the lock was then granted to a delayed request.
 local function find_holder(lock, lease)
   local holder = lock and Holders.find_own(lock, lease.attempt, lease.owner)
   if holder and holder.fence == lease.fence and holder.expires_at > Clock.now() then return holder end
@@ -88,7 +88,7 @@ local function write_if_held(locks, lease, write)
   return status
 end
 
--- The fast path (fast-path.lua) for one name. Returns the status, or nil if it has not called `write`.
+-- The fast path (fast-path.lua) for one lock. Returns the status, or nil if it didn't call `write`.
 function WriteOnce.run_fast(lease, write)
   local mutex = not receipt and FastPath.find_own(lease)
   if not mutex or tonumber(mutex.fence) ~= lease.fence or FastPath.has_expired(mutex) then return nil end
@@ -101,7 +101,7 @@ function WriteOnce.run_fast(lease, write)
   return status
 end
 
--- Calls `write` if the lease is valid for the first `count` names in KEYS, and releases them.
+-- Calls `write` if the lease is valid for the first `count` locks in KEYS, then releases them.
 -- Returns {1 if the lease was held or else 0, status} | {"newer", index}.
 function WriteOnce.run(count, lease, write)
   Limits.divide(count)
