@@ -1,12 +1,11 @@
--- Allows a task to run again, with all of its attempts.
+-- Lets a task run again and resets its attempt count.
 --
--- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs. A key of `once` has only the first.
--- ARGV  1 "1" to reopen a success too  2 the id of an attempt whose lease is known to have ended, or ""
+-- KEYS  1 task  2 job  3 run order  4 runs. A `once` key has only the first.
+-- ARGV  1 "1" to also reopen a success  2 ID of an attempt whose lease is known to have ended, or ""
 -- reply {"reopened" | "succeeded" | "running" | "unknown", now}
---       | {"newer", now}: the record has a later version's format
+--       | {"newer", now}: a newer version wrote the record
 --
--- One step, since an attempt could start between two. The record stays, so that delayed requests are still
--- refused.
+-- Must be atomic, or an attempt could start midway. The record is kept so that delayed requests are still rejected.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Job = require('jobs.job')
@@ -28,8 +27,8 @@ if task.state == 'running' then
 end
 local reopened = { state = 'idle', attempts = 0, result = '', result_types = '' }
 reopened.interrupted = Form.flag(Task.was_interrupted(task))
--- A later round makes a repeated report of that success stale, so that it cannot close the task again.
--- An attempt that has not succeeded keeps its round: it may still report a success.
+-- Advancing the round makes a duplicate report of that success stale, so it can't close the task again. An attempt that
+-- hasn't succeeded keeps its round, because it may still report success.
 if task.state == 'succeeded' then reopened.round = task.round + 1 end
 Task.write(task, reopened)
 return { 'reopened', now }

@@ -1,11 +1,11 @@
--- Changes the job list.
+-- Updates the job list.
 --
--- KEYS  1 the names  2 the progress of the scan for unlisted jobs
+-- KEYS  1 job names  2 progress of the scan for unlisted jobs
 -- ARGV  1 "add" | "drop" | "scanned"  2 TTL in ms
---       3.. the names; for "scanned", the cursor to continue with, "0" at the end
--- reply for "add" of a new name to a long list: some other names, for the caller to check; otherwise none
+--       3.. job names; for "scanned", the next cursor, or "0" when finished
+-- reply if "add" adds a new name to a long list, some other names for the caller to check; otherwise none
 --
--- One step, so that the list always has a TTL.
+-- Must be atomic so that the list always has a TTL.
 local Form = require('locks.form')
 local Listing = require('jobs.listing')
 local Ttl = require('runs.ttl')
@@ -13,7 +13,7 @@ local Ttl = require('runs.ttl')
 local names_key, scan_key = KEYS[1], KEYS[2]
 local action, ttl_ms = ARGV[1], tonumber(ARGV[2])
 
--- A list of up to so many names is not checked. Of a longer one, about one name in so many is out of date.
+-- Lists up to this size aren't checked. In longer lists, about one in this many names is stale.
 local NAMES_TO_CHECK = 16
 
 local function add_names(names)
@@ -26,13 +26,13 @@ local function add_names(names)
   return redis.call('ZADD', names_key, unpack(scored_members))
 end
 
--- The keys of a job expire, but its name in the list cannot. Each new name pays for a check of several
--- others, so the list stays in proportion to the jobs that exist, even if nobody reads it.
+-- A job's keys expire, but its list entry can't. Checking several existing names for each new one keeps the list
+-- proportional to the number of live jobs, even if nobody reads it.
 local function pick_names_to_check(new_name)
   -- Member 0 is the placeholder.
   local count = redis.call('ZCARD', names_key) - 1
   if count <= NAMES_TO_CHECK then return {} end
-  -- The hash of the name stands in for a random number. Each block of names is equally likely.
+  -- The name's hash serves as a random number. Each block of names is equally likely.
   local random = tonumber(string.sub(redis.sha1hex(new_name), 1, 6), 16)
   local first = 1 + NAMES_TO_CHECK * (random % math.ceil(count / NAMES_TO_CHECK))
   local names = {}

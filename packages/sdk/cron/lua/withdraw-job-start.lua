@@ -1,11 +1,11 @@
--- Cancels the attempt that a delivery may have begun with acquire-and-begin-job.lua, although its function
--- never ran. The call has no reply, so it does not know the fencing token that finish.lua needs.
+-- Cancels an attempt that acquire-and-begin-job.lua may have started, but whose function never ran. The caller got no
+-- reply, so it doesn't know the fencing token that finish.lua needs.
 --
--- KEYS  those of finish.lua
--- ARGV  1 the id of the call  2 keepForMs  3 lockAtMostForMs
+-- KEYS  same as finish.lua
+-- ARGV  1 call ID  2 keepForMs  3 lockAtMostForMs
 -- reply 1
 --
--- One step, since another attempt could start between two.
+-- Must be atomic, or another attempt could start midway.
 local Calls = require('jobs.calls')
 local Finish = require('jobs.finish')
 local Job = require('jobs.job')
@@ -20,7 +20,7 @@ if Task.is_running_for(task, call_id) then
   local attempt = { fence = task.fence, round = task.round }
   Finish.withdraw(attempt, task, Job.read(unpack(KEYS, 2)), ttl_ms)
 elseif not Calls.is_over(task, call_id) then
-  -- Its request may still be on the way.
+  -- The start request may still be in flight.
   Calls.give_up(task, call_id, ttl_ms)
 end
 return 1

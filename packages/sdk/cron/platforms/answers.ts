@@ -14,28 +14,28 @@ const REASONS = {
 
 const NO_STORE = { "cache-control": "no-store" };
 
-/** Used if it is unknown when to return. */
+/** Fallback retry delay. */
 const UNKNOWN_MS = 30_000;
 
 /**
- * Converts an outcome to a response, for schedulers that call a URL and deliver again after an error, such as QStash or
- * Cloud Scheduler. Where a function is called instead, use `requireDone`.
+ * Converts an outcome to a response for schedulers that call a URL and retry on errors, such as QStash or Cloud
+ * Scheduler. If the platform calls a function instead, use `requireDone`.
  *
- * If the function returned a `Response`, that is the answer. Otherwise the answer is JSON with the job, the occurrence,
- * the outcome and the function's `result`, so check the caller first. Its status is:
+ * If your function returned a `Response`, it's used as is. Otherwise, the response is JSON containing the job,
+ * occurrence, outcome, and your function's `result`, so verify the caller first. The status is:
  *
- * - 200: the occurrence has succeeded, so nothing is left to do.
- * - 503: this delivery was skipped, but its occurrence has not succeeded: it is running elsewhere and may still fail, or
- * another one runs. `Retry-After` is when this one can start for certain, since schedulers deliver only a few times.
- * It depends on `lockAtMostForMs`.
- * - 409: this delivery fits no time of its schedule, and was skipped because the latest one has succeeded.
- * - 500: `failed` or `gave-up`. The body does not contain the error, which may quote secrets.
+ * - 200: The occurrence succeeded.
+ * - 503: This delivery was skipped, but its occurrence hasn't succeeded. Either it's running elsewhere and may still
+ *   fail, or another occurrence is running. Because schedulers retry only a few times, `Retry-After` is when it's
+ *   certain to be able to start, based on `lockAtMostForMs`.
+ * - 409: This delivery doesn't match a scheduled time, and was skipped because the latest scheduled run succeeded.
+ * - 500: `failed` or `gave-up`. The body omits the error, which may contain secrets.
  */
 export function answerFor(outcome: Outcome<unknown>): Response {
   return answerWithAdvice(outcome, REASONS.succeeded);
 }
 
-/** `answerFor`, with the text that explains a 409. How to run a job by hand depends on what has started it. */
+/** `answerFor` with a custom 409 message, because the way to run a job manually depends on the platform. */
 export function answerWithAdvice(outcome: Outcome<unknown>, advice: string): Response {
   if (outcome.outcome === "ran" && isResponse(outcome.result)) return outcome.result;
   if ("error" in outcome && outcome.error instanceof FailedResponse) return outcome.error.response;
@@ -55,7 +55,9 @@ export function answerJson(status: number, body: object, headers: Record<string,
   return Response.json(body, { status, headers: { ...NO_STORE, ...headers } });
 }
 
-/** Frameworks answer a rejection with an empty 500. Other errors, such as a redirect, are meant for the framework. */
+/**
+ * Frameworks turn a rejection into an empty 500. Non-Holdfast errors, such as redirects, are meant for the framework.
+ */
 export function answerOwnError(job: string, error: unknown): Response {
   if (!(error instanceof HoldfastError)) throw error;
   console.error(`holdfast: ${job} failed:`, error);
@@ -63,7 +65,7 @@ export function answerOwnError(job: string, error: unknown): Response {
   return answerJson(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
 }
 
-/** The work is done, so a result that JSON cannot express must not turn the answer into an error. */
+/** The work is done, so an unserializable result must not cause an error response. */
 function asJson(result: unknown): object {
   try {
     return JSON.parse(
@@ -75,12 +77,13 @@ function asJson(result: unknown): object {
 }
 
 /**
- * Returns the outcome if the occurrence has succeeded, and throws otherwise. For platforms that call a function: they
- * take a return for success and never deliver that run again. AWS Lambda and `Deno.cron` repeat a function that threw.
+ * Returns the outcome if the occurrence succeeded, and throws otherwise. Use it on platforms that call a function,
+ * which treat a normal return as success and never redeliver the run. AWS Lambda and `Deno.cron` retry a function that
+ * throws.
  *
- * @throws HoldfastError `timeout` if the run was skipped without a success.
- * @throws HoldfastError `refused` if it was skipped and fits no time of its schedule.
- * @throws The error of the last attempt if the run failed or was given up.
+ * @throws HoldfastError `timeout` if the run was skipped and hasn't succeeded.
+ * @throws HoldfastError `refused` if the run was skipped and doesn't match a scheduled time.
+ * @throws The last attempt's error if the run failed or ran out of attempts.
  * @example
  * ```ts
  * Deno.cron("report", schedule, async () => {
@@ -101,7 +104,7 @@ export function requireDone<O extends Outcome<unknown>>(outcome: O): O {
   throw new HoldfastError("refused", `${which} failed: ${String(error ?? "no attempt is left")}`);
 }
 
-/** Whether the work of this delivery is done, so that the scheduler need not deliver it again. */
+/** Whether the work is done, so the scheduler doesn't need to retry. */
 function isDone(outcome: Outcome<unknown>): boolean {
   if (outcome.outcome === "skipped") return outcome.why === "succeeded" && outcome.lateMs === undefined;
   return outcome.outcome === "ran" || outcome.outcome === "waited";

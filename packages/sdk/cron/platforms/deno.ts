@@ -1,8 +1,9 @@
 import type { CronRunOptions } from "../job/options.ts";
 
 /**
- * Identifies the run of `Deno.cron`. Deno does not pass the time, so pass the same schedule as to `Deno.cron`. Deno
- * Deploy also fires once for each branch and preview, which become jobs of their own: `report@git-branch/fix`.
+ * Identifies a `Deno.cron` run. Deno doesn't provide the scheduled time, so pass the same schedule you gave
+ * `Deno.cron`. Deno Deploy also fires for each branch and preview, and each becomes a separate job, such as
+ * `report@git-branch/fix`.
  *
  * @example
  * ```ts
@@ -28,7 +29,7 @@ function timeline(): string | undefined {
   try {
     return Deno?.env.get("DENO_TIMELINE");
   } catch {
-    // Deno Deploy always allows this. Elsewhere, the program may lack the permission to read its environment.
+    // Deno Deploy always allows this. Elsewhere, the app may lack permission to read environment variables.
     return undefined;
   }
 }

@@ -1,14 +1,17 @@
 import { findMissingValues } from "../../once/missing-value.ts";
 import { answerJson } from "./answers.ts";
 
-// Which job a request is for, if one route serves several.
+// Resolves the job name for routes that serve multiple jobs.
 
 type Found = string | null | undefined;
 
-/** The name of a route's job, or a function that finds it in the route's arguments. */
+/** A route's job name, or a function that derives it from the route's arguments. */
 export type JobName<Args extends unknown[]> = string | ((...args: Args) => Found | Promise<Found>);
 
-/** Returns `undefined` if the request names no job. With a name such as `cron:null`, all those would be one job. */
+/**
+ * Returns `undefined` if the request has no job name. A name like `cron:null` would merge all such requests into one
+ * job.
+ */
 export async function findJobName<Args extends unknown[]>(
   name: JobName<Args>,
   args: Args,
@@ -19,7 +22,7 @@ export async function findJobName<Args extends unknown[]>(
   return isName ? found : undefined;
 }
 
-/** Answers a request that has the secret, but no job. The handler is not called, since no lock would protect its work. */
+/** Rejects an authorized request that has no job name. The handler isn't called, because no lock would protect it. */
 export function refuseNameless(maker: string): Response {
   const detail =
     `${maker} ran nothing, since the function that names the job returned no text, or one made from undefined or ` +

@@ -2,8 +2,8 @@ import { sameDigest, sha256 } from "../../core/digest.ts";
 import { readVariable } from "../../core/platform.ts";
 
 /**
- * Checks whether a request has `Authorization: Bearer` with this secret, as Vercel sends its `CRON_SECRET`. Compares in
- * constant time. Without a secret, every request is refused.
+ * Checks whether a request's `Authorization: Bearer` header matches the secret, which is how Vercel sends
+ * `CRON_SECRET`. Compares in constant time. Always returns false if there's no secret.
  *
  * @param secret - Use at least 16 characters.
  * @example
@@ -15,10 +15,9 @@ export async function carriesSecret(request: Request, secret: string | undefined
   return hasBearerToken(request.headers, secret);
 }
 
-/** `carriesSecret` for the headers of any framework's request. */
 async function hasBearerToken(headers: Headers, secret: string | undefined): Promise<boolean> {
   const received = /^bearer +(.+)$/i.exec(headers.get("authorization") ?? "")?.[1];
-  // If the variable is not set, refuse everybody instead of accepting an empty secret.
+  // If the variable isn't set, reject everyone instead of accepting an empty secret.
   if (!secret || received === undefined) return false;
   // Digests have equal length, and the position of a difference reveals nothing about the secret.
   const [mine, theirs] = await Promise.all([sha256(secret), sha256(received)]);
@@ -26,8 +25,8 @@ async function hasBearerToken(headers: Headers, secret: string | undefined): Pro
 }
 
 /**
- * Returns the forms of `CRON_SECRET` in the first of these places that has it, or none if it is not set. If it was
- * pasted with its quotes, Vercel sends it with them, and a shell that reads the same line sends it without.
+ * Returns the accepted forms of `CRON_SECRET` from the first place that has it, or none if it's unset. If it was pasted
+ * with quotes, Vercel sends the quotes, but a shell reading the same line strips them.
  */
 export function readSecrets(places: readonly object[]): string[] {
   for (const variables of places) {

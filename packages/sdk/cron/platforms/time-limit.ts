@@ -2,10 +2,10 @@ import { abortedBy } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
 
-/** For the function to stop, and for its end to be recorded. A short limit is needed almost whole for the work. */
+/** Time reserved to stop the function and record the result. With a short limit, the work needs nearly all the time. */
 const stopMs = (limitMs: number) => Math.min(5000, limitMs / 60);
 
-/** When the platform ends a delivery. */
+/** The platform's time limit for a delivery. */
 export interface TimeLimit {
   readonly ms: number;
   /** The setting that gives the work more time. */
@@ -16,17 +16,17 @@ export interface TimeLimit {
 export type Stage = "connecting" | "waiting" | "running";
 
 /**
- * How long a delivery waits for another run. After half of the limit, a run that takes as long as the one before it would
- * not end in time. A short limit does not halve the wait, since a delivery that gives up is lost. It ends just
- * before the abort, so that no run begins then.
+ * How long a delivery waits for another run. Past half the limit, a run as long as the previous one wouldn't finish in
+ * time. Short limits aren't halved, because a delivery that gives up is lost. Instead, the wait ends just before the
+ * abort, so no run starts at that point.
  */
 export function waitWithin({ ms }: TimeLimit, usualLimitMs: number): number {
   return Math.floor(Math.min(Math.max(ms, usualLimitMs) / 2, ms - 2 * stopMs(ms)));
 }
 
 /**
- * Returns a signal that aborts with the given one, and shortly before the platform ends a delivery. The lease cannot do
- * that: its time begins after the wait for it, and the platform's begins before.
+ * Returns a signal that aborts when `given` does, or shortly before the platform's time limit. The lease can't enforce
+ * that limit, because its timer starts after the wait for the lock, while the platform's starts before.
  */
 export function abortBeforeLimit(
   clock: Clock,

@@ -6,12 +6,12 @@ interface Globals {
 }
 
 /**
- * Returns the time until Vercel ends the current request, if it says so. `getDeadline()` of `@vercel/functions` reads
+ * Returns the time until Vercel terminates the current request, if known. `getDeadline()` in `@vercel/functions` reads
  * the same field.
  */
 export function findTimeLimit(): TimeLimit | undefined {
   const context = (globalThis as unknown as Globals)[Symbol.for("@vercel/request-context")]?.get?.();
   const remainingMs = new Date(context?.deadline ?? Number.NaN).getTime() - Date.now();
-  // This code still runs, so a deadline in the past is not enforced.
+  // This code is still running, so a past deadline isn't being enforced.
   return remainingMs > 0 ? { ms: Math.min(remainingMs, MAX_TIMER_MS), setting: "maxDuration" } : undefined;
 }

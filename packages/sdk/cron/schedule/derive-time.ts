@@ -3,21 +3,21 @@ import { HOUR_MS, MINUTE_MS } from "../../runs/check.ts";
 import type { Schedule } from "./schedule.ts";
 import { createTimes, type Times } from "./times.ts";
 
-// Which time of its schedule a delivery stands for.
+// Maps a delivery to its scheduled time.
 
-/** Longer delays are not a scheduler's: the run was started by hand, repeated, or fired in another zone. */
+/** A longer delay means the run was started manually, retried, or fired in another time zone. */
 export const MAX_USUAL_DELAY_MS = HOUR_MS;
 
-/** The default of `skewMs` for schedules of an hour or more. */
+/** The default `skewMs` for intervals of an hour or more. */
 export const MAX_DEFAULT_SKEW_MS = MINUTE_MS;
 const MIN_DEFAULT_SKEW_MS = 5000;
 
 /**
- * Returns the scheduled time that a delivery at `nowMs` belongs to: the latest one, or the next one if this machine's
- * clock may be slow. For that, the next time must be at most `skewMs` away, and at most a quarter of the interval.
- * Otherwise, with short intervals, a late delivery would count for the next time.
+ * Returns the scheduled time for a delivery at `nowMs`: the latest one, or the next one if this machine's clock may be
+ * slow. The next time must be within both `skewMs` and a quarter of the interval. Otherwise, with short intervals, a
+ * late delivery would be attributed to the next run.
  *
- * @param skewMs - Default: a second for each minute of the interval, from 5 to 60.
+ * @param skewMs - Default: one second per minute of the interval, from 5 to 60 seconds.
  * @throws HoldfastError `invalid-argument` if the schedule has no time in the past.
  */
 export function deriveTime(times: Times, nowMs: number, skewMs?: number): number {
@@ -33,7 +33,7 @@ export function deriveTime(times: Times, nowMs: number, skewMs?: number): number
   return latest;
 }
 
-/** The interval after the time counts too: the first time of `* 9 * * *` must not take the firing of a minute before. */
+/** The following interval matters too: the first run of `* 9 * * *` must not claim a delivery from a minute earlier. */
 function defaultSkewMs(times: Times, time: number, intervalBeforeMs: number): number {
   const intervalAfterMs = (times.after(time) ?? Number.POSITIVE_INFINITY) - time;
   const skewMs = Math.min(intervalBeforeMs, intervalAfterMs) / 60;
@@ -41,8 +41,8 @@ function defaultSkewMs(times: Times, time: number, intervalBeforeMs: number): nu
 }
 
 /**
- * Returns the time of the schedule that a named time stands for, or `undefined` if it has none. Schedulers may add the
- * seconds that they took to fire.
+ * Returns the scheduled time matching `namedMs`, or `undefined` if none does. Schedulers may add the seconds they took
+ * to fire.
  */
 export function matchTime(schedule: Schedule, namedMs: number): number | undefined {
   const latest = schedule.atOrBefore(namedMs);
@@ -51,8 +51,8 @@ export function matchTime(schedule: Schedule, namedMs: number): number | undefin
 }
 
 /**
- * Returns the moment for which a delivery at `nowMs` was fired, in whatever zone. Zones differ by whole minutes, so
- * only the seconds of the schedule say something about it.
+ * Returns the instant that a delivery at `nowMs` was fired for, in any time zone. Zones differ by whole minutes, so
+ * only the schedule's seconds field matters.
  */
 export function deriveFiring({ text }: Schedule, nowMs: number, skewMs = MIN_DEFAULT_SKEW_MS): number {
   const fields = text.split(" ");

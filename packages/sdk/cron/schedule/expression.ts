@@ -3,27 +3,26 @@ import { checkOneOf } from "../../runs/check.ts";
 import { type Field, translateCron, translateQuartz, WEEKDAY } from "./fields.ts";
 import { tidy } from "./tidy.ts";
 
-// Which dialect a cron expression has, and what its fields mean there.
+// Detects a cron expression's dialect and interprets its fields.
 
 /**
- * How to read a cron expression.
+ * How to interpret a cron expression.
  *
- * - `cron`: cron(8), Vercel, QStash, GitHub Actions, Kubernetes, croner, node-cron: weekdays from 0 = Sunday, seconds
- * first if there are six fields
- * - `cloudflare`, `deno`: weekdays from **1 = Sunday**, in UTC
- * - `aws`: EventBridge: weekdays from 1 = Sunday, six fields of which the last is the year
- * - `quartz`: weekdays from 1 = Sunday, seconds first
+ * - `cron`: cron(8), Vercel, QStash, GitHub Actions, Kubernetes, croner, and node-cron. Sunday is 0. With six fields,
+ *   seconds come first.
+ * - `cloudflare`, `deno`: **Sunday is 1**, and times are in UTC.
+ * - `aws`: EventBridge. Sunday is 1. There are six fields, ending with the year.
+ * - `quartz`: Sunday is 1, and seconds come first.
  */
 export type ScheduleDialect = "cron" | "cloudflare" | "deno" | "aws" | "quartz";
 
 export interface Dialect {
-  /** The fields of an expression in order, for each possible number of fields. */
+  /** The field order for each supported field count. */
   readonly forms: readonly (readonly Field[])[];
-  /** The number of fields, for error texts. */
+  /** The field count, for error messages. */
   readonly count: string;
-  /** True for the rules of Quartz: weekdays from 1 = Sunday, `?`, and ranges that wrap around, such as FRI-MON. */
+  /** Whether Quartz rules apply: Sunday is 1, and `?` and wraparound ranges such as FRI-MON are allowed. */
   readonly quartz: boolean;
-  /** True if the platform supports UTC only. */
   readonly utcOnly: boolean;
 }
 
@@ -52,7 +51,7 @@ export const DIALECT: Readonly<Record<ScheduleDialect, Dialect>> = {
   },
 };
 
-/** Converts the fields to an expression for croner, with seconds first and the year last, if there are any. */
+/** Converts the fields to a croner expression, with seconds first and the year last, if present. */
 export function toCroner(dialect: Dialect, names: readonly Field[], fields: readonly string[]): string {
   const written = fields.map((field, i) =>
     dialect.quartz
@@ -79,7 +78,7 @@ const MAX_LENGTH = 256;
 /**
  * Splits an expression into its fields.
  *
- * @param dialect - `undefined`: AWS if only AWS has such expressions, otherwise cron(8).
+ * @param dialect - If `undefined`, it's detected from the expression, falling back to cron(8).
  * @throws HoldfastError `invalid-argument` for an invalid or ambiguous expression.
  */
 export function readExpression(schedule: unknown, dialect: ScheduleDialect | undefined): Expression {
@@ -108,9 +107,9 @@ function nameFields({ forms, count }: Dialect, fields: readonly string[]): reado
 }
 
 /**
- * Determines the dialect if it is certain. An expression with `?` is not cron(8). With six fields, the position of `?`
- * separates AWS (minutes first) from Quartz (seconds first), since only the two day fields can have it. With seven
- * fields, it is Quartz, which is stored without `?` and with names of weekdays.
+ * Detects the dialect when it's unambiguous. cron(8) has no `?`. With six fields, the position of `?` distinguishes AWS
+ * (minutes first) from Quartz (seconds first), because only the two day fields allow it. Seven fields mean Quartz,
+ * whose stored form has weekday names and no `?`.
  */
 function detectDialect(fields: readonly string[]): ScheduleDialect {
   const places = fields.flatMap((field, i) => (field === "?" ? [i] : []));
@@ -121,12 +120,12 @@ function detectDialect(fields: readonly string[]): ScheduleDialect {
   return "cron";
 }
 
-/** Whether the field has weekdays as numbers, which mean different days to different services. */
+/** Whether the field has numeric weekdays, which services interpret differently. */
 export function hasNumberedDays(days: string): boolean {
   return /\d/.test(days.replace(/[#/]\d+/g, ""));
 }
 
-/** The error for weekdays as numbers if the dialect is unknown. It names both meanings. */
+/** The error for numeric weekdays in an unknown dialect. It shows both interpretations. */
 export function ambiguousDays(days: string): Error {
   const fromOne = translateQuartz(WEEKDAY, days);
   const fromZero = translateQuartz(
@@ -139,9 +138,7 @@ export function ambiguousDays(days: string): Error {
   );
 }
 
-/**
- * Returns the dialect of the runtime's own scheduler, if it has one. The code may also be called by other schedulers.
- */
+/** Returns the dialect of the runtime's built-in scheduler, if any. Other schedulers may also call this code. */
 export function runtimeDialect(): ScheduleDialect | undefined {
   const { navigator, Deno } = globalThis as {
     readonly navigator?: { readonly userAgent?: string };

@@ -1,4 +1,4 @@
-// The fields of all dialects, rewritten so that croner reads them as their scheduler does.
+// Rewrites each dialect's fields so that croner interprets them like the original scheduler.
 
 /** The fields of a cron expression. */
 export type Field = "second" | "minute" | "hour" | "day of month" | "month" | "day of week" | "year";
@@ -18,9 +18,8 @@ const MONTHS = ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "
 const PART = /^(\*|[A-Z0-9]+)(?:-([A-Z0-9]+))?(?:\/(\d+))?$/;
 
 /**
- * Translates a field of Quartz, Cloudflare, Deno or AWS for cron(8). Weekdays become names, since these services count
- * them from 1. Ranges that wrap around, such as FRI-MON, become lists. An invalid field is returned unchanged, and the
- * parser refuses it.
+ * Translates a Quartz, Cloudflare, Deno, or AWS field to cron(8). Weekdays become names, because these services number
+ * them from 1. Wraparound ranges, such as FRI-MON, become lists. Invalid fields are left for the parser to reject.
  */
 export function translateQuartz(field: Field, text: string): string {
   if (text === "?") return "*";
@@ -42,7 +41,7 @@ function translatePart(field: Field, part: string): string {
   if (from === "*") return part;
   const first = readValue(field, from);
   const last = to === undefined ? (every === undefined ? first : max) : readValue(field, to);
-  // The parser would accept weekday 0, so an invalid one is made unreadable.
+  // The parser would accept weekday 0, so make invalid weekdays unparsable.
   if (!(first >= min && first <= max && last >= min && last <= max))
     return field === WEEKDAY ? `unknown_${part}` : part;
   const step = Number(every ?? 1);
@@ -53,7 +52,7 @@ function translatePart(field: Field, part: string): string {
   return listRange(first, last, step, [min, max]).map(write).join(",") || part;
 }
 
-/** Returns the values of a range. If it ends before it begins, it wraps around. */
+/** Lists a range's values, wrapping around if `last` is before `first`. */
 function listRange(
   first: number,
   last: number,
@@ -77,9 +76,9 @@ const FULL_NAME =
   /\b(?:(?:sun|mon|tues|wednes|thurs|fri|satur)day|january|february|march|april|june|july|august|september|october|november|december)\b/gi;
 
 /**
- * Rewrites what some schedulers of the dialect `cron` accept and croner does not: names in full and ranges that wrap
- * around (node-cron), `5/15` for "from 5, every 15" (Kubernetes, Spring), and a step that is longer than its field, which
- * matches once (cron(8)).
+ * Rewrites syntax that some `cron` dialect schedulers accept but croner doesn't: full names and wraparound ranges
+ * (node-cron), `5/15` for "from 5, every 15" (Kubernetes, Spring), and steps larger than the field's range, which match
+ * once (cron(8)).
  */
 export function translateCron(field: Field, text: string): string {
   // `+MON`: both the day and the weekday must match.
@@ -107,7 +106,7 @@ function listIfWrapping(field: Field, part: string): string | undefined {
   // 7 is Sunday too, so `7-2` is `0-2`.
   const isFromSunday = field === WEEKDAY && first === 7 && last < first;
   if (!(isFromSunday || (min <= last && last < first && first <= max))) return undefined;
-  // Weekdays as names, since stored expressions are read without a dialect.
+  // Write weekdays as names, because stored expressions are parsed without a dialect.
   const write = (value: number) => (field === WEEKDAY ? DAYS[value] : value);
   return listRange(first, last, Number(step), [min, max]).map(write).join(",") || undefined;
 }

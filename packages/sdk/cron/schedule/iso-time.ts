@@ -3,8 +3,8 @@ import { tidy } from "./tidy.ts";
 
 const DATE = /^\d{4}-\d\d-\d\d$/;
 /**
- * ISO 8601 in the variants that programs write: with or without separators, with `T` or a blank, any precision, any
- * notation of the zone, optionally followed by the zone's name.
+ * Common ISO 8601 variants: with or without separators, with `T` or a space, and with any precision and offset
+ * notation, optionally followed by a zone name.
  */
 const TIME =
   /^(\d{4})(-?)(\d\d)\2(\d\d)([T ]) ?(\d\d)(?::?(\d\d)(?::?(\d\d)(?:[.,](\d+))?)?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?(?: UTC)?(?:\[[^\]]*\])*$/i;
@@ -12,23 +12,22 @@ const TIME =
 const NAMED =
   /^[a-z]{3},? (\d{1,2} [a-z]{3}|[a-z]{3} \d{1,2}) (\d{4} \d\d:\d\d(:\d\d)? (GMT|UTC|Z|GMT[+-]\d{4}|[+-]\d{4})( \(.*\))?|\d\d:\d\d:\d\d (GMT|UTC) \d{4})$/i;
 /**
- * A text of only a date, a time and perhaps a zone is meant as a time, such as the output of `date`. A text with more
- * behind it, such as `2026-11-21T02:00:00Z/eu`, is an id.
+ * A string with only a date, a time, and an optional zone, such as `date` output, is meant as a time. One with an extra
+ * suffix, such as `2026-11-21T02:00:00Z/eu`, is an ID.
  */
 const TIMELIKE =
   /^([a-z]{2,9},? )?(\d{4}-[w\d]\d{0,2}(-\d{1,2})?|\d{1,2} [a-z]{3,9} \d{4}|[a-z]{3,9} \d{1,2}(,? \d{4})?),?[t ] ?\d{1,2}:\d\d(:\d\d([.,]\d+)?)?( ?[ap]\.?m\.?)?( ?([a-z]{1,5}|[+-]\d{1,2}(:?\d\d)?( [a-z]{1,5})?))?( \d{4})?[;,.]?$/i;
-/** The format of people and spreadsheets. It is ambiguous: 1/2/2026 is in January or in February. */
+/** Handwritten and spreadsheet dates, which are ambiguous: 1/2/2026 could be January or February. */
 const LOCAL = /^\d{1,4}[./]\d{1,2}[./]\d{1,4},? \d{1,2}:\d\d/;
 
 /**
- * Parses a time, in milliseconds since the epoch. Returns `undefined` if the text is not a time, but an id.
+ * Parses a time into milliseconds since the epoch. Returns `undefined` if the string is an ID instead.
  *
- * @throws HoldfastError `invalid-argument` for a date that does not exist, a time without a zone, and an ambiguous
- * time.
+ * @throws HoldfastError `invalid-argument` if the date doesn't exist, or the time is ambiguous or has no zone.
  */
 export function parseTime(given: string): number | undefined {
   const text = tidy(given);
-  // A date without a time is an id, but it still has to exist.
+  // A date without a time is an ID, but it must still exist.
   if (DATE.test(text) && !isDay(text)) throw noSuchTime(text);
   if (NAMED.test(text)) return checked(Date.parse(text), text);
   const parts = TIME.exec(text);
@@ -39,7 +38,7 @@ export function parseTime(given: string): number | undefined {
     return undefined;
   }
   const [, year, dash, month, day, between, hour, minute = "00", second = "00", fraction = "", zone] = parts;
-  // "20261121 02" is an id.
+  // "20261121 02" is an ID.
   if (!dash && between === " ") return undefined;
   if (zone === undefined)
     throw invalid(`occurrence ${text} has no time zone: add Z for UTC, or an offset such as +01:00.`);
@@ -62,7 +61,7 @@ function noSuchTime(text: string): Error {
   );
 }
 
-/** Whether this day exists. For some that do not, `Date` continues in the next month. */
+/** Whether the date exists. `Date` rolls some invalid dates into the next month. */
 function isDay(date: string): boolean {
   return new Date(date).toJSON()?.startsWith(date) ?? false;
 }

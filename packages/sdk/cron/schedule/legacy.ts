@@ -1,18 +1,18 @@
 import type { JobTask } from "./occurrence.ts";
 
-// Only for the names under which earlier builds stored a run. A success under such a name still counts.
+// Computes the names that earlier builds stored runs under. A success under one of those names still counts.
 //
-// - For b1fa972, `nightly ` and `nightly` were two jobs, and `+0100` and `+01:00` were two occurrences.
-// - Builds up to 9f9c896a kept the seconds that a scheduler had added to a time.
+// - b1fa972 treated `nightly ` and `nightly` as different jobs, and `+0100` and `+01:00` as different occurrences.
+// - Builds up to 9f9c896a kept the seconds that a scheduler added to a time.
 
-/** The only notation that b1fa972 recognized as a time. It treated all others as ids. */
+/** The only format that b1fa972 recognized as a time. It treated all others as IDs. */
 const LEGACY_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
 
 /**
- * Returns the names that those builds gave to `task`, if they differ.
+ * Returns the names those builds used for `task`, if they differ.
  *
  * @param job - The job as the caller passed it.
- * @param given - The occurrence as the caller passed it. One that was derived from a schedule has not changed.
+ * @param given - The occurrence as the caller passed it. Occurrences derived from a schedule haven't changed.
  */
 export function legacyTask(
   task: JobTask,

@@ -15,9 +15,9 @@ export interface JobTask {
 }
 
 /**
- * Reads the occurrence that the caller passes. All notations of a time are the same occurrence.
+ * Parses a caller-supplied occurrence. The same time in any format is the same occurrence.
  *
- * @throws HoldfastError `invalid-argument` if it is invalid, or a time in the future.
+ * @throws HoldfastError `invalid-argument` if it's invalid or in the future.
  */
 export function namedOccurrence(given: Date | string, latestMs: number): Occurrence {
   const scheduledAt = readTime(given);
@@ -30,7 +30,7 @@ export function namedOccurrence(given: Date | string, latestMs: number): Occurre
   return { id, scheduledAt };
 }
 
-/** Returns `undefined` for an id. */
+/** Returns `undefined` for an ID. */
 function readTime(given: unknown): number | undefined {
   if (given instanceof Date) {
     const ms = given.getTime();
@@ -41,7 +41,7 @@ function readTime(given: unknown): number | undefined {
   return parseTime(given);
 }
 
-/** Returns the id in one form: without surrounding blanks, and in Unicode's normal form NFC. */
+/** Trims the ID and normalizes it to Unicode NFC. */
 function checkId(given: string): string {
   const id = given.normalize("NFC").trim();
   if (!/^[^\p{Cc}\p{Cs}]+$/u.test(id)) throw noOccurrence();
@@ -58,12 +58,15 @@ export function occurrenceAt(scheduledAt: number): Occurrence {
   return { id: new Date(scheduledAt).toISOString(), scheduledAt };
 }
 
-/** The occurrence of a plain timer's tick. Each process ticks at its own time, so only `lockAtLeastForMs` finds duplicates. */
+/**
+ * The occurrence for a plain timer tick. Processes tick at different times, so only `lockAtLeastForMs` catches
+ * duplicates.
+ */
 export function occurrenceOfTick(wallMs: number): Occurrence {
   return { id: `tick ${new Date(wallMs).toISOString()}`, scheduledAt: undefined };
 }
 
-/** The occurrence of a start by hand. It is named after its minute, so that a repeated request does not run twice. */
+/** The occurrence for a manual run. It's named after the minute, so a retried request doesn't run twice. */
 export function occurrenceByHand(wallMs: number): string {
   return `by hand ${new Date(wallMs).toISOString().slice(0, "2026-11-21T02:00".length)}Z`;
 }

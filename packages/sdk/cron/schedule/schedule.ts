@@ -14,37 +14,37 @@ import { createTimes, type Times } from "./times.ts";
 
 /** When a job is due: a cron expression in a time zone. */
 export interface Schedule extends Times {
-  /** The expression in the form that is stored, which can be read without a dialect. */
+  /** The stored form of the expression, which can be parsed without a dialect. */
   readonly text: string;
   readonly timeZone: string;
-  /** Whether the expression says its zone: by a prefix, or by the dialect of a scheduler that knows only UTC. */
+  /** Whether the expression determines its zone, through a prefix or a UTC-only dialect. */
   readonly hasOwnZone: boolean;
 }
 
 export interface ScheduleOptions {
-  /** Default: the prefix of the expression (`CRON_TZ=`), else UTC. */
+  /** Default: the expression's `CRON_TZ=` prefix, or UTC. */
   readonly timeZone?: string | undefined;
   readonly dialect?: ScheduleDialect | undefined;
   /**
-   * How the caller identifies the run. `undefined`: by the expression. With a time, the call comes from the runtime's
-   * own scheduler; with an id, from another service.
+   * How the caller identifies the run, or `undefined` if it uses the expression. A time implies the runtime's built-in
+   * scheduler, and an ID implies another service.
    */
   readonly knownBy?: "time" | "id" | undefined;
 }
 
-/** One delivery reads its schedule several times, and croner takes long for it. A schedule has no state, so it is shared. */
+/** Cached because each delivery parses its schedule several times and croner is slow. Schedules are stateless. */
 const parsed = /* @__PURE__ */ new Map<string, Schedule>();
-/** The lock service reads the schedules of all jobs. */
+/** The lock service parses every job's schedule. */
 const MAX_PARSED = 100;
 
 /**
  * Parses a cron expression in its dialect, or a nickname such as `@daily`.
  *
- * Clock changes follow cron(8). Fixed times run once; if clocks skip them, they run right after the gap. With a `*` for
- * the hour, the minute or the second, runs follow the wall clock, so they repeat in a repeated hour. EventBridge omits
- * skipped times and repeats nothing.
+ * Clock changes follow cron(8). Fixed times run once, and times that the clocks skip run right after the gap. With `*`
+ * in the hour, minute, or second field, runs follow the wall clock, so they repeat in a repeated hour. EventBridge
+ * omits skipped times and never repeats a run.
  *
- * @throws HoldfastError `invalid-argument`, naming the field that is invalid or ambiguous.
+ * @throws HoldfastError `invalid-argument`, naming the invalid or ambiguous field.
  */
 export function parseSchedule(schedule: string, options: ScheduleOptions = {}): Schedule {
   const expression = read(schedule, options);
@@ -65,7 +65,7 @@ function createSchedule(expression: Expression, timeZone: string): Schedule {
   return { text, timeZone, hasOwnZone, ...times };
 }
 
-/** Parses a schedule in its stored form. Returns `undefined` if that fails, since a later version may have written it. */
+/** Parses a stored schedule. Returns `undefined` on failure, because a newer version may have written it. */
 export function parseStored(stored: {
   readonly schedule: string | null;
   readonly timeZone: string | null;
@@ -119,7 +119,7 @@ function parse(expression: Expression, timeZone: string): { text: string; times:
 }
 
 /**
- * Returns the expression as it is stored, readable without a dialect. `cron(…)` marks those of AWS, which have a year
+ * Returns the stored form, which can be parsed without a dialect. `cron(…)` marks AWS expressions, which have a year
  * and their own rules for clock changes.
  */
 function storedText(dialect: ScheduleDialect, fields: readonly string[], text: string): string {
@@ -141,7 +141,7 @@ function describeMistake(
   return "its fields contradict each other";
 }
 
-/** Returns the times after `from` and up to `to`, at most `max`. */
+/** Returns up to `max` scheduled times after `from`, through `to`. */
 export function timesBetween(schedule: Schedule, from: number, to: number, max: number): number[] {
   const times: number[] = [];
   for (let at = schedule.after(from); at !== undefined && at <= to; at = schedule.after(at)) {

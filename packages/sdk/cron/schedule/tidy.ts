@@ -1,8 +1,8 @@
 const QUOTES = /^["'\u2018\u2019\u201C\u201D]+|["'\u2018\u2019\u201C\u201D]+$/g;
 
 /**
- * Undoes what editors, shells and spreadsheets do to a text. Removes quotes, byte-order marks and line ends, and
- * restores dashes, full-width letters and non-breaking spaces to plain characters.
+ * Undoes changes made by editors, shells, and spreadsheets. Strips quotes, byte-order marks, and line endings, and
+ * converts dashes, full-width letters, and non-breaking spaces to plain characters.
  */
 export function tidy(text: string): string {
   return text

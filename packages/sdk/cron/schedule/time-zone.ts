@@ -23,7 +23,7 @@ const SUGGESTIONS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Checks a time zone and returns its name.
+ * Validates a time zone and returns its name.
  *
  * @throws HoldfastError `invalid-argument` for unknown zones and for abbreviations, which are ambiguous.
  */

@@ -1,4 +1,4 @@
--- Decides whether a delivery starts an attempt. Its replies are listed in ../begin.lua.
+-- Decides whether a delivery starts an attempt. See ../begin.lua for the replies.
 -- `call`: { args, task, job }, from `Begin.read`.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
@@ -22,28 +22,28 @@ function Begin.decode_args(...)
     lock_at_most_ms = tonumber(words[5]),
     lock_at_least_ms = tonumber(words[6]),
     keep_ms = tonumber(words[7]),
-    -- nil for "-": the occurrence is not a time.
+    -- nil for "-", which means the occurrence isn't a time.
     scheduled_at = tonumber(words[8]),
     schedule = words[9],
     time_zone = words[10],
     details = words[11],
     fingerprint = words[12],
     call_id = words[13],
-    -- Without a lease: the client knows that the lock's holder is running this very task.
+    -- For calls without a lease: the client knows that the lock holder is running this same task.
     held_for_task = words[14] == '1',
     -- Whether the call gives up, instead of waiting, if this task is running.
     final_if_running = words[15] == '1',
-    -- The same if another occurrence is running, or has started too recently.
+    -- Likewise if another occurrence is running or started too recently.
     final_if_busy = words[16] == '1',
     occurrence = words[17],
-    -- How long the job is listed after this run, at least.
+    -- Minimum time the job stays listed after this run.
     job_keep_ms = tonumber(words[18]),
-    -- 0 if the call has no such setting.
+    -- 0 if unset.
     missed_after_ms = tonumber(words[19]),
   }
 end
 
--- Returns the call, or nil and the reply that refuses the task. `...`: the three keys of the job.
+-- Returns the call, or nil and a rejection reply. `...`: the job's three keys.
 function Begin.read(args, task_key, ...)
   local task = Task.read(task_key)
   if not task then return nil, { 'newer', Clock.now() } end
@@ -51,8 +51,8 @@ function Begin.read(args, task_key, ...)
   return { args = args, task = task, job = Job.read(...) }
 end
 
--- Whether the task's latest attempt may still be running. A later fencing token of the same lock proves that
--- its lease has ended. Without that proof, it counts until its deadline.
+-- A higher fencing token for the same lock proves that the latest attempt's lease has ended. Without that proof, the
+-- attempt is assumed to be running until its deadline.
 local function may_still_run(call)
   local args, task, job = call.args, call.task, call.job
   if task.state ~= 'running' then return false end
@@ -95,8 +95,8 @@ function Begin.answer(call)
   if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
   if not call.job then return { 'newer', Clock.now() } end
   if task.state == 'running' and Task.is_same_attempt(args, task) then
-    -- A repeated request. Its first execution may have been stopped before it updated the job, and the client
-    -- has not seen whether it must add the job to the list.
+    -- This is a retry. The original request may have been interrupted before updating the job, and the client never
+    -- learned whether it must add the job to the list.
     return Start.report(call, task, { must_be_listed = true })
   end
   if may_still_run(call) then return Refuse.as_running(call, task.deadline) end

@@ -1,5 +1,5 @@
--- Records the end of a job's attempt, or withdraws one that never ran. Its replies are listed in
--- ../finish.lua. A `job` is nil if its record has a later format. The task's record can still be written.
+-- Records the end of a job attempt, or withdraws one that never ran. See ../finish.lua for the replies. `job` is nil if
+-- its record has a newer format, but the task record can still be written.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
@@ -16,7 +16,7 @@ function Finish.decode_args(...)
     -- "succeeded", "failed", "abandoned" or "withdrawn".
     state = words[3],
     result = words[4],
-    -- 0 with "failed" is a refusal: nothing was done.
+    -- 0 with "failed" means the work was rejected and nothing was done.
     result_stored = tonumber(words[5]),
     error = words[6],
     keep_ms = tonumber(words[7]),
@@ -30,10 +30,10 @@ local function withdraw_from_job(attempt, task, job)
   if Task.is_same_attempt(attempt, task) then
     Runs.drop(job, { Runs.id(attempt) })
     if job.fence == attempt.fence then Job.forget_start(job) end
-    -- If an earlier attempt has run, lockAtLeastForMs still counts.
+    -- If an earlier attempt ran, lockAtLeastForMs still applies.
     if task.attempts == 1 and job.fence == attempt.fence then Job.end_reservation(job) end
   elseif task.state == 'running' then
-    -- The start of this attempt has not been recorded. It would have marked the earlier one as abandoned.
+    -- This attempt's start was never recorded, so the previous attempt wasn't marked abandoned.
     Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = Clock.now() })
   end
 end
@@ -44,7 +44,7 @@ function Finish.withdraw(attempt, task, job, ttl_ms)
   Task.record_withdrawal(task, attempt, ttl_ms)
 end
 
--- A refusal does not count. Any other attempt does, even if its start has not arrived.
+-- A rejection doesn't count as an attempt. Anything else does, even if its start request never arrived.
 local function counted_attempts(args, task)
   local is_refusal = args.state == 'failed' and args.result_stored == 0
   if not is_refusal then return math.max(task.attempts, 1) end
@@ -76,7 +76,7 @@ local function record_in_job(args, task, job, ended_at)
   Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = ended_at, details = args.details })
 end
 
--- `...`: the three keys of the job.
+-- `...`: the job's three keys.
 function Finish.run(args, task_key, ...)
   local now = Clock.now()
   local task = Task.read(task_key)
@@ -94,7 +94,7 @@ function Finish.run(args, task_key, ...)
   if verdict == 'new' then
     record_in_task(args, task)
   else
-    -- A repeated request. Its first execution may have been stopped before the writes below.
+    -- This is a retry. The original request may have been interrupted before the writes below.
     ended_at = task.ended_at
   end
   record_in_job(args, task, job, ended_at)

@@ -1,5 +1,5 @@
--- The record of a job: what its occurrences share. A key of `once` has no job. Its scripts pass nil, and the
--- functions that record something for a job then do nothing.
+-- The job record holds state shared by all of a job's occurrences. `once` keys have no job, so their scripts pass nil,
+-- which makes the recording functions no-ops.
 local Clock = require('locks.clock')
 local Hash = require('runs.hash')
 local Ttl = require('runs.ttl')
@@ -7,17 +7,17 @@ local Ttl = require('runs.ttl')
 local Job = {}
 
 local JOB_FIELDS = {
-  -- The schedule, down to `scheduled_until`. A run without a schedule does not change these fields.
+  -- Schedule fields, through `scheduled_until`. Unscheduled runs don't change them.
   Hash.text('schedule', 'cron'),
   Hash.text('time_zone', 'zone'),
   Hash.number('scheduled_since', 'since'),
-  -- 0 if the job has no such setting.
+  -- 0 if unset.
   Hash.number('missed_after_ms', 'missed_after', 0),
-  -- After this time the job counts as having no schedule. Every scheduled run postpones it.
+  -- After this time, the job is treated as unscheduled. Every scheduled run extends it.
   Hash.number('scheduled_until', 'kept_until'),
   -- The latest scheduled time that was started.
   Hash.number('latest_time', 'latest'),
-  -- lockAtLeastForMs: until `reserved_until`, only the occurrence `reserved_for` may start.
+  -- lockAtLeastForMs: until `reserved_until`, only the `reserved_for` occurrence may start.
   Hash.number('reserved_until', 'held', 0),
   Hash.text('reserved_for', 'holder'),
   -- lockAtLeastForMs for calls that would queue: until `arrival_until`, `arrival_of` is the only new
@@ -28,23 +28,23 @@ local JOB_FIELDS = {
   Hash.number('fence', 'fence', 0),
   -- When that run started. Missing if it was withdrawn.
   Hash.number('started_at', 'started'),
-  -- The id of the latest run that started. Skipped deliveries do not push it out of the history.
+  -- ID of the most recently started run. Skipped deliveries never evict it from the history.
   Hash.text('latest_run', 'run'),
-  -- How many runs have started, which says when to trim the history (start.lua). Legacy builds do not count.
+  -- Number of runs started, used to decide when to trim the history (start.lua). Legacy builds don't increment it.
   Hash.number('run_count', 'runs', 0),
   Hash.number('succeeded_at', 'success'),
-  -- The latest `counts_for` of a task that has succeeded. The latest success may be that of an earlier time.
+  -- The highest `counts_for` of any successful task. The most recent success may be for an earlier time.
   Hash.number('succeeded_until', 'met'),
-  -- When a run last failed. A crashed run has no known end, so it counts with its start.
+  -- When a run last failed. A crashed run has no known end, so its start time is used.
   Hash.number('failed_at', 'failure'),
   Hash.text('error', 'fault'),
-  -- Until when the job need not be added to the job list again (update-list.lua).
+  -- The job doesn't need to be re-added to the job list until this time (update-list.lua).
   Hash.number('listed_until', 'listed', 0),
-  -- This record does not expire before then, so a write need not ask for its TTL.
+  -- The record won't expire before this time, so writes can skip the TTL check.
   Hash.number('lives_until', 'lives', 0),
 }
 
--- Returns the job, or nil if there is no key or a later version wrote it. runs.lua describes the other keys.
+-- Returns nil if there's no key or a newer version wrote the record. See runs.lua for the other keys.
 function Job.read(key, order_key, runs_key)
   if not key then return nil end
   local job = Hash.read(key, JOB_FIELDS)
@@ -56,7 +56,7 @@ function Job.read(key, order_key, runs_key)
   return job
 end
 
--- The record is then kept for at least `ttl_ms`.
+-- Keeps the record for at least `ttl_ms`.
 function Job.write(job, changes, ttl_ms)
   if job.lives_until < Clock.now() + ttl_ms then
     job.lives_until = Clock.now() + Ttl.ensure(job.key, Ttl.HASH, ttl_ms)
@@ -73,9 +73,9 @@ function Job.forget_start(job)
   Hash.delete(job.key, JOB_FIELDS, { started_at = true })
 end
 
--- Adds the start of a run under the job's lock to `changes`. A new lease proves that the run before it is
--- over. If no run has ended since that one started, it has crashed, and only this records it for good: the
--- history may drop it before anybody looks.
+-- Adds the start of a run under the job's lock to `changes`. A new lease proves that the previous run is over. If no
+-- run has ended since that run started, it crashed. This is the only durable record of the crash, because the history
+-- may drop the run before anyone looks.
 function Job.add_start(job, changes, attempt)
   if attempt.fence < job.fence then return end
   changes.fence = attempt.fence
@@ -88,8 +88,8 @@ function Job.add_start(job, changes, attempt)
   end
 end
 
--- Call it before `Runs.record_end`. A later script takes the ended run in the history as proof that the
--- job has been updated, too (refuse.lua).
+-- Call this before `Runs.record_end`. Later scripts treat a finished run in the history as proof that the job was
+-- updated too (refuse.lua).
 function Job.record_success(job, task, at, ttl_ms)
   if not job then return end
   local changes = {}
@@ -99,7 +99,7 @@ function Job.record_success(job, task, at, ttl_ms)
   if next(changes) then Job.write(job, changes, ttl_ms) end
 end
 
--- The job keeps the error, so that it is known after the history has dropped the run.
+-- The error is stored on the job so that it outlives the run's history entry.
 function Job.record_failure(job, at, error_text, ttl_ms)
   if job and at > (job.failed_at or 0) then Job.write(job, { failed_at = at, error = error_text }, ttl_ms) end
 end

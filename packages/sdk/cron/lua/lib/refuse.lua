@@ -1,4 +1,4 @@
--- The replies of begin.lua to a call that cannot start. A call that ends with one is added to the history.
+-- Builds begin.lua's replies for calls that can't start. If the reply is final, the call is added to the history.
 -- `call`: { args, task, job }, from `Begin.read`.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
@@ -18,12 +18,12 @@ local function record_skip(call, reason)
     details = call.args.details,
   }
   Runs.add(call.job, call.args.call_id, run, call.args.keep_ms)
-  -- Each skip trims at once. Otherwise many of them would push the latest run out of what readers ask for.
+  -- Trim after every skip. Otherwise, many skips would push the latest run outside the range that readers fetch.
   Runs.trim(call.job)
 end
 
--- Returns when a refused call can start: at `free_at`, after the other occurrences that were refused.
--- Schedulers deliver again only a few times, so runs that were refused together must not return together.
+-- Returns when a rejected call can start: `free_at`, plus time for the other rejected occurrences. Schedulers retry
+-- only a few times, so runs rejected together must not retry together.
 local function next_turn(call, free_at)
   local others = math.max(Runs.count_refused_occurrences(call.job) - 1, 0)
   return free_at + others * call.args.lock_at_most_ms
@@ -31,7 +31,7 @@ end
 
 function Refuse.as_succeeded(call)
   local task, job = call.task, call.job
-  -- The script that recorded the success may have been stopped before it updated the job.
+  -- The script that recorded the success may have been interrupted before updating the job.
   if Runs.find_outdated(job, Runs.id(task), 'succeeded') then
     Job.record_success(job, task, task.ended_at, call.args.keep_ms)
     Runs.record_end(job, Runs.id(task), { state = 'succeeded', ended_at = task.ended_at })
@@ -57,15 +57,15 @@ local function skip_as_too_soon(call, free_at)
   return { 'soon', Clock.now(), next_turn(call, free_at) }
 end
 
--- Another occurrence started less than lockAtLeastForMs ago. A call that queues waits until that is over.
+-- Another occurrence started less than lockAtLeastForMs ago. Queuing calls wait out that period.
 function Refuse.as_too_soon(call)
   local free_at = call.job.reserved_until
   if not call.args.final_if_busy then return { 'soon', Clock.now(), free_at } end
   return skip_as_too_soon(call, free_at)
 end
 
--- Another occurrence arrived less than lockAtLeastForMs ago. This one is a duplicate of that tick of the
--- schedule, so it is skipped even if the call could wait.
+-- Another occurrence arrived less than lockAtLeastForMs ago. This one duplicates that schedule tick, so it's skipped
+-- even if the call could wait.
 function Refuse.as_same_tick(call)
   return skip_as_too_soon(call, call.job.arrival_until)
 end

@@ -1,8 +1,8 @@
--- The history of a job. The sorted set `order_key` has the ids of its runs by start time, and the hash
--- `runs_key` has a line for each: "state attempt fence started_at ended_at scheduled_at details".
+-- A job's history. The sorted set `order_key` holds run IDs by start time, and the hash `runs_key` holds one line per
+-- run: "state attempt fence started_at ended_at scheduled_at details".
 --
--- The state of a skipped delivery is "skipped:<reason>". `ended_at` is 0 while the run lasts, `scheduled_at`
--- is "-" if the occurrence is not a time, and `details` is a JSON object that starts with the occurrence.
+-- A skipped delivery's state is "skipped:<reason>". `ended_at` is 0 while running, `scheduled_at` is "-" if the
+-- occurrence isn't a time, and `details` is a JSON object that starts with the occurrence.
 local Form = require('locks.form')
 local Ttl = require('runs.ttl')
 
@@ -27,7 +27,7 @@ local function encode_run(run)
   return table.concat(fields, ' ')
 end
 
--- Returns nil for a missing line, and for one of a later format.
+-- Returns nil if the line is missing or has a newer format.
 local function decode_run(line)
   local state, attempt, fence, started_at, ended_at, scheduled_at, details =
     string.match(line or '', '^(%S+) (%d+) (%d+) (%d+) (%d+) (%S+) (.*)$')
@@ -43,19 +43,19 @@ local function decode_run(line)
   }
 end
 
--- Details are changed as text, because some servers' cjson drops nulls and empty objects of the metadata.
+-- Edits the JSON as a string, because cjson on some servers drops nulls and empty objects from the metadata.
 local function details_with_error(details, error_text)
   local without_closing_brace = string.sub(details, 1, -2)
   return without_closing_brace .. ',"error":' .. cjson.encode(error_text) .. '}'
 end
 
--- Returns the JSON text of the occurrence, which ends at the first quote that is not escaped.
+-- Returns the JSON-encoded occurrence, which ends at the first unescaped quote.
 local function occurrence_in(details)
   return string.match(details, '^{"occurrence":"(.-[^\\])"')
 end
 
--- The id of an attempt's run. A task has the token and round of its latest attempt, so it can be passed too.
--- A skipped delivery has no attempt, and is listed under the id of its call.
+-- Returns an attempt's run ID. Also accepts a task, which has its latest attempt's token and round. Skipped deliveries
+-- have no attempt, so they're listed by call ID.
 function Runs.id(attempt)
   return Form.digits(attempt.fence) .. '.' .. Form.digits(attempt.round)
 end
@@ -68,15 +68,15 @@ end
 -- Never drops `job.latest_run`, since it shows the state of the job.
 local function drop_oldest_runs(job, count)
   local dropped = {}
-  -- The range includes its end, so this reads count + 1 ids, in case `latest_run` is among them.
+  -- The range is inclusive, so this reads count + 1 IDs in case one is `latest_run`.
   for _, id in ipairs(redis.call('ZRANGE', job.order_key, 0, count)) do
     if id ~= job.latest_run and #dropped < count then table.insert(dropped, id) end
   end
   Runs.drop(job, dropped)
 end
 
--- Adds a run unless it is there. The order is written first, because a run that is missing from the order
--- would never be dropped. Each key's TTL is checked, since either may have been evicted without the others.
+-- Adds a run unless it already exists. The order is written first, because a run missing from it would never be
+-- dropped. Both TTLs are checked, because either key may have been evicted independently.
 function Runs.add(job, id, run, ttl_ms)
   Ttl.ensure(job.order_key, Ttl.SET, ttl_ms)
   Ttl.ensure(job.runs_key, Ttl.HASH, ttl_ms)
@@ -84,13 +84,13 @@ function Runs.add(job, id, run, ttl_ms)
   redis.call('HSETNX', job.runs_key, id, encode_run(run))
 end
 
--- Drops the oldest runs. Until then, the history may have more than MAX_RUNS, which no reader asks for.
+-- Drops the oldest runs. Between trims, the history may exceed MAX_RUNS, but readers never fetch more than that.
 function Runs.trim(job)
   local excess = math.min(redis.call('ZCARD', job.order_key) - MAX_RUNS, MAX_RUNS_DROPPED)
   if excess > 0 then drop_oldest_runs(job, excess) end
 end
 
--- Returns the run if the history has it, but not yet with this state.
+-- Returns the run if it's in the history with a different state.
 function Runs.find_outdated(job, id, state)
   if not job then return nil end
   local run = decode_run(redis.call('HGET', job.runs_key, id))
@@ -98,8 +98,8 @@ function Runs.find_outdated(job, id, state)
   return nil
 end
 
--- Records how a run ended, unless that has been done. `ending` has `state` and `ended_at`, and may have new
--- `details`, or an `error` to add to the old ones.
+-- Records how a run ended, unless that's already recorded. `ending` has `state`, `ended_at`, and optionally either new
+-- `details` or an `error` to add to the existing details.
 function Runs.record_end(job, id, ending)
   local run = Runs.find_outdated(job, id, ending.state)
   if not run then return end
@@ -113,14 +113,14 @@ function Runs.record_end(job, id, ending)
   redis.call('HSET', job.runs_key, id, encode_run(run))
 end
 
--- Returns the ids of the latest runs and their lines, oldest first.
+-- Returns the latest runs' IDs and lines, oldest first.
 function Runs.read_latest(job, count)
   local ids = redis.call('ZRANGE', job.order_key, -count, -1)
   if #ids == 0 then return {}, {} end
   return ids, redis.call('HMGET', job.runs_key, unpack(ids))
 end
 
--- Counts the occurrences that were skipped in favour of another one since the latest run started.
+-- Counts the occurrences skipped in favor of another since the latest run started.
 function Runs.count_refused_occurrences(job)
   local ids, lines = Runs.read_latest(job, MAX_RUNS)
   local counted = {}

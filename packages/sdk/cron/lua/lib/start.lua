@@ -1,4 +1,4 @@
--- The writes of begin.lua that lead to a new attempt. `call`: { args, task, job }, from `Begin.read`.
+-- The writes that begin.lua makes to start an attempt. `call`: { args, task, job }, from `Begin.read`.
 local Calls = require('jobs.calls')
 local Clock = require('locks.clock')
 local Form = require('locks.form')
@@ -9,21 +9,20 @@ local Ttl = require('runs.ttl')
 
 local Start = {}
 
--- How long the client need not add the job to the job list again: LISTED_FOR_MS in job-list.ts.
+-- How long the client can skip re-adding the job to the job list. Matches LISTED_FOR_MS in job-list.ts.
 local LISTED_FOR_MS = 1800000
 
--- The record of a job with a schedule outlives its history, so that a run after a long pause finds the times
--- that were missed. 400 days.
+-- 400 days. A scheduled job's record outlives its history so that a run after a long pause can detect missed runs.
 local SCHEDULED_JOB_TTL_MS = 34560000000
 
--- Trimming the history takes four commands, so only one of so many runs does it.
+-- Trimming the history takes four commands, so only every Nth run does it.
 local RUNS_PER_TRIM = 15
 
--- Schedulers start a run at most this early. An hour.
+-- Schedulers start a run at most an hour early.
 local MAX_EARLY_MS = 3600000
 
--- The scheduled time as the job's record takes it, or nil for an id. These times only increase, so one from a
--- machine with a wrong date would hide every missed run until then.
+-- Returns the scheduled time to store on the job, or nil for an ID. Stored times only increase, so without the cap, a
+-- machine with the wrong date would hide every missed run until that date.
 local function credible_time(args)
   return args.scheduled_at and math.min(args.scheduled_at, Clock.now() + MAX_EARLY_MS)
 end
@@ -36,9 +35,8 @@ local function history_ttl_ms(args)
   return math.max(task_ttl_ms(args), args.job_keep_ms)
 end
 
--- Returns whether the call may queue. A scheduler can deliver one tick under several occurrence names, and
--- these would run one after the other. So of the new occurrences that arrive within lockAtLeastForMs, only
--- the first may queue.
+-- Returns whether the call may queue. A scheduler can deliver one tick under multiple occurrence names, which would
+-- then run back to back. To prevent that, only the first new occurrence within lockAtLeastForMs may queue.
 function Start.claim_arrival(call)
   local args, job = call.args, call.job
   if args.lock_at_least_ms == 0 then return true end
@@ -50,7 +48,7 @@ function Start.claim_arrival(call)
   return true
 end
 
--- Records the end of the task's latest attempt, in case a crash or a stopped script has prevented that.
+-- Records the end of the task's latest attempt, in case a crash or an interrupted script left it unrecorded.
 function Start.close_previous_attempt(call)
   local task, job = call.task, call.job
   if task.state == 'running' then
@@ -70,12 +68,12 @@ end
 local function find_previous_time(args, job)
   if not job.latest_time or not args.scheduled_at then return '' end
   if job.latest_time >= args.scheduled_at then return '' end
-  -- The client reports the times in between as missed. They were not due if the job had another schedule.
+  -- The client reports the times in between as missed, but they weren't due if the schedule was different.
   if has_new_schedule(args, job) then return '' end
   return Form.digits(job.latest_time)
 end
 
--- Keeps other occurrences from starting for lockAtLeastForMs.
+-- Prevents other occurrences from starting for lockAtLeastForMs.
 local function reserve_job(args, job)
   local reserved_until = Clock.now() + args.lock_at_least_ms
   if args.lock_at_least_ms > 0 and reserved_until > job.reserved_until then
@@ -92,11 +90,11 @@ function Start.write_attempt(call)
   attempt.error = ''
   attempt.counts_for = credible_time(args) or attempt.started_at
   attempt.longest_keep_ms = math.max(task.longest_keep_ms, args.keep_ms)
-  -- A start by hand names no trigger. Keep the stored one, or another would take this run for its own.
+  -- A manual run has no trigger. Keep the stored one, or another trigger would mistake this run for its own.
   if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
   if args.is_with_grant then Calls.add_start(task, attempt, args.call_id) end
-  -- Block other occurrences first. If the script is stopped in between, this one starts a little later. In
-  -- the other order, another occurrence could start too early.
+  -- Block other occurrences first. If the script is interrupted midway, this occurrence just starts a little later. In
+  -- the opposite order, another could start too early.
   reserve_job(args, job)
   Task.set_ttl(task, math.max(task_ttl_ms(args), task.longest_keep_ms))
   Task.write(task, attempt)
@@ -111,13 +109,13 @@ local function update_job(args, job, attempt, must_be_listed)
   if args.schedule ~= '' then
     changes.schedule = args.schedule
     changes.time_zone = args.time_zone
-    -- A start by hand does not know how late the scheduler is, so it leaves that setting.
+    -- A manual run doesn't know the scheduler's delay, so it leaves this setting unchanged.
     if args.missed_after_ms > 0 then changes.missed_after_ms = args.missed_after_ms end
-    -- The schedule counts for as long as the history lasts. Without it, a stopped job would look healthy.
+    -- The schedule applies as long as the history lasts. Without it, a stopped job would look healthy.
     changes.scheduled_until = now + ttl_ms + Ttl.SPARE_MS
     ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
   end
-  -- The first run may start before its time.
+  -- The first run may start early.
   if has_new_schedule(args, job) then changes.scheduled_since = math.max(now, time or 0) end
   if args.lock == 'job' then Job.add_start(job, changes, attempt) end
   if must_be_listed then changes.listed_until = now + LISTED_FOR_MS end
@@ -125,8 +123,8 @@ local function update_job(args, job, attempt, must_be_listed)
   Job.write(job, changes, ttl_ms)
 end
 
--- Updates the job and its history after an attempt has started, and returns the reply. `must_be_listed`:
--- whether the client is asked to add the job to the job list.
+-- Updates the job and its history after an attempt starts, and returns the reply. `must_be_listed` tells the client to
+-- add the job to the job list.
 function Start.report(call, attempt, options)
   local args, job = call.args, call.job
   local must_be_listed = options.must_be_listed

@@ -2,7 +2,7 @@ import { invalid } from "../../../core/errors.ts";
 import type { ScheduledRun } from "../handler.ts";
 import type { CloudflareTrigger } from "./occurrence.ts";
 
-/** What a Worker's `scheduled` gets as its first argument. */
+/** The first argument of a Worker's `scheduled` handler. */
 export interface Controller extends CloudflareTrigger {
   noRetry(): void;
 }
@@ -20,12 +20,12 @@ export function checkArguments(trigger: CloudflareTrigger | undefined, ctx: obje
     );
 }
 
-/** Returns one object that is both the run and the controller. */
+/** Merges the run and the controller into one object. */
 export function asController(
   run: ScheduledRun,
   controller: CloudflareTrigger & Partial<Controller>,
 ): ScheduledRun & Controller {
-  // The members of a native controller are on its prototype, so a spread alone would lose them.
+  // A native controller's members are on its prototype, so spreading alone would lose them.
   const { cron, scheduledTime } = controller;
   return { ...controller, cron, scheduledTime, noRetry: () => controller.noRetry?.(), ...run };
 }

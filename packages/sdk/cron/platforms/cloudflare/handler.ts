@@ -16,8 +16,8 @@ const CLOUDFLARE = {
 } as const;
 
 /**
- * The run is also the controller, so that an existing `scheduled` handler fits as it is. `Given` is the type that such
- * a handler declares for it: many still say `ScheduledEvent`.
+ * The run doubles as the controller, so existing `scheduled` handlers work unchanged. `Given` is the type the handler
+ * declares for that argument, often still `ScheduledEvent`.
  */
 type Work<Env, Context, Given> = (run: ScheduledRun & Controller & Given, env: Env, ctx: Context) => unknown;
 
@@ -25,29 +25,29 @@ type Scheduled<Env, Context> = (controller: CloudflareTrigger, env: Env, ctx: Co
 
 interface Options<Env, Context> extends Omit<CronHandlerOptions, "store"> {
   /**
-   * The database, or a function that returns it for a trigger. The function gets the arguments of `scheduled`. Default:
-   * `restStore()`, which finds the usual variables in the Worker's `env`.
+   * The store, or a function that takes the `scheduled` arguments and returns one. Default: `restStore()`, which reads
+   * the standard environment variables from the Worker's `env`.
    */
   readonly store?: Store | ((controller: CloudflareTrigger, env: Env, ctx: Context) => Store);
 }
 
-/** One of several jobs of a Worker. Its options take precedence over those for all jobs. */
+/** One job in a Worker with multiple jobs. Its options override the shared options. */
 export interface CloudflareJob<Env = unknown, Context = CloudflareContext, Given = unknown>
   extends Options<Env, Context> {
-  /** The job's Cron Trigger, as it is written in the Worker's configuration. Several jobs may have the same. */
+  /** The job's Cron Trigger, as written in the Worker's configuration. Multiple jobs can share a trigger. */
   readonly schedule: string;
-  /** The work. It gets the same arguments as the function of a single job. */
+  /** The function to run. It receives the same arguments as in the single-job form. */
   readonly run: Work<Env, Context, Given>;
 }
 
 /**
- * Creates the `scheduled` handler of a Worker whose Cron Triggers are different jobs. Each job has its own lock and its
- * own history, so a quick one never waits for a slow one. Jobs with the same trigger run at the same time. The handler
- * rejects if one of them has not succeeded, and if no job has the trigger that fired. Does no I/O.
+ * Creates a `scheduled` handler for a Worker whose Cron Triggers run different jobs. Each job has its own lock and
+ * history, so a fast job never waits for a slow one. Jobs that share a trigger run concurrently. The handler rejects if
+ * any of them doesn't succeed, or if no job matches the trigger. Does no I/O until it's invoked.
  *
- * @param jobs - The jobs by their names.
+ * @param jobs - The jobs, keyed by name.
  * @param options - Options for all jobs.
- * @throws HoldfastError `invalid-argument` for an invalid name, schedule, function or option.
+ * @throws HoldfastError `invalid-argument` for an invalid name, schedule, function, or option.
  * @example
  * ```ts
  * export default {
@@ -67,20 +67,20 @@ export function cloudflareCron<
   options?: Options<Env, Context>,
 ): Scheduled<Env, Context>;
 /**
- * Creates the `scheduled` handler of a Worker, which runs the function once for each time of each Cron Trigger. It finds
- * the database in the Worker's `env`, and rejects unless the occurrence has succeeded. Does no I/O.
+ * Creates a Worker `scheduled` handler that runs your function once per scheduled time of each Cron Trigger. It finds
+ * the database in the Worker's `env` and rejects unless the occurrence succeeded. Does no I/O until it's invoked.
  *
- * The function may be the `scheduled` handler that you have: its first argument is both the run and the controller.
- * What it passes to `ctx.waitUntil` is part of the run. The run has failed if any of that work rejects, or if the
- * function returns a `Response` that is a refusal, such as a 429, or has any 5xx status.
+ * You can pass an existing `scheduled` handler, because the first argument is both the run and the controller. Work
+ * passed to `ctx.waitUntil` is part of the run. The run fails if any of that work rejects, or if the function returns a
+ * `Response` with a 5xx status or a rejection such as 429.
  *
- * `run.signal` aborts 5 seconds before Cloudflare ends the trigger after 15 minutes. The default `ttlMs` is one and a
- * half times the time until the trigger fires again, and at most 5 minutes. A short run takes 2 or 3 subrequests, and
- * a run of 15 minutes about 13, or 34 if its trigger fires every minute. Waiting for another run takes about 10 more.
+ * `run.signal` aborts 5 seconds before Cloudflare's 15-minute limit. `ttlMs` defaults to 1.5 times the interval until
+ * the trigger next fires, up to 5 minutes. A short run uses 2 or 3 subrequests. A 15-minute run uses about 13, or 34 if
+ * its trigger fires every minute. Waiting for another run adds about 10.
  *
- * @param options - The {@link CronHandlerOptions}. Here `store` may also be a function, which gets the arguments of
- * `scheduled`: `(controller, env) => durableObjectStore(env.HOLDFAST)`.
- * @throws HoldfastError `invalid-argument` for an invalid name, function or option.
+ * @param options - See {@link CronHandlerOptions}. `store` can also be a function that takes the `scheduled` arguments:
+ * `(controller, env) => durableObjectStore(env.HOLDFAST)`.
+ * @throws HoldfastError `invalid-argument` for an invalid name, function, or option.
  * @example
  * ```ts
  * export default {
@@ -120,7 +120,7 @@ function handleJob(job: string, fn: AnyWork, options: AnyOptions = {}): AnySched
     const run = {
       ...fromCloudflare(trigger),
       lockAtMostForMs: TRIGGER_LIMIT_MS,
-      // `maxRequests` brings a rule of its own.
+      // `maxRequests` has its own rule for the TTL.
       ...(options.maxRequests === undefined && { ttlMs: chooseTtlMs(trigger, options.lockAtMostForMs) }),
     };
     const database = isPerTrigger ? { store: store(trigger, env, ctx) } : { env: env as object };

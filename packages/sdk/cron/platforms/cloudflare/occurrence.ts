@@ -1,17 +1,17 @@
 import { MINUTE_MS } from "../../../runs/check.ts";
 import type { CronRunOptions } from "../../job/options.ts";
 
-/** The argument of `scheduled` for a Cron Trigger. */
+/** The Cron Trigger passed to `scheduled`. */
 export interface CloudflareTrigger {
-  /** The time for which the trigger fired, in milliseconds since 1970. */
+  /** The scheduled time, in milliseconds since the Unix epoch. */
   readonly scheduledTime: number;
-  /** The trigger's expression, as it is written in the Worker's configuration. */
+  /** The trigger's expression, as written in the Worker's configuration. */
   readonly cron: string;
 }
 
 /**
- * Identifies the run of a Cloudflare Cron Trigger. The occurrence is the minute of `scheduledTime`, which may lie some
- * seconds into it.
+ * Identifies a Cloudflare Cron Trigger run. The occurrence is `scheduledTime` rounded down to the minute, because it
+ * can be some seconds past.
  *
  * @example
  * ```ts
@@ -28,6 +28,6 @@ export function fromCloudflare({ scheduledTime, cron }: CloudflareTrigger): Pick
   readonly occurrence: Date;
 } {
   const occurrence = new Date(Math.floor(scheduledTime / MINUTE_MS) * MINUTE_MS);
-  // A trigger that was started manually with wrangler may have no expression.
+  // A trigger fired manually with Wrangler may have no expression.
   return { occurrence, ...(cron && { schedule: cron, firedBy: cron, dialect: "cloudflare" }) };
 }

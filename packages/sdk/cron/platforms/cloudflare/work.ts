@@ -1,13 +1,13 @@
 /** The part of a Worker's `ctx` that a job needs. */
 export interface CloudflareContext {
-  /** Keeps the Worker alive until the work has settled. */
+  /** Keeps the Worker alive until the promise settles. */
   waitUntil(work: Promise<unknown>): void;
 }
 
 /**
- * Calls a `scheduled` handler, and settles when all of its work has: what it returns, and what it passes to
- * `ctx.waitUntil`, also from within such work. Rejects with the first error, but not earlier, since the lock would be
- * released while the rest of the work goes on.
+ * Calls a `scheduled` handler and waits for its result and everything passed to `ctx.waitUntil`, including nested
+ * calls. Rejects with the first error only after all work settles, so the lock isn't released while work is still
+ * running.
  */
 export async function finishAllWork<Context extends CloudflareContext>(
   ctx: Context,
@@ -31,12 +31,12 @@ export async function finishAllWork<Context extends CloudflareContext>(
   return result;
 }
 
-/** A proxy, since several jobs may share one `ctx`, and its native methods accept only the original as `this`. */
+/** Uses a proxy because multiple jobs may share one `ctx`, and its native methods require the original as `this`. */
 function replaceWaitUntil<Context extends CloudflareContext>(
   ctx: Context,
   waitUntil: CloudflareContext["waitUntil"],
 ): Context {
-  // Instrumentation replaces `waitUntil` by a function that calls the former one. That must not reach the original.
+  // Instrumentation overwrites `waitUntil` with a wrapper. That write must not reach the original `ctx`.
   const own = { waitUntil };
   return new Proxy(ctx, {
     defineProperty: (target, key, descriptor) =>

@@ -3,8 +3,8 @@ import { fitTrigger } from "../trigger.ts";
 import { fromEventBridge, type ScheduledEvent } from "./occurrence.ts";
 
 /**
- * Finds the run that an invocation stands for. The occurrence is the one that `fromEventBridge` returns, so both
- * recognize each other's runs. The rule is the trigger, so two rules that fire at the same time both run.
+ * Identifies an invocation's run. The occurrence matches the one from `fromEventBridge`, so the two APIs recognize each
+ * other's runs. The rule is the trigger, so two rules that fire at the same time both run.
  */
 export async function describeInvocation(
   job: string,

@@ -1,8 +1,7 @@
 import { invalid } from "../../../core/errors.ts";
 
 /**
- * An event of an EventBridge rule, or the input of an EventBridge Scheduler schedule (see
- * docs/guides/cron/aws-eventbridge.md).
+ * An EventBridge rule's event, or an EventBridge Scheduler schedule's input (see docs/guides/cron/aws-eventbridge.md).
  */
 export interface ScheduledEvent {
   readonly time: string;
@@ -13,10 +12,11 @@ const RULE = /^arn:[^:]+:events:[^:]*:[^:]*:rule\/(.+)$/;
 const SCHEDULE = /^arn:[^:]+:scheduler:[^:]*:[^:]*:schedule\/([^/]+\/[^/]+)$/;
 
 /**
- * Identifies the run of an AWS EventBridge event. The job is the rule, or group and name of the schedule
- * (`default/report`), in all regions and accounts. The occurrence is the event's time.
+ * Identifies the run for an AWS EventBridge event. The job name is the rule name, or the schedule's group and name
+ * (`default/report`), regardless of region or account. The occurrence is the event's time.
  *
- * Prefer {@link withEventBridge}. With this function, all targets of a rule share one job name, so only one of them runs.
+ * Prefer {@link withEventBridge}. With this function, all of a rule's targets share one job name, so only one of them
+ * runs.
  *
  * @throws HoldfastError `invalid-argument` for other events.
  */

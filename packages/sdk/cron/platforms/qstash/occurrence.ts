@@ -1,13 +1,13 @@
 import { invalid } from "../../../core/errors.ts";
 
 /**
- * Identifies the run of a QStash request. The job is the schedule, the occurrence is the message, whose id is the same
- * in all its deliveries. Verify the signature first.
+ * Identifies the run for a QStash request. The job name is the schedule ID. The occurrence is the message ID, which
+ * stays the same across retries. Verify the signature first.
  *
- * Prefer {@link withQStash}. With this function, a manual run has a different job name than the schedule, so the two can
- * overlap.
+ * Prefer {@link withQStash}. With this function, a manual run has a different job name than the schedule, so the two
+ * can overlap.
  *
- * @param job - The job's name for messages that were sent without a schedule.
+ * @param job - The job name for messages sent without a schedule.
  * @throws HoldfastError `invalid-argument` for a request without QStash's headers.
  */
 export function fromQStash(

@@ -18,7 +18,7 @@ export function withRetryDelay(
     return outcome;
   const { retryAfterMs: worstCaseMs = lockAtMostForMs } = outcome;
   const retried = Math.max(Number(headers.get("upstash-retried")) || 0, 0);
-  // Messages that were turned away together must not all come back together.
+  // Messages rejected together must not all retry together.
   const runsAhead = Math.max(Math.round(worstCaseMs / lockAtMostForMs), 1);
   const delayMs = runsAhead * MINUTE_MS * GROWTH ** retried;
   // QStash delays a retry by a day at most.

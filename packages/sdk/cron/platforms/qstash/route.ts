@@ -20,7 +20,7 @@ const LIMIT_MS = 1_800_000;
 /** A free Worker gets 50 subrequests, and waiting must leave most of them to the handler. */
 const MAX_WORKER_WAIT_REQUESTS = 9;
 
-/** The options of `withQStash`. There's no `backoff`, because QStash does the retrying. */
+/** Options for `withQStash`. There's no `backoff`, because QStash handles retries. */
 export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
   /**
    * The exact URL that QStash calls, including its query. Set it if a proxy, a rewrite, or Next.js's `basePath` changes

@@ -2,8 +2,8 @@ import type { ScheduledRun } from "../handler.ts";
 import type { Exchange } from "./exchange.ts";
 
 /**
- * Waits for the response of a handler that has returned. A callback may still be at work, so the run cannot end without
- * it. But the handler may also have forgotten its response, so that is logged once the caller or the time is gone.
+ * Waits for the response to end after the handler returns, because a callback may still be working. The handler may
+ * also have forgotten to respond, so this logs a warning once the client disconnects or time runs out.
  */
 export async function awaitEnd(
   ended: Promise<void>,
@@ -14,7 +14,7 @@ export async function awaitEnd(
     if (signal.aborted) resolve();
     else signal.addEventListener("abort", () => resolve());
   });
-  // If the response has ended too, that comes first.
+  // If the response has also ended, it wins the race.
   const isLate = Promise.race([exchange.closed(), aborted]).then(() => true);
   if (await Promise.race([ended.then(() => false), isLate]))
     console.warn(

@@ -1,10 +1,10 @@
-// Whether a request may start a job. Only `CRON_SECRET` decides that, since anybody can send Vercel's other headers.
+// Only `CRON_SECRET` authorizes a request to start a job, because anyone can send Vercel's other headers.
 
 const FUNCTION_TARGET =
   'A Vercel schedule with the target "function" never sends the secret: give the schedule a "path" instead, or call ' +
   "cron.run with fromVercel inside handleSchedule.";
 
-/** Answers a request without the secret. The cause goes to the log only, since the caller may be anybody. */
+/** Rejects a request without the secret. The reason is only logged, because the caller could be anyone. */
 export function refuseCaller(maker: string, headers: Headers, secrets: readonly string[]): Response {
   if (secrets.length === 0)
     console.error(

@@ -17,9 +17,9 @@ import { refuseCaller } from "./caller.ts";
 import type { Exchange } from "./exchange.ts";
 import { describeFiring } from "./firing.ts";
 
-/** Vercel ends a function after five minutes, unless it sets `maxDuration`. */
+/** Vercel terminates a function after five minutes unless it sets `maxDuration`. */
 const USUAL_LIMIT_MS = 5 * MINUTE_MS;
-/** The lock must not end before the function does, whatever its `maxDuration` is. */
+/** The lock must not expire before the function ends, regardless of `maxDuration`. */
 export const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
 
 const ADVICE =
@@ -28,13 +28,13 @@ const ADVICE =
 
 type Work = (run: ScheduledRun) => unknown;
 
-/** Runs the work for one request unless it is a duplicate, and returns the answer that describes what happened. */
+/** Runs the work for one request unless it's a duplicate, and returns a response describing the outcome. */
 type Deliver<Args> = (exchange: Exchange, args: Args, work: Work) => Promise<Response>;
 
 /**
- * What `vercelCron` and `withVercelCron` share.
+ * Shared by `vercelCron` and `withVercelCron`.
  *
- * @throws HoldfastError `invalid-argument` for an invalid name, function or option.
+ * @throws HoldfastError `invalid-argument` for an invalid name, function, or option.
  */
 export function createDelivery<Args extends unknown[]>(
   maker: string,
@@ -43,9 +43,9 @@ export function createDelivery<Args extends unknown[]>(
   options: CronHandlerOptions,
 ): Deliver<Args> {
   const platform = { maker, limitMs: USUAL_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
-  // Each firing names its job, so for a function any name serves to check the options.
+  // A name function is resolved per request, so a placeholder is enough to validate the options.
   const handle = createHandler(platform, typeof name === "function" ? "any" : name, fn, options);
-  // An `env` may have only some variables. Without Vercel's own, a preview would be taken for production.
+  // `env` may be incomplete. Without Vercel's own variables, a preview would be mistaken for production.
   const read = (variable: string) =>
     readVariable(options.env ?? {}, variable) || readVariable(processVariables(), variable);
 
@@ -69,7 +69,7 @@ export function createDelivery<Args extends unknown[]>(
       knownLimit: findTimeLimit(),
     };
     const outcome = await handle(firing, (attempt) => attemptWork(exchange, () => work(attempt), giveUp));
-    // The answer does not contain the error.
+    // The response doesn't include the error.
     if ("error" in outcome && !(outcome.error instanceof FailedResponse))
       console.error(`holdfast: ${outcome.job} ${outcome.occurrence} failed:`, outcome.error);
     return answerWithAdvice(outcome, ADVICE);
@@ -77,16 +77,16 @@ export function createDelivery<Args extends unknown[]>(
 
   return (exchange, args, work) => {
     const answer = deliver(exchange, args, work);
-    // A handler that writes its response has answered before its success is recorded, and Vercel may then freeze it.
+    // A handler that writes its own response finishes it before the success is recorded, and Vercel may then freeze it.
     if (exchange.status() !== undefined) createBackground(maker, undefined)(answer, { endsWithCall: true });
     return answer;
   };
 }
 
-/** Another attempt would have the same request, so no pause helps. */
+/** A retry would use the same request, so backing off can't help. */
 const CALLER_REFUSED = [401, 403];
 
-/** Throws if the work is not done. `cron.run` cannot see the framework's response, and would retry a refused caller. */
+/** Throws if the work isn't done. `cron.run` can't see the framework's response and would retry a rejected caller. */
 async function attemptWork(
   exchange: Exchange,
   work: () => unknown,
@@ -100,13 +100,13 @@ async function attemptWork(
     if (isResponse(result) && CALLER_REFUSED.includes(result.status)) throw new FailedResponse(result);
     return result;
   } catch (error) {
-    // Another attempt would be refused too, or find the response used.
+    // A retry would also be rejected, or find the response already used.
     if (error instanceof FailedResponse || hasFailed() || exchange.hasAnswered()) giveUp.abort(error);
     throw error;
   }
 }
 
-/** A timeout writes to the framework's response too, so a status that it may have set is no refusal. */
+/** Timeouts also write to the framework's response, so a status that one may have set isn't a rejection. */
 function errorForStatus(head: { status: number }): Error {
   const message = `the handler answered with the status ${head.status}.`;
   return mayBeTimeout(head.status) ? new Error(message) : new UndoneWork(message, head);

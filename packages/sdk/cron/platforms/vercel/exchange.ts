@@ -8,8 +8,7 @@ import {
   writeAnswer,
 } from "./node-exchange.ts";
 
-// Frameworks pass a request to their routes in different ways. They are recognized by their shape, since none is
-// imported here.
+// Each framework passes requests to routes differently. None is imported here, so they're detected by shape.
 
 /** The part of a `Request` that identifies a delivery. */
 export interface WebRequest {
@@ -17,40 +16,40 @@ export interface WebRequest {
   readonly headers: Headers;
 }
 
-/** The first argument of a route that answers by returning a `Response`. */
+/** The first argument of a route that returns a `Response`. */
 type ReturningInput =
-  | WebRequest // the app router of Next.js, and Vercel's own functions
+  | WebRequest // Next.js App Router and plain Vercel functions
   | { readonly request: WebRequest } // SvelteKit, Astro, React Router
   | { readonly req: WebRequest } // h3 2
   | { readonly req: { readonly raw: WebRequest } } // Hono
   | { readonly node: { readonly req: NodeRequest } }; // h3 1
 
-/** The first argument of any route. Those of the pages router of Next.js and of Express are `(req, res)`. */
+/** The first argument of any route. Next.js Pages Router and Express routes take `(req, res)`. */
 export type RouteInput = ReturningInput | NodeRequest;
 
-/** What a route returns for an answer of ours: nothing if it is `(req, res)`, where the answer is written to `res`. */
+/** What a route returns when Holdfast responds. `(req, res)` routes write to `res` and return nothing. */
 export type RouteAnswer<Input> = [Input] extends [ReturningInput]
   ? Response
   : [Input] extends [NodeRequest]
     ? undefined
     : Response;
 
-/** One call of a route, whatever its framework. */
+/** A route invocation in any framework. */
 export interface Exchange {
   readonly request: WebRequest;
-  /** The status that the handler has set on a response that its framework has passed to it. */
+  /** The status the handler set on the framework's response object. */
   status(): number | undefined;
-  /** Whether the handler has begun to send such a response. */
+  /** Whether the handler has started sending that response. */
   hasAnswered(): boolean;
-  /** A `(req, res)` handler may return before its work is done. Called before it, this resolves when it has answered. */
+  /** Resolves when a `(req, res)` handler has responded, which may be after it returns. Call it before the handler. */
   ended(): Promise<void>;
-  /** Resolves when the connection of a `(req, res)` handler has closed. */
+  /** Resolves when a `(req, res)` handler's connection closes. */
   closed(): Promise<void>;
-  /** Answers with this response. Returns what the route must return. */
+  /** Sends the response and returns what the route must return. */
   answer(response: Response): Promise<Response | undefined>;
 }
 
-/** What any of these arguments may have. Nothing is read from it unchecked. */
+/** Properties these arguments might have. Each is checked before use. */
 interface Shapes {
   readonly headers?: unknown;
   readonly request?: unknown;
@@ -59,7 +58,7 @@ interface Shapes {
   readonly node?: { readonly req?: NodeRequest; readonly res?: unknown };
 }
 
-/** @throws HoldfastError `invalid-argument` if the arguments are not those of a route. */
+/** @throws HoldfastError `invalid-argument` if these aren't a route's arguments. */
 export function readExchange(maker: string, [first, second]: readonly unknown[]): Exchange {
   const input = (first ?? {}) as Shapes;
   if (isWebRequest(input)) return returning(input);
@@ -81,7 +80,7 @@ export function readExchange(maker: string, [first, second]: readonly unknown[])
   );
 }
 
-/** A route that answers by returning a `Response`. */
+/** A route that returns a `Response`. */
 function returning(request: WebRequest): Exchange {
   return {
     request,

@@ -5,12 +5,12 @@ import { fitTrigger } from "../trigger.ts";
 import type { WebRequest } from "./exchange.ts";
 import { findLongestDelayMs, fromVercel, readScheduleName } from "./occurrence.ts";
 
-// Which run of which job a request to a route stands for.
+// Maps a request to a job and run.
 
-/** Returns the text of a variable, or "" if it is not set. */
+/** Returns an environment variable, or "" if it isn't set. */
 export type ReadVariable = (name: string) => string;
 
-/** @param schedule - The option of that name. */
+/** @param schedule - The `schedule` option. */
 export async function describeFiring(
   request: WebRequest,
   job: string,
@@ -24,26 +24,28 @@ export async function describeFiring(
   return { run, origin: { trigger: await nameTrigger(request, secrets) } };
 }
 
-/** What a request needs besides if it does not say its scheduled time. */
+/** Extra options for a request without a scheduled time. */
 function withoutTime(
   fired: ReturnType<typeof fromVercel>,
   schedule: string | undefined,
 ): Partial<CronRunOptions> {
   if (fired.occurrence !== undefined) return {};
-  // A backup trigger, or one of the older cron jobs: it counts for the latest time of its expression.
+  // A backup trigger or an older cron job is attributed to its expression's latest scheduled time.
   if (fired.firedBy !== undefined)
     return { timeZone: "UTC", missedAfterMs: findLongestDelayMs(fired.firedBy) };
-  // If this is the job's first run, the next one would otherwise be `missed` for being as late as usual.
+  // Without this, if this is the job's first run, a normal delay would mark the next one `missed`.
   return { occurrence: occurrenceByHand(Date.now()), missedAfterMs: findLongestDelayMs(schedule) };
 }
 
-/** Schedules with the same expression differ in their name; the older cron jobs, in their path and query. */
+/** Schedules that share an expression are distinguished by name, and older cron jobs by path and query. */
 function nameTrigger({ url, headers }: WebRequest, secrets: readonly string[]): Promise<string> {
   const { pathname, search } = new URL(url);
   return fitTrigger(readScheduleName(headers) ?? pathname + withoutSecret(search, secrets));
 }
 
-/** Many routes also take the secret in their query. It says who calls, not what has fired, and must not reach a log. */
+/**
+ * Many routes also accept the secret in the query. It identifies the caller, not the trigger, and must not be logged.
+ */
 function withoutSecret(search: string, secrets: readonly string[]): string {
   const endings = secrets
     .flatMap((secret) => [secret, encodeURIComponent(secret)])
@@ -53,14 +55,14 @@ function withoutSecret(search: string, secrets: readonly string[]): string {
   return query && `?${query}`;
 }
 
-/** A URL escapes some characters of its query by itself, quotes among them. */
+/** `URL` automatically escapes some query characters, including quotes. */
 function asInQuery(text: string): string {
   const url = new URL("https://app.example");
   url.search = text;
   return url.search.slice(1);
 }
 
-/** Previews run schedules too. With production's database and the same name, they would take its runs. */
+/** Previews run schedules too. With the same database and job name, they would claim production's runs. */
 function nameJob(job: string, read: ReadVariable): string {
   const environment = read("VERCEL_TARGET_ENV") || read("VERCEL_ENV") || "production";
   if (environment === "production") return job;

@@ -1,14 +1,14 @@
-// Node's request and response, described here since this code also runs where `node:http` does not exist.
+// Node's request and response types are declared here because this code also runs without `node:http`.
 
 /** The part of an `IncomingMessage` that identifies a delivery. */
 export interface NodeRequest {
   readonly url?: string | undefined;
-  /** Express removes the path of a router from `url`, and keeps the whole one here. */
+  /** Express strips the router's path from `url` and keeps the full URL here. */
   readonly originalUrl?: string | undefined;
   readonly headers: { readonly [name: string]: string | readonly string[] | undefined };
 }
 
-/** The part of a `ServerResponse` that an answer needs. */
+/** The part of a `ServerResponse` needed to respond. */
 export interface NodeResponse {
   statusCode: number;
   readonly headersSent: boolean;
@@ -22,19 +22,19 @@ export interface NodeResponse {
 
 export function toWebRequest({ url = "/", originalUrl = url, headers }: NodeRequest) {
   const copy = new Headers();
-  // `Headers` refuses the pseudo-headers of HTTP/2.
+  // `Headers` rejects HTTP/2 pseudo-headers.
   for (const [name, value] of Object.entries(headers))
     if (value !== undefined && !name.startsWith(":")) copy.set(name, String(value));
   return { url: new URL(originalUrl, "http://localhost").href, headers: copy };
 }
 
 /**
- * Resolves when the handler has ended the response, and rejects if it has destroyed it. A caller that leaves changes
- * nothing, since the work goes on. Must be called before the handler.
+ * Resolves when the handler ends the response, and rejects if it destroys it. Client disconnects are ignored because
+ * the handler keeps running. Must be called before the handler.
  */
 export function nodeEnded(res: NodeResponse): Promise<void> {
   const { end, destroy } = res;
-  // The stand-ins of tests often lack these members. Their handler is done when it returns.
+  // Test mocks often lack these members. In that case, the handler is done when it returns.
   if (res.writableEnded !== false || !res.once || !destroy) return Promise.resolve();
   const piped = new Promise<void>((resolve) => res.once?.("pipe", resolve));
   return new Promise((resolve, reject) => {
@@ -48,17 +48,16 @@ export function nodeEnded(res: NodeResponse): Promise<void> {
       reject(error ?? new Error("the handler has destroyed its response."));
       return destroy.call(res, error);
     };
-    // A stream or a file that is piped into a closed connection never ends the response.
+    // A stream or file piped into a closed connection never ends the response.
     void Promise.all([piped, nodeClosed(res)]).then(() => resolve());
   });
 }
 
-/** Resolves when the connection has closed. */
 export function nodeClosed(res: NodeResponse): Promise<void> {
   return new Promise((resolve) => (res.destroyed ? resolve() : res.once?.("close", resolve)));
 }
 
-/** These describe a body as it was received, and `fetch` has decoded it since. */
+/** These headers describe the body before `fetch` decoded it. */
 const BODY_HEADERS = ["content-encoding", "content-length", "transfer-encoding"];
 
 export async function writeAnswer(response: Response, res: NodeResponse): Promise<undefined> {

@@ -3,7 +3,7 @@ import { HOUR_MS, MINUTE_MS } from "../../../runs/check.ts";
 import type { CronRunOptions } from "../../job/options.ts";
 import { parseStored, timesBetween } from "../../schedule/schedule.ts";
 
-/** The argument of `handleSchedule` in `@vercel/schedules`, and the content of a schedule's queue message. */
+/** The `handleSchedule` argument in `@vercel/schedules`, and the payload of a schedule's queue message. */
 export interface VercelRun {
   readonly name: string;
   readonly namespace?: string;
@@ -20,20 +20,21 @@ type Known = Pick<
 
 /** Vercel Schedules start up to 15 minutes late. */
 const SCHEDULES_DELAY_MS = 16 * MINUTE_MS;
-/** On the free plan, which allows one run a day, the older cron jobs start at any time within their hour. */
+/** On the free plan, which allows one run a day, older cron jobs start at any time within the scheduled hour. */
 const DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
 const AT_MOST_DAILY = /^(\d+) +\d+ /;
 
 /**
- * Identifies the run of a Vercel schedule by its name and scheduled time, which does not include the start delay. The
- * history shows the execution's id. Older cron jobs send only the expression that fired, so also pass `job`. A manual
- * request sends neither, so for such requests also pass `schedule` or `occurrence`. Schedules that fire together need separate
- * jobs, or `vercelCron`.
+ * Identifies a Vercel schedule's run by its name and scheduled time, excluding the start delay. The execution ID
+ * appears in the history. Older cron jobs send only the expression that fired, so also pass `job`. Manual requests send
+ * neither, so also pass `schedule` or `occurrence` for them. Schedules that fire together need separate jobs, or
+ * `vercelCron`.
  *
- * The job's name includes the schedule's namespace, as in `tenant-a/digest`. Keep it, or only one tenant's run is served.
+ * The job name includes the schedule's namespace, as in `tenant-a/digest`. Keep the namespace, or only one tenant's job
+ * will run.
  *
- * @param run - The request, or the argument of `handleSchedule`.
- * @throws HoldfastError `invalid-argument` for a schedule without a name or a time.
+ * @param run - The request, or the `handleSchedule` argument.
+ * @throws HoldfastError `invalid-argument` if the schedule's name or time is missing.
  * @example
  * ```ts
  * export const POST = handleSchedule(async (run) => {
@@ -52,12 +53,12 @@ export function fromVercel(run: { readonly headers: Headers } | VercelRun): Know
   return firedBy ? fromCronJob(firedBy) : {};
 }
 
-/** How late Vercel may start a job with this expression, whichever of its schedulers fires it. */
+/** How late any of Vercel's schedulers may start a job with this expression. */
 export function findLongestDelayMs(expression = ""): number {
   return AT_MOST_DAILY.test(expression) ? DAILY_DELAY_MS : SCHEDULES_DELAY_MS;
 }
 
-/** The name of the schedule that a request names, with its namespace. */
+/** Returns the request's schedule name, including its namespace. */
 export function readScheduleName(headers: Headers): string | undefined {
   const name = headers.get("x-vercel-schedule-name");
   return name ? qualify(name, headers.get("x-vercel-schedule-namespace") || undefined) : undefined;
@@ -85,21 +86,21 @@ function fromSchedule({ name, namespace, executionId, scheduledAt }: VercelRun):
 }
 
 function fromCronJob(firedBy: string): Known {
-  // The older cron jobs always run in UTC.
+  // Older cron jobs always run in UTC.
   const known = { schedule: firedBy, firedBy, timeZone: "UTC" };
   const [, minute] = AT_MOST_DAILY.exec(firedBy) ?? [];
-  // A start within the hour may come before the scheduled minute.
+  // The job may start before its scheduled minute within the hour.
   if (minute !== undefined)
     return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
-  // Jobs that run more often start at any second of their minute. If the next minute may be due too, allow no clock skew: a start in
-  // the last seconds of a minute is more likely a late start than a punctual one on a clock that is behind.
+  // More frequent jobs start at any second of their minute. If the next minute may also be due, allow no clock skew: a
+  // start near the end of a minute is more likely late than on time with a slow clock.
   return { ...known, missedAfterMs: 2 * MINUTE_MS, ...(hasAdjacentMinutes(firedBy) && { skewMs: 0 }) };
 }
 
 function hasAdjacentMinutes(expression: string): boolean {
   const [minutes] = expression.split(" ");
   const hourly = parseStored({ schedule: `${minutes} * * * *`, timeZone: null });
-  // `cron.run` refuses an invalid expression.
+  // `cron.run` rejects invalid expressions.
   if (!hourly) return false;
   const times = timesBetween(hourly, 0, HOUR_MS + MINUTE_MS, Number.POSITIVE_INFINITY);
   return times.some((time) => times.includes(time + MINUTE_MS));

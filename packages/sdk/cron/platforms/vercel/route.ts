@@ -7,30 +7,28 @@ import { type RouteAnswer, type RouteInput, readExchange } from "./exchange.ts";
 import { watchNext } from "./watch-next.ts";
 
 /**
- * Creates the route of a Vercel schedule or cron job, which runs the function once for each time of each schedule that
- * calls it. The function gets the run, and then the arguments of the route. To keep a handler as it is, use
- * `withVercelCron`. Does no I/O.
+ * Creates a route for a Vercel schedule or cron job that runs your function once per scheduled time of each schedule
+ * that calls it. The function receives the run, followed by the route's arguments. To wrap an existing handler, use
+ * `withVercelCron`. Does no I/O until it's called.
  *
- * The route takes a `Request`, Node's `(req, res)`, or the event of SvelteKit, Astro, Nuxt or Hono. It answers 401
- * unless the request has `CRON_SECRET` as its bearer token. It finds the database in the option `env`, or without that
- * option in the variables of the process; for `CRON_SECRET` it looks in both.
- * A request that names no schedule is a start by hand, and runs. A preview's job is `<job>@preview/<branch>`.
+ * The route accepts a `Request`, Node's `(req, res)`, or a SvelteKit, Astro, Nuxt, or Hono event. It returns 401 unless
+ * the bearer token is `CRON_SECRET`. Database settings come from the `env` option if it's set, and otherwise from the
+ * process environment. `CRON_SECRET` can be in either. A request without a schedule starts a manual run. In previews,
+ * the job is named `<job>@preview/<branch>`.
  *
- * A `Response` that the function returns or writes is the answer. The run has failed if that is a refusal, such as a
- * 401 or a 429, or has any 5xx status. So it has if the function returns an error or passes one to `next`. Without a
- * response, the route answers as {@link answerFor} does. If the database cannot be used, the answer is a 503 or a 500
- * that says why.
+ * If the function returns or writes a response, the route sends it. The run fails if that response is a 5xx or a
+ * rejection such as 401 or 429, or if the function returns an error or passes one to `next`. Without a response, the
+ * route responds like {@link answerFor}. If the database can't be used, it returns a 503 or 500 with the reason.
  *
  * `run.signal` aborts up to 5 seconds before the function's deadline, unless you set `lockAtMostForMs` (default 30
- * minutes) or `waitMs`. If Vercel names no deadline, 5 minutes are assumed.
- * The default `missedAfterMs` is how late Vercel may start: 16 minutes for a schedule, 61 for a
- * daily job under `crons`, and 2 for the others there.
+ * minutes) or `waitMs`. If Vercel doesn't report a deadline, 5 minutes is assumed. `missedAfterMs` defaults to how late
+ * Vercel may start: 16 minutes for a schedule, 61 for a daily job under `crons`, and 2 for other `crons` jobs.
  *
- * @param job - The job's name. A route that serves several tasks passes a function, which gets the route's arguments
- *   after the secret is checked. Each name has its own lock, history and status, and the options apply to all. If the
- *   function returns no name, or one with the word `undefined` or `null`, nothing runs and the answer is 400. To read
- *   the body of a `Request` there, read that of its `clone()`.
- * @throws HoldfastError `invalid-argument` for an invalid name, function or option.
+ * @param job - The job name. If the route serves multiple jobs, pass a function, which receives the route's arguments
+ * after the secret is verified. Each name has its own lock, history, and status, and all share the options. If the
+ * function returns no name, or one with the word `undefined` or `null`, nothing runs and the route returns 400. To read
+ * a `Request`'s body there, `clone()` it first.
+ * @throws HoldfastError `invalid-argument` for an invalid name, function, or option.
  * @example
  * ```ts
  * export const GET = vercelCron("report", async ({ signal }) => {
@@ -53,18 +51,18 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
 }
 
 /**
- * Wraps the handler of a cron route that you have, so that it runs once for each time of each schedule that calls it.
- * The handler gets the arguments that it got before, and what it returns, writes or throws reaches the framework
- * unchanged. Its run has failed if it throws an error, returns one or passes one to `next`, and if it answers with a
- * refusal, such as a 401 or a 429, or with any 5xx. A `(req, res)` handler is done when it has returned and has ended its
- * response, even if its caller has left. Does no I/O.
+ * Wraps an existing cron route handler to run it once per scheduled time of each schedule that calls it. The handler
+ * receives its usual arguments, and whatever it returns, writes, or throws reaches the framework unchanged. The run
+ * fails if the handler throws an error, returns one, passes one to `next`, or responds with a 5xx or a rejection such
+ * as 401 or 429. A `(req, res)` handler is done once it has returned and ended its response, even if the client
+ * disconnected. Does no I/O until it's called.
  *
- * Holdfast answers only the requests for which the handler is not called: those without `CRON_SECRET` or without a job,
- * duplicates, and those during an outage of the database. These answers, the frameworks and the options are those of
- * {@link vercelCron}.
+ * Holdfast responds only when it doesn't call the handler: for requests without `CRON_SECRET` or a job name, for
+ * duplicates, and during database outages. Those responses, the supported frameworks, and the options are the same as
+ * for {@link vercelCron}.
  *
- * @param job - The job's name, or a function that finds it in the handler's arguments, as for {@link vercelCron}.
- * @throws HoldfastError `invalid-argument` for an invalid name, handler or option.
+ * @param job - The job name, or a function that derives it from the handler's arguments, as in {@link vercelCron}.
+ * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
  * @example
  * ```ts
  * export const GET = withVercelCron("reminders", async (request: Request) => {
@@ -87,7 +85,7 @@ export function withVercelCron<
     let latestCall: Promise<Result> | undefined;
     const answer = await deliver(exchange, args, async (run) => {
       const ended = exchange.ended();
-      // The handler's own error comes first.
+      // The handler's own error takes precedence.
       ended.catch(() => {});
       latestCall = (async () => handler(...args))();
       const result = await latestCall;

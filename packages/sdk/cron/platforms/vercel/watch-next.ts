@@ -1,25 +1,24 @@
 import type { Exchange } from "./exchange.ts";
 
-/** Express takes any other value for an error, unless it is falsy. */
+/** Express treats any other truthy value as an error. */
 const NO_ERRORS: readonly unknown[] = ["route", "router"];
 
 type Next = (...passed: unknown[]) => unknown;
 
 /** One call of a route, whose handler may pass an error to `next`. */
 interface Watched<Args> {
-  /** The arguments for the handler. */
   readonly args: Args;
-  /** It counts as answered once an error is passed on, since the response is then that of the app's error handler. */
+  /** Treated as responded once `next` receives an error, because the app's error handler then owns the response. */
   readonly exchange: Exchange;
-  /** Resolves when the handler passes on an error. */
+  /** Resolves when the handler passes an error to `next`. */
   readonly passedOn: Promise<void>;
-  /** Returns the result of the handler, or throws the error that it has passed to `next` or returned. */
+  /** Returns the handler's result, or throws the error it returned or passed to `next`. */
   checkResult<T>(result: T): T;
 }
 
 /**
- * Notices an error that a handler passes to the `next` of Express. The response does not show it: the app's error handler
- * may choose any status, and if the response has begun, Express closes the connection and never ends it.
+ * Detects errors passed to Express's `next`. The response doesn't reveal them: the app's error handler can choose any
+ * status, and if the response has already started, Express closes the connection without ending it.
  */
 export function watchNext<Args extends unknown[]>(given: Args, exchange: Exchange): Watched<Args> {
   const args = [...given] as Args;
@@ -35,12 +34,12 @@ export function watchNext<Args extends unknown[]>(given: Args, exchange: Exchang
           error ??= passed[0];
           resolve();
         }
-        // The errors of later routes are not the job's.
+        // Errors from later routes don't belong to the job.
         else if (typeof ofRequest === "function") request.next = ofRequest;
         return passOn(...passed);
       };
     args[2] = watch(next as Next);
-    // `res.sendFile` and `res.render` pass their errors to this one.
+    // `res.sendFile` and `res.render` pass their errors to `request.next`.
     if (typeof ofRequest === "function") request.next = watch(ofRequest as Next);
   });
   return {
