@@ -2,12 +2,12 @@ import { processVariables } from "../core/platform.ts";
 import type { Store } from "../core/store/store.ts";
 import { findDatabase, readNamespace } from "../core/store/variables.ts";
 
-/** The default store of the latest call, with its variables and what they said then. */
+/** The most recent default store and the environment settings it was created with. */
 let latest: { readonly env: object; readonly settings: string; readonly store: Store } | undefined;
 
 /**
- * Returns the default store of the previous call if the variables still say the same, and otherwise `created`. Calls at
- * the same time then share their requests, as those of one client do: a Worker may send only 50.
+ * Returns the previous default store if the environment variables haven't changed, or `created` otherwise. This lets
+ * concurrent calls share requests like calls on one client, which matters because a Worker can send only 50.
  */
 export function reuseDefaultStore(created: Store, env: object = processVariables()): Store {
   const database = findDatabase(env);

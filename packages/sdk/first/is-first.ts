@@ -12,37 +12,38 @@ import { checkText, TASK_LIMITS } from "../runs/check.ts";
 import { firstCommand } from "./commands/first-command.ts";
 import { reuseDefaultStore } from "./default-store.ts";
 
-/** The options of `isFirst`. */
+/** Options for `isFirst`. */
 export interface IsFirstOptions extends StoreOption {
   /**
-   * For how long later calls with this key get `false`, from the moment at which the database receives the first one.
-   * Choose more than the longest delay of a duplicate. 10 to 31,622,400,000 ms (366 days).
+   * How long later calls with this key return `false`, measured from when the database receives the first call. Set it
+   * higher than the longest delay of a duplicate. Range: 10 to 31,622,400,000 ms (366 days).
    */
   readonly forMs: number;
   /**
-   * Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default: the variable
-   * `HOLDFAST_NAMESPACE` if the database comes from variables too, and otherwise `holdfast`.
+   * Isolates applications that share a database. Must be 1 to 64 characters from A-Z a-z 0-9 _ . : - . Default: the
+   * `HOLDFAST_NAMESPACE` environment variable if the database is also configured through the environment, otherwise
+   * `holdfast`.
    */
   readonly namespace?: string | undefined;
-  /** Cancels the call, which rejects with the signal's reason. A request that was already sent may take the key. */
+  /** Aborts the call, rejecting with the signal's reason. A request already sent may still claim the key. */
   readonly signal?: AbortSignal | undefined;
 }
 
 const KNOWN = ["forMs", ...STORE_OPTION, "namespace", "signal"];
-/** A Worker has only 50 requests. The last try leaves half a second of the five for its answer. */
+/** A Worker can send only 50 requests. The last retry leaves 500 ms of the 5-second deadline for its response. */
 const SPREAD = { tries: 8, overMs: 4500 };
 
 /**
- * Resolves to `true` for the first call with a key, and to `false` for all others within `forMs`. They do not prolong
- * that time. Nothing is released, so work that fails is not repeated: use `once` or a job for that.
+ * Resolves to `true` for the first call with a key, and `false` for all other calls within `forMs`. Later calls don't
+ * extend the window. The key is never released, so failed work isn't retried. Use `once` or a job if you need retries.
  *
- * It takes one request. If the reply is lost, the request is repeated, and the first call still gets `true`. The key is
- * independent of a lock or a key of `once` with the same name.
+ * Sends one request. If the reply is lost, the request is retried and the first call still gets `true`. The key is
+ * independent of any lock or `once` key with the same name.
  *
- * @param key - 1 to 400 UTF-16 units.
- * @throws HoldfastError `invalid-argument` before any request, also for a quorum; `unavailable` if the store does not
- * answer within 5 seconds; `refused` if it refuses, as when its quota is used up; `unauthorized` for wrong credentials.
- * After `unavailable`, the call may have taken the key.
+ * @param key - 1 to 400 UTF-16 code units.
+ * @throws HoldfastError `invalid-argument` before any request is sent, including for a quorum; `unavailable` if the
+ * store doesn't respond within 5 seconds; `refused` if it rejects the request, such as when its quota is exceeded;
+ * `unauthorized` for invalid credentials. After `unavailable`, the call may have claimed the key.
  * @example
  * ```ts
  * if (await isFirst(`reminder:${order.id}`, { forMs: 86_400_000 })) console.log("Sending the reminder.");
@@ -62,11 +63,11 @@ export async function isFirst(key: string, options: IsFirstOptions): Promise<boo
 
   signal?.throwIfAborted();
   const request = { key, callId: randomToken(defaultClock(store)), forMs };
-  // It waits for nobody, so it has the deadline of `tryAcquire`.
+  // This call never waits for another caller, so it uses `tryAcquire`'s deadline.
   return await firstCommand(store, namespace)(request, { signal, patienceMs: 0, spread: SPREAD });
 }
 
-/** As for `once`, a key such as `page:null` may be meant. So it is only warned of. */
+/** Only warns, like `once`, because a key such as `page:null` may be intentional. */
 function checkKey(key: unknown): void {
   const [word] = findMissingValues(checkText("key", key, TASK_LIMITS.keyLength));
   if (word !== undefined)

@@ -6,16 +6,16 @@ export type Bytes = Uint8Array<ArrayBuffer>;
 
 const STREAMED = /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
 
-/** Whether a response is sent in pieces over time, so that it must not be collected first. */
+/** Whether a response is streamed and must not be buffered. */
 export function isStream({ headers }: Pick<Response, "headers">): boolean {
   // Hono's streamText and streamSSE set this header to chunked.
   return STREAMED.test(headers.get("content-type") ?? "") || headers.has("transfer-encoding");
 }
 
-/** A body that is always ready would otherwise starve all timers, also those of the lease. */
+/** Without pauses, an always-ready body would starve all timers, including the lease's. */
 const CHUNKS_BETWEEN_PAUSES = 64;
 
-/** Reads a body that nobody wants to its end, so that the work that writes it does not stall. Never rejects. */
+/** Drains an unwanted body so its producer doesn't stall. Never rejects. */
 export async function discardRest(
   reader: ReadableStreamDefaultReader<Bytes>,
   lost: AbortSignal,
@@ -27,6 +27,6 @@ export async function discardRest(
     for (let chunks = 1; !(await reader.read()).done; chunks++)
       if (chunks % CHUNKS_BETWEEN_PAUSES === 0) await sleep(systemClock, 0);
   } catch {
-    // An error ends the body, too.
+    // An error also ends the body.
   }
 }

@@ -2,40 +2,40 @@ import type { OnceRun } from "../once/outcome.ts";
 import { freesKey, type Remember } from "./remember.ts";
 import type { IdempotentRun } from "./run.ts";
 
-/** What one wrapper asks for on behalf of one request. */
+/** One wrapper's claim on a key for one request. */
 export interface Claim {
-  /** Stands for the wrapper. */
+  /** Identifies the wrapper. */
   readonly wrapper: object;
-  /** The function that has named the caller. `undefined`: the Authorization header. */
+  /** The function that identified the caller, or `undefined` for the Authorization header. */
   readonly scope: unknown;
   readonly caller: string | number;
   readonly key: string;
-  /** The key of `once`. */
+  /** The `once` key. */
   readonly name: string;
-  /** The `remember` of this wrapper and of those around it. */
+  /** The `remember` functions of this wrapper and its outer wrappers. */
   readonly remembers: readonly Remember[];
-  /** The hold of the wrapper around this one. */
+  /** The enclosing wrapper's hold. */
   readonly outer: Hold | undefined;
 }
 
-/** A claim that was granted, so that its handler runs. */
+/** A granted claim, whose handler runs. */
 export interface Hold extends Claim {
   readonly run: OnceRun;
-  /** Whether the wrapper has given a response, so that the code around it may be running again. */
+  /** Whether the wrapper has responded, in which case outer code may have resumed. */
   readonly isAnswered: () => boolean;
-  /** Whether the request has had another run that does not enclose this one. */
+  /** Whether the request has had another run that doesn't enclose this one. */
   readonly hasSibling: boolean;
-  /** The `remember` of the wrappers further in that have left the request to this one. */
+  /** The `remember` functions of inner wrappers that deferred to this one. */
   readonly joined: Remember[];
-  /** Set if a wrapper further in has decided. */
+  /** Set if an inner wrapper took over. */
   isSuperseded?: true;
-  /** Set if no response may free the key. */
+  /** Set if no response can release the key. */
   isCommitted?: true;
-  /** Set when the response has been judged. `reusable`: the key is free, or a corrected request may have it. */
+  /** Set once the response is classified. `reusable` means the key is released or available to a corrected request. */
   ending?: "used" | "reusable";
 }
 
-/** One wrapper that remembers a response is enough to keep its key. */
+/** The key is kept if any wrapper would store the response. */
 export function strictestOf(remembers: readonly Remember[]): { readonly remember: Remember } {
   return { remember: (response) => remembers.some((remember) => !freesKey(response, { remember })) };
 }

@@ -6,12 +6,11 @@ import { withOuter } from "./nesting.ts";
 import { repeatsAfterCutOff, type Verdict } from "./remember.ts";
 import { INTERRUPTED, type Kept, type StoredResponse, withheld } from "./stored-response.ts";
 
-// `commit` needs no request: the store already knows that the run has begun, and a run that records no end counts as cut
-// off. So only this process could free the key, and `settle` is the one place where it does.
+// `commit` doesn't send a request. The store already knows the run started, and treats a run with no recorded end as
+// interrupted. Only this process could release the key, and it does so only in `settle`.
 
-/** The `commit` of a run. */
 export function commit(hold: Hold): void {
-  // A request shows the run of its latest wrapper, also to the code that goes on after that wrapper has answered.
+  // A request exposes its latest wrapper's run, even to code that continues after that wrapper responds.
   const running = withOuter(hold.outer).find(({ ending }) => !ending);
   if (running && (hold.ending || hold.isAnswered())) commit(running);
   else checkCommit(hold);
@@ -19,13 +18,14 @@ export function commit(hold: Hold): void {
 }
 
 function checkCommit(hold: Hold): void {
-  // The other wrapper may replay in the next try, and then this one would look for its key under another name.
+  // On a retry, the other wrapper may replay its response, and this one would then look for its key under a different
+  // name.
   if (hold.hasSibling)
     throw invalid(
       "commit() cannot protect a request that is passed to several wrapped handlers side by side. Wrap the one " +
         "handler that calls them all, and commit there.",
     );
-  // After a crash, the next request meets this wrapper before any that has joined it.
+  // After a crash, the retry reaches this wrapper before any that joined it.
   if (repeatsAfterCutOff(strictestOf(hold.remembers)))
     throw invalid(
       "commit() says that the handler must not run again, but the option remember lets it run again after a crash, " +
@@ -39,15 +39,15 @@ function checkCommit(hold: Hold): void {
     );
 }
 
-/** Whether the key remembers this response of the handler. */
+/** Whether to store this handler response. */
 export function remembers(hold: Hold, response: Response): boolean {
   return hold.isCommitted ?? strictestOf([...hold.remembers, ...hold.joined]).remember(response);
 }
 
 /**
- * Returns what to store for the key, or `undefined` to free it.
+ * Returns what to store for the key, or `undefined` to release it.
  *
- * @param fingerprint - The canonical one of the request.
+ * @param fingerprint - The request's canonical fingerprint.
  */
 export function settle(hold: Hold, verdict: Verdict, fingerprint: string): StoredResponse | undefined {
   const kept = keptOf(hold, verdict);
@@ -58,12 +58,12 @@ export function settle(hold: Hold, verdict: Verdict, fingerprint: string): Store
 
 function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: Verdict): Verdict {
   if (!isCommitted) return isSuperseded ? undefined : verdict;
-  // Only `join` commits a run that follows a crash, in order to report that crash.
+  // Only `join` commits a run that follows a crash, and it does so to report the crash.
   if (!verdict || run.interrupted) return INTERRUPTED;
   return isSuperseded ? withheld(verdict) : verdict;
 }
 
-/** Every version allows a corrected request only after a response that has a fingerprint. */
+/** All versions allow a corrected request only if the stored response has a fingerprint. */
 function toStored(
   { mayHaveWorked, ...response }: Kept,
   { isCommitted }: Hold,

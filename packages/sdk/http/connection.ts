@@ -4,28 +4,31 @@ import type { Store } from "../core/store/store.ts";
 
 type WaitUntil = (work: Promise<unknown>) => void;
 
-/** Which database is used. The functions get the arguments of the handler. */
+/** Options that select the database. Callbacks receive the handler's arguments. */
 export interface ConnectionOptions<Args extends readonly unknown[]> {
-  /** The database, or a function that returns it for a request. Default: `restStore()`, which finds the usual variables. */
+  /**
+   * The store, or a function that returns one per request. Default: `restStore()`, configured from the standard
+   * environment variables.
+   */
   readonly store?: Store | ((...args: Args) => Store);
   /**
-   * The variables in which the default store looks for its settings, or a function that returns them for a request.
-   * Default: the `env` that a Worker passes to its handler, and elsewhere the variables of the process.
+   * Environment variables that configure the default store, or a function that returns them per request. Default: the
+   * handler's `env` in a Worker, or the process environment elsewhere.
    */
   readonly env?: object | ((...args: Args) => object);
   /**
-   * Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default: `HOLDFAST_NAMESPACE` where
-   * the database comes from the variables, otherwise `holdfast`.
+   * Isolates applications that share a database. Must be 1 to 64 characters from A-Z a-z 0-9 _ . : - . Default:
+   * `HOLDFAST_NAMESPACE` if the database is configured through environment variables, otherwise `holdfast`.
    */
   readonly namespace?: string;
   /**
-   * Keeps work alive after the response. Default: the `waitUntil` that the platform passes to the handler, as in a
-   * Worker's `ctx`, or that of Vercel. A framework that hides `ctx` needs the one of `cloudflare:workers` here.
+   * Keeps background work running after the response. Default: the `waitUntil` the platform passes to the handler, such
+   * as in a Worker's `ctx`, or Vercel's. If your framework hides `ctx`, pass `waitUntil` from `cloudflare:workers`.
    */
   readonly waitUntil?: WaitUntil;
 }
 
-/** What the platform has passed with a request. */
+/** Values the platform passed with a request. */
 export interface Platform {
   readonly env?: object | undefined;
   readonly waitUntil?: WaitUntil | undefined;
@@ -39,7 +42,7 @@ interface ClientOptions {
 }
 
 /**
- * A request that comes with its own `waitUntil` needs its own client. All others share one, and so its event streams.
+ * A request with its own `waitUntil` needs its own client. All other requests share a client and its event streams.
  *
  * @param maker - The public function that was called.
  * @throws HoldfastError `invalid-argument` for invalid options, unless the database depends on the request.

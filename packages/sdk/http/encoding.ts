@@ -1,8 +1,8 @@
 import type { Bytes } from "./bodies.ts";
 
-// A response may have been compressed for the first request, in a way that its repetition does not accept.
+// A stored response may be compressed with an encoding that the retry doesn't accept.
 
-/** Whether an `Accept-Encoding` header allows an encoding. A client that sends none does not expect any. */
+/** Whether `Accept-Encoding` allows an encoding. A missing header allows none. */
 export function accepts(header: string | null, encoding: string): boolean {
   const entries = (header ?? "").toLowerCase().replaceAll(/\s/g, "").split(",");
   const entryFor = (name: string) => entries.find((entry) => entry.split(";")[0] === name);
@@ -15,7 +15,10 @@ type Zlib = Partial<Record<string, (bytes: Bytes) => Bytes>>;
 /** `DecompressionStream` lacks these in most runtimes. */
 const BY_ZLIB: Partial<Record<string, string>> = { br: "brotliDecompressSync", zstd: "zstdDecompressSync" };
 
-/** Returns `undefined` if it cannot. A Worker's body, for one, is plain: Cloudflare compresses it as the header says. */
+/**
+ * Returns `undefined` on failure. For example, a Worker's body is uncompressed, because Cloudflare applies the header's
+ * encoding later.
+ */
 export async function decompress(bytes: Bytes, encoding: string): Promise<Bytes | undefined> {
   try {
     const method = BY_ZLIB[encoding];
@@ -27,7 +30,7 @@ export async function decompress(bytes: Bytes, encoding: string): Promise<Bytes 
   }
 }
 
-/** Not an import, which would break bundles for other runtimes. */
+/** Avoids an import, which would break bundles for other runtimes. */
 function nodeZlib(): Zlib | undefined {
   const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } };
   return process?.getBuiltinModule?.("node:zlib") as Zlib | undefined;

@@ -6,30 +6,30 @@ import { mayBeRequestKey, type Outline, outlineOf } from "./outline.ts";
 import { Problem } from "./problem.ts";
 import { replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
 
-// What the command line and the dashboard say about a key. For `once`, a request has succeeded as soon as anything is
-// stored for it, even the note that it was cut off. So `replay`, which answers the retry, is asked here too.
+// Describes a key for the CLI and dashboard. `once` treats a request as successful as soon as anything is stored, even
+// an interruption marker. This module therefore also calls `replay` to see what a retry would get.
 
 export interface ExplainedKey extends KeyReport {
-  /** What the next call gets, in whole sentences. */
+  /** What the next call gets, in complete sentences. */
   readonly meaning: string;
-  /** Set for a request that does not run again. */
+  /** Set if the request won't run again. */
   readonly retryStatus?: number;
-  /** Set if a result was asked for and is stored. */
+  /** Set if a result was requested and is stored. */
   readonly readable?: ReadableResult;
 }
 
 export interface ReadableResult {
   /** The result, without `body`. */
   readonly text: string;
-  /** The body of a response, if that is text. */
+  /** The response body, if it's text. */
   readonly body?: string;
 }
 
-/** After a crash, nothing is stored until the first retry, whose options are not known here. */
+/** After a crash, nothing is stored until the first retry, whose options are unknown here. */
 const CUT_OFF =
   "The request was cut off, so its effects are not known. A retry gets the status 409, unless the option remember lets it run again.";
 
-/** Returns `undefined` for a key that is free. */
+/** Returns `undefined` if the key is free. */
 export async function explainKey(
   commands: Pick<CronCommands, "look">,
   key: string,
@@ -38,7 +38,7 @@ export async function explainKey(
   let record: TaskRecord | null | undefined;
   const look: CronCommands["look"] = async (ask, options) => {
     let found = await commands.look(ask, options);
-    // The lock service sends an outline unasked. A database or a legacy service only has the whole response.
+    // The lock service sends an outline automatically. A database or legacy service only has the full response.
     if (!ask.results && lacksResponse(key, found.records[0]))
       found = await commands.look({ ...ask, results: true }, options);
     [record] = found.records;
@@ -79,7 +79,7 @@ async function explainRetry(
   }
 }
 
-/** A request without `Accept-Encoding` gets a compressed body decompressed. */
+/** Omits `Accept-Encoding` so a compressed body is decompressed. */
 function replayPlain(stored: StoredResponse): Promise<Response> {
   return replay(stored, { headers: new Headers() });
 }
@@ -101,7 +101,7 @@ async function makeReadable(
     const body = new TextDecoder("utf-8", { fatal: true }).decode(await response.arrayBuffer());
     return { text: JSON.stringify({ status, headers }), body };
   } catch {
-    // A binary body, or a result that is no whole response, is shown as it is stored.
+    // Binary bodies and results that aren't complete responses are shown as stored.
     return { text: json };
   }
 }

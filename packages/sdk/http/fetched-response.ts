@@ -3,8 +3,8 @@ import { cloneOf } from "../runs/results/clone.ts";
 import { isResponse } from "../runs/results/response-rule.ts";
 
 /**
- * If `fetch` has decompressed a response, returns a copy without the headers that no longer apply. Anything else is
- * returned as is, which matters on Deno: it corrects those headers itself, but only for the original response.
+ * If `fetch` decompressed a response, returns a copy without the headers that no longer apply. Anything else is
+ * returned as is. That matters on Deno, which corrects those headers itself, but only for the original response.
  */
 export async function correctEncoding(response: Response, stop: AbortSignal): Promise<Response> {
   if (!isResponse(response) || !mayBeDecoded(response)) return response;

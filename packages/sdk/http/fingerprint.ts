@@ -1,15 +1,15 @@
 import { digest } from "./digest.ts";
 import type { RequestBody, RequestHead } from "./request.ts";
 
-/** The hashes by which a repeated request is recognized. */
+/** Hashes used to recognize a retry. */
 export interface Fingerprints {
-  /** Of the request as it was written, which is what all versions compare. The first one is stored with the key. */
+  /** Hashes of the request as sent, which all versions compare. The first is stored with the key. */
   readonly exact: readonly string[];
-  /** The same for every spelling of the content type. It is stored with the response. */
+  /** Identical for every spelling of the content type. Stored with the response. */
   readonly canonical: string;
 }
 
-/** @param headers - The names of the headers that distinguish requests. */
+/** @param headers - Names of the headers that distinguish requests. */
 export async function fingerprintsOf(
   request: RequestHead,
   headers: readonly string[],
@@ -19,7 +19,7 @@ export async function fingerprintsOf(
   const target = [request.method, pathname + search];
   const values = headers.map((name) => request.headers.get(name));
   const byBytes = (head: HeaderValues) => digest([...target, ...head], bytes);
-  // Each attempt to send a form has another boundary, in the body and in the content type.
+  // Each form submission uses a different boundary, in both the body and the content type.
   const byFields = (head: HeaderValues) => digest([...target, ...head.map(withoutBoundary), fields]);
   const hash = fields ? byFields : byBytes;
 

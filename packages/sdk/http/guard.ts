@@ -14,30 +14,31 @@ import { type BodyLimits, declaresBody, type RequestBody } from "./request.ts";
 import { hashRequest } from "./request-key.ts";
 import { type IdempotentRun, idempotentRun } from "./run.ts";
 
-// The protocol of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header), for all frameworks. This file
-// identifies a request, and handle-once.ts runs it. An adapter only describes its request and starts its handler.
+// Framework-independent implementation of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header). This
+// file identifies a request, and handle-once.ts runs it. Adapters only describe the request and start the handler.
 
-/** One request, as an adapter describes it. */
+/** An adapter's description of a request. */
 export interface Exchange<Args> extends Handler {
-  /** The arguments of the handler, for the functions among the options. */
+  /** The handler's arguments, passed to option callbacks. */
   readonly args: Args;
   readonly platform: Platform;
-  /** The run that this request is already part of, if the framework has a place for it that lasts for one request. */
+  /** The run this request already belongs to, if the framework has per-request storage for it. */
   readonly enclosing?: IdempotentRun | undefined;
   /**
-   * Reads the body, so that the handler can still read it.
+   * Reads the body, leaving it readable for the handler.
    *
-   * @throws Problem 413 if it exceeds its limit.
+   * @throws Problem 413 if the body exceeds its limit.
    */
   readBody(limits: BodyLimits): Promise<RequestBody>;
-  /** Returns the arguments for the option `key`. Only for adapters whose request can be read once. */
+  /** Returns the arguments for the `key` option. Only for adapters whose request can be read just once. */
   argsWithCopy?(maxBytes: number): Promise<Args>;
 }
 
 /**
- * `unguarded`: the request needs no key or runs under it already, and the adapter calls its handler as usual.
+ * `unguarded` means the request doesn't need a key or is already running under it, so the adapter calls its handler
+ * normally.
  *
- * @throws Problem for the caller.
+ * @throws Problem to send to the client.
  */
 export type Guard<Args> = (exchange: Exchange<Args>) => Promise<Handled | "unguarded">;
 
@@ -59,18 +60,18 @@ export function createGuard<Args extends readonly unknown[]>(
 
   async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
     if (declaresBody(request)) return true;
-    // In HTTP/2 no header has to announce a body, and some servers give a preflight an empty one.
+    // HTTP/2 doesn't require a header to announce a body, and some servers give preflight requests an empty body.
     return Boolean(request.body) && (await readBody(bodyLimits)).bytes.length > 0;
   }
 
   async function findKey(exchange: Exchange<Args>): Promise<string | undefined> {
     const { request, args, argsWithCopy } = exchange;
-    // Whatever the method, no body may get past a `key` that checks signatures.
+    // Regardless of method, a body must never bypass a `key` function that verifies signatures.
     if (SAFE_METHODS.includes(request.method) && !(options.key && (await hasBody(exchange))))
       return undefined;
     if (options.key) {
       const key = checkOwnKey(await options.key(...((await argsWithCopy?.(bodyLimits.unread)) ?? args)));
-      // With any method: the function may have refused a signature.
+      // Applies to every method, because the function may have rejected a signature.
       if (key === undefined && required)
         throw new Problem(
           "key-missing",
@@ -88,11 +89,11 @@ export function createGuard<Args extends readonly unknown[]>(
   function findOuter({ request, enclosing }: Exchange<Args>): Hold | undefined {
     if (enclosing) return holdOf(enclosing);
     const hold = holdOf(idempotentRun(request));
-    // A request object that is sent again still has its first run, which does not enclose the second.
+    // A reused request object still has its first run, which doesn't enclose the second.
     return withOuter(hold).some(({ wrapper }) => wrapper === guard) ? undefined : hold;
   }
 
-  /** A wrapper that finds no key or no Authorization header takes the key or the caller of the one around it. */
+  /** Without a key or Authorization header, a wrapper inherits the outer wrapper's key or caller. */
   async function identify(exchange: Exchange<Args>, outer: Hold | undefined) {
     const { request, args } = exchange;
     const key = outer && !options.key ? outer.key : ((await findKey(exchange)) ?? outer?.key);
@@ -108,7 +109,7 @@ export function createGuard<Args extends readonly unknown[]>(
     const { request, args, platform } = exchange;
     const outer = findOuter(exchange);
     const found = await identify(exchange, outer).catch((error: unknown) => {
-      // This refusal is not meant for other callers either.
+      // This rejection must not be replayed to other callers either.
       supersede(outer);
       throw error;
     });
@@ -146,13 +147,13 @@ function onceClients<Args extends readonly unknown[]>(
   return (args) => {
     const client = once(...args);
     if (typeof client === "function") return client;
-    // `{ once }` has called `once` itself with a request, and that rejection would end the process.
+    // Passing `{ once }` made us call `once` itself with a request. Its unhandled rejection would crash the process.
     Promise.resolve(client).catch(() => {});
     throw mistake();
   };
 }
 
-/** @throws HoldfastError `invalid-argument`, as when a wrapper is used like a middleware. */
+/** @throws HoldfastError `invalid-argument`, such as when a wrapper is used as middleware. */
 export function checkHandler(handler: unknown): void {
   if (typeof handler !== "function")
     throw invalid("idempotent needs the handler as its first argument: idempotent(handler, options).");

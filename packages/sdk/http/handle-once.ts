@@ -18,33 +18,34 @@ import type { IdempotentRun } from "./run.ts";
 import { INTERRUPTED, maxStoredLength, replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
 import { briefly, withTimeout } from "./time-limit.ts";
 
-// A request with a key is a call of `once`, whose result is the stored response.
+// Runs a keyed request as a `once` call whose result is the stored response.
 
-/** The handler of one request. */
 export interface Handler {
   readonly request: RequestHead;
-  /** Whether the request has a response. Before the handler has begun, that is one of a timeout in front. */
+  /** Whether the request has a response. Before the handler starts, that means an upstream timeout responded. */
   isAnswered?(): boolean;
   /** Called at most once, and only if the key is free. */
   start(run: IdempotentRun, rules: StoreRules, hold: Hold): Work;
 }
 
-/** A handler that has been started. */
+/** A started handler. */
 export interface Work {
-  /** Resolves when it is known what the key remembers. Never rejects, since an error would free the key. */
+  /** Resolves to what to store for the key. Never rejects, because an error would release the key. */
   readonly verdict: Promise<Verdict>;
-  /** Resolves if the caller has to get a response before that. */
+  /** Resolves if the client needs a response before the verdict. */
   readonly mustNotWait: Promise<unknown>;
-  /** Called if the caller gets a problem in place of the handler's response. */
+  /** Called if the client gets a problem response instead of the handler's. */
   abandon(): void;
 }
 
-/** The response to send, such as a replay. `answered`: the handler or a timeout has given one, which may be sent now. */
+/**
+ * The response to send, such as a replay. `answered` means the handler or a timeout produced one that can now be sent.
+ */
 export type Handled = Response | "answered";
 
 interface Identity {
   readonly claim: Claim;
-  /** Of the caller and the request's key. */
+  /** Hash of the caller and request key. */
   readonly hash: string;
   readonly fingerprints: Fingerprints;
 }
@@ -55,13 +56,13 @@ interface Means {
   readonly settings: CheckedOptions;
 }
 
-/** Thrown inside `once` to free the key. Operators read its message as the last error of that key. */
+/** Thrown inside `once` to release the key. Operators see its message as the key's last error. */
 class NothingDone extends Error {}
 
-/** 128 bits. Some providers allow a key only 36 characters. */
+/** 128 bits. Some providers limit keys to 36 characters. */
 const SCOPED_KEY_LENGTH = 32;
 
-/** @throws Problem for the caller. */
+/** @throws Problem to send to the client. */
 export async function handleOnce(
   identity: Identity,
   handler: Handler,
@@ -77,7 +78,7 @@ export async function handleOnce(
   async function runHandler(run: OnceRun): Promise<StoredResponse> {
     waiting.stop();
     if (run.interrupted && !repeatsAfterCutOff(strictestOf(claim.remembers))) return INTERRUPTED;
-    // The caller will try again.
+    // The client will retry.
     if (isAnswered()) throw new NothingDone("the request was answered before its handler began.");
     const hold: Hold = {
       ...claim,
@@ -101,7 +102,7 @@ export async function handleOnce(
   }
 
   const outcome = callOnce(once, identity, runHandler, settings, waiting.signal).finally(waiting.stop);
-  // The handler may outlast the response, and a retry needs what it stores.
+  // The handler may outlive the response, and retries need what it stores.
   background(outcome, { endsWithCall: true });
 
   let first: Work | OnceOutcome<StoredResponse>;
@@ -120,7 +121,7 @@ export async function handleOnce(
   return "answered";
 }
 
-/** Resolves when the handler's response may be sent: as a rule, once it is stored. */
+/** Resolves when the handler's response can be sent, normally once it's stored. */
 async function awaitResponse(
   work: Work,
   outcome: Promise<unknown>,
@@ -137,7 +138,7 @@ async function awaitResponse(
   }
 }
 
-/** @throws Problem 422 if the key belongs to another request. */
+/** @throws Problem 422 if the key belongs to a different request. */
 async function callOnce(
   once: OnceCall,
   { claim: { name }, fingerprints }: Identity,
@@ -164,7 +165,7 @@ async function callOnce(
   if (first) return first;
   const recalled = await recallOrFree(once, name, fingerprints.canonical, storing);
   if (recalled) return { outcome: "remembered", result: recalled };
-  // This request may have freed the key, or a duplicate of it.
+  // This request or a duplicate may have released the key.
   const second = await callUnlessReused();
   if (second) return second;
   throw keyReused(settings);

@@ -4,16 +4,16 @@ import type { OnceCall, OnceOptions } from "../once/options.ts";
 import { asksForCorrection } from "../runs/results/response-rule.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
-// A key comes back with another request than the one that it remembers. That is a mistake of the client, unless the
-// remembered response has asked for a correction. Only such requests pay for the steps in this file.
+// Handles a key reused with a different request. That's a client error unless the stored response asked for a
+// correction. Only these requests pay for the extra steps here.
 
 type Stored = StoredResponse | undefined;
 
 /**
- * Returns the response that this request has got before. If there is none, it frees the key if that may be corrected.
- * Freeing does not grant the key: of several corrected requests, `once` still lets only one run.
+ * Returns the response this request received before. If there isn't one, releases the key if it allows a correction.
+ * Releasing doesn't grant the key: `once` still lets only one corrected request run.
  *
- * @param fingerprint - The canonical one of the request.
+ * @param fingerprint - The request's canonical fingerprint.
  */
 export async function recallOrFree(
   once: OnceCall,
@@ -27,20 +27,20 @@ export async function recallOrFree(
     if (current?.fingerprint === fingerprint) return current;
     const superseded = await remembered(once, `${name}:${fingerprint}`);
     if (superseded || !isCorrectable(current)) return superseded;
-    // A client that retries after a 308 begins at the old address, and needs that redirect again.
+    // A client retrying after a 308 starts at the old URL and needs the redirect again.
     await once(`${name}:${current.fingerprint}`, () => current, options);
-    // A response that a corrected request has stored meanwhile stays.
+    // Keep any response a corrected request stored in the meantime.
     const isStillCurrent = (stored: Stored) =>
       isCorrectable(stored) && stored.fingerprint === current.fingerprint;
     await once.forget(name, { onlyIf: isStillCurrent });
   } catch (error) {
-    // An old lock service, or an API key without the right to read. The key stays used.
+    // The lock service is outdated, or the API key lacks read permission. The key stays used.
     if (!hasCode(error, "refused", "unauthorized")) throw error;
   }
   return undefined;
 }
 
-/** The option `once` may return a function of the app's own. */
+/** The `once` option may return a custom function. */
 function hasRecords(once: OnceCall): once is Once {
   return "peek" in once && "forget" in once;
 }
@@ -50,9 +50,9 @@ async function remembered(once: Once, name: string): Promise<Stored> {
   return known.state === "remembered" ? known.result : undefined;
 }
 
-/** Whether a corrected request may use the key of this response. */
+/** Whether a corrected request can reuse this response's key. */
 export function isCorrectable(stored: Stored): stored is StoredResponse {
-  // Work may have been done. Legacy builds stored no fingerprint either, nor whether a redirect was thrown.
+  // Work may have been done. Legacy builds also didn't store a fingerprint or whether a redirect was thrown.
   if (stored?.fingerprint === undefined) return false;
   if (stored.thrown && stored.status < 400) return false;
   // The handler may still be writing a stream.

@@ -2,8 +2,8 @@ import { warnOnce } from "../core/warn.ts";
 import { findMissingValues } from "../once/missing-value.ts";
 import { Problem } from "./problem.ts";
 
-// The key and the caller come from the client, so a bad one is answered with a 4xx. Where the cause may also be a
-// mistake in the app's options, a warning tells its author.
+// The key and caller come from the client, so invalid values return a 4xx. If the app's options could be at fault, a
+// warning also alerts the developer.
 
 // draft-ietf-httpapi-idempotency-key-header §2.1: an Item Structured Header (RFC 9651 §3.3.3) whose value is a String.
 // Items can have parameters, but none is defined.
@@ -11,16 +11,16 @@ const STRING = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
 const LONGEST = 255;
 
 /**
- * Most clients send their key without quotes, and make it from any text, such as `order #7 of ann@example.com`.
+ * Most clients send keys unquoted and build them from arbitrary text, such as `order #7 of ann@example.com`.
  *
- * @throws Problem 400 unless it is one key of 1 to 255 characters.
+ * @throws Problem 400 unless the header is a single key of 1 to 255 characters.
  */
 export function parseIdempotencyKey(header: string): string {
   const value = header.trim();
   const isQuoted = value.startsWith('"');
   const key = isQuoted ? STRING.exec(value)?.[1]?.replaceAll(/\\(["\\])/g, "$1") : value;
   if (key === undefined) throw malformed("begins with a double quote, but is not one quoted string");
-  // Servers join repeated headers in this way.
+  // Servers join repeated headers with ", ".
   if (!isQuoted && key.includes(", ")) throw malformed("has several values");
   if (key === "") throw malformed("is empty");
   if (key.length > LONGEST) throw malformed(`has ${key.length} characters`);
@@ -33,9 +33,9 @@ function malformed(fault: string): Problem {
 }
 
 /**
- * Checks what the option `key` has returned. Returns `undefined` for a request without a key.
+ * Validates the `key` option's result. Returns `undefined` if the request has no key.
  *
- * @throws Problem 400 for a value that would give different requests one key, like an object or `order:null`.
+ * @throws Problem 400 for a value that would give different requests the same key, like an object or `order:null`.
  */
 export function checkOwnKey(key: unknown): string | undefined {
   if (key === undefined || key === null || key === "") return undefined;
@@ -50,7 +50,7 @@ export function checkOwnKey(key: unknown): string | undefined {
   return String(key);
 }
 
-/** @throws Problem 401 without that header. */
+/** @throws Problem 401 if the header is missing. */
 export function callerByAuthorization(headers: Pick<Headers, "get">): string {
   const authorization = headers.get("authorization");
   if (authorization) return authorization;
@@ -64,13 +64,13 @@ export function callerByAuthorization(headers: Pick<Headers, "get">): string {
   );
 }
 
-/** Without types, a scope may be `isSignedIn && user.id` or `Number(header)`. */
+/** In untyped code, a scope might be `isSignedIn && user.id` or `Number(header)`. */
 const NO_CALLER: readonly unknown[] = [undefined, null, "", false, Number.NaN];
 
 /**
- * Checks what the option `scope` has returned.
+ * Validates the `scope` option's result.
  *
- * @throws Problem 401 without a caller: all such requests would get each other's responses.
+ * @throws Problem 401 if there's no caller, because such requests would get each other's responses.
  */
 export function checkCaller(caller: unknown): string | number {
   if (typeof caller === "bigint") return String(caller);
@@ -88,7 +88,7 @@ export function checkCaller(caller: unknown): string | number {
 }
 
 function isFromMissingValue(option: "key" | "scope", text: string): boolean {
-  // Random keys do contain NaN between separators.
+  // Random keys can legitimately contain NaN between separators.
   const word = findMissingValues(text).find((found) => found !== "NaN");
   if (word === undefined) return false;
   warnOnce(

@@ -6,11 +6,10 @@ import { onceKeyOf } from "./request-key.ts";
 import { idempotentRun } from "./run.ts";
 import { INTERRUPTED, replay } from "./stored-response.ts";
 
-// An app and its route may both be wrapped. A replay of the outer wrapper would skip the inner one, whose scope may tell
-// more callers apart. So the innermost wrapper decides, and those around it remember nothing of the request. Only if it
-// has the very same scope and key does it join the wrapper around it. Either way, the stricter `remember` wins.
+// An app and its route can both be wrapped. A replay by the outer wrapper would skip the inner one, whose scope may
+// distinguish more callers. The innermost wrapper therefore decides, and outer wrappers store nothing. It joins the
+// outer wrapper only if their scope and key are identical. Either way, the stricter `remember` wins.
 
-/** Returns a hold and all those around it. */
 export function withOuter(hold: Hold | undefined): Hold[] {
   return hold ? [hold, ...withOuter(hold.outer)] : [];
 }
@@ -20,9 +19,9 @@ export function supersede(hold: Hold | undefined): void {
 }
 
 /**
- * Leaves the request to the wrapper around this one.
+ * Defers to the outer wrapper.
  *
- * @throws Problem 409 if that wrapper repeats a request after a crash, and this one does not.
+ * @throws Problem 409 if the outer wrapper reruns a request after a crash and this one doesn't.
  */
 export async function join(
   outer: Hold,
@@ -35,34 +34,34 @@ export async function join(
   return replay(INTERRUPTED, request);
 }
 
-/** Two scopes may return the same text for different callers, so wrappers that share a key never share a name. */
+/** Two scopes may return the same string for different callers, so wrappers that share a key never share a name. */
 export function nameFor(hash: string, key: string, outer: Hold | undefined): string {
   const depth = withOuter(outer).filter((each) => each.key === key).length;
   return onceKeyOf(hash, depth);
 }
 
-/** A request object may be sent again once all of its runs have ended, and then begins anew. */
+/** A request object can be reused, starting fresh, once all its runs have ended. */
 export function hasSibling({ outer }: Claim, request: RequestHead): boolean {
   const enclosing = withOuter(outer);
   const others = withOuter(holdOf(idempotentRun(request))).filter((hold) => !enclosing.includes(hold));
   return enclosing.some(({ ending }) => ending) || others.some(({ ending }) => !ending);
 }
 
-// A handler may pass on a copy of its request, or make a new one. Then only the answer shows the inner wrapper.
+// If a handler forwards a copied or new request, only the response reveals the inner wrapper.
 
 const answers = /* @__PURE__ */ new WeakMap<object, { wrapper: object; request: RequestHead }>();
 
-/** Middleware that adds a header makes a new response with the same body. */
+/** Middleware that adds a header creates a new response with the same body. */
 function coreOf(answer: unknown): object {
   return Object(isResponse(answer) ? (answer.body ?? answer) : answer);
 }
 
-/** @param answer - What the wrapper returns or throws for a request with a key. */
+/** @param answer - What the wrapper returns or throws for a keyed request. */
 export function noteAnswer(answer: unknown, wrapper: object, request: RequestHead): void {
   answers.set(coreOf(answer), { wrapper, request });
 }
 
-/** Returns for what another wrapper has given this answer, if that had the same `Idempotency-Key`. */
+/** If another wrapper produced this response for the same `Idempotency-Key`, returns the kind of request it handled. */
 export function findInnerRequest(
   answer: unknown,
   wrapper: object,
@@ -73,7 +72,7 @@ export function findInnerRequest(
   const { headers, method, url } = given.request;
   const key = headers.get("idempotency-key");
   if (!key || key !== request.headers.get("idempotency-key")) return undefined;
-  // A mounted app gets the end of the path.
+  // A mounted app sees a suffix of the path.
   const isCopy = method === request.method && new URL(request.url).pathname.endsWith(new URL(url).pathname);
   return isCopy ? "a copy" : "another route";
 }

@@ -12,95 +12,101 @@ type OwnKey = string | number | null | undefined;
 type Caller = string | number | null | undefined;
 
 /**
- * How requests are identified, and what is stored for them. `Args` are the arguments of the handler, which the functions
- * among these options get too.
+ * Options for identifying requests and storing responses. `Args` are the handler's arguments, which option callbacks
+ * also receive.
  */
 export interface RequestRules<Args extends readonly unknown[], KeyArgs extends readonly unknown[] = Args> {
   /**
-   * Returns the key of a request, such as the id of a webhook's event or a hidden field of a form. It may read the body,
-   * and the handler can read that again. It runs before the database is asked, so it is the place to check a signature:
-   * a request for which it returns nothing gets a 400, and one for which it throws fails with that error. A key that
-   * was made from a missing value, such as `order:null` or `order:undefined`, gets a 400 too. Default: the
-   * `Idempotency-Key` header.
+   * Returns a request's key, such as a webhook event ID or hidden form field. It can read the body without consuming it
+   * for the handler. It runs before any database call, so verify signatures here: returning nothing produces a 400, and
+   * throwing fails the request with that error. A key built from a missing value, such as `order:null` or
+   * `order:undefined`, also produces a 400. Default: the `Idempotency-Key` header.
    */
   readonly key?: (...args: KeyArgs) => OwnKey | Promise<OwnKey>;
   /**
-   * Whether POST and PATCH need a key, and with the option `key` also PUT and DELETE. Without one they get a 400, or if
-   * this is false, they run unprotected. GET, HEAD and OPTIONS need none. Default true.
+   * Whether POST and PATCH require a key, along with PUT and DELETE if the `key` option is set. Requests without a key
+   * get a 400, or run unprotected if this is false. GET, HEAD, and OPTIONS don't need one. Default: true.
    */
   readonly required?: boolean;
   /**
-   * Identifies the caller, who sees only responses to their own keys. Default: the `Authorization` header. If that
-   * changes between two tries, use the user's id instead. A request gets a 401 if it has no caller, one that is neither
-   * a string nor a number, or one that was made from a missing value, such as `user:undefined`. Keys and callers are stored as SHA-256.
+   * Identifies the caller, who only sees responses to their own keys. Default: the `Authorization` header. If that
+   * header can change between retries, return the user ID instead. A request gets a 401 if the caller is missing, isn't
+   * a string or number, or was built from a missing value, such as `user:undefined`. Keys and callers are stored as
+   * SHA-256 hashes.
    */
   readonly scope?: (...args: Args) => Caller | Promise<Caller>;
   /**
-   * Whether a request that has the key of an earlier one, but another body, gets a 422. Set it to false for webhooks,
-   * whose senders may change the body between two deliveries of one event. Default true.
+   * Whether reusing a key with a different body returns a 422. Set to false for webhooks, because senders may change
+   * the body between deliveries of the same event. Default: true.
    */
   readonly compareBody?: boolean;
-  /** Request headers that distinguish requests, besides method, path, query and body. Default `content-type`. */
+  /** Headers that distinguish requests, in addition to method, path, query, and body. Default: `content-type`. */
   readonly fingerprintHeaders?: readonly string[];
-  /** @deprecated Not needed: a replay has all headers of the handler, except cookies and those of one transfer. */
+  /**
+   * @deprecated No longer needed. Replays include all the handler's headers except cookies and transfer-specific
+   * headers.
+   */
   readonly keepHeaders?: readonly string[];
   /**
-   * Whether to store the handler's response. Otherwise the key is free and the next try runs the handler again, so
-   * return `false` only if nothing was done. Responses below 400 are always stored. It gets status and headers. A handler
-   * that was cut off, or threw anything but a response or its framework's HTTP error, counts as a 500. If the handler
-   * can safely run again, use `({ ok }) => ok`. If wrappers are nested, a response is stored if one of them says so.
-   * Default {@link isFinal}.
+   * Decides from the status and headers whether to store the handler's response. Returning `false` releases the key so
+   * a retry runs the handler again, so return it only if nothing was done. Responses below 400 are always stored. A
+   * handler that was interrupted, or threw anything other than a response or its framework's HTTP error, is treated as
+   * a 500. If the handler is safe to rerun, use `({ ok }) => ok`. With nested wrappers, a response is stored if any
+   * wrapper would store it. Default: {@link isFinal}.
    */
   readonly remember?: (response: Response) => boolean;
   /**
-   * The page that describes how your API uses the header: a URL or a path. Errors name it in `Link` and as their
-   * `type`. Default: a link to the IETF draft.
+   * URL or path of the page documenting how your API uses the header. Errors include it in `Link` and as their `type`.
+   * Default: a link to the IETF draft.
    */
   readonly documentation?: string;
   /**
-   * The largest body of a request with a key. 0 to 104,857,600 bytes; default 1,048,576. The default applies only to
-   * bodies that Holdfast reads into memory itself. A limit that you set also applies to bodies that a parser has already
-   * read, except a form that Hono has cached only as `FormData`.
+   * Maximum body size for a request with a key. Range: 0 to 104,857,600 bytes. Default: 1,048,576. The default applies
+   * only to bodies that Holdfast reads into memory itself. An explicit limit also applies to bodies a parser has
+   * already read, except forms that Hono cached only as `FormData`.
    */
   readonly maxRequestBytes?: number;
-  /** The largest response to store. 0 to 524,288 bytes; default 65,536. A larger one reaches only the first caller. */
+  /**
+   * Maximum response size to store. Larger responses reach only the first caller. Range: 0 to 524,288 bytes. Default:
+   * 65,536.
+   */
   readonly maxAnswerBytes?: number;
   /**
-   * How long to wait for the first request with the key. At most 2,147,483,647 ms. Default 0: 409 at once, with
-   * Retry-After.
+   * How long to wait for an in-progress request with the same key. Maximum: 2,147,483,647 ms. Default: 0, which
+   * immediately returns 409 with Retry-After.
    */
   readonly waitMs?: number;
-  /** How long to store a response. 1,000 to 31,622,400,000 ms (366 days); default 86,400,000 (24 h). */
+  /** How long to store a response. Range: 1,000 to 31,622,400,000 ms (366 days). Default: 86,400,000 (24 h). */
   readonly keepForMs?: number;
   /**
-   * How long a crashed request still counts as running. Renewed while the handler runs. At least 100 ms; default
-   * 30,000. A time above `lockAtMostForMs` is shortened to that.
+   * How long a crashed request is still considered in progress. Renewed while the handler runs, and capped at
+   * `lockAtMostForMs`. Minimum: 100 ms. Default: 30,000.
    */
   readonly ttlMs?: number;
   /**
-   * How long the caller waits for the handler. Then it gets a 504, the handler goes on, and a retry gets its response.
-   * Cloudflare ends the handler 30 seconds after that 504. 1 to 86,400,000 ms; default no limit.
+   * How long the client waits before getting a 504. The handler keeps running, and a retry gets its response.
+   * Cloudflare terminates the handler 30 seconds after the 504. Range: 1 to 86,400,000 ms. Default: unlimited.
    */
   readonly timeoutMs?: number;
   /**
-   * The longest time for a handler. Then the `signal` of its run aborts, and the request counts as cut off. 1,000 to
-   * 86,400,000 ms (24 h); default 300,000 (5 min).
+   * Maximum time a handler can run before its run's `signal` aborts and the request is treated as interrupted. Range:
+   * 1,000 to 86,400,000 ms (24 h). Default: 300,000 (5 min).
    */
   readonly lockAtMostForMs?: number;
 }
 
-/** The options of `idempotent`. The functions among them get the arguments of the handler. */
+/** Options for `idempotent`. Callbacks receive the handler's arguments. */
 export interface IdempotentOptions<Args extends readonly unknown[], KeyArgs extends readonly unknown[] = Args>
   extends RequestRules<Args, KeyArgs>,
     ConnectionOptions<Args> {
   /**
-   * Returns an existing `once` to use instead of a store, such as that of the lock service. Its API key also needs
-   * `locks:read`, or a corrected request cannot use the key of one that was answered with 400, 422, 307 or 308.
+   * Returns an existing `once` client, such as the lock service's, to use instead of a store. Its API key also needs
+   * `locks:read`, or a corrected request can't reuse a key after a 400, 422, 307, or 308.
    */
   readonly once?: (...args: Args) => OnceCall;
 }
 
-/** The options, with their defaults. */
+/** Options with defaults applied. */
 export interface CheckedOptions extends StoreRules {
   readonly required: boolean;
   readonly compareBody: boolean;
@@ -122,7 +128,7 @@ const KNOWN = [
 const MAX_REQUEST_BYTES = 104_857_600;
 const MAX_ANSWER_BYTES = 524_288;
 
-/** How long a handler has to stop after its time limit. Its caller waits meanwhile. */
+/** How long a handler has to stop after its time limit, while the client waits. */
 const GRACE_MS = 1000;
 
 /** @throws HoldfastError `invalid-argument`. */
@@ -147,7 +153,7 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
     lockAtMostForMs,
     graceMs: GRACE_MS,
   };
-  // `once` would refuse these times only at the first request with a key.
+  // Validate now, because `once` wouldn't reject these durations until the first keyed request.
   parseOnce(maker, times);
   return {
     required,

@@ -1,25 +1,28 @@
-// The body and the headers of a stored response belong to one customer. Its outline has neither, and still says what a
-// retry gets.
+// A stored response's body and headers are private to one customer. An outline omits both but still shows what a retry
+// gets.
 
 export interface Outline {
   readonly status: number;
   readonly notKept?: string;
   readonly version?: unknown;
-  /** Set in the place of the body and the headers. */
+  /** Replaces the body and headers. */
   readonly redacted?: true;
 }
 
-/** Nested wrappers and corrected requests add to the key of `onceKeyOf`, and so may an app's own function `once`. */
+/** Nested wrappers, corrected requests, and custom `once` functions can all add to the key from `onceKeyOf`. */
 export function mayBeRequestKey(key: string): boolean {
   return /http:[0-9a-f]{64}/.test(key);
 }
 
-/** Returns `undefined` unless this result is a `StoredResponse` or an outline. An app may have such a key for its own results. */
+/**
+ * Returns `undefined` unless the result is a `StoredResponse` or outline. An app may use similar keys for its own
+ * results.
+ */
 export function outlineOf(key: string, result: string | null): Outline | undefined {
   if (result === null || !mayBeRequestKey(key)) return undefined;
   const { status, notKept, version, headers, body, redacted } = parseFields(result);
   if (typeof notKept === "string") return { status: Number(status), version, notKept };
-  // `body` is the field of a `Response` that `once` itself has stored.
+  // `body` indicates a `Response` stored by `once` itself.
   const hasContent = Array.isArray(headers) && body === undefined;
   const isResponse = typeof status === "number" && (hasContent || redacted === true);
   return isResponse ? { status, version, redacted: true } : undefined;
@@ -29,7 +32,7 @@ function parseFields(json: string): Record<string, unknown> {
   try {
     return Object(JSON.parse(json));
   } catch {
-    // A client of the lock service can store any text.
+    // Lock service clients can store any string.
     return {};
   }
 }

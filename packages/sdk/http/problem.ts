@@ -15,10 +15,10 @@ const PROBLEMS = {
   timeout: [504, "The request is taking too long"],
 } as const;
 
-/** Why a request was refused, or its response discarded. */
+/** Why a request was rejected or its response discarded. */
 export type RefusalCode = keyof typeof PROBLEMS;
 
-/** For a route that finds its key elsewhere, and never reads the header. */
+/** For routes that don't get their key from the header. */
 const TITLES_FOR_OWN_KEY: Partial<Record<RefusalCode, string>> = {
   "key-missing": "The request has no valid key",
   "key-malformed": "The key of the request is malformed",
@@ -31,7 +31,7 @@ const MIN_PAUSE_S = 1;
 /** Runs usually end long before their lease, which is renewed. */
 const MAX_PAUSE_S = 5;
 
-/** The link for APIs without their own documentation of the header. */
+/** Fallback link for APIs that don't document the header. */
 const DRAFT = "https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/";
 
 export interface ProblemExtras {
@@ -39,11 +39,11 @@ export interface ProblemExtras {
   readonly cause?: unknown;
   readonly type?: string;
   readonly link?: string;
-  /** Whether the route has the option `key`. */
+  /** Whether the route sets the `key` option. */
   readonly hasOwnKey?: boolean;
 }
 
-/** Why a request does not get its handler's response. Each adapter sends it in the way of its framework. */
+/** An error returned instead of the handler's response. Each adapter sends it using its framework's conventions. */
 export class Problem extends Error {
   readonly code: RefusalCode;
   readonly extras: ProblemExtras;
@@ -58,7 +58,7 @@ export class Problem extends Error {
     return PROBLEMS[this.code][0];
   }
 
-  /** Returns this problem with a link to the page that explains it. */
+  /** Returns a copy with a documentation link. */
   describedBy(documentation: string | undefined, { hasOwnKey = false } = this.extras): Problem {
     const links = documentation
       ? {
@@ -69,7 +69,7 @@ export class Problem extends Error {
     return new Problem(this.code, this.message, { ...this.extras, ...links, hasOwnKey });
   }
 
-  /** Returns it as `application/problem+json` (RFC 9457). */
+  /** Serializes as `application/problem+json` (RFC 9457). */
   toResponse(): Response {
     const { code, message: detail } = this;
     const { retryAfterS, type, link, hasOwnKey } = this.extras;
@@ -87,7 +87,7 @@ export class Problem extends Error {
   }
 }
 
-/** @param busy - The code if another request has the lock. Errors that are not about the lock are returned unchanged. */
+/** @param busy - The code to use if another request holds the lock. Unrelated errors are returned unchanged. */
 export function problemFor(error: unknown, busy: "in-progress" | "held"): unknown {
   if (error instanceof LockTimeoutError) {
     const retryAfterS = Math.min(Math.max(Math.ceil(error.freeInMs / 1000), MIN_PAUSE_S), MAX_PAUSE_S);
@@ -106,7 +106,7 @@ export function problemFor(error: unknown, busy: "in-progress" | "held"): unknow
   return new Problem("unavailable", "The lock store could not be reached in time.", again);
 }
 
-/** Returns an empty response for a caller that has disconnected while it waited. The status 499 is that of nginx. */
+/** Returns an empty response, with nginx's 499 status, if the client disconnected while waiting. */
 export function responseToDisconnected(
   { signal }: Pick<Request, "signal">,
   error: unknown,

@@ -2,27 +2,26 @@ import { invalid } from "../core/errors.ts";
 import { digest } from "./digest.ts";
 import { parseIdempotencyKey } from "./key.ts";
 
-// A request runs under a key of `once` that is made from its caller and its own key. The wrappers and the tools of
-// operators both make that key here.
+// Derives a request's `once` key from its caller and idempotency key. Shared by the wrappers and operator tools.
 
 /** A caller may be a bearer token, so only this hash is stored. */
 export function hashRequest(caller: string | number, key: string): Promise<string> {
   return digest([caller, key]);
 }
 
-/** @param depth - How many wrappers around this one have the same key. */
+/** @param depth - Number of outer wrappers with the same key. */
 export function onceKeyOf(hash: string, depth: number): string {
   return `http:${hash}${":inner".repeat(depth)}`;
 }
 
 /**
- * Returns the key of `once` under which `idempotent` and `idempotency` remember a request, for `once.peek` and
- * `once.forget`. It is a hash, so it can be logged. A wrapper inside another one that has the same key adds `:inner`.
- * Does no I/O.
+ * Returns the `once` key that `idempotent` and `idempotency` use for a request, so you can pass it to `once.peek` or
+ * `once.forget`. The key is a hash, so it's safe to log. A wrapper nested in another with the same key appends
+ * `:inner`. Performs no I/O.
  *
- * @param caller - What the option `scope` returns for the request, or else its whole `Authorization` header.
- * @param key - What the option `key` returns, or else the `Idempotency-Key` header without quotes.
- * @throws HoldfastError `invalid-argument` if one of them is empty, or neither a string nor a number.
+ * @param caller - The `scope` option's result, or else the full `Authorization` header.
+ * @param key - The `key` option's result, or else the unquoted `Idempotency-Key` header.
+ * @throws HoldfastError `invalid-argument` if either argument is empty or isn't a string or number.
  * @example
  * ```ts
  * console.log(await onceKeyOfRequest("stripe", "evt_1"));
@@ -35,12 +34,12 @@ export async function onceKeyOfRequest(caller: string | number, key: string | nu
   return onceKeyOf(await hashRequest(caller, String(key)), 0);
 }
 
-/** The wrappers of an app, of a router and of a route. */
+/** App, router, and route wrappers. */
 const DEPTHS = [0, 1, 2];
 
 /**
- * Returns the keys that a request may have if a person has typed its caller and its key. The text does not show whether
- * `scope` has returned a number, whether quotes belong to the key, or whether wrappers are nested.
+ * Returns candidate `once` keys for a manually entered caller and key. The input doesn't show whether `scope` returned
+ * a number, quotes are part of the key, or wrappers are nested.
  */
 export async function possibleOnceKeys(caller: string, key: string): Promise<string[]> {
   const callers = String(Number(caller)) === caller ? [caller, Number(caller)] : [caller];
@@ -53,7 +52,7 @@ function readAsHeader(key: string): string {
   try {
     return parseIdempotencyKey(key);
   } catch {
-    // The option `key` may return what the header cannot have.
+    // The `key` option can return values that aren't valid in the header.
     return key;
   }
 }

@@ -2,24 +2,24 @@ import { sha256 } from "../core/digest.ts";
 import type { Bytes } from "./bodies.ts";
 import { Problem } from "./problem.ts";
 
-/** What is needed of a request before its body is read. A `Request` has it. */
+/** The subset of `Request` needed before reading the body. */
 export interface RequestHead {
   readonly method: string;
   readonly url: string;
   readonly headers: Pick<Headers, "get">;
-  /** The unread body, where the framework has not parsed it. */
+  /** The unread body, if the framework hasn't parsed it. */
   readonly body?: object | null;
   /** Aborts when the caller disconnects. */
   readonly signal: AbortSignal;
 }
 
-/** The body of a request. For multipart forms also the fields, since the bytes differ with each attempt. */
+/** A request body. Multipart forms also include their fields, because the bytes differ on each retry. */
 export interface RequestBody {
   readonly bytes: Bytes;
   readonly fields?: readonly unknown[];
 }
 
-/** The largest request bodies to accept, in bytes. */
+/** Maximum request body sizes, in bytes. */
 export interface BodyLimits {
   /** For a body that we read into memory ourselves. */
   readonly unread: number;
@@ -35,7 +35,7 @@ export function isMultipart({ headers }: RequestHead): boolean {
   return /^multipart\/form-data\b/i.test(headers.get("content-type") ?? "");
 }
 
-/** Adds the fields to the bytes of a multipart form. */
+/** Includes the parsed fields for multipart forms. */
 export async function describeBody(request: RequestHead, bytes: Bytes): Promise<RequestBody> {
   if (!isMultipart(request)) return { bytes };
   const headers = { "content-type": request.headers.get("content-type") ?? "" };

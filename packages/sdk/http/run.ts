@@ -1,22 +1,22 @@
 import type { OnceRun } from "../once/outcome.ts";
 
-/** The run of a handler for a key. */
+/** One execution of a handler for an idempotency key. */
 export interface IdempotentRun extends OnceRun {
-  /** The key as the client has sent it. Another caller may send the same one. */
+  /** The key as sent by the client. Different callers may send the same key. */
   readonly key: string;
   /**
-   * A hash of the caller and the key, in 32 hexadecimal digits. It is the same for every try, and differs between
-   * callers. Pass it on to a provider that takes an idempotency key.
+   * A 32-digit hexadecimal hash of the caller and key. It's stable across retries and differs between callers. Pass it
+   * to providers that accept an idempotency key.
    */
   readonly scopedKey: string;
   /**
-   * Says that the work begins. Call it before the first step that must not be repeated, such as a charge. From then on
-   * no status, error, timeout, inner wrapper or corrected request lets the handler run again for this key. It sends no
-   * request, and may be called several times.
+   * Marks the work as started. Call it before the first step that must not be repeated, such as a charge. After that,
+   * no status, error, timeout, inner wrapper, or corrected request lets the handler run again for this key. It doesn't
+   * send a request and can be called multiple times.
    *
-   * @throws HoldfastError `lost` if the key is no longer held, as after a timeout has freed it. `invalid-argument` if the
-   * option `remember` lets the handler run again after a crash, or if the request is passed to several wrapped
-   * handlers side by side.
+   * @throws HoldfastError `lost` if the key is no longer held, such as after a timeout released it. `invalid-argument`
+   * if the `remember` option lets the handler rerun after a crash, or if the request is passed to multiple sibling
+   * wrapped handlers.
    */
   commit(): void;
 }
@@ -24,11 +24,11 @@ export interface IdempotentRun extends OnceRun {
 const runs = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
 
 /**
- * Returns the run that a request belongs to, since a wrapped handler gets no further argument. It has `commit()`, a
+ * Returns a request's run, since wrapped handlers don't receive it as an argument. The run provides `commit()`, a
  * `scopedKey`, a `signal` that aborts if the lease is lost, and a `fence` for guarded writes.
  *
- * @param request - The request that the handler has got.
- * @returns `undefined` for a request without a key.
+ * @param request - The request object the handler received.
+ * @returns `undefined` if the request has no key.
  */
 export function idempotentRun(request: object): IdempotentRun | undefined {
   return runs.get(request);

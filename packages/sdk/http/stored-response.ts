@@ -6,14 +6,14 @@ import { Problem } from "./problem.ts";
 import type { RequestHead } from "./request.ts";
 
 /**
- * A stored response, or the reason why it was not stored. A format that earlier versions must not replay has a
- * `version` greater than 1, and `notKept` for b1fa972, which does not check the version.
+ * A stored response, or the reason it wasn't stored. Formats that older versions must not replay need a `version`
+ * greater than 1, plus `notKept` for b1fa972, which doesn't check the version.
  */
 export type StoredResponse = {
   readonly status: number;
-  /** Set if the handler has thrown it. Frameworks end finished work by throwing a redirect, also a 307. */
+  /** Set if the handler threw the response. Frameworks throw redirects, even a 307, after completing work. */
   readonly thrown?: true;
-  /** The canonical fingerprint of its request. Without one, no corrected request may use the key. */
+  /** The request's canonical fingerprint. Without it, a corrected request can't reuse the key. */
   readonly fingerprint?: string;
 } & (
   | {
@@ -24,7 +24,7 @@ export type StoredResponse = {
   | { readonly notKept: "too-large" | "streamed" | "interrupted" | "withheld" }
 );
 
-/** With `mayHaveWorked`, no corrected request may use the key, although the status asks for one. */
+/** `mayHaveWorked` prevents a corrected request from reusing the key, even if the status asks for a correction. */
 export type Kept = StoredResponse & { readonly mayHaveWorked?: true };
 
 const MAX_HEADERS_LENGTH = 32_768;
@@ -35,17 +35,17 @@ export function maxStoredLength(maxAnswerBytes: number): number {
   return Math.ceil(maxAnswerBytes / 3) * 4 + MAX_HEADERS_LENGTH + MAX_FIELDS_LENGTH;
 }
 
-/** What of a response is stored. */
+/** Controls which parts of a response are stored. */
 export interface StoredParts {
   readonly maxAnswerBytes: number;
-  /** What middleware in front had set before the handler, such as a request id. It sets these anew for a replay. */
+  /** Headers set by upstream middleware, such as a request ID. The middleware sets them again on replay. */
   readonly inherited?: Pick<Headers, "get">;
 }
 
 /**
- * Reads a response. `unread` replaces it for the caller, even if it is a stream or too large to store.
+ * Reads a response. Send the client `unread` instead of the original, even if it's a stream or too large to store.
  *
- * @param watch - Gets the body if that is going to be read, and returns the one to read in its place.
+ * @param watch - Receives the body if it will be read, and returns the stream to read instead.
  */
 export async function readResponse(
   response: Response,
@@ -64,7 +64,7 @@ export async function readResponse(
   return { stored: { status, headers, ...encodeBody(body.whole) }, unread };
 }
 
-/** Returns the body as text if it is valid UTF-8 and not longer that way, otherwise as base64. */
+/** Encodes the body as text if it's valid UTF-8 and no longer than base64. Otherwise uses base64. */
 function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: string } {
   if (bytes.length === 0) return {};
   try {
@@ -76,13 +76,13 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
   return { base64: toBase64(bytes) };
 }
 
-/** Stored if the handler has begun, but its response is not known. Only legacy builds return the status. */
+/** Stored if the handler started but its response is unknown. Only legacy builds return this status. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
-/** Stands for a response that the lock service could not take. Its status is not known. */
+/** Placeholder for a response too large for the lock service. Its status is unknown. */
 export const TOO_LARGE: StoredResponse = { status: 0, notKept: "too-large" };
 
-/** Stored in place of an inner wrapper's response, which may be meant for fewer callers than this key has. */
+/** Stored instead of an inner wrapper's response, which may be meant for only some of this key's callers. */
 export function withheld({ status }: { readonly status: number }): Kept {
   return { status, notKept: "withheld", mayHaveWorked: true };
 }
@@ -118,7 +118,7 @@ export async function replay(kept: StoredResponse, request: Pick<RequestHead, "h
   }
   const { status, text, base64 } = kept;
   const headers = new Headers(kept.headers.map(([name, value]) => [name, value]));
-  // Legacy builds have stored the copy that Next.js makes of a cookie.
+  // Legacy builds stored Next.js's copy of a cookie.
   headers.delete("x-middleware-set-cookie");
   headers.set("idempotent-replayed", "true");
   if (status === 204 || status === 205 || status === 304) return new Response(null, { status, headers });
@@ -130,6 +130,6 @@ export async function replay(kept: StoredResponse, request: Pick<RequestHead, "h
   // Some servers add a content type to an empty body.
   const body = bytes.length === 0 ? null : (plain ?? bytes);
   if (status < 600) return new Response(body, { status, headers });
-  // Node's server allows statuses up to 999, which the constructor refuses.
+  // Node's server allows statuses up to 999, but the constructor rejects them.
   return Object.defineProperty(new Response(body, { headers }), "status", { value: status });
 }

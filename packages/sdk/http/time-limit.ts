@@ -8,11 +8,7 @@ export function checkTimeout(timeoutMs: number | undefined): number | undefined 
   return timeoutMs === undefined ? undefined : checkMs("timeoutMs", timeoutMs, 1, DAY_MS);
 }
 
-/**
- * Settles like the work.
- *
- * @throws Problem 504 after `timeoutMs`. The work goes on.
- */
+/** @throws Problem 504 after `timeoutMs`. The work keeps running. */
 export async function withTimeout<T>(timeoutMs: number | undefined, work: Promise<T>): Promise<T> {
   if (timeoutMs === undefined) return work;
   const settled = new AbortController();
@@ -27,18 +23,18 @@ export async function withTimeout<T>(timeoutMs: number | undefined, work: Promis
   }
 }
 
-/** How long a response waits for the store after the work is done, so that its caller has it within a second. */
+/** How long a finished response waits for the store, so the client gets it within a second. */
 const PATIENCE_MS = 700;
 
-/** Resolves when the work has settled, or soon without it. The work continues. */
+/** Waits briefly for the work to settle, without canceling it. */
 export async function briefly(work: Promise<unknown>): Promise<void> {
   await atMost(systemClock, PATIENCE_MS, work, undefined).catch(() => {});
 }
 
-/** A body that is not whole after this time is being streamed, and its caller must see it arrive. */
+/** A body that's incomplete after this long is being streamed and must reach the client incrementally. */
 const COLLECT_MS = 50;
 
-/** Resolves when a response that has begun must not be held back any longer. */
+/** Resolves when a started response can't be buffered any longer. */
 export async function afterCollecting(begun: Promise<unknown>): Promise<void> {
   await begun;
   await sleep(systemClock, COLLECT_MS);

@@ -1,32 +1,32 @@
 import { Cron } from "croner";
 import { DAY_MS } from "../../runs/check.ts";
 
-// The times of an expression, computed by croner. All are in milliseconds since the epoch.
+// Uses croner to compute an expression's scheduled times, in milliseconds since the epoch.
 
 export interface Times {
-  /** Returns the first time after this moment, or `undefined` if there is none. */
+  /** Returns the first scheduled time after `ms`, if any. */
   after(ms: number): number | undefined;
-  /** Returns the last time at or before this moment. */
+  /** Returns the last scheduled time at or before `ms`. */
   atOrBefore(ms: number): number | undefined;
 }
 
-/** What happens when clocks change: as in cron(8), or as in EventBridge, which omits skipped times and repeats none. */
+/** How to handle clock changes: like cron(8), or like EventBridge, which omits skipped times and never repeats one. */
 export type ClockChanges = "cron" | "aws";
 
-/** `L-3`: three days before the last day of the month. `L-3W`: the weekday nearest to that. */
+/** `L-3` is three days before the last day of the month. `L-3W` is the nearest weekday to that. */
 const BEFORE_LAST_DAY = /^L-(\d|[12]\d|30)(W?)$/i;
 
 /**
- * Returns the times of a nickname, or of an expression in croner's notation.
+ * Accepts a nickname or an expression in croner's syntax.
  *
- * @throws The error of croner for an invalid expression.
+ * @throws Croner's error if the expression is invalid.
  */
 export function createTimes(text: string, timeZone: string, clockChanges: ClockChanges): Times {
   const fields = text.split(" ");
   const dayField = fields.length === 5 ? 2 : 3;
   const days = fields[dayField]?.split(",") ?? [];
   if (!days.some((day) => BEFORE_LAST_DAY.test(day))) return cronerTimes(text, timeZone, clockChanges);
-  // Croner cannot count from the end of a month, so each length of a month gets an expression with plain days.
+  // Croner can't count from the end of a month, so build one expression per month length with explicit days.
   const byLength = new Map<number, Times>();
   for (const length of [28, 29, 30, 31]) {
     const plainDays = days.flatMap((day) => countFromStart(day, length)).join(",");
@@ -37,7 +37,7 @@ export function createTimes(text: string, timeZone: string, clockChanges: ClockC
   return monthByMonth(byLength, cronerTimes("0 0 1 * *", timeZone, "cron"));
 }
 
-/** Returns `L-3` as a day of a month with this length, or nothing if that is too short. Other days stay as they are. */
+/** Converts `L-3` to a day number, or drops it if the month is too short. Other days are unchanged. */
 function countFromStart(day: string, length: number): string[] {
   const [, before, nearestWeekday] = BEFORE_LAST_DAY.exec(day) ?? [];
   if (before === undefined) return [day];
@@ -46,7 +46,7 @@ function countFromStart(day: string, length: number): string[] {
 
 function cronerTimes(text: string, timezone: string, clockChanges: ClockChanges): Times {
   const pattern = text.startsWith("@") ? text : asFixedTimes(text, clockChanges === "aws");
-  // A fixed offset is much faster than a named zone, and the free plan of Workers has 10 ms of CPU time.
+  // A fixed offset is much faster than a named zone, and the Workers free plan allows 10 ms of CPU time.
   const zone = timezone === "UTC" ? { utcOffset: 0 } : { timezone };
   const cron = new Cron(pattern, { ...zone, mode: "auto", fixedTimeRule: "no-wildcard", paused: true });
   // Croner moves a skipped time to the end of the gap.
@@ -68,7 +68,7 @@ function cronerTimes(text: string, timezone: string, clockChanges: ClockChanges)
 /** Leap years can be eight years apart. */
 const MAX_MONTHS_SEARCHED = 8 * 12 + 1;
 
-/** Searches each month with the times for its length. */
+/** Searches each month using the schedule for that month's length. */
 function monthByMonth(byLength: ReadonlyMap<number, Times>, monthStarts: Times): Times {
   function monthAt(ms: number) {
     const start = monthStarts.atOrBefore(ms) ?? 0;
@@ -100,7 +100,8 @@ function monthByMonth(byLength: ReadonlyMap<number, Times>, monthStarts: Times):
 }
 
 /**
- * Replaces steps in the time of day by lists, so that croner treats them as fixed times. With `all`, asterisks as well.
+ * Expands steps in the time-of-day fields into lists so croner treats them as fixed times. `all` also expands
+ * asterisks.
  */
 function asFixedTimes(text: string, all: boolean): string {
   const fields = text.split(" ");
@@ -113,8 +114,8 @@ function asFixedTimes(text: string, all: boolean): string {
 const STEPS = /(\d+)-(\d+)\/(\d+)/g;
 
 /**
- * Replaces steps by lists: `0-59/15` becomes `0,15,30,45`. When clocks change, cron(8) treats both as fixed times, but
- * croner treats steps as intervals.
+ * Expands `0-59/15` to `0,15,30,45`. During clock changes, cron(8) treats both as fixed times, but croner treats steps
+ * as intervals.
  */
 function listSteps(field: string): string {
   return field.replace(STEPS, (steps, from: string, to: string, by: string) => {

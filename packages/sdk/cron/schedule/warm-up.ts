@@ -2,8 +2,8 @@ import { matchTime } from "./derive-time.ts";
 import { parseSchedule, parseStored } from "./schedule.ts";
 
 /**
- * Reads a schedule as a Cron Trigger's delivery does. V8 compiles croner's methods and each pattern at their first use.
- * If that happens while a Worker is loaded, it does not count against the 10 ms of CPU of its first delivery.
+ * Parses a schedule the way a Cron Trigger invocation does. V8 compiles croner's methods and each pattern on first use.
+ * Doing that at Worker startup keeps it out of the first invocation's 10 ms CPU budget.
  */
 export function warmUpSchedules(): void {
   const schedule = parseSchedule("*/30 3 * * *", { dialect: "cloudflare" });

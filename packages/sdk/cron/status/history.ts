@@ -16,7 +16,7 @@ export async function readHistory(
   const { limit = 50 } = checkKnown(options, ["limit"], "history option");
   checkWhole("limit", limit, 1, TASK_LIMITS.runs.max);
   const { runs } = await commands.history({ job, limit }, {});
-  // Legacy: b1fa972 may have stored the job under the name as given.
+  // Legacy: b1fa972 may have stored the job under its unnormalized name.
   const found =
     runs.length > 0 || job === given ? runs : (await commands.history({ job: given, limit }, {})).runs;
   return found.slice(0, limit);

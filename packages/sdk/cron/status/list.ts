@@ -5,18 +5,18 @@ import type { Context } from "../../runs/context.ts";
 import { RECENT_RUNS } from "./due.ts";
 import { type JobStatus, jobStatus } from "./status.ts";
 
-/** One page of the jobs that `cron.status` has found. */
+/** A page of jobs returned by `cron.status`. */
 export interface StatusPage {
   readonly jobs: readonly JobStatus[];
-  /** For the next page; `null` after the last one. */
+  /** Cursor for the next page, or `null` on the last page. */
   readonly cursor: string | null;
 }
 
-/** The options of `cron.status`. */
+/** Options for `cron.status`. */
 export interface StatusOptions {
-  /** Only jobs with this prefix. Default: all. */
+  /** Filters jobs by name prefix. Default: all jobs. */
   readonly prefix?: string;
-  /** The cursor of the previous page. Default: the beginning. */
+  /** Cursor from the previous page. Default: the first page. */
   readonly cursor?: string | null;
 }
 

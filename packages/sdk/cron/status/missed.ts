@@ -9,36 +9,37 @@ import type { ScheduleDialect } from "../schedule/expression.ts";
 import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
 import { allowedDelayMs, runTime, showsSuccess } from "./due.ts";
 
-/** A scheduled time without a success. */
+/** A scheduled time with no successful run. */
 export interface Missed {
   readonly occurrence: string;
   readonly scheduledAt: Date;
-  /** `never`: no run started. */
+  /** `never` means no run started. */
   readonly state: "never" | "failed" | "abandoned";
 }
 
-/** The options of `cron.missed`. */
+/** Options for `cron.missed`. */
 export interface MissedOptions {
-  /** The cron expression whose times should each have had a successful run. */
+  /** Cron expression that defines when the job should have run successfully. */
   readonly schedule: string;
-  /** Default UTC. */
+  /** The schedule's time zone. Default: UTC. */
   readonly timeZone?: string;
   /** Same as in `cron.run`. */
   readonly dialect?: ScheduleDialect;
   /**
-   * Start of the period, at most 1,000 scheduled times ago. A success is listed as `never` once `keepForMs` is
-   * over and it is no longer among the job's latest 200 runs.
+   * Start of the period to check, at most 1,000 scheduled times ago. A successful run is reported as `never` once
+   * `keepForMs` has passed and it's no longer among the job's latest 200 runs.
    */
   readonly since: Date;
-  /** How long after its scheduled time a run counts as missed. 0 to 86,400,000 ms; default: as in the status. */
+  /**
+   * How late a run can be before it's considered missed. Range: 0 to 86,400,000 ms. Default: same as for job status.
+   */
   readonly graceMs?: number;
 }
 
 const MAX_TIMES = 1000;
-/** The most times in a report of `onMissed`, and of `missedTimes`. */
+/** Maximum number of times reported by `onMissed` and `missedTimes`. */
 export const MAX_REPORTED = 100;
 
-/** `cron.missed`. */
 export async function listMissed(
   context: Context,
   name: string,
@@ -91,7 +92,7 @@ export async function readRecords(
 ): Promise<RecordsByTime> {
   const tasks = times.map((at) => ({ job, occurrence: new Date(at).toISOString() }));
   const records: (TaskRecord | null)[] = [];
-  // One script at a time, since several would use up the tries of a report side by side.
+  // Run the scripts sequentially, because concurrent ones would all drain the report's retry budget together.
   for (const part of inParts(tasks, TASKS_PER_SCRIPT))
     records.push(...(await commands.look({ tasks: part, results: false }, options)).records);
   return new Map(times.map((at, i) => [at, records[i] ?? null]));
@@ -106,20 +107,20 @@ export function withoutSuccess(records: RecordsByTime, runsByTime: RunsByTime): 
 }
 
 /**
- * Returns how a time was missed, or `undefined` if it was not. Both sources are needed: the record expires after
- * `keepForMs` and knows nothing of runs with an id, and the history has only the latest runs.
+ * Returns how a scheduled time was missed, or `undefined` if it wasn't. Both sources are needed: the record expires
+ * after `keepForMs` and doesn't cover runs with an ID, while the history only has recent runs.
  */
 function missedState(record: TaskRecord | null, runs: readonly RunRecord[]): Missed["state"] | undefined {
   const states = [record?.state, ...runs.map((run) => (showsSuccess(run) ? "succeeded" : run.state))];
-  // For a record of a later version, it is unknown whether the run was missed.
+  // There's no way to tell whether a newer version's record means the run was missed.
   if (states.some((state) => state === "succeeded" || state === "running" || state === "unknown"))
     return undefined;
   return states.find((state) => state === "failed" || state === "abandoned") ?? "never";
 }
 
 /**
- * Returns the scheduled times, newest first and at most 100, at which no run was delivered: the gaps between the listed
- * runs and after them. It goes back to the oldest of these runs, and to the job's latest change of schedule.
+ * Returns up to 100 scheduled times with no delivery, newest first. Looks back only as far as the oldest listed run or
+ * the latest schedule change, whichever is later.
  */
 export function missedTimes(history: JobHistory): readonly Date[] {
   const { runs, now, scheduledSince } = history;

@@ -15,18 +15,18 @@ import {
   withoutSuccess,
 } from "./missed.ts";
 
-// What a run reports to `onMissed`: it continues where the run before it has stopped.
+// Builds the `onMissed` report. Each run picks up where the previous run's report ended.
 //
-// The store also records starts whose reply never arrived, and those have reported nothing. The history shows them: a
-// start that was withdrawn has no line there, and one that could not be withdrawn looks like a crash. So a time may
-// be reported again after a real crash, which is better than not at all.
+// The store also records starts whose reply never arrived, and those runs reported nothing. The history reveals them: a
+// withdrawn start has no entry, and one that couldn't be withdrawn looks like a crash. As a result, a time may be
+// reported twice after a real crash, which is better than never.
 
-/** A Worker goes on for 30 seconds after its answer, and `onMissed` needs some of them. */
+/** A Worker keeps running for 30 seconds after responding, and `onMissed` needs part of that time. */
 const PATIENCE_MS = 20_000;
-/** For all requests of a report together, since a Worker may send only 50. */
+/** Shared by all of a report's requests, because a Worker can send only 50. */
 const MAX_FAILED_TRIES = 8;
 
-/** The report of a run with a time. `previousAt`: the latest time before it whose start the store has recorded. */
+/** Builds the report for a run with a scheduled time. `previousAt` is the latest earlier time with a recorded start. */
 export async function missedBetween(
   context: Context,
   job: string,
@@ -36,7 +36,7 @@ export async function missedBetween(
   const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED + 1);
   const patience = createPatience();
   const records = await readRecords(context, job, times, patience);
-  // Usually there is only the previous time, and its record shows a success. The history is not needed then.
+  // Usually there's only the previous time and it succeeded, so the history isn't needed.
   if (withoutSuccess(records, new Map()).length === 0) return [];
 
   const history = await readWholeHistory(context, job, patience);
@@ -45,16 +45,16 @@ export async function missedBetween(
   const earlier = runs.filter(hasStarted).filter(({ scheduledAt, startedAt }) => {
     if (scheduledAt === null || scheduledAt >= previousAt) return scheduledAt === previousAt;
     const hadThisSchedule = Math.max(scheduledAt, startedAt) >= (scheduledSince ?? 0);
-    // A run that starts after that of a later time reports nothing.
+    // A run that starts after a later occurrence's run reports nothing.
     return hadThisSchedule && startedAt <= (previous?.startedAt ?? previousAt);
   });
-  // If nothing is left of the previous time, it is too old to tell, and is not reported.
+  // If the previous time has no record left, it's too old to judge and isn't reported.
   const from = reportFrom(history, schedule, earlier, previous ? previousAt : previousAt + 1);
   const candidates = timesToReport(schedule, earlier, { from, previousAt, currentAt });
   return missedIn(context, job, schedule, runs, candidates, patience);
 }
 
-/** The report of a run with an id. The store knows no scheduled time for it, so the history shows the pause. */
+/** Builds the report for a run with an ID. The store has no scheduled time for it, so gaps come from the history. */
 export async function missedBeforeId(
   context: Context,
   { job, occurrence }: JobTask,
@@ -67,7 +67,7 @@ export async function missedBeforeId(
   const started = runs.filter(hasStarted);
   const index = started.findIndex((run) => run.occurrence === occurrence && run.attempt === attempt);
   const [current, previous] = [started[index], started[index + 1]];
-  // After a run with a time, this one was started by hand. The next run with a time reports the pause.
+  // If the previous run had a scheduled time, this one is manual. The next scheduled run reports the gap.
   if (!current || (previous && previous.scheduledAt !== null)) return [];
   const since = scheduledSince ?? 0;
   const earlier = started.slice(index + 1).filter((run) => run.scheduledAt === null && runTime(run) >= since);
@@ -79,15 +79,15 @@ export async function missedBeforeId(
 }
 
 /**
- * The scheduled times to check, most important first, because a report has a size limit. The times since the previous run
- * have never been reported. Older ones may have been, by a run that then crashed.
+ * Returns the scheduled times to check in priority order, because report size is limited. Times since the previous run
+ * have never been reported. Older ones may have been reported by a run that then crashed.
  */
 function timesToReport(
   schedule: Schedule,
   earlier: readonly RunRecord[],
   { from, previousAt, currentAt }: Record<"from" | "previousAt" | "currentAt", number>,
 ): number[] {
-  // One more than a report holds, since the first time may have succeeded.
+  // One extra, because the first time may have succeeded.
   const max = MAX_REPORTED + 1;
   const since = (at: number) => timesBetween(schedule, Math.max(at, from) - 1, currentAt - 1, max);
   const started = earlier.map((run) => timeOf(run, schedule)).filter((at) => at > from && at < currentAt);
@@ -108,7 +108,7 @@ async function missedIn(
     .sort((one, other) => +one.scheduledAt - +other.scheduledAt);
 }
 
-/** The next run takes this report as made, so its requests must outlast an outage. */
+/** The next run assumes this report was made, so its requests must survive an outage. */
 function createPatience(): RunOptions {
   let failedTries = 0;
   return {
@@ -118,7 +118,7 @@ function createPatience(): RunOptions {
   };
 }
 
-/** A report begins at the latest of the earlier runs that has not crashed, or else at the oldest known start. */
+/** A report starts at the latest earlier run that didn't crash, falling back to the oldest known start. */
 function reportFrom(
   history: JobHistory,
   schedule: Schedule,
@@ -131,16 +131,16 @@ function reportFrom(
   return Math.min(knownAt, ...timesOf(earlier), firstTime(history, schedule) ?? knownAt);
 }
 
-/** The time of the first start with this schedule, also if it was withdrawn, unless runs since then may be forgotten. */
+/** Returns the time of this schedule's first start, even a withdrawn one, unless later runs may have been evicted. */
 function firstTime({ runs, now, scheduledSince }: JobHistory, schedule: Schedule): number | undefined {
   if (!scheduledSince || now - scheduledSince >= LISTED_AS_MISSED_MS || runs.length >= TASK_LIMITS.runs.max)
     return undefined;
-  // A first start that came early, as from a machine with a wrong date, counts for its own time.
+  // An early first start, such as from a machine with the wrong date, is attributed to its own scheduled time.
   if (runs.some((run) => run.startedAt <= scheduledSince && runTime(run) > scheduledSince)) return undefined;
   return schedule.atOrBefore(runTime({ scheduledAt: null, startedAt: scheduledSince }));
 }
 
-/** A run that was given up by its own client has an error. */
+/** A run abandoned by its own client has an error. */
 function hasCrashed({ state, error }: RunRecord): boolean {
   return state === "abandoned" && !error;
 }

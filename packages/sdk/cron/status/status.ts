@@ -3,7 +3,7 @@ import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts
 import { parseStored, type Schedule } from "../schedule/schedule.ts";
 import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
 
-/** The status of a job. Times are the server's. */
+/** A job's status. Timestamps use the server's clock. */
 export interface JobStatus {
   readonly job: string;
   readonly schedule: string | null;
@@ -14,21 +14,20 @@ export interface JobStatus {
   readonly nextAt: Date | null;
   /** True if a run is more than `missedAfterMs` late, none has succeeded since, and none is running. */
   readonly overdue: boolean;
-  /** The first scheduled time without a success, if it is overdue. */
+  /** The first scheduled time with no successful run, if the job is overdue. */
   readonly overdueSince: Date | null;
   /**
-   * How the job is now: the state of its latest run, or `missed` if no run started at its latest scheduled time. A run
-   * whose process was killed is `abandoned` once its lock has ended. `null` if nothing is known.
+   * The latest run's state, or `missed` if no run started at the latest scheduled time. A run whose process was killed
+   * becomes `abandoned` once its lock ends. `null` if unknown.
    */
   readonly state: "running" | "succeeded" | "failed" | "abandoned" | "missed" | null;
   /**
-   * The latest error since the last success, also if later runs are running, or were missed or abandoned. A crash alone
-   * is "a run was cut off". So it is `null` exactly if the job has not failed since.
+   * The latest error since the last success, even if later runs are in progress, missed, or abandoned. A crash with no
+   * other error is reported as "a run was cut off", so this is `null` if and only if the job hasn't failed since.
    */
   readonly error: string | null;
 }
 
-/** Computes the status of a job from its history. */
 export function jobStatus(history: JobHistory & { readonly job: string }): JobStatus {
   const { job, schedule, timeZone, lastSucceededAt, runs, now } = history;
   const times = parseStored(history);
@@ -51,7 +50,7 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
   };
 }
 
-/** The latest run may be a repetition of an earlier time. */
+/** The latest run may be a rerun of an earlier scheduled time. */
 function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["state"] {
   const run = runs.find((one) => hasStarted(one) && runTime(one) >= dueAt && isCredible(one, now));
   return run ? readState(run, now) : "missed";
@@ -63,19 +62,19 @@ function isCredible(run: RunRecord, now: number): boolean {
 
 function readState({ state, startedAt }: RunRecord, now: number): JobStatus["state"] {
   if (state === "skipped") return null;
-  // A run lasts a day at most, so an older one has crashed.
+  // Runs last at most a day, so an older one must have crashed.
   return state === "running" && now - startedAt >= DAY_MS ? "abandoned" : state;
 }
 
 /** The runs may have expired. Legacy builds also let skipped deliveries push the latest run out of the history. */
 function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: JobHistory): JobStatus["state"] {
-  // The job stopped so long ago that it is no longer listed.
+  // The job stopped so long ago that it's no longer listed.
   if (runs.length === 0 && schedule === null) return null;
   if ((lastFailedAt ?? 0) > (lastSucceededAt ?? 0)) return "failed";
   return lastSucceededAt === null ? null : "succeeded";
 }
 
-/** Returns the first time of the job's current schedule that no success has met. It may be in the future. */
+/** Returns the current schedule's first time not covered by a success. It may be in the future. */
 function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | undefined): number | undefined {
   const { scheduledSince = null } = history;
   const first = scheduledSince === null ? undefined : times.atOrBefore(scheduledSince);
@@ -85,27 +84,28 @@ function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | und
   return next === undefined ? undefined : Math.max(next, first ?? 0);
 }
 
-/** Returns the moment up to which successes have met the schedule, if there was one. */
+/** Returns the time through which successful runs cover the schedule, if any. */
 function findMetUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
-  // Legacy: builds up to 9f9c896a record only when a run succeeded, not for which time. Their listed runs know both.
+  // Legacy: builds up to 9f9c896a record when a run succeeded, but not its scheduled time. Their history has both.
   const recorded = succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
   const listed = runs.filter((run) => showsSuccess(run) && isCredible(run, now));
   return Math.max(recorded, ...listed.map(runTime));
 }
 
-/** Decides whether the job is failing, for the status, the dashboard, the metrics and the alerts. */
+/** Determines whether the job is failing. Used by status, the dashboard, metrics, and alerts. */
 function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobHistory): string | null {
   const succeededAt = lastSucceededAt ?? 0;
   const isRecorded = (lastFailedAt ?? 0) > succeededAt;
   if (isRecorded && lastError) return lastError;
-  // The record lacks a crash until the next run under the job's lock begins, and all failures of the legacy b1fa972.
+  // The record omits a crash until the next run starts under the job's lock. It also omits all failures from legacy
+  // b1fa972.
   const ended = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
   const failures = ended.filter((run, i) => {
-    // When a run crashed is not known, so only the success of a run that began later is sure to come after that.
+    // The time of a crash is unknown, so only a success from a run that started later is certain to follow it.
     const hasLaterSuccess = ended.slice(0, i).some(({ state }) => state === "succeeded");
     const at = run.state !== "failed" && hasLaterSuccess ? run.startedAt : (run.endedAt ?? now);
-    // Within one millisecond, the order of the history decides.
+    // History order breaks ties within a millisecond.
     return run.state !== "succeeded" && (at > succeededAt || (at === succeededAt && i === 0));
   });
   if (!isRecorded && failures.length === 0) return null;

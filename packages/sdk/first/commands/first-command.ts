@@ -5,7 +5,7 @@ import { firstScript } from "./scripts.generated.ts";
 
 export interface FirstRequest {
   readonly key: string;
-  /** The same in each repetition of a request, and in no other call. */
+  /** Unique per call and stable across retries. */
   readonly callId: string;
   readonly forMs: number;
 }
@@ -13,7 +13,7 @@ export interface FirstRequest {
 /** Resolves to whether the key belongs to this call. */
 export type FirstCommand = (request: FirstRequest, options: RunOptions) => Promise<boolean>;
 
-/** A store that implements the command itself, as a `CommandStore` does for locks. */
+/** A store that implements the command itself, like `CommandStore` does for locks. */
 export interface FirstStore extends Store {
   firstCommand(store: Store, namespace: string): FirstCommand;
 }
@@ -22,13 +22,13 @@ export function firstCommand(store: Store, namespace: string): FirstCommand {
   if ("firstCommand" in store) return (store as FirstStore).firstCommand(store, namespace);
   return async ({ key, callId, forMs }, options) => {
     const reply = await store.run(firstScript, [firstKey(namespace, key)], [callId, String(forMs)], options);
-    // Any other reply must not pass for a duplicate, whose work is skipped.
+    // Don't mistake an unexpected reply for a duplicate, which would skip the work.
     if (reply !== 0 && reply !== 1) throw garbage();
     return reply === 1;
   };
 }
 
-/** No key of a lock, of `once` or of a job has this ending, so one name can be used with all of them. */
+/** Lock, `once`, and job keys never use this suffix, so the same name works with all of them. */
 function firstKey(namespace: string, key: string): string {
   return `${namespace}:{${encodeName(key)}}:first`;
 }

@@ -8,23 +8,23 @@ export { idempotentRun } from "../run.ts";
 
 type Request = IncomingMessage & ParsedRequest;
 
-/** With these, `next` skips the rest of a route or a router. They are no errors. */
+/** Passing these to `next` skips the rest of a route or router. They aren't errors. */
 const SKIPS: readonly unknown[] = ["route", "router"];
 
 /**
- * Makes a handler or a router of Express 4 or 5 run once for each `Idempotency-Key`, with the rules and the options of
- * `idempotent` in `holdfast/idempotency`. The functions among the options get `request` and `response`.
+ * Wraps an Express 4 or 5 handler or router to run once per `Idempotency-Key`. It has the same rules and options as
+ * `idempotent` in `holdfast/idempotency`. Option callbacks receive `request` and `response`.
  *
- * Put authentication and a body parser in front. Requests are compared by `request.body`, or by their bytes if no
- * parser has read them. Uploads in `request.file` and `request.files` are compared by name and size, and by content
- * if they are in memory. If the handler fails, the response of your error handler is stored. Only an error of the package
- * http-errors can free the key with its status.
+ * Add authentication and a body parser before it. Requests are compared by `request.body`, or by raw bytes if no parser
+ * has read them. Uploads in `request.file` and `request.files` are compared by name and size, and by content if they're
+ * in memory. If the handler fails, your error handler's response is stored. Only errors from the http-errors package
+ * can release the key through their status.
  *
- * The handler gets a proxy of the response, by which its own refusal is told from that of a timeout in front. If the
- * client leaves, the response stays open to the handler until it has ended, so that a retry gets it.
+ * The handler receives a response proxy, which distinguishes its own rejections from an upstream timeout's. If the
+ * client disconnects, the handler can still finish the response, so a retry gets it.
  *
- * A 408 or 503 frees the key if it has Retry-After, or if the handler ends with it. Any other may be that of a timeout,
- * and so may all that come after `next()`. After `idempotentRun(request).commit()`, nothing frees the key.
+ * A 408 or 503 releases the key if it has Retry-After or the handler ends with it. Any other 408 or 503 could come from
+ * a timeout, as could any sent after `next()`. After `idempotentRun(request).commit()`, nothing releases the key.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
@@ -41,7 +41,7 @@ export function idempotent<Handler extends NodeHandler>(
   checkHandler(handler);
   const guard = createGuard<[Request, ServerResponse]>("idempotent", options);
 
-  // It returns its promise, so that a wrapper around this one sees the handler end.
+  // Returns its promise so an outer wrapper can tell when the handler finishes.
   function wrapped(
     request: Request,
     response: ServerResponse,

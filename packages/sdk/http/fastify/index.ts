@@ -21,18 +21,18 @@ interface Reply {
 }
 
 /**
- * Makes a handler of Fastify run once for each `Idempotency-Key`, with the rules and the options of `idempotent` in
- * `holdfast/idempotency`. The functions among the options get `request` and `reply`.
+ * Wraps a Fastify handler to run once per `Idempotency-Key`. It has the same rules and options as `idempotent` in
+ * `holdfast/idempotency`. Option callbacks receive `request` and `reply`.
  *
- * Requests are compared by `request.body`. A response is stored as it is sent, after the `onSend` hooks, so replays and
- * problems do not pass through those. If the handler fails, the response of your error handler is stored. Only an error
- * of the packages http-errors or `@fastify/error` can free the key with its status.
+ * Requests are compared by `request.body`. Responses are stored as sent, after `onSend` hooks, so replays and problem
+ * responses bypass those hooks. If the handler fails, your error handler's response is stored. Only errors from
+ * http-errors or `@fastify/error` can release the key through their status.
  *
- * The handler gets a proxy of the reply, by which its own refusal is told from that of a timeout in front. If the client
- * leaves, the reply stays open to the handler until it has been sent, so that a retry gets it.
+ * The handler receives a reply proxy, which distinguishes its own rejections from an upstream timeout's. If the client
+ * disconnects, the handler can still send the reply, so a retry gets it.
  *
- * A 408 or 503 frees the key if it has Retry-After, or if the handler ends with it. Any other may be that of a timeout.
- * That of `handlerTimeout` never frees it. After `idempotentRun(request).commit()`, nothing does.
+ * A 408 or 503 releases the key if it has Retry-After or the handler ends with it. Any other 408 or 503 could come from
+ * a timeout. A `handlerTimeout` response never releases the key. After `idempotentRun(request).commit()`, nothing does.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
@@ -56,11 +56,11 @@ export function idempotent<Handler extends NodeHandler>(
       hasTimedOut: () => hasTimedOut(request),
       callHandler: (given) => {
         const result = handler.call(this, request, given);
-        // A handler that is not async may send later. Awaiting the reply keeps Fastify from sending an empty one.
+        // A non-async handler may send later. Awaiting the reply prevents Fastify from sending an empty response.
         return result === undefined ? given : result;
       },
     });
-    // Fastify sends an empty response only to a client that is still there, but a retry needs it too.
+    // Fastify only sends an empty response to a connected client, but a retry needs it too.
     const isLeftOut = !reply.sent && !reply.raw.headersSent && request.raw.socket?.destroyed;
     if (payload === undefined && isLeftOut && idempotentRun(request)) reply.send();
     return payload;
@@ -68,7 +68,7 @@ export function idempotent<Handler extends NodeHandler>(
   return wrapped as Handler;
 }
 
-/** Fastify creates the signal of other routes when it is first read, and that is left to the handler. */
+/** Without `handlerTimeout`, Fastify creates the signal on first access, so leave that to the handler. */
 function hasTimedOut(request: Request): boolean {
   return (
     Boolean(request.routeOptions?.handlerTimeout) &&

@@ -1,9 +1,9 @@
 import { invalid } from "../../core/errors.ts";
 import type { Platform } from "../connection.ts";
 
-// The arguments of a fetch handler begin with a request, or with an event that has one.
+// A fetch handler's first argument is a request, or an event containing one.
 
-/** The arguments with a copy of the request, which has nothing that a framework has added to the original. */
+/** The handler's arguments with a plain copy of the request, without any framework additions. */
 export type WithPlainRequest<Args extends unknown[]> = Args extends [{ readonly url: string }, ...infer Rest]
   ? [request: Request, ...Rest]
   : Args;
@@ -16,7 +16,7 @@ interface ExecutionContext {
   waitUntil(work: Promise<unknown>): void;
 }
 
-/** @throws HoldfastError `invalid-argument` if there is none. */
+/** @throws HoldfastError `invalid-argument` if there's no request. */
 export function requestOf([first]: readonly unknown[]): Request {
   const request = isRequest(first) ? first : (first as Event | undefined)?.request;
   if (isRequest(request)) return request;
@@ -28,7 +28,7 @@ export function requestOf([first]: readonly unknown[]): Request {
 
 export function withRequest<Args extends unknown[]>([first, ...rest]: Args, request: Request): Args {
   if (isRequest(first)) return [request, ...rest] as Args;
-  // Not a spread, which would call the event's getters and lose its methods.
+  // Spreading would invoke the event's getters and lose its methods.
   const members = {
     ...Object.getOwnPropertyDescriptors(first),
     request: { value: request, enumerable: true },
@@ -46,7 +46,7 @@ export function platformOf(args: readonly unknown[]): Platform {
   };
 }
 
-/** Not `instanceof`: servers have classes of their own. */
+/** Avoids `instanceof` because servers use their own classes. */
 function isRequest(value: unknown): value is Request {
   return typeof (value as Partial<Request> | undefined)?.clone === "function";
 }

@@ -3,10 +3,10 @@ import { cloneOf } from "../../runs/results/clone.ts";
 import { type Bytes, readUpTo } from "../bodies.ts";
 import { bodyTooLarge } from "../request.ts";
 
-// The handler gets the very request that the framework has made, and the framework the handler's very response. So
-// only clones are read. The one exception is in `correctEncoding`.
+// The handler gets the framework's original request, and the framework gets the handler's original response, so only
+// clones are read. `correctEncoding` is the one exception.
 
-/** @throws Problem 413 if the body is longer; HoldfastError `invalid-argument` if it has been read. */
+/** @throws Problem 413 if the body exceeds `maxBytes`; HoldfastError `invalid-argument` if it was already read. */
 export async function readBytes(request: Request, maxBytes: number): Promise<Bytes> {
   if (request.bodyUsed)
     throw invalid(
@@ -17,7 +17,7 @@ export async function readBytes(request: Request, maxBytes: number): Promise<Byt
   throw bodyTooLarge(maxBytes);
 }
 
-/** Not a clone, which would let its reader take a body of any length into memory. */
+/** A clone would let its reader load an unbounded body into memory. */
 export async function copyRequest(request: Request, maxBytes: number): Promise<Request> {
   const { url, method, headers } = request;
   return new Request(url, { method, headers: [...headers], body: await readBytes(request, maxBytes) });

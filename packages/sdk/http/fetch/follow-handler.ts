@@ -8,9 +8,9 @@ import { readResponse, withheld } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 
 /**
- * Finds what the key remembers of a handler that has been called.
+ * Determines what to store for a started handler.
  *
- * @param isInner - Whether a wrapper further in has given what the handler has returned or thrown.
+ * @param isInner - Whether the returned or thrown value came from an inner wrapper.
  */
 export function followHandler(
   result: Promise<Response>,
@@ -26,7 +26,7 @@ export function followHandler(
     if (freesKey(response, rules)) return undefined;
     if (await result.then(isInner, isInner)) return withheld(response);
     const { stored, unread } = await readResponse(copyUnlessStream(response), rules);
-    // Otherwise the clone would buffer all that is read of the original.
+    // Otherwise, the clone would buffer everything read from the original.
     if (unread !== response) unread.body?.cancel().catch(() => {});
     if (!isAbandoned || !("notKept" in stored)) return stored;
     if (response.body) await discardRest(response.body.getReader(), lost);
@@ -53,13 +53,13 @@ export function followHandler(
 
 function copyUnlessStream(response: Response): Response {
   const headers = new Headers(response.headers);
-  // In a response from `fetch`, these describe the transfer from the other server, which `fetch` has decoded.
+  // On a `fetch` response, these describe the upstream transfer, which `fetch` already decoded.
   if (response.url !== "") for (const name of ["transfer-encoding", "content-encoding"]) headers.delete(name);
   if (isStream({ headers })) return response;
   return new Response(cloneOf(response).body, { status: response.status, headers });
 }
 
-/** An action of Remix or React Router may return data, which becomes JSON. Its work is done, so it must not run again. */
+/** Remix and React Router actions can return data, which becomes JSON. The work is done, so it must not rerun. */
 function responseForReturned(returned: unknown): Response | undefined {
   if (returned === undefined || isResponse(returned)) return returned;
   return responseForData(returned) ?? Response.json(returned);
@@ -76,17 +76,17 @@ const NEXT_HTTP_ERROR = /^NEXT_HTTP_ERROR_FALLBACK;(\d+)$/;
 
 /** Frameworks let a handler respond by throwing. Returns `undefined` for any other error. */
 function responseForThrown(thrown: unknown): Response | undefined {
-  // A response with a URL came from `fetch`: throwing it reports a failed request.
+  // A response with a URL came from `fetch`, so throwing it signals a failed request.
   if (isResponse(thrown)) return thrown.url === "" ? thrown : undefined;
   const forData = responseForData(thrown);
   if (forData) return forData;
   const { digest, status, body, getResponse, res } = Object(thrown);
-  // Hono's `HTTPException`. Its `getResponse` uses up the body of `res`, which Hono still needs.
+  // Hono's `HTTPException`. Its `getResponse` consumes the body of `res`, which Hono still needs.
   if (thrown instanceof Error && typeof getResponse === "function")
     return isResponse(res)
       ? new Response(cloneOf(res).body, { status, headers: res.headers })
       : getResponse.call(thrown);
-  // SvelteKit's `error()`. Its class is not an error, and has exactly these fields.
+  // SvelteKit's `error()`. Its class doesn't extend Error and has exactly these fields.
   if (isOfOwnClass(thrown) && Object.keys(thrown).sort().join() === "body,status")
     return Response.json(body, { status });
   const [, nextStatus] = NEXT_HTTP_ERROR.exec(digest) ?? [];

@@ -11,29 +11,29 @@ import { copyRequest, readBytes } from "./copies.ts";
 import { followHandler } from "./follow-handler.ts";
 
 /**
- * Makes a fetch handler run once for each `Idempotency-Key`. The handler keeps its arguments, of which the first is a
- * `Request`, as in Workers, Next.js, Deno and Bun, or has one as `request`, as in SvelteKit and Remix.
+ * Wraps a fetch handler to run once per `Idempotency-Key`. The handler's arguments are unchanged. The first must be a
+ * `Request` (Workers, Next.js, Deno, Bun) or an object with a `request` property (SvelteKit, Remix).
  *
- * The first response is stored, and a repeated request gets its status, body and headers, with
- * `Idempotent-Replayed: true`. A response that says that nothing was done frees the key: see {@link isFinal}. A handler
- * that was cut off or has thrown an error does not run again, unless `remember` allows it. What it throws reaches the
- * framework unchanged. A redirect or an HTTP error that it throws in its framework's way counts as its response.
- * After `commit()` of its {@link IdempotentRun}, nothing frees the key.
+ * The first response is stored, and retries get its status, body, and headers, plus `Idempotent-Replayed: true`. A
+ * response indicating that nothing was done releases the key; see {@link isFinal}. A handler that was interrupted or
+ * threw an error doesn't run again unless `remember` allows it. Thrown values reach the framework unchanged. A redirect
+ * or HTTP error thrown using the framework's conventions is treated as the handler's response. After `commit()` is
+ * called on the {@link IdempotentRun}, nothing releases the key.
  *
- * The caller may get a problem (RFC 9457) in place of the response, whose `code` is one of these:
+ * The client may instead get a problem response (RFC 9457) with one of these `code` values:
  *
- * - 400 `key-missing`, or `key-malformed` unless the header has 1 to 255 characters, quoted or bare
+ * - 400 `key-missing`, or `key-malformed` unless the header has 1 to 255 characters, quoted or unquoted
  * - 401 `caller-unknown` without an Authorization header, or if `scope` returns nothing
- * - 409 `in-progress`, with Retry-After, while the first request runs
- * - 409 `answer-not-kept` if the first request was cut off, or its response was too large or a stream. Streams are
- *   server-sent events, lines of JSON, and responses for which the handler sets `Transfer-Encoding`
+ * - 409 `in-progress`, with Retry-After, while the first request is running
+ * - 409 `answer-not-kept` if the first request was interrupted, or its response was too large or streamed. Streams
+ *   include server-sent events, JSON lines, and responses where the handler sets `Transfer-Encoding`
  * - 413 `body-too-large`
- * - 422 `key-reused` if the key was used for another request
- * - 503 `unavailable` or `lost`, with Retry-After, if the store does not answer or the lease was lost
+ * - 422 `key-reused` if the key was used for a different request
+ * - 503 `unavailable` or `lost`, with Retry-After, if the store doesn't respond or the lease was lost
  * - 504 `timeout` after `timeoutMs`
  *
- * @throws HoldfastError `invalid-argument` for invalid options. The wrapped handler rejects with it if the body has
- * been read before.
+ * @throws HoldfastError `invalid-argument` for invalid options. The wrapped handler rejects with the same code if the
+ * body was already read.
  * @example
  * ```ts
  * export const POST = idempotent(async (request: Request) => Response.json(await createOrder(await request.json())));

@@ -6,19 +6,22 @@ import type { ConnectionOptions, Platform } from "../connection.ts";
 /** The store for the middleware's state. */
 export interface StoreOptions<E extends Env> extends Pick<ConnectionOptions<[]>, "namespace" | "waitUntil"> {
   /**
-   * The database, or a function that returns it for a request. A Worker needs the function for a store that uses its
-   * bindings. Default: `restStore()`, which finds the usual variables, in a Worker those of `c.env`.
+   * The store, or a function that returns one per request. In a Worker, use a function if the store needs bindings.
+   * Default: `restStore()`, configured from the standard environment variables (`c.env` in a Worker).
    */
   readonly store: Store | ((c: Context<E>) => Store);
 }
 
-/** Without a store, `restStore()` finds the usual variables: those of `env`, in a Worker those of `c.env`. */
+/**
+ * Options for the default `restStore()`, which reads the standard environment variables from `env`, or `c.env` in a
+ * Worker.
+ */
 export type DefaultStoreOptions<E extends Env> = Omit<ConnectionOptions<[c: Context<E>]>, "store"> & {
   readonly store?: never;
 };
 
 export function platformOf(c: Context): Platform {
-  // Elsewhere `c.env` has objects of the server, and no variables.
+  // Outside Workers, `c.env` holds server objects instead of environment variables.
   return { env: isWorkerd() ? c.env : undefined, waitUntil: waitUntilOf(c) };
 }
 

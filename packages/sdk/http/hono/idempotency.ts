@@ -14,42 +14,42 @@ import { asRefusal, dropAnswer, Refusal } from "./refusal.ts";
 import { chooseWhatToStore } from "./remember.ts";
 import { readBody } from "./request-body.ts";
 
-/** The store for responses, and how requests are identified. */
+/** Options for storing responses and identifying requests. */
 export type IdempotencyOptions<E extends Env = Env> = RequestRules<[c: Context<E>]> &
   (
     | StoreOptions<E>
     | DefaultStoreOptions<E>
     | {
-        /** An existing `once` of `holdfast/once` instead of a store. */
+        /** Returns an existing `holdfast/once` client to use instead of a store. */
         readonly once: (c: Context<E>) => OnceCall;
         readonly store?: undefined;
       }
   );
 
-/** The variables in `c.var` for handlers behind {@link idempotency}. */
+/** Variables in `c.var` for handlers after {@link idempotency}. */
 export interface IdempotencyVariables {
   /** `undefined` for requests without a key. */
   idempotency: IdempotentRun | undefined;
 }
 
 /**
- * Runs each request with an `Idempotency-Key` once (draft-ietf-httpapi-idempotency-key-header). Repeated requests get
- * the status, body and headers of the first response, with `Idempotent-Replayed: true`. Once the handler has
- * begun, only its own response can free the key. A request that was cut off, as by a crash, is not repeated.
+ * Hono middleware that runs a request once per `Idempotency-Key` (draft-ietf-httpapi-idempotency-key-header). Retries
+ * get the first response's status, body, and headers, plus `Idempotent-Replayed: true`. Once the handler starts, only
+ * its own response can release the key. An interrupted request, such as one that crashed, doesn't run again.
  *
- * After a 400 or 422, such as that of a validator, a corrected request may use the key. The response of any middleware
- * behind this one is treated like the handler's.
+ * After a 400 or 422, such as from a validator, a corrected request can reuse the key. Responses from downstream
+ * middleware are treated like the handler's.
  *
- * Add it after the middleware that authenticates the caller. GET, HEAD and OPTIONS are passed on unchanged; for PUT and
- * DELETE the key is optional.
+ * Add it after your authentication middleware. GET, HEAD, and OPTIONS pass through unchanged. The key is optional for
+ * PUT and DELETE.
  *
- * It throws a {@link Refusal}, which Hono returns as a problem (RFC 9457) unless `app.onError` changes that:
+ * Throws a {@link Refusal}, which Hono returns as a problem response (RFC 9457) unless `app.onError` overrides it:
  *
  * - 400 without a valid key
- * - 401 if the caller is not known
- * - 409 with Retry-After while the first request runs, and 409 if its response was not stored
+ * - 401 if the caller is unknown
+ * - 409 with Retry-After while the first request is running, and 409 if its response wasn't stored
  * - 413 if the request is too large
- * - 422 if the key was used for another request
+ * - 422 if the key was used for a different request
  * - 503 if the store is unavailable or the lease was lost
  * - 504 after `timeoutMs`
  *
@@ -115,7 +115,7 @@ async function handle<E extends Env>(
   return undefined;
 }
 
-/** Adds the headers that middleware in front has set. As in the first response, those of the handler replace them. */
+/** Adds headers set by upstream middleware. As in the first response, the handler's headers take precedence. */
 function withEarlierHeaders(c: Context, response: Response): Response {
   for (const [name, value] of response.headers) c.header(name, value);
   return c.newResponse(response.body, response.status as StatusCode);

@@ -19,16 +19,16 @@ import { asRefusal, dropAnswer, refusalBeforeHandler } from "./refusal.ts";
 import { sendUnderLock } from "./send-under-lock.ts";
 
 interface Settings {
-  /** The lease time. Renewed until the response has ended. 10 to 86,400,000 ms; default 30,000. */
+  /** Lease duration, renewed until the response ends. Range: 10 to 86,400,000 ms. Default: 30,000. */
   readonly ttlMs?: number;
-  /** How long to wait for the lock. Default 0: 409 at once, with Retry-After. */
+  /** How long to wait for the lock. Default: 0, which immediately returns 409 with Retry-After. */
   readonly waitMs?: number;
   /**
-   * How long the caller waits for the handler. Then it gets a 504, and the handler goes on under the lock. 1 to
-   * 86,400,000 ms; default no limit.
+   * How long the client waits before getting a 504. The handler keeps running under the lock. Range: 1 to 86,400,000
+   * ms. Default: unlimited.
    */
   readonly timeoutMs?: number;
-  /** The longest time to hold the lock, response body included. At most 86,400,000 ms; default 300,000. */
+  /** Maximum time to hold the lock, including sending the response body. Up to 86,400,000 ms. Default: 300,000. */
   readonly maxHoldMs?: number;
 }
 
@@ -38,19 +38,19 @@ export interface RouteLocks {
   acquire(name: string, options: AcquireOptions): Promise<Lease>;
 }
 
-/** The store for the locks, and how long they are held. */
+/** Options for where locks are stored and how long they're held. */
 export type LockRouteOptions<E extends Env = Env> = Settings &
   (
     | StoreOptions<E>
     | DefaultStoreOptions<E>
     | {
-        /** Existing locks instead of a store, such as those of the lock service. */
+        /** An existing locks client, such as the lock service's, to use instead of a store. */
         readonly locks: RouteLocks | ((c: Context<E>) => RouteLocks);
         readonly store?: undefined;
       }
   );
 
-/** The variables in `c.var` for handlers behind {@link lockRoute}. */
+/** Variables in `c.var` for handlers after {@link lockRoute}. */
 export interface LockRouteVariables {
   /** The lease. `signal` aborts when the lock is lost. Send `fence` with each write. */
   lease: Lease;
@@ -70,21 +70,21 @@ const KNOWN = [
 const DAY_MS = 86_400_000;
 
 /**
- * Runs the following handlers for one request at a time per name. The lock is released before the last byte of the
- * response is sent, so a caller with the response finds the lock free. If the store is silent by then, the response is
- * sent within a second, and releasing continues. If a timeout answers first, or the caller leaves a stream, the lock is
- * held until the handler and its response body have ended. Where other middleware hides that end, as by dropping a
- * stream, it is held for `maxHoldMs`.
+ * Hono middleware that runs downstream handlers for one request at a time per lock name. The lock is released before
+ * the response's last byte is sent, so it's free once the client has the response. If the store is unresponsive, the
+ * response is sent within a second and the release continues in the background. If a timeout responds first or the
+ * client disconnects from a stream, the lock is held until the handler and its response body finish. If other
+ * middleware hides when they finish, such as by dropping a stream, the lock is held for `maxHoldMs`.
  *
- * A caller that leaves a stream does not cancel it, so end an endless stream on `c.req.raw.signal`. Of a response that is
- * not marked as a stream, as `streamText` and `streamSSE` do, the first 64 KB are collected before they are sent. If the
- * lease is lost after that, `c.var.lease.signal` aborts, but the stream continues.
+ * A disconnect doesn't cancel a stream, so use `c.req.raw.signal` to stop infinite streams. Unless a response is marked
+ * as a stream (as by `streamText` and `streamSSE`), its first 64 KB are buffered before sending. If the lease is lost
+ * after that, `c.var.lease.signal` aborts, but the stream continues.
  *
- * It throws a Refusal, which Hono returns as a problem (RFC 9457) unless `app.onError` changes that: 409 with
+ * Throws a Refusal, which Hono returns as a problem response (RFC 9457) unless `app.onError` overrides it: 409 with
  * Retry-After while another request holds the lock, 503 if the store is unavailable or the lock was lost while the
- * handler ran, 504 after `timeoutMs`.
+ * handler ran, or 504 after `timeoutMs`.
  *
- * @param name - The lock's name, or a function that returns it for a request.
+ * @param name - The lock name, or a function that returns one per request.
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
@@ -115,10 +115,10 @@ export function lockRoute<E extends Env = Env>(
       throw refusalBeforeHandler(problemFor(error, "held"));
     }
     const release = releaseOnce(c, lease);
-    // A timeout in front has answered while this request waited. The caller will try again.
+    // An upstream timeout responded while this request was waiting. The client will retry.
     if (c.finalized && !wasAnswered) {
       await release();
-      // Hono drops this response, but `idempotency` learns from it that nothing was done.
+      // Hono drops this response, but it tells `idempotency` that nothing was done.
       return new Response(null, { status: 408 });
     }
     c.set("lease", lease);
@@ -140,7 +140,7 @@ interface Hold {
   readonly timeoutMs: number | undefined;
 }
 
-/** The lock ends with the work, which may be after the caller has a response. */
+/** Releases the lock when the work finishes, which may be after the client has a response. */
 async function handleUnderLock(c: Context, next: Next, { lease, release, timeoutMs }: Hold): Promise<void> {
   let handling: Handling;
   try {
@@ -150,30 +150,30 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     throw refusalBeforeHandler(problemFor(error, "held"));
   }
   const { answeredEarly, ended, returned } = handling;
-  // Work whose end cannot be seen keeps the lock for `maxHoldMs`.
+  // If completion can't be observed, the lock is held for `maxHoldMs`.
   async function releaseAfterUnsent(): Promise<void> {
     const { mayStillRun, isResponseHidden, ownResponse } = await ended;
     if (mayStillRun || isResponseHidden) return;
-    // `idempotency` may want to store the handler's response. It takes its copy first.
+    // Let `idempotency` copy the handler's response first, in case it needs to store it.
     await sleep(systemClock, 0);
     if ((await discardBody(ownResponse, trueLoss(lease))) === "ended") await release();
   }
   /** A middleware may have replaced a response whose body is still being written. */
   async function releaseAfterSent(): Promise<void> {
     const { ownResponse } = await ended;
-    // A middleware that has taken the handler's body has passed it on in the one that was sent.
+    // If middleware took the handler's body, it forwarded it in the body that was sent.
     if ((await discardBody(ownResponse, trueLoss(lease))) !== "cancelled") await release();
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
     void releaseAfterUnsent();
     throw asRefusal(error);
   });
-  // The caller has its response. An `idempotency` in front takes its copy only after this middleware has returned.
+  // The client has its response. An upstream `idempotency` makes its copy only after this middleware returns.
   if (!end || end.isOvertaken) {
     void releaseAfterUnsent();
     return returned;
   }
-  // If a timeout in front returns after the handler, Hono sends the handler's response at once.
+  // If an upstream timeout returns after the handler, Hono sends the handler's response immediately.
   if (end.hasRejected || end.mayStillRun || isTaken(c.res)) {
     await briefly(releaseAfterUnsent());
     return returned;
@@ -200,7 +200,7 @@ function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E
   return () => locks;
 }
 
-/** Keeps the request alive until the lock is released or lost, since its timers renew the lease. */
+/** Keeps the request alive until the lock is released or lost, because the request's timers renew the lease. */
 function releaseOnce(c: Context, lease: Lease): () => Promise<void> {
   const ended = withResolvers();
   const end = () => ended.resolve();

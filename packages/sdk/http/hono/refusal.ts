@@ -3,7 +3,7 @@ import { HTTPException } from "hono/http-exception";
 import { Problem, type ProblemExtras, type RefusalCode } from "../problem.ts";
 
 /**
- * The error that the middleware throws: an `HTTPException` of Hono, so that `app.onError` can change its format. By
+ * The error thrown by the middleware. It extends Hono's `HTTPException`, so `app.onError` can change its format. By
  * default, the response is `application/problem+json` (RFC 9457).
  */
 export class Refusal extends HTTPException {
@@ -18,20 +18,22 @@ export class Refusal extends HTTPException {
     this.#problem = problem;
   }
 
-  /** Returns this refusal with a link to the page that explains it. */
+  /** Returns a copy of this error with a documentation link. */
   describedBy(documentation: string | undefined): Refusal {
     return new Refusal(this.code, this.message, this.#problem.describedBy(documentation).extras);
   }
 }
 
-/** Returns a problem as an error that Hono can answer, and any other error unchanged. */
+/** Converts a `Problem` to an error Hono can render. Other errors pass through unchanged. */
 export function asRefusal(error: unknown): unknown {
   return error instanceof Problem ? new Refusal(error.code, error.message, error.extras) : error;
 }
 
 const thrownBeforeHandler = new WeakSet<Refusal>();
 
-/** Same as `asRefusal`, for a middleware that has not called `next`. Whatever `onError` answers, nothing was done. */
+/**
+ * Like `asRefusal`, for middleware that hasn't called `next`. Nothing was done, regardless of what `onError` returns.
+ */
 export function refusalBeforeHandler(error: unknown): unknown {
   const refusal = asRefusal(error);
   if (refusal instanceof Refusal) thrownBeforeHandler.add(refusal);
@@ -46,8 +48,8 @@ export function isRefusalBeforeHandler(error: unknown): boolean {
 const FOR_BROWSERS = /^(access-control-.*|vary)$/;
 
 /**
- * Removes the response from the context and returns it, since its headers would be added to the next one. CORS headers
- * are kept, and without a response all are.
+ * Removes and returns the context's response, so its headers aren't merged into the next one. CORS headers are kept. If
+ * there's no response, all headers are kept.
  */
 export function dropAnswer(c: Context): Response | undefined {
   if (!c.finalized) return undefined;

@@ -9,15 +9,15 @@ import type { HandlingEnd } from "./follow/handling.ts";
 import { isHttpException } from "./follow/step-run.ts";
 import { isRefusalBeforeHandler, Refusal } from "./refusal.ts";
 
-// Finds the response that a key remembers: `c.res`, unless the caller has got another one than the handler's.
+// Chooses the response to store: `c.res`, unless the client got something other than the handler's response.
 
 interface Choice {
   readonly stored: Verdict;
-  /** Why the body of the caller's response could not be read. */
+  /** The error from reading the client's response body. */
   readonly bodyError?: unknown;
 }
 
-/** Never rejects: an error inside `once` would free the key. */
+/** Never rejects, because an error inside `once` would release the key. */
 export async function chooseWhatToStore(
   c: Context,
   end: HandlingEnd,
@@ -41,12 +41,12 @@ async function chooseResponse(
   const isSent = !end.isOvertaken && !end.hasRejected;
   if (wasNothingDone(end, rules) && !(isSent && c.res.status < 400)) return { stored: undefined };
   if (!isSent) return { stored: await readOwnResponse(end, rules, lost) };
-  // `lockRoute` has discarded the handler's response, or no step has given one.
+  // `lockRoute` discarded the handler's response, or no step produced one.
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
   try {
     const response = c.res;
     const { stored, unread } = await readResponse(await correctEncoding(response, lost), rules, watchEnd);
-    // A timeout has answered while the body was read.
+    // A timeout responded while the body was being read.
     if (c.res !== response) return { stored: await finishUnsent(stored, unread, lost) };
     if (unread !== response) replaceWithCopy(c, unread);
     return { stored };
@@ -59,18 +59,18 @@ function wasNothingDone({ ownFailure, mayStillRun }: HandlingEnd, rules: StoreRu
   return ownFailure !== undefined && !mayStillRun && freesKey(ownFailure, rules);
 }
 
-/** For a caller that got another response. A retry gets the handler's. */
+/** Reads the handler's response for retries when the client got a different one. */
 async function readOwnResponse(
   end: HandlingEnd,
   parts: StoredParts,
   lost: AbortSignal,
 ): Promise<StoredResponse> {
   const { ownResponse, isOvertaken } = end;
-  // If a middleware has thrown, it may have meant to withhold the handler's response.
+  // Middleware that threw may have meant to withhold the handler's response.
   if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
     const { stored, unread } = await readResponse(cloneOf(ownResponse), parts, watchEnd);
-    // Otherwise this copy would buffer all that is read of the original.
+    // Otherwise, this copy would buffer everything read from the original.
     unread.body?.cancel().catch(() => {});
     return await finishUnsent(stored, ownResponse, lost);
   } catch {
@@ -78,7 +78,7 @@ async function readOwnResponse(
   }
 }
 
-/** No caller reads the rest of a body that is not stored, so the work that writes it would stall. */
+/** Drains a body that isn't stored. No client will read it, so its producer would stall. */
 async function finishUnsent(
   stored: StoredResponse,
   response: Response,

@@ -7,7 +7,7 @@ import { takeBody } from "./take-body.ts";
 /** Reads the body. Later handlers can read it again. */
 export async function readBody(c: Context, limits: BodyLimits): Promise<RequestBody> {
   const { formData, arrayBuffer, text } = c.req.bodyCache;
-  // For a form that was already parsed, Hono would create new bytes with a new boundary each time.
+  // For an already parsed form, Hono would generate new bytes with a different boundary each time.
   if (formData && !arrayBuffer && !text)
     return { bytes: new Uint8Array(), fields: await fieldsOf(await formData) };
   const { bodyUsed } = c.req.raw;
@@ -20,7 +20,7 @@ export async function readBody(c: Context, limits: BodyLimits): Promise<RequestB
   return describeBody(c.req.raw, bytes);
 }
 
-/** Returns a body that another middleware has read, such as a validator. Hono caches what was read with `c.req`. */
+/** Returns a body already read by other middleware, such as a validator. Hono caches reads through `c.req`. */
 async function readAgain(c: Context): Promise<Bytes> {
   try {
     return new Uint8Array(await c.req.arrayBuffer());

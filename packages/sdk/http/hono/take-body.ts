@@ -1,7 +1,7 @@
 import type { Context } from "hono";
 import { type Bytes, readUpTo } from "../bodies.ts";
 
-/** Reads the body of a request. Later handlers can read it again. Returns nothing if it is too long. */
+/** Reads the request body, leaving it readable for later handlers. Returns `undefined` if it's too large. */
 export async function takeBody(c: Context, maxBytes: number): Promise<Bytes | undefined> {
   const { raw } = c.req;
   const taken = await readUpTo(raw.body, maxBytes);
@@ -14,8 +14,8 @@ function withBody(raw: Request, body: Bytes): Request {
   try {
     return new Request(raw, { body });
   } catch {
-    // Some servers use request objects of their own, which the `Request` constructor does not accept, such as
-    // @hono/node-server with `overrideGlobalObjects: false`.
+    // Some servers use custom request objects that the `Request` constructor rejects, such as @hono/node-server with
+    // `overrideGlobalObjects: false`.
     const { url, method, headers, signal } = raw;
     return new Request(url, { method, headers: [...headers], signal, body });
   }

@@ -1,12 +1,12 @@
 import { withResolvers } from "../../../runs/with-resolvers.ts";
 import { type Bytes, discardRest } from "../../bodies.ts";
 
-// The work that writes a response has ended when the body has. Cancelling the body would hide that end: the callbacks
-// of Hono's streams go on after it. So a body that nobody wants is read to its end, too.
+// A response's producer is finished when the body ends. Canceling the body would hide that, because Hono's stream
+// callbacks keep running afterward. Unwanted bodies are therefore drained instead.
 
 type Body = ReadableStream<Bytes>;
 
-/** `cancelled`: the work may go on. `unknown`: others have taken the body. */
+/** `cancelled`: the work may still be running. `unknown`: other code took the body. */
 export type BodyEnd = "ended" | "cancelled" | "unknown";
 
 /** A body has one reader, but both middlewares may wait for its end. */
@@ -19,7 +19,7 @@ export function trackEnd(body: Body): (end: BodyEnd) => void {
   return end.resolve;
 }
 
-/** Returns the same body, to be read in its place. `discardBody` then knows of its end. */
+/** Returns a pass-through stream to read instead, so `discardBody` can tell when the body ends. */
 export function watchEnd(body: Body): Body {
   const reader = body.getReader();
   const reportEnd = trackEnd(body);
@@ -43,12 +43,12 @@ export function watchEnd(body: Body): Body {
   });
 }
 
-/** Whether a body has a reader, or has been read or cancelled. */
+/** Whether the body is locked, consumed, or canceled. */
 export function isTaken({ body, bodyUsed }: Response): boolean {
   return bodyUsed || body?.locked === true;
 }
 
-/** Waits for the end of a body, and reads it unless it is taken. Cancels it when `lost` aborts. Never rejects. */
+/** Waits for a body to end, draining it unless it's taken. Cancels it when `lost` aborts. Never rejects. */
 export async function discardBody(response: Response | undefined, lost: AbortSignal): Promise<BodyEnd> {
   const body = response && findBody(response);
   if (!response || !body) return "ended";
@@ -56,7 +56,7 @@ export async function discardBody(response: Response | undefined, lost: AbortSig
   return ends.get(body) ?? "unknown";
 }
 
-/** @hono/node-server refuses an invalid response, such as a 204 with a body, only when that is read. */
+/** @hono/node-server throws for an invalid response, such as a 204 with a body, only when the body is accessed. */
 function findBody(response: Response): Body | null {
   try {
     return response.body;

@@ -3,15 +3,15 @@ import { ENCODING_HEADERS } from "../../../core/calls/fetched-body.ts";
 import { isTaken } from "./body-end.ts";
 
 /**
- * Called with a response before it becomes `c.res`, where Hono adds the headers of the former one. It may return
- * another in its place.
+ * Called before a response becomes `c.res` and Hono merges in the previous response's headers. Can return a
+ * replacement.
  */
 type Listener = ((response: Response) => void) | ((response: Response) => Response);
 
 const listeners = new WeakMap<Context, Set<Listener>>();
 
 /**
- * The latest listener is called first, so it sees the response before earlier ones change it.
+ * The newest listener runs first, so it sees the response before older listeners change it.
  *
  * @returns a function that removes the listener.
  */
@@ -30,7 +30,7 @@ function watchResponses(c: Context): Set<Listener> {
       let response = given;
       if (response) for (const listener of [...all].reverse()) response = listener(response) ?? response;
       Reflect.set(prototype, "res", response, c);
-      // @hono/node-server builds a response only when it is first read, and that throws once it has been sent.
+      // @hono/node-server builds responses lazily on first read, which throws if the response was already sent.
       if (response) void c.res.body;
     },
     configurable: true,
@@ -39,7 +39,10 @@ function watchResponses(c: Context): Set<Listener> {
   return all;
 }
 
-/** `every()` sets `routeIndex` to that of its step again for each of its parts. Replaces the previous listener. */
+/**
+ * Detects each part of an `every()` step, which resets `routeIndex` to the step's index. Replaces the previous
+ * listener.
+ */
 export function onPartOfStep({ req }: Context, listener: () => void): void {
   const ofStep = req.routeIndex;
   let current = ofStep;
@@ -50,11 +53,11 @@ export function onPartOfStep({ req }: Context, listener: () => void): void {
   Object.defineProperty(req, "routeIndex", { get: () => current, set, configurable: true });
 }
 
-/** Copies the response to a late error. Hono makes it `c.res`, so it may still be sent in place of the timeout's. */
+/** Copies a late error's response. Hono assigns it to `c.res`, so it may still be sent instead of the timeout's. */
 export function copyErrorResponse(response: Response): Response {
   if (isTaken(response)) return response;
   const copy = response.clone();
-  // Cancelling a cloned body waits until the other one has been read, and the copy may never be.
+  // Canceling a cloned body blocks until the other branch is read, and the copy might never be read.
   copy
     .clone()
     .arrayBuffer()
@@ -69,7 +72,7 @@ export function replaceWithCopy(c: Context, copy: Response): void {
   for (const name of removed) c.res.headers.delete(name);
 }
 
-/** In Hono 5 the methods of a context are getters, which cannot be assigned. */
+/** In Hono 5, context methods are getters and can't be assigned. */
 export function replaceMethod(c: Context, name: keyof Context, method: unknown): void {
   Object.defineProperty(c, name, { value: method, configurable: true, writable: true });
 }

@@ -10,52 +10,53 @@ import {
 } from "./step-run.ts";
 import { observeLaterSteps } from "./steps.ts";
 
-// Follows the work behind `idempotency` or `lockRoute` to its end, and finds the handler's own response.
+// Tracks the work downstream of `idempotency` or `lockRoute` to completion and finds the handler's own response.
 //
-// Read on in this order: steps.ts, step-run.ts. The other files matter only once a timeout has answered.
+// Read steps.ts next, then step-run.ts. The other files only matter after a timeout responds.
 
-/** The work behind a middleware: the handler, and the middleware in between. */
+/** The downstream work: the handler and any middleware in between. */
 export interface Handling {
   /** Settles like `next()`. */
   readonly returned: Promise<void>;
-  /** Resolves if `next()` has settled while the work goes on: a middleware in between has answered early. */
+  /** Resolves if `next()` settles while work is still running, meaning intermediate middleware responded early. */
   readonly answeredEarly: Promise<void>;
-  /** Resolves when all of the work has ended. */
+  /** Resolves when all work has finished. */
   readonly ended: Promise<HandlingEnd>;
 }
 
 export interface HandlingEnd {
-  /** The response of the innermost step that ran, or what `onError` made of its error. `undefined`: not known. */
+  /** The response from the innermost step that ran, or `onError`'s response to its error. `undefined` if unknown. */
   readonly ownResponse: Response | undefined;
-  /** Status and headers with which that step itself has reported a failure, if it has. */
+  /** Status and headers of any failure that step reported itself. */
   readonly ownFailure: Head | undefined;
-  /** What that step has thrown. */
+  /** What that step threw. */
   readonly error: unknown;
-  /** Whether the caller got another response, such as that of a timeout. `c.res` must then be left alone. */
+  /** Whether the client got a different response, such as a timeout's. If so, don't touch `c.res`. */
   readonly isOvertaken: boolean;
-  /** Whether `next()` has rejected, so that `c.res` is not the response yet. */
+  /** Whether `next()` rejected, meaning `c.res` isn't the response yet. */
   readonly hasRejected: boolean;
   /**
    * Whether the handler may still be running. A combined step may contain both a timeout and the handler, so if that step
    * throws an `HTTPException`, the timeout may have thrown it.
    */
   readonly mayStillRun: boolean;
-  /** Whether the handler has returned, and its response is not known. The body can be followed only if that response is sent. */
+  /** Whether the handler returned an unknown response. Its body can be tracked only if that response is sent. */
   readonly isResponseHidden: boolean;
 }
 
-/** Calls `next`, and follows the steps behind it to their end. */
+/** Calls `next` and tracks downstream steps to completion. */
 export function startHandling(c: Context, next: Next): Handling {
   const ended = withResolvers<HandlingEnd>();
   const answeredEarly = withResolvers();
-  /** Any other error in `c.error` is that of a middleware in front, which has replaced the response. */
+  /** Any other error in `c.error` came from upstream middleware that replaced the response. */
   const errorsBehind = new Set<unknown>([undefined, c.error]);
-  /** Steps that run, and calls of `next` that have not settled. */
+  /** Counts running steps and pending `next` calls. */
   let openCalls = 0;
   let isAnsweredEarly = false;
   let hasRejected = false;
 
-  // Until a later step begins, only what is combined with this middleware runs. If none follows, that is the handler.
+  // Until a later step starts, only code combined with this middleware runs. If no step follows, that code is the
+  // handler.
   let innermost = observeLaterSteps(c, { open, isAnsweredEarly: () => isAnsweredEarly });
   const first = innermost;
 
@@ -64,15 +65,15 @@ export function startHandling(c: Context, next: Next): Handling {
     openCalls++;
     return () => {
       if (run?.thrown) errorsBehind.add(run.thrown.error);
-      // No response has been given yet, so none was replaced.
+      // There's no response yet, so none was replaced.
       else if (run && !c.finalized) errorsBehind.add(c.error);
       closeCall();
     };
   }
 
-  /** Whether `onError` has answered in place of this response, for a timeout in front. */
+  /** Whether `onError` replaced this response because of an upstream timeout. */
   function isReplaced(response: Response | undefined): boolean {
-    // Hono 5 wraps what is not an Error.
+    // Hono 5 wraps non-Error values.
     if (errorsBehind.has(c.error) || errorsBehind.has(c.error?.cause ?? c.error)) return false;
     // A step may have assigned `c.error` itself.
     return c.finalized && !(response && isSameResponse(response, c.res));
@@ -97,7 +98,7 @@ export function startHandling(c: Context, next: Next): Handling {
     openCalls++;
     try {
       await next();
-      // The response of a handler that is combined with this middleware cannot be told from that of others.
+      // If the handler is combined with this middleware, its response can't be distinguished from others.
       if (innermost === first && !first.isLast && c.finalized) noteResponse(c, first, c.res);
     } catch (error) {
       hasRejected = true;

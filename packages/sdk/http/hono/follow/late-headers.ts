@@ -3,34 +3,34 @@ import { isTaken } from "./body-end.ts";
 import { onResponse, replaceMethod } from "./context-writes.ts";
 import { followStatusCalls, readOwnStatus, useUpStatus } from "./late-status.ts";
 
-// After a timeout, the handler shares its context with the response that the caller gets. Builders such as `c.json()`
-// copy the headers of that response, so the handler's response would get the timeout's type, encoding or Retry-After.
-// While a step is still working after a timeout, the builders therefore use a separate context.
+// After a timeout, the handler shares its context with the response sent to the client. Builders such as `c.json()`
+// copy that response's headers, so the handler's response would inherit the timeout's content type, encoding, or
+// Retry-After. To prevent this, builders use a separate context while a step is still running after a timeout.
 
 const BUILDERS = ["newResponse", "body", "text", "json", "html"] as const;
-/** Headers that describe one response. Others, such as those of `cors()`, hold for any response to the request. */
+/** Headers specific to one response. Others, such as CORS headers, apply to any response to the request. */
 const OF_ONE_RESPONSE = /^(content-.*|transfer-encoding|retry-after|etag|cache-control|link|location)$/;
 
 type Builder = (...args: unknown[]) => Response | Promise<Response>;
 type HeaderArgs = [name: string, value?: string, options?: { readonly append?: boolean }];
 
 interface Work {
-  /** Whether a step runs that has not called `next`, or `onError` answers its error. */
+  /** Whether a running step hasn't called `next` yet, or `onError` is handling its error. */
   isGoingOn: boolean;
-  /** The headers from before any response was given. */
+  /** Headers set before any response. */
   early: Headers;
-  /** The calls of `c.header()` since the latest response was given. */
+  /** `c.header()` calls since the latest response. */
   readonly lateCalls: HeaderArgs[];
 }
 
 const works = new WeakMap<Context, Work>();
 
-/** Does not read `c.res`: that would create a response, and change how Hono merges headers. */
+/** Avoids reading `c.res`, which would create a response and change how Hono merges headers. */
 export function readHeaders(c: Context): Headers {
   return new Headers(c.newResponse(null, 200).headers);
 }
 
-/** Runs a step, whose response then has none of the headers of a timeout that has answered in the meantime. */
+/** Runs a step so its response doesn't inherit headers from a timeout that responded in the meantime. */
 export async function runWithOwnHeaders(
   c: Context,
   run: (next: Next) => unknown,
@@ -58,7 +58,7 @@ export async function runWithOwnHeaders(
   }
 }
 
-/** Call it before the steps run. */
+/** Call before any steps run. */
 export function separateHeaders(c: Context): Work {
   const known = works.get(c);
   if (known) return known;
@@ -76,17 +76,17 @@ function followHeaderCalls(c: Context, work: Work): void {
     const isLate = c.finalized || c.error !== errorBefore;
     if (isLate) work.lateCalls.push(args);
     else setHeader(work.early, ...args);
-    // `c.header()` copies `c.res`, which throws while that is sent, and up to Hono 4.13.0 also afterwards.
+    // `c.header()` copies `c.res`, which throws while it's being sent (and afterward, through Hono 4.13.0).
     if (c.finalized && isTaken(c.res)) setHeader(c.res.headers, ...args);
     else header(...args);
   });
-  // A middleware that replaces the response, as to compress it, sets its headers before that or right after.
+  // Middleware that replaces the response, such as compression, sets its headers before or immediately after doing so.
   onResponse(c, () => queueMicrotask(() => work.lateCalls.splice(0)));
 }
 
 function replaceBuilders(c: Context, work: Work): void {
   const newResponse = c.newResponse as (body: null) => Response;
-  /** Each with the status that it would have on the shared context. */
+  /** Maps each separately built response to the status it would have on the shared context. */
   const builtApart = new WeakMap<Response, number>();
   for (const name of BUILDERS) {
     const build = c[name] as Builder;
@@ -95,7 +95,7 @@ function replaceBuilders(c: Context, work: Work): void {
       const shared = newResponse(null);
       function note(response: Response): Response {
         builtApart.set(response, statusIn(args[1]) ?? shared.status);
-        // It may never become `c.res`: Hono drops the response of a second timeout.
+        // This may never become `c.res`, because Hono drops a second timeout's response.
         useUpStatus(c, response);
         return response;
       }
@@ -103,8 +103,8 @@ function replaceBuilders(c: Context, work: Work): void {
       return built instanceof Promise ? built.then(note) : note(built);
     });
   }
-  // Other middleware may build a response at that time, too. If it replaces `c.res`, it gets back what it has missed:
-  // the status, and the one header that Hono does not add.
+  // Other middleware may also build a response during this time. If that response replaces `c.res`, restore what it
+  // missed: the status and the one header Hono doesn't merge.
   onResponse(c, (response) => {
     const status = builtApart.get(response);
     if (status === undefined || !c.finalized) return response;
@@ -115,12 +115,12 @@ function replaceBuilders(c: Context, work: Work): void {
   });
 }
 
-/** @param init - The second argument of a builder. */
+/** @param init - A builder's second argument. */
 function statusIn(init: unknown): number | undefined {
   return typeof init === "number" ? init : (init as ResponseInit | undefined)?.status;
 }
 
-/** @param shared - An empty response with the headers of the shared context. */
+/** @param shared - An empty response with the shared context's headers. */
 function createOwnContext(c: Context, shared: Response, { early, lateCalls }: Work): Context {
   const own = new Headers(early);
   for (const args of lateCalls) setHeader(own, ...args);
@@ -128,7 +128,7 @@ function createOwnContext(c: Context, shared: Response, { early, lateCalls }: Wo
     ...[...shared.headers].filter(([name]) => !OF_ONE_RESPONSE.test(name)),
     ...[...own].filter(([name]) => OF_ONE_RESPONSE.test(name)),
   ];
-  // The app may have another copy of Hono.
+  // The app may use a different copy of Hono.
   const context = new (c.constructor as new (request: Request) => Context)(c.req.raw);
   context.status(readOwnStatus(c) as 200);
   context.res = new Response(null, { headers });

@@ -1,19 +1,19 @@
 import type { Context } from "hono";
 import { onResponse, replaceMethod } from "./context-writes.ts";
 
-// `c.status()` lasts for the request. If a timeout is answered with it, the handler's later `c.json()` would have that
-// status too: a payment would be stored as a 504, or free its key as a 408.
+// `c.status()` persists for the whole request. If a timeout uses it, the handler's later `c.json()` would inherit that
+// status, so a payment would be stored as a 504 or release its key as a 408.
 
 interface StatusCall {
   readonly status: number;
-  /** Whether `onError` was at work. */
+  /** Whether `onError` was running. */
   readonly isForError: boolean;
 }
 
-/** The calls of `c.status()` that no response has used up. */
+/** `c.status()` calls not yet consumed by a response. */
 const openCalls = new WeakMap<Context, readonly StatusCall[]>();
 
-/** Call it once, before the steps run. */
+/** Call once, before any steps run. */
 export function followStatusCalls(c: Context): void {
   const setStatus = c.status;
   function noteCall(status: number): void {
@@ -27,13 +27,13 @@ export function followStatusCalls(c: Context): void {
   onResponse(c, (response) => useUpStatus(c, response));
 }
 
-/** Keeps the status of a failure from passing to a later response. */
+/** Prevents a failure status from leaking into a later response. */
 export function useUpStatus(c: Context, { status }: Response): void {
   const isUsedUp = (call: StatusCall) => call.isForError || (status >= 400 && call.status === status);
   openCalls.set(c, openCalls.get(c)?.filter((call) => !isUsedUp(call)) ?? []);
 }
 
-/** The status that a step would get by default if no other response had been given. */
+/** The default status a step would get if there had been no other response. */
 export function readOwnStatus(c: Context): number {
   return openCalls.get(c)?.at(-1)?.status ?? 200;
 }

@@ -2,18 +2,18 @@ import type { Context, Next } from "hono";
 import { copyErrorResponse, onResponse } from "./context-writes.ts";
 import { noteMountedResponse, type StepRun } from "./step-run.ts";
 
-// Hono wraps each step of a mounted app that has its own `onError`. The wrapper answers the step's error, and drops the
-// step's response if the context has one already, as after a timeout. Nothing else refers to that response. So the
-// wrapper gets a view of the context, which has no response until the step gives its own or calls `next`.
+// Hono wraps each step of a mounted app that has its own `onError`. The wrapper handles the step's errors and drops its
+// response if the context already has one, such as after a timeout. Nothing else references that response. To capture
+// it, the wrapper gets a view of the context that has no response until the step sets one or calls `next`.
 
 const viewed = new WeakMap<object, Context>();
 
-/** Returns the request's context, also for a view of it. */
+/** Returns the underlying context, even when given a view. */
 export function realContext<C extends object>(c: C): C {
   return (viewed.get(c) as C | undefined) ?? c;
 }
 
-/** Calls Hono's wrapper, and writes what the step has done into `run`. */
+/** Calls Hono's wrapper and records the step's outcome in `run`. */
 export async function runMounted(
   c: Context,
   wrapper: (c: Context, next: Next) => unknown,
@@ -32,7 +32,7 @@ export async function runMounted(
       c.res = response;
       isOwnResponse = true;
     } else if (run.thrown) {
-      // In Hono, the response to an error replaces any other.
+      // In Hono, an error response replaces any other.
       run.response = copyErrorResponse(response);
       c.res = response;
     }
@@ -45,7 +45,7 @@ export async function runMounted(
     },
     set(_, key, value) {
       if (key === "error") run.thrown = { error: value };
-      // `c.res = undefined` finalizes the context, which must not look like the response of another step.
+      // `c.res = undefined` finalizes the context, which must not be mistaken for another step's response.
       if (key === "res" && !value && !isOvertaken()) isOwnResponse = true;
       if (key !== "res" || !value) return Reflect.set(c, key, value);
       respond(value);
