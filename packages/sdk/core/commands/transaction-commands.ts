@@ -33,7 +33,7 @@ import {
   type WritingCommands,
 } from "./work.ts";
 
-/** The command at `index` has failed, after those before it. Only the execution that ran it knows the `reason`. */
+/** The command at `index` failed after the earlier ones ran. `reason` is unavailable on a retry. */
 export interface BatchFailure {
   readonly status: "failed";
   readonly index: number;
@@ -42,16 +42,20 @@ export interface BatchFailure {
 
 export type BatchResult = { readonly status: "done"; readonly replies: Reply[] } | BatchFailure;
 
-/** Only the execution that ran the writes knows their `replies`. */
+/** `replies` is only available from the request that actually ran the writes. */
 export type CommitResult = { readonly status: WriteOnceStatus; readonly replies?: Reply[] } | BatchFailure;
 
-/** The commands of `transaction`. Each can be executed any number of times for one call. */
+/** Idempotent commands for `transaction`. */
 export interface TransactionCommands extends WritingCommands {
-  /** Sends nothing. @throws HoldfastError `invalid-argument` unless one script can run them under these locks. */
+  /**
+   * Sends no request.
+   *
+   * @throws HoldfastError `invalid-argument` if a single script can't run the commands under these locks.
+   */
   prepare(kind: BatchKind, commands: unknown, names: readonly string[]): Batch;
-  /** Like `acquire`. With a grant it also runs the reads; otherwise `work` is `undefined`. */
+  /** Like `acquire`, but also runs the reads if the lock is acquired. Otherwise, `work` is `undefined`. */
   begin(reads: Batch, ...acquire: AcquireArguments): Promise<AcquiredWith<BatchResult | undefined>>;
-  /** The same for `acquireAll`. */
+  /** Like `begin`, for `acquireAll`. */
   beginAll(
     reads: Batch,
     names: readonly string[],
@@ -59,7 +63,7 @@ export interface TransactionCommands extends WritingCommands {
     terms: AttemptTerms,
     options: RunOptions,
   ): Promise<{ readonly lock: AcquireAllReply; readonly work: BatchResult | undefined }>;
-  /** If the lease is held for all names and has not expired, runs the writes and releases it. */
+  /** Runs the writes and releases the lease, provided it's unexpired and still holds every lock. */
   commit(
     writes: Batch,
     names: readonly string[],
@@ -73,7 +77,7 @@ export function transactionCommands(
   run: ScriptCaller,
   scripts: WorkScripts,
 ): TransactionCommands {
-  /** A single address may hide a cluster, which only its refusal reveals. */
+  /** A single endpoint may hide a cluster, which only a cross-slot error reveals. */
   const inOneSlot = <T>(names: readonly string[], request: Promise<T>) =>
     request.catch((error) => {
       throw failedAcrossSlots(store, error) ? inSeveralSlots(names) : error;
@@ -124,7 +128,7 @@ function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): B
   return { status, index, reason: redact(text(line), [...keys, ...args]) };
 }
 
-/** A read fails if its reply has arrived changed, since the function might write that back. */
+/** Fails a read whose reply was altered in transit, because the callback might write the corrupted value back. */
 function decodeReads(reads: Batch, reply: Reply | undefined): BatchResult {
   const result = decodeResult(reads, reply);
   if (result.status === "failed") return result;

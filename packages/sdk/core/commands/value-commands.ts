@@ -16,30 +16,30 @@ import {
   type WritingCommands,
 } from "./work.ts";
 
-/** The string in a key, or `null` if there is no such key. */
+/** A key's string value, or `null` if the key doesn't exist. */
 export interface ValueFound {
   readonly value: string | null;
-  /** The server's digest of the string, by which it notices a change. A store that compares strings has none. */
+  /** Server-computed digest used to detect changes. Absent if the store compares strings directly. */
   readonly digest?: string;
 }
 
-/** What a key holds. `other-type`: something that is not a string. `not-text`: a string that arrives changed. */
+/** A key's contents. `other-type`: not a string. `not-text`: a string that was altered in transit. */
 export type ValueRead = ValueFound | "other-type" | "not-text";
 
-/** A change of a key that still holds what was `read`. A `set` without `ttlMs` keeps the key's TTL. */
+/** A write that applies only if the key still matches `read`. A `set` without `ttlMs` keeps the key's TTL. */
 export type ValueWrite = { readonly read: ValueFound } & (
   | { readonly type: "set"; readonly value: string; readonly ttlMs: number | undefined }
   | { readonly type: "delete" }
 );
 
-/** `conflict`: the key no longer held what was read, so nothing was written. A repetition gets the same answer. */
+/** `conflict`: the key changed after the read, so nothing was written. Retries get the same status. */
 export type WriteStatus = WriteOnceStatus | "conflict";
 
-/** The commands of `update`. Both can be executed any number of times for one call. */
+/** Idempotent commands for `update`. */
 export interface ValueCommands extends WritingCommands {
-  /** Like `acquire`. With a grant it also reads the key; otherwise `work` is `undefined`. */
+  /** Like `acquire`, but also reads the key if the lock is acquired. Otherwise, `work` is `undefined`. */
   acquireAndRead(key: string, ...acquire: AcquireArguments): Promise<AcquiredWith<ValueRead | undefined>>;
-  /** If the lease is held and has not expired, releases it, and changes the key unless somebody else has. */
+  /** If the lease is held and unexpired, releases it and writes the key, unless another writer changed the key. */
   writeAndRelease(
     key: string,
     write: ValueWrite,
@@ -77,7 +77,7 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
   };
 }
 
-/** @throws HoldfastError `invalid-argument` for the keys that hold the locks themselves, and jobs. */
+/** @throws HoldfastError `invalid-argument` for keys reserved for locks and jobs. */
 export function checkValueKey(namespace: string, key: string): void {
   if (key.startsWith(`${namespace}:{`))
     throw invalid(`keys that begin with "${namespace}:{" belong to Holdfast; choose another key.`);

@@ -13,24 +13,23 @@ export type ReleaseArguments = [
   options: RunOptions,
 ];
 
-/** The reply to an acquire with work. `skipped`: the work had its answer without the lock. */
+/** Reply to an acquire with piggybacked work. `skipped` means the work got its result without the lock. */
 export interface AcquiredWith<T> {
   readonly lock: AcquireReply | "skipped";
   readonly work: T;
 }
 
-/** The reply to a release with work. */
 export interface ReleasedWith<T> {
   readonly wasHeld: boolean;
   readonly work: T;
 }
 
 /**
- * What has become of writes that travel with a release (`lib/write-once.lua`).
+ * Outcome of writes sent with a release (`lib/write-once.lua`).
  *
- * - `written`: the lease was held, and this request or an earlier execution of it has written.
- * - `uncertain`: an earlier execution of this request was stopped, and may have written.
- * - `lost`: the lease has ended, and no execution has left a receipt.
+ * - `written`: the lease was held, and this request or an earlier execution of it applied the writes.
+ * - `uncertain`: an earlier execution of this request was interrupted and may have written.
+ * - `lost`: the lease has ended, and no execution left a receipt.
  */
 export type WriteOnceStatus = (typeof WRITE_ONCE_STATUSES)[number];
 
@@ -40,14 +39,14 @@ export const WRITE_ONCE_STATUSES = ["written", "uncertain", "lost"] as const;
 export type WritingCommands = { readonly reportsRetries: Store["reportsRetries"] };
 
 /**
- * Work that travels with a grant or a release, and so costs no round trip of its own. Its script calls the lock's own
- * acquire or release, and replies with a pair: the lock's reply and its own.
+ * Work piggybacked on an acquire or release to save a round trip. The script calls the lock's acquire or release and
+ * returns a pair: the lock's reply and its own.
  */
 export interface Work {
   readonly script: Script;
-  /** They follow the five keys of the lock, and must be in its cluster slot. An acquire adds its cancellation key last. */
+  /** Appended to the lock's five keys, and must share their cluster slot. An acquire adds its cancellation key last. */
   readonly keys: readonly string[];
-  /** They follow the arguments of `acquire.lua`, or those of `release.lua` for one lease. */
+  /** Appended to the arguments of `acquire.lua`, or of `release.lua` for a single lease. */
   readonly args: readonly (string | number)[];
 }
 
@@ -56,7 +55,7 @@ export interface WorkScripts {
   release(work: Work, ...release: ReleaseArguments): Promise<ReleasedWith<Reply>>;
 }
 
-/** Runs scripts with work on the locks of a namespace. `calls/work.ts` takes and releases leases with them. */
+/** Runs piggybacked scripts on a namespace's locks. Used by `calls/work.ts` to acquire and release leases. */
 export function workScripts(
   store: Store,
   namespace: string,

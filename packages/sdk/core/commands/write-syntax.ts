@@ -1,18 +1,18 @@
 import { invalid } from "../errors.ts";
 
-// Redis rolls nothing back, so a write that it refuses for its arguments would leave the writes in front of it applied.
-// This table lets the client refuse such a write first. Servers differ, and it allows what any supported one accepts.
-// A test compares it with each of them on generated commands.
+// Redis has no rollback, so a write with invalid arguments would leave earlier writes applied. This table lets the
+// client reject it up front. Servers differ, so the table allows anything that any supported server accepts. A test
+// checks it against each server using generated commands.
 
 /**
- * The arguments of the commands, in order. A word in lower case is a kind of argument. Options are in upper case, come
- * in any order, and have their own arguments after colons; those joined by `|` exclude each other. The kinds after `*`
- * repeat to the end. The command's arity says how many of the arguments are required.
+ * Each command's arguments, in order. Lowercase words are argument kinds. Uppercase words are options, which can appear
+ * in any order and list their arguments after colons. Options joined by `|` are mutually exclusive. Kinds after `*`
+ * repeat to the end. The command's arity determines how many arguments are required.
  */
 export const WRITE_SYNTAX: Readonly<Record<string, string>> = {
   "EXPIRE EXPIREAT PEXPIRE PEXPIREAT": "text whole NX|XX NX|GT|LT",
   "HEXPIRE HEXPIREAT HPEXPIRE HPEXPIREAT": "text count NX|XX NX|GT|LT FIELDS:counted",
-  // Valkey accepts any word in place of FIELDS.
+  // Valkey accepts any word instead of FIELDS.
   HPERSIST: "text text counted",
   SET:
     "text text GET NX|XX IFEQ:text|IFNE:text|IFDEQ:text|IFDNE:text " +
@@ -50,7 +50,7 @@ export const WRITE_SYNTAX: Readonly<Record<string, string>> = {
   XACK: "text text * id",
 };
 
-/** The numbers that C's `strtod` reads, as Redis does. */
+/** Matches numbers accepted by C's `strtod`, which Redis uses. */
 const SCORE = /^[+-]?(inf(inity)?|(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?|0x[\da-f.]+(p[+-]?\d+)?)$/i;
 const ID = /^\s*\+?\d+(-\s*\+?\d+)?$/;
 
@@ -58,7 +58,7 @@ const isWhole = (word: string) =>
   /^(0|-?[1-9]\d{0,18})$/.test(word) && BigInt.asIntN(64, BigInt(word)) === BigInt(word);
 const isWithin = (word: string, limit: number) => SCORE.test(word) && Math.abs(Number(word)) <= limit;
 
-/** What an argument of each kind must be, and the test for that. `text` is anything. */
+/** Description and validator for each argument kind. `text` accepts anything. */
 const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean]>> = {
   whole: ["a whole number of 64 bits. Round it, or count in a smaller unit, such as cents", isWhole],
   count: ["a whole number, 0 or more", (word) => isWhole(word) && Number(word) >= 0],
@@ -77,7 +77,7 @@ const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean
   finite: ["a finite number", (word) => SCORE.test(word) && !/inf/i.test(word)],
   longitude: ["a longitude from -180 to 180", (word) => isWithin(word, 180)],
   latitude: ["a latitude from -85.05112878 to 85.05112878", (word) => isWithin(word, 85.05112878)],
-  // Redis takes an empty bound for 0.
+  // Redis treats an empty bound as 0.
   scoreBound: [
     'a score, such as 5, "(5" or "-inf"',
     (word) => SCORE.test(word.replace(/^\(?\s*/, "") || "0"),
@@ -93,10 +93,10 @@ const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean
 };
 
 /**
- * The rules that the table cannot express.
+ * Checks rules that the table can't express.
  *
- * @param options - The names of a command's options in their order, with the sign before the limit of a stream.
- * @param rest - The arguments after them.
+ * @param options - The command's option names in order, including the sign before a stream limit.
+ * @param rest - The arguments after the options.
  */
 function findConflict(options: string, rest: readonly string[]): string | undefined {
   // Redis accepts them in the other order.
@@ -109,9 +109,9 @@ function findConflict(options: string, rest: readonly string[]): string | undefi
 }
 
 /**
- * `which`: how errors name the command. They show none of its arguments, which may be confidential.
+ * `which` identifies the command in errors. Errors omit the arguments, which may be confidential.
  *
- * @throws HoldfastError `invalid-argument` if the words do not fit the command's row in the table.
+ * @throws HoldfastError `invalid-argument` if `words` doesn't match the command's syntax in the table.
  */
 export function checkSyntax(which: string, words: readonly string[]): void {
   const row = Object.entries(WRITE_SYNTAX).find(([names]) => names.split(" ").includes(words[0] as string));
@@ -125,7 +125,7 @@ export function checkSyntax(which: string, words: readonly string[]): void {
     const word = words[at];
     if (word === undefined) throw invalid(`${which} lacks ${ifMissing}.`);
     if (kind === "sign") {
-      // It may be left out.
+      // The sign is optional.
       if (word !== "~" && word !== "=") return;
       options.push(word);
     }
@@ -161,7 +161,7 @@ export function checkSyntax(which: string, words: readonly string[]): void {
     if (conflict) throw invalid(`${which} ${conflict}.`);
   }
 
-  // A part is one kind, or all the options that stand together.
+  // Each part is one argument kind or a run of adjacent options.
   for (const [part] of once.matchAll(/([A-Z]\S* ?)+|\w+/g)) {
     if (/^[A-Z]/.test(part)) takeOptions(part.trim().split(" "));
     else if (at < words.length) take(part, "an argument");

@@ -11,68 +11,73 @@ import { acquire } from "../queue/acquire.ts";
 import type { Json, ReleaseOutcome } from "../values.ts";
 import { type Holder, inspection } from "./inspection.ts";
 
-/** The options of an election's `campaign`. */
+/** Options for an election's `campaign`. */
 export interface CampaignOptions {
-  /** Cancels the candidacy; the call rejects with the signal's reason. No effect once elected. */
+  /** Withdraws the candidacy, rejecting with the signal's reason. Has no effect once elected. */
   readonly signal?: AbortSignal;
-  /** Shown to observers of the leader. At most 1,024 characters of JSON. Not for secrets. */
+  /** Visible to observers of the leader. Up to 1,024 characters of JSON. Don't include secrets. */
   readonly metadata?: Json;
-  /** How long until a dead leader is replaced. 10 to 86,400,000 ms; default 30,000. */
+  /** How long until a dead leader is replaced. Range: 10 to 86,400,000 ms. Default: 30,000. */
   readonly ttlMs?: number;
   /**
-   * The longest time that one leader stays before the next is elected. `ttlMs` to 2,147,483,647 ms; default 86,400,000
-   * (24 h), or `ttlMs` if that is longer.
+   * Maximum time a leader serves before the next is elected. Range: `ttlMs` to 2,147,483,647 ms. Default: 86,400,000
+   * (24 h), or `ttlMs` if that's longer.
    */
   readonly maxHoldMs?: number;
 }
 
 /**
- * Leadership, renewed until it is resigned or lost. Reading `signal` keeps a Node process alive until then.
+ * A leadership term, renewed until the leader resigns or loses it. Reading `signal` keeps a Node process alive until
+ * then.
  *
- * Stop leading when `signal` aborts, and send `fence` with all writes of the leader: a process that was frozen notices
- * only afterwards that it was replaced.
+ * Stop leading when `signal` aborts. Send `fence` with every write, because a paused process only learns afterward that
+ * it was replaced.
  */
 export interface Leadership extends AsyncDisposable {
-  /** The fencing token, greater than that of every earlier leader. A safe integer. */
+  /** The fencing token, a safe integer greater than every previous leader's. */
   readonly fence: number;
   /**
-   * Aborts with a `LockLostError` when leadership ends without `resign()`. Its `reason` is `expired` if renewal failed,
-   * `taken` if the lease was force-released or stolen, and `max-hold` after `maxHoldMs`. Campaign again to continue.
+   * Aborts with a `LockLostError` when leadership ends without `resign()`. The error's `reason` is `expired` if renewal
+   * failed, `taken` if the lease was force-released or stolen, or `max-hold` after `maxHoldMs`. Campaign again to
+   * continue.
    */
   readonly signal: AbortSignal;
-  /** How long the leader may still rely on its leadership, in milliseconds; 0 after its end. */
+  /** Returns how many milliseconds the leader can still rely on its leadership, or 0 once it has ended. */
   remainingMs(): number;
   /**
-   * Hands over to the next candidate. Further calls return the same result.
+   * Hands leadership to the next candidate. Subsequent calls return the same result.
    *
-   * @throws HoldfastError `unavailable` when the store did not answer. Resigning continues in the background, and the
-   * next candidate is elected after `ttlMs` at the latest.
+   * @throws HoldfastError `unavailable` if the store doesn't respond. The resignation continues in the background, and
+   * the next candidate is elected within `ttlMs`.
    */
   resign(): Promise<ReleaseOutcome>;
 }
 
-/** Public information about the leader. Times are by the local clock, in milliseconds since the epoch. */
+/** Public information about the leader. Timestamps are epoch milliseconds on the local clock. */
 export type Leader = Pick<Holder, "hash" | "metadata" | "fence" | "since" | "expiresAt">;
 
-/** The options of an election's `observe`. */
+/** Options for an election's `observe`. */
 export interface ObserveOptions {
-  /** Ends the iteration, which rejects with the signal's reason. */
+  /** Stops the iteration, rejecting with the signal's reason. */
   readonly signal?: AbortSignal;
   /**
-   * Average time between polls. 100 to 3,600,000 ms; default 5,000, which is 17,280 requests a day with 3 billed
+   * Average polling interval. Range: 100 to 3,600,000 ms. Default: 5,000, which is 17,280 requests per day at 3 billed
    * commands each.
    */
   readonly intervalMs?: number;
 }
 
-/** Elects one leader at a time. The leader holds the mutex of the same name, which `locks.acquire` can also take. */
+/**
+ * Elects one leader at a time. The leader holds the mutex with the same name, which is also available through
+ * `locks.acquire`.
+ */
 export interface Election {
   /**
-   * Waits until this candidate is the leader, without a time limit. Candidates are elected in order of arrival; a dead
-   * one is skipped after 2 seconds.
+   * Waits indefinitely for this candidate to become the leader. Candidates are elected in FIFO order, and a dead
+   * candidate is skipped after 2 seconds.
    *
-   * @throws HoldfastError `unavailable` when the store did not answer, `kind-mismatch` when the name is another kind of
-   * lock; the signal's reason when it aborts. The candidacy is withdrawn in each case.
+   * @throws HoldfastError `unavailable` if the store doesn't respond, or `kind-mismatch` if the name belongs to another
+   * kind of lock; the signal's reason if aborted. In each case, the candidacy is withdrawn.
    * @example
    * ```ts
    * await using leadership = await locks.election("reports").campaign({ metadata: { host } });
@@ -81,20 +86,20 @@ export interface Election {
    */
   campaign(options?: CampaignOptions): Promise<Leadership>;
   /**
-   * Returns the current leader, or `undefined`. One request.
+   * Returns the current leader, or `undefined`. Sends one request.
    *
-   * @throws HoldfastError `unavailable`, `kind-mismatch`.
+   * @throws HoldfastError `unavailable` or `kind-mismatch`.
    */
   leader(): Promise<Leader | undefined>;
   /**
-   * Yields the current leader (`undefined` if there is none), then each new one. It polls every `intervalMs`, and up to
-   * four times as often when the leader's lease is about to end. It misses a leader that was replaced before the next
-   * poll.
+   * Yields the current leader (`undefined` if there is none), then each new leader. Polls every `intervalMs`, and up to
+   * four times as often when the leader's lease is about to expire. A leader who is replaced before the next poll is
+   * missed.
    *
-   * The iteration rejects with the signal's reason when that aborts, and with HoldfastError `unavailable` when the
-   * store does not answer. Iterate again to continue.
+   * The iteration rejects with the signal's reason if aborted, or with HoldfastError `unavailable` if the store doesn't
+   * respond. Iterate again to continue.
    *
-   * @throws HoldfastError `invalid-argument` for options that cannot work.
+   * @throws HoldfastError `invalid-argument` for invalid options.
    * @example
    * ```ts
    * for await (const leader of election.observe({ signal })) console.log(leader?.metadata ?? "no leader");
@@ -104,7 +109,7 @@ export interface Election {
 }
 
 const KNOWN = ["signal", "metadata", "ttlMs", "maxHoldMs"];
-/** The reason of an abort by the end of the loop, which is no error. */
+/** Abort reason for a normal loop exit. */
 const STOPPED = "the iteration was stopped";
 
 export function election(context: LocksContext, name: string): Election {
@@ -135,8 +140,8 @@ export function election(context: LocksContext, name: string): Election {
         const leader = await findLeader(end.signal);
         if (first || leader?.fence !== known) yield leader;
         known = leader?.fence;
-        // Until soon after the lease expires, if that is earlier: a live leader renews it long before. Randomized, so that
-        // many observers do not poll at once.
+        // Poll shortly after the lease expires if that's sooner than the interval. A live leader renews long before
+        // then. Jitter prevents observers from polling simultaneously.
         const spread = randomFraction(clock);
         const leaseMs = leader ? Math.max(leader.expiresAt - clock.wall(), 0) : Number.POSITIVE_INFINITY;
         const pauseMs = Math.min(
@@ -158,7 +163,7 @@ export function election(context: LocksContext, name: string): Election {
       const renew = maxHoldMs === undefined || { maxHoldMs };
       const candidacy = {
         ...parseOptions({ ...rest, renew }, context.defaults, true),
-        // Candidates wait in order and without a limit, whatever the client's defaults are.
+        // Candidates wait indefinitely in FIFO order, regardless of client defaults.
         waitMs: Number.POSITIVE_INFINITY,
         fair: true,
         maxWaiters: 0,
@@ -171,7 +176,7 @@ export function election(context: LocksContext, name: string): Election {
       const leadership = {
         fence: lease.fence,
         get signal() {
-          // Keep a Node process alive: the caller may wait for this signal alone.
+          // Keep Node alive, because the caller may be waiting only on this signal.
           keepAlive(lease);
           return lease.signal;
         },
@@ -192,7 +197,7 @@ export function election(context: LocksContext, name: string): Election {
           return {
             next: () => leaders.next(),
             return() {
-              // A generator's `return()` waits for the current step, which may be a long pause. So abort that first.
+              // A generator's `return()` waits for the current step, which may be a long sleep, so abort it first.
               abortWith(end, STOPPED);
               return leaders.return(undefined);
             },

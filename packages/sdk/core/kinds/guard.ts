@@ -7,55 +7,56 @@ import { DAY_MS } from "../limits.ts";
 import { checkKeepsValues } from "../store/adapters.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
 
-/** The options of `createGuard`. */
+/** Options for `createGuard`. */
 export interface GuardOptions extends StoreOption {
   /**
-   * How long a key's greatest fencing token is remembered after the last write. A holder that was paused for longer is
-   * no longer refused. 60,000 to 2,592,000,000 ms (30 days); default 604,800,000 (7 days).
+   * How long to keep a key's highest fencing token after the last write. Writes from a holder that pauses for longer
+   * are no longer rejected. Range: 60,000 to 2,592,000,000 ms (30 days). Default: 604,800,000 (7 days).
    */
   readonly keepMs?: number;
-  /** Replaces the platform's random numbers, for tests. */
+  /** Overrides the platform's random number source in tests. */
   readonly clock?: Clock;
 }
 
-/** The options of a guard's `delete`, which all its writes share. */
+/** Options for a guard's `delete`, shared by all guarded writes. */
 export interface GuardedDeleteOptions {
   /**
-   * The fencing token of your lease (`lease.fence`), a safe integer from 1. You can pass the lease itself as options.
+   * Your lease's fencing token (`lease.fence`), a positive safe integer. You can pass the lease itself as the options.
    */
   readonly fence: number;
-  /** Cancels the call, which rejects with the signal's reason. The write may have happened. */
+  /** Aborts the call, rejecting with the signal's reason. The write may still have been applied. */
   readonly signal?: AbortSignal;
 }
 
-/** The options of a guard's `set`. */
+/** Options for a guard's `set`. */
 export interface GuardedSetOptions extends GuardedDeleteOptions {
-  /** TTL of the value. 1 to 31,536,000,000 ms (365 days). Default: until it is deleted. */
+  /** The value's TTL. Range: 1 to 31,536,000,000 ms (365 days). Default: no expiration. */
   readonly ttlMs?: number;
 }
 
-/** The result of a guarded write: `written`, or `stale` if the key has been used with a greater fencing token. */
+/** Result of a guarded write: `written`, or `stale` if the key has been used with a higher fencing token. */
 export interface GuardedWrite {
   readonly outcome: "written" | "stale";
-  /** The greatest fencing token that the key has been used with. */
+  /** The highest fencing token used with this key. */
   readonly fence: number;
 }
 
 /**
- * The result of a guarded read: the value (`null` if there is no such key), or `stale` if the key has been used with a
- * greater fencing token.
+ * Result of a guarded read: the value (`null` if the key doesn't exist), or `stale` if the key has been used with a
+ * higher fencing token.
  */
 export type GuardedRead =
   | { readonly outcome: "read"; readonly fence: number; readonly value: string | null }
   | { readonly outcome: "stale"; readonly fence: number };
 
-/** Reads and writes Redis keys, and refuses writes of former holders after a later holder has used the key. */
+/** Reads and writes Redis keys, rejecting stale writes once a newer holder has used the key. */
 export interface Guard {
   /**
-   * Reads the key like GET, and refuses all writes with a smaller fencing token from then on. Use it if a write depends
-   * on what was read. With guarded writes alone, a paused holder could write between a later holder's read and write.
+   * Reads the key like GET and rejects all subsequent writes with a lower fencing token. Use this when a write depends
+   * on the value read. If only writes were guarded, a paused holder could write between a newer holder's read and
+   * write.
    *
-   * @throws HoldfastError as `set`, and `kind-mismatch` for a value that is not UTF-8.
+   * @throws HoldfastError for the same reasons as `set`, plus `kind-mismatch` if the value isn't UTF-8.
    * @example
    * ```ts
    * const count = await guard.get("count", { fence: lease.fence });
@@ -65,13 +66,13 @@ export interface Guard {
    */
   get(key: string, options: GuardedDeleteOptions): Promise<GuardedRead>;
   /**
-   * Sets the key to a string like SET, unless it has been read, written or deleted with a greater fencing token. The
-   * server checks and writes in one step.
+   * Sets the key to a string like SET, unless it has been read, written, or deleted with a higher fencing token. The
+   * check and write are atomic.
    *
-   * @param key - 1 to 512 UTF-16 units, as it is in Redis: no namespace is added. A second key stores its fencing
-   * token.
-   * @throws HoldfastError `unavailable` when the store did not answer (the write may have happened, and repeating the
-   * call is safe), `kind-mismatch` when the key does not hold a string.
+   * @param key - The exact Redis key, 1 to 512 UTF-16 code units. No namespace is added. A second key stores its
+   * fencing token.
+   * @throws HoldfastError `unavailable` if the store doesn't respond (the write may have been applied, and retrying is
+   * safe), or `kind-mismatch` if the key doesn't hold a string.
    * @example
    * ```ts
    * const { outcome } = await guard.set("invoice:42", JSON.stringify(invoice), { fence: lease.fence });
@@ -79,17 +80,17 @@ export interface Guard {
    * ```
    */
   set(key: string, value: string, options: GuardedSetOptions): Promise<GuardedWrite>;
-  /** Deletes the key under the same condition. A smaller fencing token cannot bring it back. */
+  /** Deletes the key under the same condition as `set`. A write with a lower fencing token can't recreate it. */
   delete(key: string, options: GuardedDeleteOptions): Promise<GuardedWrite>;
 }
 
 /**
- * Creates guarded reads and writes over a store. Does no I/O.
+ * Creates a guard for fenced reads and writes on a store. Performs no I/O.
  *
- * Create one per process and keep it. The server recognizes repeated requests only of the last 16 guards that wrote a
- * key with the same fencing token.
+ * Create one per process and reuse it. The server only deduplicates retries from the last 16 guards that wrote a key
+ * with the same fencing token.
  *
- * @throws HoldfastError `invalid-argument` for options that cannot work.
+ * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
  * const guard = createGuard();
@@ -126,7 +127,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
     options: GuardedDeleteOptions,
     action: GuardAction,
   ): Promise<GuardedWrite> {
-    // A lease may be passed as options, and a conversion changes its token.
+    // `options` may be a lease, whose token can change during a conversion.
     const own = options.fence;
     const { fence } = await send(key, options, action);
     return { outcome: fence === own ? "written" : "stale", fence };
@@ -140,7 +141,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
       return fence === own ? { outcome: "read", fence, value } : { outcome: "stale", fence };
     },
     async set(key, value, options) {
-      // A lease may be passed as options. Its `ttlMs` is not that of the value.
+      // `options` may be a lease, whose `ttlMs` must not become the value's TTL.
       const { ttlMs } = { ...checkKnown(options, ["fence", "ttlMs", "signal"], "guarded write option") };
       if (typeof value !== "string") throw invalid("a guarded value must be a string.");
       if (ttlMs !== undefined) checkMs("ttlMs", ttlMs, 1, 365 * DAY_MS);

@@ -9,55 +9,55 @@ import type { NodeHealth, NodeState } from "../quorum/health.ts";
 import type { Json } from "../values.ts";
 
 /**
- * A waiter in the queue. Times are by the local clock, in milliseconds since the epoch, and accurate to the duration of
- * the request.
+ * A caller waiting in a lock's queue. Timestamps are epoch milliseconds on the local clock, accurate to within the
+ * request's duration.
  */
 export interface Waiter {
-  /** SHA-1 of the attempt, in hex. It stays the same when the waiter becomes a holder. Proves nothing. */
+  /** Hex SHA-1 of the attempt ID, unchanged when the waiter becomes a holder. Doesn't prove ownership. */
   readonly hash: string;
-  /** Position in the queue, from 1. */
+  /** Queue position, starting at 1. */
   readonly position: number;
   readonly weight: number;
   readonly mode: string;
   readonly metadata: Json | undefined;
   readonly since: number;
-  /** True if its client has no connection any more, or it has waited for longer than it wanted to. */
+  /** True if the waiter's client has disconnected or its wait deadline has passed. */
   readonly gone?: boolean;
 }
 
-/** A holder of a lock. */
+/** A caller that holds a lock. */
 export interface Holder extends Omit<Waiter, "position" | "gone"> {
   readonly fence: number;
-  /** When the lease was last extended; missing if it never was. */
+  /** When the lease was last extended, if ever. */
   readonly renewedAt?: number | undefined;
   readonly expiresAt: number;
 }
 
-/** The state of a quorum's node, and of a name on it. */
+/** A quorum node's health and its view of a lock. */
 export interface InspectedNode extends NodeHealth {
-  /** `hash` of the holder that it voted for. */
+  /** The `hash` of the holder this node voted for. */
   readonly holder: string | undefined;
   /** The latest fencing token on this node. */
   readonly fence: number;
 }
 
-/** The state of a name at one moment. */
+/** A snapshot of a lock's state. */
 export interface Inspection {
   readonly name: string;
-  /** `undefined` for an unknown name. */
+  /** The lock's kind, or `undefined` if the name is unknown. */
   readonly kind: LockKind | undefined;
   readonly held: boolean;
   readonly capacity: number;
-  /** The weight in use. */
+  /** Total weight in use. */
   readonly used: number;
-  /** At most 100. */
+  /** Up to 100 holders. */
   readonly holders: readonly Holder[];
-  /** At most 100; `waiting` counts all. */
+  /** Up to 100 waiters. `waiting` has the total count. */
   readonly waiters: readonly Waiter[];
   readonly waiting: number;
-  /** The fencing token of the latest grant; 0 if none is known. */
+  /** The most recently issued fencing token, or 0 if unknown. */
   readonly lastFence: number;
-  /** With a `quorumStore`: its nodes, in order. */
+  /** The nodes of a `quorumStore`, in order. */
   readonly nodes?: readonly InspectedNode[];
 }
 
@@ -84,23 +84,23 @@ export function inspection(name: string, reply: InspectReply, wallMs: number): I
   };
 }
 
-/** The most holders, and the most waiters, in an inspection. */
+/** Maximum length of an inspection's holder and waiter lists. */
 export const SHOWN = 100;
 
-/** The options of `locks.list`. */
+/** Options for `locks.list`. */
 export interface ListOptions {
-  /** Only names with this prefix. Default: all. */
+  /** Filters locks by name prefix. Default: all locks. */
   readonly prefix?: string;
-  /** The cursor of the previous page. Default: the beginning. */
+  /** Cursor from the previous page. Omit it for the first page. */
   readonly cursor?: string;
-  /** About how many keys of the database to scan for a page. 1 to 1,000; default 100. */
+  /** Approximate number of database keys to scan per page. Range: 1 to 1,000. Default: 100. */
   readonly limit?: number;
 }
 
-/** One page of the locks that `locks.list` has found. */
+/** A page of results from `locks.list`. */
 export interface LockPage {
   readonly locks: readonly Inspection[];
-  /** For the next page; `undefined` after the last one. A page may be empty without being the last. */
+  /** Cursor for the next page, or `undefined` on the last page. An empty page isn't necessarily the last. */
   readonly cursor: string | undefined;
 }
 
@@ -132,6 +132,6 @@ async function inspectNames(
   const inspect = (name: string) => commands.inspect(name, SHOWN, {}).catch(noLock);
   if (!commands.inspectAll) return Promise.all(names.map(inspect));
   const replies = await commands.inspectAll(names, SHOWN, {});
-  // A script about many names checks few waiters of each for being gone, so a longer queue gets its own.
+  // The batch script checks `gone` for only a few waiters per lock, so inspect longer queues individually.
   return Promise.all(names.map((name, i) => ((replies[i]?.waiting ?? 0) > 1 ? inspect(name) : replies[i])));
 }

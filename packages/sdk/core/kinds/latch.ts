@@ -10,70 +10,70 @@ import { msUntilLastPoll } from "../queue/poll-plan.ts";
 import { POLL } from "../queue/wake-up.ts";
 import type { WakeUps } from "../queue/wake-ups.ts";
 
-/** The options of `locks.latch`. */
+/** Options for `locks.latch`. */
 export interface LatchOptions {
-  /** The number to count down from. All callers must pass the same. 1 to 100,000. */
+  /** The initial count. All callers must pass the same value. Range: 1 to 100,000. */
   readonly count: number;
   /**
-   * How long an open latch is kept. After that, the name starts again at `count`. A closed latch is deleted after this
-   * time without a count or a wait. If callers differ, the longest time applies. A latch takes about 100 bytes per
-   * counted call. 1,000 to 86,400,000 ms (24 h); default 3,600,000 (1 h).
+   * How long to keep an open latch before it resets to `count`. A closed latch is deleted after this long without a
+   * countdown or wait. If callers pass different values, the longest applies. A latch uses about 100 bytes per counted
+   * call. Range: 1,000 to 86,400,000 ms (24 h). Default: 3,600,000 (1 h).
    */
   readonly keepMs?: number;
 }
 
-/** The options of a latch's `countDown`. */
+/** Options for a latch's `countDown`. */
 export interface CountDownOptions {
   /**
-   * Identifies what is counted, so that a job that is delivered twice counts once. 8 to 128 of the characters A-Z a-z
-   * 0-9 _ . : - . Default: a random id per call, which makes the SDK's own retries safe.
+   * Deduplicates countdowns, so a job delivered twice only counts once. Must be 8 to 128 characters from A-Z a-z 0-9 _
+   * . : - . Default: a random ID per call, which makes the SDK's own retries safe.
    */
   readonly attemptId?: string;
-  /** Cancels the call, which rejects with the signal's reason. The latch may have been counted down. */
+  /** Aborts the call, rejecting with the signal's reason. The count may still have been decremented. */
   readonly signal?: AbortSignal;
 }
 
-/** The options of a latch's `wait`. */
+/** Options for a latch's `wait`. */
 export interface LatchWaitOptions {
   /**
-   * How long to wait, network time included. 0 or less checks once. At most 2,147,483,647, or `Infinity`. Default
+   * How long to wait, including network time. 0 or less checks once. Maximum: 2,147,483,647, or `Infinity`. Default:
    * 10,000 ms.
    */
   readonly waitMs?: number;
-  /** Cancels the wait, which rejects with the signal's reason. */
+  /** Aborts the wait, rejecting with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-/** Opens once, for all current and later waiters, when it has been counted down to zero. */
+/** A latch that opens once, for all current and future waiters, when its count reaches zero. */
 export interface Latch {
   /**
-   * Counts down by `n`, 1 to 100,000; default 1. An open latch stays open.
+   * Decrements the count by `n` (1 to 100,000; default 1). An open latch stays open.
    *
-   * @returns the remaining count: 0 when the latch is open.
-   * @throws HoldfastError `unavailable` when the store did not answer (with an `attemptId`, repeating the call is
-   * safe), `kind-mismatch` when the name is a lock, or a latch with another `count`.
+   * @returns The remaining count, or 0 if the latch is open.
+   * @throws HoldfastError `unavailable` if the store doesn't respond (retrying is safe with an `attemptId`), or
+   * `kind-mismatch` if the name belongs to a lock or to a latch with a different `count`.
    */
   countDown(n?: number, options?: CountDownOptions): Promise<number>;
   /**
-   * Resolves when the latch is open. All waits of this object share one event stream for notifications. Without a
-   * stream it polls at least every 2 seconds, and more often when the remaining count is small.
+   * Resolves when the latch is open. All waits on this object share one event stream for notifications. Without a
+   * stream, it polls at least every 2 seconds, and more often when the remaining count is low.
    *
-   * @throws HoldfastError `timeout` when it was not open after `waitMs`, `unavailable`, `kind-mismatch`; the signal's
-   * reason when it aborts.
+   * @throws HoldfastError `timeout` if the latch isn't open within `waitMs`, `unavailable`, or `kind-mismatch`; the
+   * signal's reason if aborted.
    */
   wait(options?: LatchWaitOptions): Promise<void>;
-  /** Returns the remaining count: 0 when the latch is open. One request. */
+  /** Returns the remaining count, or 0 if the latch is open. Sends one request. */
   remaining(): Promise<number>;
 }
 
 const HOUR_MS = 3_600_000;
 /** With notifications, a waiter polls only in case one was missed. */
 const HEARTBEAT_MS = 30_000;
-/** Without notifications, the longest pause between two polls, ±25 %. */
+/** Maximum polling interval without notifications, ±25%. */
 const MAX_PAUSE_MS = 1600;
-/** Time limit of one poll with its retries, even if the server's `Retry-After` is longer. */
+/** Timeout for one poll including retries, even if the server's `Retry-After` is longer. */
 const POLL_LIMIT_MS = 30_000;
-/** Time limit of the single poll with `waitMs: 0`. */
+/** Timeout for the single poll when `waitMs` is 0. */
 const SINGLE_POLL_LIMIT_MS = 5000;
 
 export function latch(
@@ -88,7 +88,6 @@ export function latch(
   checkMs("keepMs", keepMs, MIN_KEEP_MS, DAY_MS);
   const read = { count, keepMs, attempt: "", n: 0 };
 
-  /** Polls after each notification and from time to time. */
   async function wait({ waitMs, signal }: ParsedOptions): Promise<void> {
     signal?.throwIfAborted();
     const started = instant(clock);
@@ -99,7 +98,7 @@ export function latch(
     let remaining: number | undefined;
     let subscribing = false;
 
-    /** Opens the stream, then causes a poll: the latch may have opened before, without a notification. */
+    /** Opens the stream, then triggers a poll in case the latch opened before the subscription started. */
     async function subscribe(): Promise<void> {
       if (subscribing || wakeUps.open || !wakeUps.supported) return;
       subscribing = true;
@@ -110,7 +109,7 @@ export function latch(
 
     try {
       do {
-        // However short the wait is, its first poll gets as long for an answer as that of a call which does not wait.
+        // Even in a short wait, the first poll gets at least the timeout used for `waitMs: 0`.
         const leastMs = remaining === undefined ? SINGLE_POLL_LIMIT_MS : 0;
         const budgetMs = Math.max(Math.min(leftMs(), POLL_LIMIT_MS), leastMs);
         const sentAt = instant(clock);
@@ -122,7 +121,7 @@ export function latch(
           ? HEARTBEAT_MS * (0.75 + randomFraction(clock) / 4)
           : polling.next({ position: remaining, freeInMs: Number.POSITIVE_INFINITY });
         const lastPollInMs = msUntilLastPoll(leftMs(), elapsedMs(clock, sentAt));
-        // If a notification is lost, poll before the open latch is deleted.
+        // Poll before an open latch can be deleted, in case a notification is lost.
         await inbox.next(Math.min(pauseMs, keepMs / 3, lastPollInMs), signal);
       } while (leftMs() > 0);
     } catch (error) {

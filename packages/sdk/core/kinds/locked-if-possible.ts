@@ -6,19 +6,19 @@ import { PATIENCE, type Patience, type RequestOptions, type WithPatience } from 
 import type { Mutexes } from "./mutexes.ts";
 import { isDown, isExhausted } from "./outage.ts";
 
-/** The options of `lockedIfPossible`. */
+/** Options for `lockedIfPossible`. */
 export interface LockedIfPossibleOptions extends RequestOptions {
   /**
    * How long the database can fail or stay unresponsive before one last request confirms the outage. A slower database
-   * looks like an outage, so keep this well above your worst latency. It doesn't limit the wait for a busy lock. 500 to
-   * 60,000 ms; default 2,000.
+   * looks like an outage, so keep this well above your worst latency. It doesn't limit the wait for a busy lock. Range:
+   * 500 to 60,000 ms. Default: 2,000.
    */
   readonly answerWithinMs?: number;
 }
 
 type Work<T> = (lease: Lease | undefined) => T | Promise<T>;
 
-/** The callback's result, or the failure of a call that got neither a grant nor a busy lock. */
+/** The callback's result, or the error from a call that neither acquired the lock nor found it busy. */
 type Tried<T> =
   | { readonly result: T }
   | { readonly error: unknown; readonly wasRetried: boolean; readonly tookMs: number };
@@ -33,15 +33,15 @@ const LATE_MS = 250;
 const MAX_RESTARTS = 3;
 
 /**
- * Use this only for locks that save work, never for locks that protect data: during an outage, every caller runs `fn`
- * concurrently.
+ * Runs `fn` like `locks.request`, but fails open. Use this only for locks that avoid duplicate work, never for locks
+ * that protect data: during an outage, every caller runs `fn` concurrently.
  *
- * It works like `locks.request`, but fails open. If the database is down, full, or out of quota, it logs a warning and
- * calls `fn` with `undefined` instead of a lease. A database that's slower than `answerWithinMs` is treated as down.
- * `fn` runs at most once, and never without a lease after the call has found the lock busy.
+ * If the database is down, full, or out of quota, this logs a warning and calls `fn` with `undefined` instead of a
+ * lease. A database that's slower than `answerWithinMs` is treated as down. `fn` runs at most once, and never without a
+ * lease after the call has found the lock busy.
  *
  * @throws The error from `fn`, the signal's reason, and any error from `request` that isn't an outage: for example,
- * LockTimeoutError for a busy lock, `unauthorized` for a wrong token, or `unavailable` for a rate limit.
+ * LockTimeoutError for a busy lock, `unauthorized` for an invalid token, or `unavailable` for a rate limit.
  * @example
  * ```ts
  * const response = await lockedIfPossible(locks, "render:home", (lease) => fetch(url, { signal: lease?.signal ?? null }));
@@ -53,7 +53,7 @@ export function lockedIfPossible<T>(
   options: LockedIfPossibleOptions,
   fn: (lease: Lease | undefined) => T | Promise<T>,
 ): Promise<T>;
-/** The same, with the default options. Use it only for locks that save work. */
+/** Runs `fn` under the lock with default options, failing open. Use only for locks that avoid duplicate work. */
 export function lockedIfPossible<T>(
   locks: Pick<Mutexes, "request">,
   name: string,

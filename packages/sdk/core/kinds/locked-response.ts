@@ -11,7 +11,7 @@ import { trueLoss } from "../lease/true-loss.ts";
 import type { Mutexes } from "./mutexes.ts";
 import type { Weight } from "./semaphore.ts";
 
-/** How long a response holds its lock by default. It needs a limit, since a body may never end. */
+/** Default limit on how long a response holds its lock, because a body may never end. */
 const RESPONSE_HOLD_MS = 300_000;
 
 /** A source's `cancel()` may never settle. For example, an async generator can't return until its next value arrives. */
@@ -31,25 +31,25 @@ interface DisconnectOptions {
 }
 
 /**
- * Like `locks.request`, for a function that returns a `Response`. The caller gets the response without waiting for the
+ * Like `locks.request`, for a callback that returns a `Response`. The caller gets the response without waiting for the
  * whole body. The lock is held until the body ends, and is released before the reader sees the end. If the client
- * disconnects, the body is still read to its end under the lock, unless you set `cancelOnDisconnect`.
+ * disconnects, the body is still read to completion under the lock, unless you set `cancelOnDisconnect`.
  *
  * About 1 MB is read ahead, so a shorter body releases the lock even if nobody reads it. If nobody has started reading
  * after 10 seconds, up to 32 MB more is buffered. An even larger body waits for a reader, or is discarded if `signal`
  * has aborted.
  *
- * If `fetch` has decompressed the body, its Content-Encoding and Content-Length are removed, except on Cloudflare Workers.
- * Detecting that can delay the response until its first chunk arrives (at most a second for an event stream), or until
- * up to 1 MB of a body with a Content-Length has arrived. On Bun and Deno, it isn't detected for Brotli content that's not
- * UTF-8 if the Content-Length is missing or over 1 MB. To avoid that, fetch with `Accept-Encoding: gzip`.
+ * If `fetch` decompressed the body, its Content-Encoding and Content-Length are removed, except on Cloudflare Workers.
+ * Detecting decompression can delay the response until its first chunk arrives (at most a second for an event stream),
+ * or until up to 1 MB of a body with a Content-Length has arrived. On Bun and Deno, detection fails for non-UTF-8
+ * Brotli content if the Content-Length is missing or over 1 MB. To avoid that, fetch with `Accept-Encoding: gzip`.
  *
- * A lost lease ends the body with a LockLostError. If the reader has left, body errors are logged.
+ * Losing the lease ends the body with a LockLostError. If the reader has disconnected, body errors are logged.
  *
- * @param options - Those of `request`, plus `cancelOnDisconnect`. Without `renew`, the lease is lost after five minutes, or after a longer `ttlMs`.
- * The client's `defaults.release` does not apply.
- * @throws The errors of `request`; LockLostError if the lease was lost before `fn` returned; HoldfastError
- * `invalid-argument` if `fn` returns no `Response`, or one whose body has been read.
+ * @param options - The `request` options, plus `cancelOnDisconnect`. Without `renew`, the lease is lost after five
+ * minutes or `ttlMs`, whichever is longer. The client's `defaults.release` doesn't apply.
+ * @throws Any error from `request`; LockLostError if the lease is lost before `fn` returns; HoldfastError
+ * `invalid-argument` if `fn` doesn't return a `Response` or its body has already been read.
  * @example
  * ```ts
  * const response = await lockedResponse(locks, "export", { waitMs: 0 }, ({ signal }) => fetch(url, { signal }));
@@ -61,13 +61,13 @@ export function lockedResponse(
   options: RequestOptions & DisconnectOptions,
   fn: (lease: Lease) => Response | Promise<Response>,
 ): Promise<Response>;
-/** The same with the default options. */
+/** Holds the lock until the response body ends, using default options. */
 export function lockedResponse(
   locks: Pick<Mutexes, "request">,
   name: string,
   fn: (lease: Lease) => Response | Promise<Response>,
 ): Promise<Response>;
-/** The same for a semaphore, or one side of a read/write lock. */
+/** Holds a semaphore or one side of a read/write lock until the response body ends. */
 export function lockedResponse(
   lock: Pick<LockVerbs, "request">,
   options: RequestOptions & Weight & DisconnectOptions,
@@ -90,7 +90,7 @@ export async function lockedResponse(
     );
   const [given = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
   checkObject(given, "option");
-  // After a release in the background, the reader's next request could find the lock still held.
+  // With a background release, the reader's next request could find the lock still held.
   const {
     release = "await",
     cancelOnDisconnect = false,
@@ -155,9 +155,9 @@ function respondUnder(
   });
 }
 
-/** Checks the shape, since some servers replace the global class. */
+/** Uses duck typing because some servers replace the global `Response` class. */
 function checkResponse(response: Response): Response {
-  // Bun forgets the Content-Type of a Blob or a form unless the headers are read before the body.
+  // Bun drops the Content-Type of a Blob or form unless the headers are read before the body.
   const { headers, body }: Partial<Response> = Object(response);
   if (!headers || (body !== null && typeof body?.getReader !== "function"))
     throw invalid(

@@ -16,13 +16,13 @@ import type { AcquireOptions, RequestOptions, TryAcquireOptions } from "../lease
 import { checkName } from "../names.ts";
 import { type UpdateFunction, type UpdateOptions, update } from "./update.ts";
 
-/** Exclusive locks by name. Arguments are checked before any request is sent. */
+/** Named exclusive locks. Arguments are validated before any request is sent. */
 export interface Mutexes extends AsyncDisposable {
   /**
-   * Waits in the queue and takes the lock.
+   * Waits in the queue and acquires the lock.
    *
-   * @throws LockTimeoutError when the lock was busy for `waitMs`; HoldfastError `unavailable` when the store did not
-   * answer in time (a lease that it may have granted is released); the signal's reason when it aborts.
+   * @throws LockTimeoutError if the lock stays busy for `waitMs`; HoldfastError `unavailable` if the store doesn't
+   * respond in time (any lease it granted is released); the signal's reason if aborted.
    * @example
    * ```ts
    * await using lease = await locks.acquire("invoice:42");
@@ -31,17 +31,17 @@ export interface Mutexes extends AsyncDisposable {
    */
   acquire(name: string, options?: AcquireOptions): Promise<Lease>;
   /**
-   * Takes the lock if it is free and has no waiters; otherwise returns `null`. One request.
+   * Acquires the lock if it's free and has no waiters; otherwise, returns `null`. Sends one request.
    *
-   * @throws HoldfastError `unavailable` when the store did not answer, so `null` always means busy.
+   * @throws HoldfastError `unavailable` if the store doesn't respond, so `null` always means the lock is busy.
    */
   tryAcquire(name: string, options?: TryAcquireOptions): Promise<Lease | null>;
   /**
-   * Acquires the lock, runs `fn`, and releases the lock when `fn` settles. The lease is renewed meanwhile. Returns the
-   * result of `fn` even if the lease was lost: `lease.signal` notifies `fn`, and the fencing token protects its writes.
+   * Acquires the lock, runs `fn` while renewing the lease, and releases the lock when `fn` settles. Returns the result
+   * of `fn` even if the lease was lost: `lease.signal` notifies `fn`, and the fencing token protects its writes.
    *
-   * @throws The error of `fn`, after the release. Before `fn` has run: LockTimeoutError when the lock was busy for
-   * `waitMs`; HoldfastError `unavailable` when the store did not answer in time; the signal's reason when it aborts.
+   * @throws The error from `fn`, after releasing the lock. Before `fn` runs: LockTimeoutError if the lock stays busy
+   * for `waitMs`; HoldfastError `unavailable` if the store doesn't respond in time; the signal's reason if aborted.
    * @example
    * ```ts
    * const total = await locks.request("invoice:42", async (lease) => charge(lease.fence));
@@ -50,14 +50,14 @@ export interface Mutexes extends AsyncDisposable {
   request<T>(name: string, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
   request<T>(name: string, options: RequestOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
   /**
-   * Changes one Redis string under the lock of that name, in two round trips, and returns what it then holds. It is
-   * written only if the lease is still held and the key still holds what `fn` was given, so `fn` needs no fencing token.
+   * Updates a Redis string under the lock with the same name and returns the resulting value. Takes two round trips.
+   * The write is applied only if the lease is still held and the key still has the value passed to `fn`, so `fn`
+   * doesn't need a fencing token.
    *
-   * @param key - 1 to 512 UTF-16 units, as it is in Redis: no namespace is added.
-   * @throws HoldfastError `unknown-outcome` if the key may have been written. After any other error it was not: those of
-   * `acquire` and of `fn`, LockLostError, `conflict` if the key expired or another writer changed it meanwhile,
-   * `kind-mismatch` for another data type or bytes that are not UTF-8, and `invalid-argument` for a store that keeps no
-   * values.
+   * @param key - The exact Redis key, 1 to 512 UTF-16 code units. No namespace is added.
+   * @throws HoldfastError `unknown-outcome` if the key may have been written. Any other error means it wasn't: errors
+   * from `acquire` or `fn`, LockLostError, `conflict` if the key expired or another writer changed it, `kind-mismatch`
+   * for another data type or invalid UTF-8, and `invalid-argument` if the store doesn't support values.
    * @example
    * ```ts
    * const balance = await locks.update("balance:42", (value) => String(Number(value) + 10));
@@ -65,14 +65,17 @@ export interface Mutexes extends AsyncDisposable {
    */
   update(key: string, fn: UpdateFunction, options?: UpdateOptions): Promise<string | null>;
   /**
-   * Releases everything, leaves all queues and ends the client: waits and later calls reject with `invalid-argument`, and
-   * signals abort with a `LockLostError` (`taken`). A running function keeps its lock until the signal `until` aborts. The
-   * signal of `update` and `transaction` aborts only then, and their function gets another half second to clean up; what it
-   * returns after that abort is not written. All other signals abort at once. Any other lease whose JSON was taken is left
-   * to its adopter, and no longer renewed here. For the end of a process. Calling it again has no further effect.
+   * Shuts down the client, releasing its locks and leaving all queues. Call this before the process exits. Pending
+   * waits and later calls reject with `invalid-argument`, and lease signals abort with a `LockLostError` (`taken`).
+   * Calling it again has no additional effect.
    *
-   * @throws HoldfastError `unavailable` when a lease could not be released in time, which is less than a second after
-   * `until`. The lease then expires.
+   * A running callback keeps its lock until the `until` signal aborts. For `update` and `transaction`, the lease signal
+   * only aborts at that point. Their callback then gets another half second to clean up, but its result isn't written.
+   * All other signals abort immediately. Any other lease that was serialized to JSON is left to its adopter and is no
+   * longer renewed here.
+   *
+   * @throws HoldfastError `unavailable` if a lease can't be released by the deadline, less than a second after `until`
+   * aborts. The lease is left to expire.
    * @example
    * ```ts
    * const until = AbortSignal.timeout(25_000);
@@ -80,15 +83,15 @@ export interface Mutexes extends AsyncDisposable {
    * ```
    */
   close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
-  /** The same with 4 seconds in place of `until`. `await using` does this. */
+  /** Closes the client with a 4-second timeout as `until`. Called by `await using`. */
   close(): Promise<void>;
 }
 
 /**
- * Creates exclusive locks only, for a smaller bundle: `acquire`, `tryAcquire`, `request` and `update` of
- * `createLocks`. Both share names within a namespace. Does no I/O.
+ * Creates a mutex-only client for a smaller bundle, with the `acquire`, `tryAcquire`, `request`, and `update` methods
+ * from `createLocks`. Both clients share locks within a namespace. Performs no I/O.
  *
- * @throws HoldfastError `invalid-argument` for options that cannot work.
+ * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
  * import { createMutexes } from "holdfast/mutex";
@@ -101,16 +104,16 @@ export function createMutexes(options: LocksOptions = {}): Mutexes {
   return createMutexesFor("createMutexes", options);
 }
 
-/** The same for another public function or class, which messages then name. */
+/** Like `createMutexes`, but messages name `maker`, the calling public function or class. */
 export function createMutexesFor(maker: string, options: LocksOptions): Mutexes {
   const connection = connectToStore(maker, options, leaseCommands);
   return mutexes(createContext(connection, options));
 }
 
-/** What jobs and `once` need of exclusive locks. */
+/** The mutex methods that jobs and `once` need. */
 export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
 
-/** Leaves `update` and `request` out of their bundles. The store must keep values. */
+/** Keeps `update` and `request` out of job and `once` bundles. The store must support values. */
 export function createTaskMutexes(maker: string, options: LocksOptions): TaskMutexes {
   const context = createContext(connectToStore(maker, options, leaseCommandsWithoutValues), options);
   const { close } = context.closing;
@@ -122,7 +125,6 @@ export function createTaskMutexes(maker: string, options: LocksOptions): TaskMut
   };
 }
 
-/** The exclusive locks of a client. */
 export function mutexes(context: ClientContext): Mutexes {
   const { close } = context.closing;
   if ("values" in context.commands) allowWork({ close }, context);
@@ -135,7 +137,7 @@ export function mutexes(context: ClientContext): Mutexes {
       update: (key, fn, given) => update(context, key, fn, given),
       close,
     },
-    // What could not be released expires.
+    // Leases that can't be released will expire.
     () => close().catch(() => {}),
   );
 }

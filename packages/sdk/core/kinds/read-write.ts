@@ -8,26 +8,27 @@ import { READ_WRITE_CAPACITY } from "../limits.ts";
 import type { LeaseMode } from "../values.ts";
 
 /**
- * Many readers or one writer, strictly first come, first served: a reader that arrives after a waiting writer waits
- * behind it.
+ * A lock that allows multiple readers or one writer, in strict FIFO order. A reader that arrives after a waiting writer
+ * queues behind it.
  */
 export interface ReadWriteLock {
   readonly read: LockVerbs;
   readonly write: LockVerbs;
   /**
-   * Turns a write lease into a read lease in one step: other readers may join, but no writer can come in between. Write
-   * leases that are nested in it become read leases, too. Conversions of one lease run in the order of their calls.
+   * Atomically converts a write lease to a read lease. Other readers can join, but no writer can acquire the lock in
+   * between. Nested write leases also become read leases. Conversions of the same lease run in call order.
    *
-   * @returns the same lease.
-   * @throws LockLostError when the lease is lost.
+   * @returns The same lease.
+   * @throws LockLostError if the lease is lost.
    */
   downgrade(lease: Lease): Promise<Lease>;
   /**
-   * Turns a read lease into a write lease with a new fencing token, if there are no other readers, and no lock-delay of
-   * one. It does not wait for them, since two readers that wait for each other would deadlock.
+   * Converts a read lease to a write lease with a new fencing token. Doesn't wait for other readers, because two
+   * readers waiting for each other would deadlock.
    *
-   * @returns the same lease.
-   * @throws HoldfastError `refused` when there are any; LockLostError when the lease is lost.
+   * @returns The same lease.
+   * @throws HoldfastError `refused` if there are other readers or another reader's lock-delay is active; LockLostError
+   * if the lease is lost.
    */
   upgrade(lease: Lease): Promise<Lease>;
 }
@@ -44,10 +45,10 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
       throw invalid(`this is not an outermost lease of the read/write lock ${JSON.stringify(name)}.`);
     lease.checkHeld();
     context.closing.check();
-    // Through the lease's own client: this one may use another namespace or database.
+    // Use the lease's own client, because this one may use a different namespace or database.
     const { commands } = lease.keeper;
     const sendNow = commands.convert?.bind(commands) as SendConvert;
-    // A reader that this client is still releasing would make the store refuse an upgrade.
+    // The store would reject an upgrade while this client is still releasing another read lease.
     const send: SendConvert = (...request) =>
       context.releases.after([name], undefined, () => sendNow(...request));
     await convert(send, lease.leaseState, mode).catch((error) => {

@@ -5,21 +5,21 @@ import { randomToken, type Target } from "../commands/target.ts";
 import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
 import { MAX_PERMITS } from "../limits.ts";
 
-/** The option that the calls of a semaphore have in addition to those of a mutex. */
+/** The additional option that semaphore methods accept. */
 export interface Weight {
-  /** How many permits to take. 1 to `permits`; default 1. */
+  /** Number of permits to acquire. Range: 1 to `permits`. Default: 1. */
   readonly weight?: number;
 }
 
 /**
- * A lock with several permits. The server never grants more than `permits` of weight at once. Its calls also take the
- * option of {@link Weight}.
+ * A lock with multiple permits. The server never grants a total weight above `permits`. Its methods also accept the
+ * {@link Weight} option.
  */
 export interface Semaphore extends LockVerbs<AcquireOptions & Weight, TryAcquireOptions & Weight> {
   /**
-   * Changes the number of permits for everyone: 1 to 1,000,000. Current leases stay; if they take more than the new
-   * number, new ones wait for releases. Later callers are limited by both this number and their own `permits`, until
-   * the name is forgotten: after a minute without use at the earliest.
+   * Changes the number of permits (1 to 1,000,000) for all callers. Existing leases are unaffected. If they exceed the
+   * new limit, new callers wait for releases. Later callers are limited by both this value and their own `permits`
+   * until the semaphore's state expires, after at least a minute of inactivity.
    */
   resize(permits: number): Promise<void>;
 }

@@ -17,8 +17,8 @@ import type { Reply } from "../store/store.ts";
 import { acquireAll, checkNames } from "./acquire-all.ts";
 
 /**
- * Gets the reply to each read, as Redis sends it: a string, a number, `null`, or an array of those. Returns the commands
- * to write, or `undefined` or an empty array to write nothing.
+ * A callback that receives each read's raw Redis reply: a string, a number, `null`, or an array of those. Returns the
+ * write commands, or `undefined` or an empty array to skip writing.
  */
 export type TransactionFunction<Replies = Reply[]> = (
   replies: Replies,
@@ -27,21 +27,21 @@ export type TransactionFunction<Replies = Reply[]> = (
 ) => readonly RedisCommand[] | undefined | void | Promise<readonly RedisCommand[] | undefined | void>;
 
 /**
- * The options of `request`. `release: "background"` applies only if nothing is written, since writes are always awaited.
- * `steal` works with one lock only.
+ * Options for `transaction`, based on the `request` options. `release: "background"` only applies if nothing is
+ * written, because writes are always awaited. `steal` only works with a single lock.
  */
 export type TransactionOptions = Omit<RequestOptions, "attemptId" | "within">;
 
-/** What a transaction has done. */
+/** The result of a transaction. */
 export interface TransactionResult<Replies = Reply[]> {
-  /** True if every write was applied, once. False if the function returned no writes. */
+  /** True if every write was applied exactly once. False if the callback returned no writes. */
   readonly written: boolean;
-  /** The reply to each read, as the function got it. */
+  /** The reply to each read, as passed to the callback. */
   readonly readReplies: Replies;
   /**
-   * The reply to each write, like the result of `EXEC`. It is `undefined` if that answer was lost on the network: the
-   * repeated request then proves that the writes were applied, but the database does not keep their replies. A number
-   * above 2^53 is rounded here, though not in its key; a `GET` after the write gives all of its digits.
+   * The reply to each write, like the result of `EXEC`. It's `undefined` if the response was lost in transit: the retry
+   * confirms that the writes were applied, but the database doesn't store their replies. Numbers above 2^53 are rounded
+   * here but not in Redis. Add a `GET` after the write for the exact value.
    */
   readonly writeReplies: Reply[] | undefined;
 }
@@ -53,7 +53,7 @@ const DOUBTS: Doubts = {
   stopped: "the database stopped the script after it had begun to write, and Redis rolls nothing back.",
 };
 
-/** `locks.transaction`: the reads travel with the grant, and the writes with the release. */
+/** Implements `locks.transaction`. Reads are sent with the acquire, and writes with the release. */
 export async function transaction<Replies>(
   context: LocksContext,
   locks: string | readonly string[],

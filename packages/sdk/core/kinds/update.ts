@@ -14,36 +14,41 @@ import { DAY_MS, MAX_NAME_LENGTH } from "../limits.ts";
 import { checkName } from "../names.ts";
 import { acquire } from "../queue/acquire.ts";
 
-/** Gets the string, or `null` if there is none. Returns the new string, `null` to delete it, or `undefined` to leave it. */
+/**
+ * A callback that receives the current string, or `null` if the key doesn't exist. Returns the new string, `null` to
+ * delete the key, or `undefined` to leave it unchanged.
+ */
 export type UpdateFunction = (
   value: string | null,
   lease: Lease,
   // biome-ignore lint/suspicious/noConfusingVoidType: a function without a return value leaves the string.
 ) => string | null | undefined | void | Promise<string | null | undefined | void>;
 
-/** The options of `update`. `release: "background"` applies only if nothing is written: a write is always awaited. */
+/**
+ * Options for `update`. `release: "background"` only applies if nothing is written, because writes are always awaited.
+ */
 export interface UpdateOptions extends Omit<RequestOptions, "attemptId" | "within"> {
   /**
-   * Gives the key this TTL with every write, as for a cart that ends some time after its last change. It is 1 to
-   * 31,536,000,000 ms (365 days). By default the key keeps the TTL that it has.
+   * Sets the key's TTL on every write, for example to expire an inactive cart. Range: 1 to 31,536,000,000 ms (365
+   * days). By default, the key keeps its existing TTL.
    */
   readonly valueTtlMs?: number;
   /**
-   * Gives the key this TTL only if the write creates it, as for the window of a quota. Later writes leave the TTL
-   * running. It is 1 to 31,536,000,000 ms (365 days), and cannot be combined with `valueTtlMs`. By default a new key
-   * never expires.
+   * Sets the key's TTL only if the write creates it, for example to start a quota window. Later writes don't reset the
+   * TTL. Can't be combined with `valueTtlMs`. Range: 1 to 31,536,000,000 ms (365 days). By default, a new key never
+   * expires.
    */
   readonly initialValueTtlMs?: number;
   /**
-   * The name of the lock; all callers for a key must use the same. On a cluster it is needed for a key with a hash tag,
-   * and must be that tag. Default: the key.
+   * The lock name, which must be the same for all callers that update this key. On a cluster, a key with a hash tag
+   * requires that tag as its lock name. Default: the key.
    */
   readonly lock?: string;
 }
 
 type ValueTtls = { readonly [Name in "valueTtlMs" | "initialValueTtlMs"]: number | undefined };
 
-/** `locks.update`: the read travels with the grant, and the write with the release. */
+/** Implements `locks.update`. The read is sent with the acquire, and the write with the release. */
 export async function update(
   context: ClientContext,
   key: string,
@@ -76,12 +81,12 @@ export async function update(
 
 function planWrite(read: ValueFound, value: string | null, ttls: ValueTtls): ValueWrite {
   if (value === null) return { read, type: "delete" };
-  // The write happens only if the key is still as it was read, so the read says whether it is new.
+  // The write only applies if the key is unchanged, so the read reliably shows whether the key is new.
   const ttlMs = ttls.valueTtlMs ?? (read.value === null ? ttls.initialValueTtlMs : undefined);
   return { read, type: "set", value, ttlMs };
 }
 
-/** @throws HoldfastError `unknown-outcome` if the key may have been written. After any other error it was not. */
+/** @throws HoldfastError `unknown-outcome` if the key may have been written. Any other error means it wasn't. */
 async function writeIfHeld(
   values: ValueCommands,
   lease: HeldLease,

@@ -10,19 +10,19 @@ import type { Lease, LeaseJSON } from "./lease.ts";
 import { checkTtl, parseMaxHoldMs, type Renewal } from "./options.ts";
 import type { LeaseTerms } from "./terms.ts";
 
-/** The options of `locks.adopt`. */
+/** Options for `locks.adopt`. */
 export interface AdoptOptions {
-  /** Extends the lease in the background, beginning at once; `true` does so for at most 24 hours. Default false. */
+  /** Renews the lease in the background, starting immediately; `true` renews for up to 24 hours. Default: false. */
   readonly renew?: Renewal;
 }
 
-/** Restores a lease from its JSON. The holder may not rely on it until the store has confirmed it. */
+/** Restores a lease from JSON. The holder must not rely on it until the store confirms it. */
 export function adopt(keeper: LeaseKeeper, value: unknown, options: AdoptOptions = {}): Lease {
   const { renew = false } = checkKnown(options, ["renew"], "adopt option");
   const terms = parseLeaseJSON(value);
   const maxHoldMs = parseMaxHoldMs(renew, terms.ttlMs);
-  // Nobody relies on this deadline, since `expiresAt` is by the other process's clock. It ends a lease that is never
-  // extended. The lease was granted before now, so it ends within one TTL, unless its sender has extended it by more.
+  // `expiresAt` comes from another process's clock, so this deadline is only used to end a lease that's never extended.
+  // The lease was granted in the past, so it expires within one TTL unless the sender extended it further.
   const { expiresAt } = value as LeaseJSON;
   const reportedMs = expiresAt - Math.max(keeper.clock.wall(), terms.acquiredAt);
   const ms = Math.max(reliableMs(terms.ttlMs), Math.min(reportedMs, DAY_MS));

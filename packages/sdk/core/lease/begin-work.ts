@@ -3,25 +3,25 @@ import { type HeldLease, isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
 import { usualDelayMs } from "./terms.ts";
 
-// Grants that arrive together start their work one after the other. If that work blocks the thread, the later leases
-// run down before their own has begun.
+// When grants arrive together, their callbacks start sequentially. If one blocks the thread, the remaining leases lose
+// time before their callbacks start.
 
-/** Work that has blocked the thread, until its first `await`. */
+/** A period when a callback blocked the thread before its first `await`. */
 interface Block {
   readonly began: Instant;
   readonly ms: number;
 }
 
-/** The latest blocks, which all clients with one clock share. */
+/** Recent blocks, shared by all clients with the same clock. */
 const blocksByClock = new WeakMap<Clock, Block[]>();
 const MIN_BLOCK_MS = 5;
 const MAX_BLOCKS = 1000;
 
 /**
- * Calls `work`, after extending the lease if other work has used up much of it. Not an async function: nothing must run
- * between the check and the work. The caller must release the lease after the work, since `close()` waits for that.
+ * Calls `work`, first extending the lease if other callbacks consumed much of its TTL. This isn't async because nothing
+ * may run between the check and `work`. The caller must release the lease afterward, because `close()` waits for that.
  *
- * @throws LockLostError if the lease has ended, or the error of its extension. The work has then not begun.
+ * @throws LockLostError if the lease has ended, or the error from extending it. In either case, `work` hasn't started.
  */
 export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Promise<T> {
   // A nested lease ends with the outer one.
@@ -38,7 +38,7 @@ export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Prom
   }
 }
 
-/** Like `beginWork`, for a function and the storing of its result. */
+/** Like `beginWork`, for work that also stores its result. */
 export async function beginStoredWork<T>(lease: Lease, work: () => Promise<T>): Promise<T> {
   if (!isHeldLease(lease)) return work();
   lease.leaseState.storesResult = true;
@@ -49,7 +49,10 @@ export async function beginStoredWork<T>(lease: Lease, work: () => Promise<T>): 
   }
 }
 
-/** Whether the lease would be whole but for other work. What a slow network has taken, an extension would lose again. */
+/**
+ * Whether blocking callbacks explain the lease's lost time. Time lost to a slow network doesn't count, because an
+ * extension would lose it again.
+ */
 function wasHeldUp({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
   const ttlMs = state.allowedTtlMs(state.terms.ttlMs);
   const excessMs = ttlMs - state.leftMs() - Math.min(usualDelayMs(ttlMs), ttlMs / 2);

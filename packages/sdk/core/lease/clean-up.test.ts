@@ -18,7 +18,7 @@ afterEach(() => {
 
 const unavailable = () => Promise.reject(new HoldfastError("unavailable", "no answer"));
 
-/** A cleanup queue with a mocked store. `batches`: whether the store can remove several leftovers in one request. */
+/** A cleanup queue with a mock store. `batches` enables removing multiple leftovers per request. */
 function queue({ batches = true } = {}) {
   const work: Promise<unknown>[] = [];
   const send = vi.fn(async (_names: readonly string[], _options: RunOptions): Promise<void> => {});
@@ -77,7 +77,7 @@ describe("cleanup", () => {
         }
         const before = send.mock.calls.length;
         await vi.advanceTimersByTimeAsync(1000);
-        // The first lost requests are retried soon.
+        // The first failures are retried quickly.
         const most = second === 0 ? 12 : 1;
         expect(send.mock.calls.length - before, `in second ${second}`).toBeLessThanOrEqual(most);
       }
@@ -113,7 +113,7 @@ describe("cleanup", () => {
     await vi.advanceTimersByTimeAsync(0);
     void add();
     await work.at(-1);
-    // The request that hangs is sent again.
+    // The hung request is retried.
     await Promise.all([...work, vi.advanceTimersByTimeAsync(5000)]);
   });
 

@@ -9,33 +9,32 @@ import { portions } from "./portions.ts";
 import { createScheduler, type Scheduler } from "./scheduler.ts";
 
 /**
- * Removes what a client no longer needs from the store: leases, queue entries, and votes. Also cancels acquire requests
- * that have not arrived yet.
+ * Removes a client's leftover leases, queue entries, and votes from the store. Also cancels in-flight acquire requests.
  */
 export interface CleanUp {
   /**
-   * Removes the leftovers as soon as the store answers. Resolves when they are removed, or have expired.
+   * Removes the leftovers as soon as the store responds. Resolves once they're removed or expired.
    *
-   * @param lastsMs when they expire without this.
-   * @param alone removes these leftovers in a request of their own.
+   * @param lastsMs Time until the leftovers expire automatically.
+   * @param alone Removes the leftovers in an unbatched request.
    */
   add(
     lastsMs: number,
     leftovers: readonly Leftover[],
     alone: (options: RunOptions) => Promise<unknown>,
   ): Promise<void>;
-  /** Call this when the store has answered any request: the tasks that wait for it are then sent. */
+  /** Call this after any response from the store to resume pending tasks. */
   answered(): void;
-  /** The tasks that are not finished. */
+  /** Number of unfinished tasks. */
   readonly size: number;
 }
 
 export interface CleanUpContext {
   readonly clock: Clock;
   readonly background: Background;
-  /** Removes the leftovers of several attempts in one request, if the store supports that. */
+  /** Removes multiple attempts' leftovers in one request, if the store supports it. */
   readonly together?: ((leftovers: readonly Leftover[], options: RunOptions) => Promise<unknown>) | undefined;
-  /** Default: one of its own. */
+  /** Default: a dedicated scheduler. */
   readonly scheduler?: Scheduler;
 }
 
@@ -44,11 +43,11 @@ interface Removal extends Task {
   readonly alone: (options: RunOptions) => Promise<unknown>;
 }
 
-/** Time limit of one request. With the longest pause, the first request succeeds within 5 s after the store is back. */
+/** Per-request timeout. Even with maximum backoff, a request succeeds within 5 seconds after the store recovers. */
 const MIN_LIMIT_MS = 1000;
 const MAX_LIMIT_MS = 2500;
 
-/** Creates the cleanup of one client. Does no I/O until leftovers are added. */
+/** Creates a client's cleanup queue. Performs no I/O until leftovers are added. */
 export function createCleanUp({
   clock,
   background,
@@ -86,13 +85,13 @@ export function createCleanUp({
           inContext: captureContext(),
           leftMs: () => msUntil(clock, until),
           isUrgent: false,
-          // Only if the runtime has dropped a request without settling it.
+          // Only reached if the runtime drops a request without settling it.
           resendAfterMs: () => 2 * MAX_LIMIT_MS,
           expire() {
             unfinished.delete(removal);
             resolve();
           },
-          // Only tasks with the same function share a request.
+          // Tasks are only batched if they share a `send` function.
           send: together ? send : (removals: readonly Removal[], failures) => send(removals, failures),
           leftovers,
           alone,

@@ -8,24 +8,22 @@ import type { LeaseState } from "./lease-state.ts";
 
 export type SendConvert = LockCommands["convert"];
 
-/** How much of a read/write lock a lease takes. */
 export const MODE_WEIGHTS: Readonly<Record<LeaseMode, number>> = {
   shared: 1,
   exclusive: READ_WRITE_CAPACITY,
 };
 
-/** Less than every fencing token. */
 const BEFORE_ALL_FENCES = 0;
 
 /**
- * Turns a lease of a read/write lock into a read or a write lease, after the conversions that were called before.
+ * Converts a read/write lock's lease to the given mode, after any earlier conversions finish.
  *
  * @throws HoldfastError `refused` if there are other readers; LockLostError.
  */
 export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
   return lease.inTurn(async () => {
     await learnMode(send, lease, repeatFor(lease.budgetMs()));
-    // A conversion without an answer may have changed the fencing token. Repeating it returns the current one.
+    // An unanswered conversion may have changed the fencing token. Retrying it returns the current token.
     const unanswered = lease.unansweredConversion;
     if (unanswered !== undefined && unanswered !== mode) await sendConversion(send, lease, unanswered);
     const status = await sendConversion(send, lease, mode);
@@ -42,12 +40,12 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
   lease.checkHeld();
   const { name, fence, terms: before } = lease;
   const weight = MODE_WEIGHTS[mode];
-  // Other readers may join as soon as the request arrives, so the lease must no longer count as exclusive.
+  // Other readers can join as soon as the request arrives, so stop treating the lease as exclusive now.
   if (mode === "shared") lease.recordMode(mode, weight, fence);
   lease.unansweredConversion = mode;
   const options = repeatFor(lease.budgetMs());
   const reply = await send(name, before.claim, fence, mode, weight, options).catch((error) => {
-    // After any other error, an earlier try may have converted the lease.
+    // With any other error, an earlier attempt may have converted the lease.
     if (hasCode(error, "kind-mismatch")) {
       lease.recordMode(before.mode, before.weight, fence);
       lease.unansweredConversion = undefined;
@@ -61,11 +59,11 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
 }
 
 /**
- * Asks the store for the mode and the fencing token of a lease that another process may have converted.
- * Several calls may run at once, so that a lost request holds up no renewal.
+ * Fetches the mode and fencing token of a lease that another process may have converted. Calls can run concurrently, so
+ * a lost request doesn't block renewal.
  *
- * The store takes a conversion from an earlier fencing token for a repetition. It changes nothing, and returns the
- * current token if the lease has the given mode.
+ * The store treats a conversion with an older fencing token as a retry: it changes nothing, and returns the current
+ * token if the lease is in the given mode.
  */
 export async function learnMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
   if (!lease.needsModeCheck) return;
@@ -74,7 +72,7 @@ export async function learnMode(send: SendConvert, lease: LeaseState, options: R
   const otherMode = knownMode === "shared" ? "exclusive" : "shared";
   for (const mode of [knownMode, otherMode] as const) {
     const reply = await send(lease.name, claim, BEFORE_ALL_FENCES, mode, MODE_WEIGHTS[mode], options);
-    // Another call was faster, or this client has converted the lease meanwhile.
+    // Another call finished first, or this client converted the lease in the meantime.
     if (lease.terms !== terms) return;
     if (reply.status !== "converted") continue;
     lease.recordMode(mode, MODE_WEIGHTS[mode], reply.fence);

@@ -8,10 +8,10 @@ import { learnMode, type SendConvert } from "./convert.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { portions } from "./portions.ts";
 
-/** The commands that leases use. A client with mutexes only has no `convert`. */
+/** Commands used by leases. Mutex-only clients don't have `convert`. */
 export type KeeperCommands = LeaseCommandsOfStore & {
   readonly convert?: SendConvert;
-  /** Called when the renewal of a lease begins, for a transport that can continue it while this thread is blocked. */
+  /** Called when renewal starts, for transports that can keep renewing while this thread is blocked. */
   readonly onRenewal?: ((lease: LeaseState) => void) | undefined;
 };
 
@@ -26,10 +26,9 @@ export interface Extension {
   readonly ttlMs: number;
 }
 
-/** What a request to extend a name returned. */
 export interface ExtendAnswer {
   readonly sentAt: Instant;
-  /** How long the lease lasted on the server when it answered; 0 if it is lost, -1 if that is unknown. */
+  /** The lease's remaining time when the server responded: 0 if lost, -1 if unknown. */
   readonly remainingMs: number;
   /** Set if it is unknown whether the lease was extended. */
   readonly error?: unknown;
@@ -39,7 +38,7 @@ export interface TimedExtendAnswer extends ExtendAnswer {
   readonly durationMs: number;
 }
 
-/** Extends leases with one request, or with several if their names are long. Returns an answer for each. Never rejects. */
+/** Extends leases in one request, or multiple if the names are long. Returns one result per lease. Never rejects. */
 export async function sendExtensions(
   context: ExtendContext,
   extensions: readonly Extension[],
@@ -60,7 +59,6 @@ export async function sendExtensions(
   });
 }
 
-/** Records an answer in the lease, and reports it. */
 export function applyExtension(emit: Emit, lease: LeaseState, answer: TimedExtendAnswer): void {
   const { sentAt, remainingMs, durationMs, error } = answer;
   const { name, fence } = lease;
@@ -73,7 +71,7 @@ export function applyExtension(emit: Emit, lease: LeaseState, answer: TimedExten
     emit?.({ type: "extended", name, fence, remainingMs: Math.floor(lease.leftMs()), durationMs });
 }
 
-/** Returns the error of each lease whose mode is still unknown. Its holder must not rely on it yet. */
+/** Returns an error for each lease whose mode is still unknown. Holders must not rely on those leases yet. */
 async function learnModes(
   { commands }: ExtendContext,
   extensions: readonly Extension[],
@@ -87,7 +85,7 @@ async function learnModes(
   return failures;
 }
 
-/** Returns an answer for each row. Never rejects. */
+/** Returns one result per row. Never rejects. */
 export async function extendNames(
   { clock, commands }: ExtendContext,
   rows: readonly (Claim & { name: string; ttlMs: number })[],
@@ -111,7 +109,7 @@ export async function extendNames(
   return (await Promise.all(portions(rows).map(sendPortion))).flat();
 }
 
-/** A lease of several names is lost if one of them is. All count from the earliest request, which is safe. */
+/** A multi-lock lease is lost if any of its locks is. To be safe, time is measured from the earliest request. */
 export function combineAnswers(answers: readonly ExtendAnswer[]): ExtendAnswer {
   const { sentAt } = answers.reduce((earliest, next) =>
     next.sentAt.now < earliest.sentAt.now ? next : earliest,

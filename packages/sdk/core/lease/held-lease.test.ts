@@ -126,7 +126,7 @@ describe("release", () => {
     release.mockRejectedValueOnce(new HoldfastError(code, "no"));
     const lease = hold(TTL_MS);
     await expect(lease.release()).rejects.toMatchObject({ code });
-    // Without an answer, it continues in the background.
+    // An unanswered release continues in the background.
     await Promise.all(work);
     expect(release).toHaveBeenCalledTimes(requests);
     expect(await lease.release()).toBe("released");

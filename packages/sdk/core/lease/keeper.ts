@@ -9,7 +9,7 @@ import { Renewer } from "./renewer.ts";
 import { createScheduler } from "./scheduler.ts";
 import type { LeaseTerms } from "./terms.ts";
 
-/** What the leases of one client share. */
+/** State shared by a client's leases. */
 export class LeaseKeeper {
   readonly clock: Clock;
   readonly emit: Emit;
@@ -17,14 +17,14 @@ export class LeaseKeeper {
   readonly background: Background;
   readonly renewer: Renewer;
   readonly cleanUp: CleanUp;
-  /** The leases that have not ended. */
+  /** Active leases. */
   readonly leases: Set<LeaseState> = new Set();
-  /** The number of releases that are not finished, including those in the background. */
+  /** Number of pending releases, including background ones. */
   openReleases = 0;
-  /** Called when the JSON of a lease is taken. */
+  /** Called when a lease is serialized to JSON. */
   onHandOver: ((terms: LeaseTerms) => void) | undefined;
 
-  /** @param shared - the context for work that concerns several leases. */
+  /** @param shared - The context for work involving multiple leases. */
   constructor(
     clock: Clock,
     emit: Emit,
@@ -36,13 +36,12 @@ export class LeaseKeeper {
     this.emit = emit;
     this.commands = commands;
     this.background = background;
-    // One for each, so that after an outage no renewal waits for the cleanup of the calls that failed in it.
+    // Use separate schedulers so that after an outage, renewals don't wait behind the cleanup of failed calls.
     const scheduler = () => createScheduler(clock, shared, (name) => commands.slotOf(name));
     this.renewer = new Renewer({ clock, emit, commands, background }, scheduler());
     this.cleanUp = createCleanUp({ clock, background, together: commands.cancelAll, scheduler: scheduler() });
   }
 
-  /** Creates the state of a new lease, and keeps track of it until it ends. */
   track(terms: LeaseTerms, deadline: Deadline, origin: LeaseOrigin): LeaseState {
     const lease = new LeaseState(this.clock, this.emit, terms, deadline, origin);
     this.leases.add(lease);
@@ -50,7 +49,7 @@ export class LeaseKeeper {
     return lease;
   }
 
-  /** The leases that the client may give up: all except those that another process may have adopted. */
+  /** Leases the client can release, excluding any that another process may have adopted. */
   ownLeases(): LeaseState[] {
     return [...this.leases].filter(({ isHandedOver }) => !isHandedOver);
   }

@@ -3,24 +3,26 @@ import { hasCode } from "../errors.ts";
 import type { InContext } from "../request-scope.ts";
 import { backOffMs } from "../store/retry.ts";
 
-/** A request that no caller waits for: it renews a lease, or removes what a failed call left behind. */
+/** A background request that renews a lease or cleans up after a failed call. */
 export interface Task {
   readonly names: readonly string[];
-  /** Runs work in the context that the task belongs to. */
+  /** Runs work in the task's context. */
   readonly inContext: InContext;
-  /** Milliseconds until the task is pointless. */
+  /** Milliseconds until the task expires. */
   leftMs(): number;
-  /** Called when that time has passed. */
+  /** Called when `leftMs` runs out. */
   expire(): void;
-  /** Whether it is sent at full speed after an outage. Other tasks start slowly, so as not to overload a store that recovers. */
+  /**
+   * Urgent tasks resume at full speed after an outage. Others ramp up slowly to avoid overloading a recovering store.
+   */
   readonly isUrgent: boolean;
-  /** How long a request of its lane may stay without an answer before another one is sent. */
+  /** How long the lane waits for a response before sending another request. */
   resendAfterMs(): number;
   /**
-   * Sends one request for several tasks with the same `send`. Never rejects. Returns the error of each task that must be
-   * sent again, and `undefined` for the others.
+   * Sends one request for a batch of tasks with the same `send`. Never rejects. Returns an error for each task that
+   * needs a retry, and `undefined` for the rest.
    *
-   * @param isResent - Whether an overdue request is still open.
+   * @param isResent - Whether an overdue request is still in flight.
    */
   readonly send: (
     tasks: readonly never[],
@@ -30,17 +32,17 @@ export interface Task {
 }
 
 /**
- * Failures in a row: of the lane, or of one of the tasks if that has more. A program's own scheduler may pass them in an
- * object, as one release did.
+ * Consecutive failures of the lane or any of the tasks, whichever is highest. A custom scheduler may pass the object
+ * form, which one release used.
  */
 export type Failures = number | { readonly failures: number; readonly isResent: boolean };
 
-/** What the lane knows about a task. Times are by the monotonic clock. */
+/** Per-task state. Times use the monotonic clock. */
 interface Entry {
   readonly task: Task;
-  /** Failures in a row. */
+  /** Consecutive failures. */
   failures: number;
-  /** Set if the store refused this task alone, and not others. */
+  /** Set if the store rejected only this task. */
   retryAt: number;
   isSent: boolean;
 }
@@ -50,35 +52,34 @@ interface Request {
   readonly sentAt: number;
 }
 
-/** The most names in one request. */
 export const MAX_BATCH_NAMES = 100;
-/** After a failure, the next request has this share of the names, in case the store fails for large ones or for one name. */
+/** Shrinks the batch after a failure, in case its size or a single lock caused the failure. */
 const SHRINK_SHARE = 1 / 10;
-/** Concurrent requests while the store answers. Otherwise there is one at a time. */
+/** Concurrency limit while the store is responding. Otherwise, the limit is one. */
 const MAX_REQUESTS = 8;
 
 /**
- * Sends the background tasks for one slot: in few requests of limited size, the most urgent first. By the rule in
- * `store/retry.ts`, each task is repeated with pauses until its time is over. While the store does not answer, the lane
- * sends one request at a time, however many tasks there are.
+ * Sends one slot's background tasks in bounded batches, most urgent first. Following `store/retry.ts`, each task is
+ * retried with backoff until it expires. While the store is unresponsive, the lane sends one request at a time,
+ * regardless of the number of tasks.
  *
- * A request without an answer becomes overdue: its tasks are sent again, but it stays open. The network may have lost
- * it, or the server may be slow, and only one of the two answers will tell.
+ * When an unanswered request becomes overdue, its tasks are resent but the request stays open. There's no way to tell a
+ * lost request from a slow server until one of the two gets a response.
  */
 export class Lane {
   readonly #clock: Clock;
   readonly #shared: InContext;
   readonly #onEmpty: () => void;
   readonly #entries = new Map<Task, Entry>();
-  /** The requests that wait for their answer, and are not overdue. */
+  /** In-flight requests that aren't overdue. */
   readonly #requests = new Set<Request>();
   #overdueRequests = 0;
   #failures = 0;
-  /** Concurrent requests for tasks that are not urgent: one after a failure, and one more with each success. */
+  /** Concurrency limit for non-urgent tasks. Drops to one after a failure and grows by one per success. */
   #window = MAX_REQUESTS;
-  /** The size of a request, as far as the store accepts it. */
+  /** Batch size limit, adjusted to what the store accepts. */
   #maxNames = MAX_BATCH_NAMES;
-  /** The timer alone is not enough for a pause: a Worker drops timers together with the request that set them. */
+  /** Backoff can't rely on the timer alone, because Workers drop timers when the request that set them ends. */
   #pausedSince = Number.NEGATIVE_INFINITY;
   #timer: unknown;
   #isScheduled = false;
@@ -98,14 +99,14 @@ export class Lane {
     if (this.#entries.delete(task)) this.#schedule();
   }
 
-  /** Ends the pause after failures. */
+  /** Ends the current backoff. */
   resume(): void {
     if (this.#failures === 0) return;
     this.#failures = 0;
     this.#schedule();
   }
 
-  /** Not at once, so that tasks which are added together go into one request. */
+  /** Defers the run so that tasks added together share a request. */
   readonly #schedule = (): void => {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -149,7 +150,7 @@ export class Lane {
     return this.#requests.size < (isUrgent ? MAX_REQUESTS : this.#window);
   }
 
-  /** When a request becomes overdue, or a task that waits may be sent. */
+  /** The next time a request becomes overdue or a pending task can be sent. */
   #nextRunAt(resumesAt: number, resendAfterMs: number): number {
     let at = Number.POSITIVE_INFINITY;
     for (const { sentAt } of this.#requests) at = Math.min(at, sentAt + resendAfterMs);
@@ -159,12 +160,12 @@ export class Lane {
     return at;
   }
 
-  /** Takes the most urgent task, and others that fit into the same request. */
+  /** Picks the most urgent task, plus others that fit in the same request. */
   #nextBatch(now: number): Entry[] {
     const ready = [...this.#entries.values()]
       .filter(({ isSent, retryAt }) => !isSent && retryAt <= now)
       .map((entry) => ({ entry, leftMs: entry.task.leftMs() }))
-      // What has failed before goes last, so that it does not keep the rest from being sent.
+      // Previously failed tasks go last so they don't block the rest.
       .sort((a, b) => a.entry.failures - b.entry.failures || a.leftMs - b.leftMs)
       .map(({ entry }) => entry);
     const maxNames = Math.min(this.#maxNames, MAX_BATCH_NAMES * SHRINK_SHARE ** this.#failures);
@@ -224,13 +225,13 @@ export class Lane {
   }
 
   #noteFailure({ entries, sentAt }: Request, errors: readonly unknown[]): void {
-    // Counted from the request: one that waited for its time limit needs no pause after it.
+    // Measure backoff from the send time, so a request that timed out isn't followed by another delay.
     this.#pausedSince = sentAt;
     if (errors.every(isOutage)) {
       this.#failures++;
       return;
     }
-    // The store may accept other requests. Smaller ones find the task or the size that it refuses.
+    // The store may accept other requests. Smaller batches isolate the task or size it rejects.
     this.#failures = 1;
     const names = entries.reduce((sum, { task }) => sum + task.names.length, 0);
     this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_SHARE));
@@ -246,7 +247,7 @@ function isOutage(error: unknown): boolean {
   return hasCode(error, "unavailable");
 }
 
-/** No pause is longer than a task can wait for its next request. */
+/** Caps the backoff at the time a task can wait for its next request. */
 function pauseMs(failures: number, resendAfterMs: number): number {
   return failures === 0 ? 0 : Math.min(backOffMs(failures + 1), resendAfterMs);
 }

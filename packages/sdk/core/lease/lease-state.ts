@@ -13,47 +13,55 @@ import type { LeaseMode } from "../values.ts";
 import { LeaseTimer } from "./lease-timer.ts";
 import type { LeaseTerms } from "./terms.ts";
 
-/** Where a lease comes from: a reply of the store, or the JSON of another process. */
+/** Whether a lease came from the store or from another process's JSON. */
 export type LeaseOrigin = "granted" | "adopted";
 
 const CLOSED = "its client was closed";
 const REVOKED = "its client was closed, or has released all of its leases";
 
-/** The reasons of the signals that a `close()` has aborted. Signals that follow such a signal have the same reason. */
+/** Abort reasons created by `close()`. Derived signals share the same reason. */
 const closeReasons = /* @__PURE__ */ new WeakMap<object, LeaseState>();
 
-/** Whether the `close()` of any client has aborted this signal, itself or through a signal that it follows. */
+/** Whether any client's `close()` aborted this signal, directly or through a parent signal. */
 export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
   return closeReasons.has(signal?.reason);
 }
 
-/** The lease whose `close()` has aborted this signal, if there is one. */
+/** The lease through which `close()` aborted this signal, if any. */
 export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
   return closeReasons.get(signal.reason);
 }
 
 /**
- * What a client knows about one lease. There is one of these for each lease; the objects that callers get are views of
- * it. It sends nothing: `extend.ts`, `convert.ts` and `release.ts` do, and record here what the store answered.
+ * Client-side state, one instance per lease. The objects that callers receive are views of it. This class sends no
+ * requests: `extend.ts`, `convert.ts`, and `release.ts` send them and record the responses here.
  */
 export class LeaseState {
-  /** Set once its JSON was taken. Another process may rely on the lease from then on. */
+  /** Set once the lease is serialized to JSON, after which another process may rely on it. */
   isHandedOver = false;
-  /** False for an adopted lease of a read/write lock until the store has answered: it may have been converted since. */
+  /**
+   * False for an adopted read/write lease until the store responds, because it may have been converted since
+   * serialization.
+   */
   isModeKnown: boolean;
-  /** The mode of a conversion that got no answer. The store may have carried it out, or may still do so. */
+  /** Target mode of an unanswered conversion, which the store may have applied or may still apply. */
   unansweredConversion: LeaseMode | undefined;
-  /** Set while a release is on its way that has not ended the lease here. */
+  /** Set while a release is in flight but hasn't ended the lease locally. */
   isReleasing = false;
-  /** The end of a write that goes on in the background, and that the release must not overtake. */
+  /** A background write that must settle before the release. */
   lastWrite: Promise<void> | undefined;
-  /** Above 0 while a function runs under the lease, or its result is being stored. `close()` waits for that. */
+  /**
+   * Positive while a callback is running under the lease or its result is being stored. `close()` waits for this work.
+   */
   openWork = 0;
-  /** Set while that function is one whose result is stored. `close()` lets it finish before it aborts the signal. */
+  /** Set while running a callback whose result will be stored. `close()` lets it finish before aborting the signal. */
   storesResult = false;
-  /** Each aborts a run of `once` or a job that was given its signal, and may finish although `close()` has aborted that. */
+  /**
+   * Abort functions for `once` calls and jobs that received this lease's signal. Those runs may finish even after
+   * `close()` aborts the signal.
+   */
   readonly followers: Set<() => void> = new Set();
-  /** The limit of a renewed lease. `isReached`: the latest extension lasts until the limit. */
+  /** The renewal limit. `isReached` means the latest extension lasts until that limit. */
   maxHold: { readonly deadline: Deadline; isReached: boolean } | undefined;
 
   readonly #clock: Clock;
@@ -63,7 +71,7 @@ export class LeaseState {
   readonly #timer: LeaseTimer;
   readonly #endListeners: (() => void)[] = [];
   readonly #stopListeners: (() => void)[] = [];
-  /** Why the lease's own client gives it up. */
+  /** Why the lease's own client is giving it up. */
   #stopCause: string | undefined;
   #terms: LeaseTerms;
   #deadline: Deadline;
@@ -88,7 +96,6 @@ export class LeaseState {
     return this.#terms;
   }
 
-  /** The first of its names. */
   get name(): string {
     return this.#terms.names[0] ?? "";
   }
@@ -97,23 +104,25 @@ export class LeaseState {
     return Math.max(...this.#terms.fences);
   }
 
-  /** The end of the lease, from the request that granted or last extended it. */
+  /** When the lease expires, measured from the request that acquired or last extended it. */
   get deadline(): Deadline {
     return this.#deadline;
   }
 
-  /** False for an adopted lease until the store has extended it, since its expiry is by another process's clock. */
+  /**
+   * False for an adopted lease until the store extends it, because its expiration came from another process's clock.
+   */
   get isConfirmed(): boolean {
     return this.#isConfirmed;
   }
 
-  /** Legacy builds wrote no kind into the JSON of a lease, so it is adopted as a mutex. */
+  /** Legacy builds omitted `kind` from lease JSON, so their leases are adopted as mutexes. */
   get mayBeReadWrite(): boolean {
     const { kind } = this.#terms;
     return kind === "readwrite" || (kind === "mutex" && this.#origin === "adopted");
   }
 
-  /** Whether to ask the store for the mode. Another process that has this write lease too may have downgraded it. */
+  /** Whether to fetch the mode from the store. Another process sharing this write lease may have downgraded it. */
   get needsModeCheck(): boolean {
     if (!this.isModeKnown) return true;
     const isInOtherProcess = this.isHandedOver || this.#origin === "adopted";
@@ -125,7 +134,7 @@ export class LeaseState {
     return this.#end !== undefined;
   }
 
-  /** Why the lease ended, if that was not by a release. */
+  /** Why the lease ended, unless it was released. */
   get loss(): LossReason | undefined {
     this.expireIfDue();
     return this.#end === "released" ? undefined : this.#end;
@@ -136,7 +145,7 @@ export class LeaseState {
     return this.loss ?? (this.#stopCause === undefined ? undefined : "taken");
   }
 
-  /** Whether `close()` has aborted the signal. A function may have stopped halfway then, so its result does not count. */
+  /** Whether `close()` aborted the signal. If so, the callback may have stopped partway, so its result is discarded. */
   get isGivenUp(): boolean {
     return this.#stopCause === CLOSED;
   }
@@ -153,7 +162,7 @@ export class LeaseState {
     return msUntil(this.#clock, this.#deadline);
   }
 
-  /** The time limit of a request about this lease: its own remaining time. */
+  /** Timeout for requests about this lease, based on its remaining time. */
   budgetMs(): number {
     return this.#isConfirmed ? Math.max(this.leftMs(), 0) : this.#terms.ttlMs;
   }
@@ -175,9 +184,9 @@ export class LeaseState {
     return result;
   }
 
-  /** Records the remaining time from the reply to a request that was sent at `sentAt`. 0: the store has no such lease. */
+  /** Records the remaining time reported for a request sent at `sentAt`. 0 means the store doesn't have the lease. */
   recordRemaining(sentAt: Instant, remainingMs: number): void {
-    // After a suspension, the lease may have expired by the local clocks before any timer fired. It stays lost then.
+    // After a suspension, the lease may have expired locally before any timer fired. If so, it stays lost.
     if (this.#isConfirmed) this.expireIfDue();
     if (this.#end) return;
     if (remainingMs === 0) {
@@ -188,8 +197,8 @@ export class LeaseState {
   }
 
   /**
-   * Records that the store has extended the lease. Another thread may have done that while this one was blocked: the
-   * lease has then been held all the time, and goes on unless its holder has already been told of its end.
+   * Records that the store extended the lease. Another thread may have renewed it while this one was blocked. In that
+   * case, the lease was held continuously and stays active, unless its holder was already told it ended.
    */
   recordRenewal(sentAt: Instant, remainingMs: number): void {
     if (this.#end) return;
@@ -199,7 +208,6 @@ export class LeaseState {
     this.#timer.set();
   }
 
-  /** Records the mode of a lease of a read/write lock, with its weight and fencing token. */
   recordMode(mode: LeaseMode, weight: number, fence: number): void {
     this.#terms = { ...this.#terms, mode, weight, fences: [fence] };
   }
@@ -217,7 +225,7 @@ export class LeaseState {
     this.#notifyEnd();
   }
 
-  /** Aborts the signal of a lease that `close()` is going to give up. The lease is still held and renewed. */
+  /** Aborts the signal before `close()` releases the lease. The lease is still held and renewed. */
   askToStop(): void {
     if (this.hasEnded) return;
     this.#stopCause ??= CLOSED;
@@ -229,26 +237,26 @@ export class LeaseState {
     this.followers.clear();
   }
 
-  /** Records that only its followers still need the lease. `close()` releases it after them. */
+  /** Records that only `followers` still need the lease. `close()` releases it after they finish. */
   leaveToClose(): void {
     this.openWork = 0;
     this.isHandedOver = false;
   }
 
-  /** Ends the lease for its holder, since its client gives it up. The client must then release it. */
+  /** Ends the lease for its holder because the client is giving it up. The client must then release it. */
   revoke({ isClosing }: { readonly isClosing: boolean }): void {
     this.#stopCause ??= isClosing ? CLOSED : REVOKED;
     this.lose("taken");
   }
 
-  /** Ends the lease without a loss: it is released, or something else continues it. */
+  /** Ends the lease without reporting a loss, because it was released or superseded. */
   finish(): void {
     if (this.#end) return;
     this.#end = "released";
     this.#notifyEnd();
   }
 
-  /** Calls `listener` once, when the lease is released or lost; at once if it has ended. */
+  /** Calls `listener` once when the lease is released or lost, or immediately if it has already ended. */
   onEnd(listener: () => void): void {
     if (this.#end) listener();
     else this.#endListeners.push(listener);

@@ -1,27 +1,27 @@
 import { backgroundTimer, type Clock, foregroundTimer } from "../clock.ts";
 
 /**
- * The longest timer. Timers and the monotonic clock stand still while a machine is suspended, so the wall clock is
- * checked this often to notice what was due meanwhile.
+ * Timers and the monotonic clock stop while a machine is suspended, so check the wall clock this often to catch missed
+ * deadlines.
  */
 const MAX_DELAY_MS = 1000;
 
 interface TimerOwner {
-  /** Milliseconds until `onTimer` must be called, by the clock that has advanced more. */
+  /** Milliseconds until `onTimer` is due, according to whichever clock has advanced more. */
   dueInMs(): number;
-  /** Called then, and possibly earlier. */
+  /** Called when due, and possibly earlier. */
   onTimer(): void;
 }
 
 /**
- * The timer for the expiry or the renewal of one lease. Leases share no timers, since a timer runs in the context in
- * which it was set: that of the call that took the lease.
+ * A lease's expiration or renewal timer. Leases don't share timers, because each timer runs in the context where it was
+ * set: the call that acquired the lease.
  */
 export class LeaseTimer {
   readonly #clock: Clock;
   readonly #owner: TimerOwner;
   #handle: unknown;
-  /** By the monotonic clock. */
+  /** Uses the monotonic clock. */
   #firesAt = Number.POSITIVE_INFINITY;
   #keptAlive = 0;
 
@@ -30,7 +30,7 @@ export class LeaseTimer {
     this.#owner = owner;
   }
 
-  /** Sets the timer, unless it fires early enough anyway. */
+  /** Sets the timer, unless it's already due to fire soon enough. */
   set(): void {
     const ms = Math.max(Math.min(this.#owner.dueInMs(), MAX_DELAY_MS), 0);
     const firesAt = this.#clock.now() + ms;
@@ -40,7 +40,7 @@ export class LeaseTimer {
     this.#handle = (this.#keptAlive > 0 ? foregroundTimer : backgroundTimer)(this.#clock, this.#fire, ms);
   }
 
-  /** Stops the timer for good, and lets go of its context. */
+  /** Stops the timer permanently and releases its context. */
   clear(): void {
     this.#clock.clearTimeout(this.#handle);
     this.#handle = undefined;

@@ -1,8 +1,8 @@
 import type { Json, LeaseMode, ReleaseOutcome } from "../values.ts";
 
 /**
- * A serialized lease, for `locks.adopt` in another process. It contains the owner token, which is enough to extend and
- * release the lease, so keep it secret.
+ * A serialized lease to pass to `locks.adopt` in another process. Keep it secret: it contains the owner token, which is
+ * enough to extend or release the lease.
  */
 export interface LeaseJSON {
   readonly version: 1;
@@ -11,10 +11,10 @@ export interface LeaseJSON {
   readonly owner: string;
   readonly attemptId: string;
   readonly fence: number;
-  /** With several names: all of them, and the fencing token of each. */
+  /** For a multi-lock lease, all lock names, with their fencing tokens in `fences`. */
   readonly names?: readonly string[];
   readonly fences?: readonly number[];
-  /** Of a lock with several holders: its kind, and how much of it the lease has. */
+  /** For a lock that allows multiple holders, its kind, with this lease's share in `weight`. */
   readonly kind?: "readwrite" | "semaphore";
   readonly weight?: number;
   readonly metadata?: Json;
@@ -24,53 +24,55 @@ export interface LeaseJSON {
 }
 
 /**
- * The right to a name for a limited time. When a call returns a lease, the store holds it for the whole `ttlMs`, less the
- * time on the way.
+ * The right to hold a lock for a limited time. A newly returned lease lasts the full `ttlMs` in the store, minus
+ * network time.
  *
- * A lease ends with `release()`, or it is lost. In that case `signal` aborts with a `LockLostError`, at the latest when
- * the lease expires, even if the store is unreachable. If a late write would do harm, send `fence` with each write, and
- * let the resource refuse smaller tokens.
+ * A lease ends when you call `release()` or when it's lost. If it's lost, `signal` aborts with a `LockLostError` no
+ * later than its expiration, even if the store is unreachable. If a stale write would be harmful, send `fence` with
+ * each write and have the resource reject lower tokens.
  */
 export interface Lease extends AsyncDisposable {
-  /** The name; the first one if there are several. */
+  /** The lock name, or the first one if there are multiple. */
   readonly name: string;
-  /** All names: more than one after `acquireAll`. */
+  /** All lock names. A lease from `acquireAll` can have more than one. */
   readonly names: readonly string[];
   readonly mode: LeaseMode;
-  /** Proves ownership. A secret. */
+  /** The secret token that proves ownership. */
   readonly owner: string;
-  /** The fencing token: greater than that of every earlier lease of each name. A safe integer. */
+  /** The fencing token, a safe integer greater than that of every earlier lease on these locks. */
   readonly fence: number;
   readonly metadata: Json | undefined;
-  /** When the lease was requested, in milliseconds since the epoch by the local clock. */
+  /** When the lease was requested, in epoch milliseconds on the local clock. */
   readonly acquiredAt: number;
-  /** When the holder must stop relying on it, in milliseconds since the epoch by the local clock. */
+  /** When the holder must stop relying on the lease, in epoch milliseconds on the local clock. */
   readonly expiresAt: number;
   /**
-   * How long the holder may still rely on the lease, in milliseconds; 0 after its end. It counts from before the request
-   * was sent, and subtracts 1 % for the drift of clocks and 2 ms for rounding.
+   * Returns how many milliseconds the holder can still rely on the lease, or 0 once it has ended. Measured from before
+   * the request was sent, minus 1% for clock drift and 2 ms for rounding.
    */
   remainingMs(): number;
-  /** Aborts with a `LockLostError` when the lease is lost. Does not abort after `release()`. */
+  /** Aborts with a `LockLostError` when the lease is lost. Doesn't abort after `release()`. */
   readonly signal: AbortSignal;
   /**
-   * Makes the lease last `ttlMs` from now (default: its original TTL), within its `maxHoldMs`. Never shortens it.
+   * Extends the lease to `ttlMs` from now (default: its original TTL), capped by `maxHoldMs`. Never shortens the lease.
    *
-   * @returns how long the holder may now rely on it, in milliseconds.
-   * @throws LockLostError when the lease is lost. In an outage, the request is repeated until the lease is about to end.
-   * @throws HoldfastError `unavailable` when there is no time for another try. The lease is then valid until `expiresAt`.
+   * @returns How many milliseconds the holder can now rely on the lease.
+   * @throws LockLostError if the lease is lost. During an outage, the request is retried until the lease is about to
+   * expire.
+   * @throws HoldfastError `unavailable` if there's no time for another retry. The lease remains valid until
+   * `expiresAt`.
    */
   extend(ttlMs?: number): Promise<number>;
   /**
-   * Releases the lock. Further calls return the same result.
+   * Releases the lock. Subsequent calls return the same result.
    *
-   * @throws HoldfastError `unavailable` when the store did not answer within a few seconds. The lease has ended for its
-   * holder all the same. Releasing goes on in the background, and the name is free at `expiresAt` at the latest.
+   * @throws HoldfastError `unavailable` if the store doesn't respond within a few seconds. The lease still ends for its
+   * holder. The release continues in the background, and the lock is free by `expiresAt` at the latest.
    */
   release(): Promise<ReleaseOutcome>;
   /**
-   * Serializes the lease for `locks.adopt` in another process. That process may rely on it from then on, so `close()` of
-   * this client no longer releases it. `release()` still does.
+   * Serializes the lease for `locks.adopt` in another process. Because that process may now rely on the lease, this
+   * client's `close()` no longer releases it. `release()` still does.
    */
   toJSON(): LeaseJSON;
 }

@@ -3,16 +3,16 @@ import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import type { LeaseState } from "./lease-state.ts";
 
 /**
- * A block that ends so soon after the abort has noticed it. Some functions, such as the `fetch` of browsers, do not read
- * the signal's properties.
+ * A block that exits this soon after the abort is assumed to have noticed it. Some APIs, such as browser `fetch`, don't
+ * read the signal's properties.
  */
 const REACTION_MS = 50;
 
-/** The signal of a lease, and whether its holder has noticed a loss. */
+/** Provides a lease's signal and tracks whether the holder noticed a loss. */
 export class LossSignal {
   readonly #clock: Clock;
   readonly #lease: LeaseState;
-  /** Created on first use: most leases are released without it. */
+  /** Created lazily, because most leases never use it. */
   #controller: AbortController | undefined;
   #abortedAt: Instant | undefined;
   #wasSeen = false;
@@ -44,12 +44,12 @@ export class LossSignal {
     return this.#abortedAt !== undefined && elapsedMs(this.#clock, this.#abortedAt) < REACTION_MS;
   }
 
-  /** Call this when the holder reads the state of the lease. */
+  /** Call this when the holder reads the lease's state. */
   noteAccess(): void {
     if (this.#lease.loss) this.#wasSeen = true;
   }
 
-  /** Call this when the holder has been given the outcome of the lease. */
+  /** Call this when the holder receives the lease's outcome. */
   noteOutcome(): void {
     this.#wasSeen = true;
   }

@@ -10,15 +10,15 @@ import type { LeaseKeeper } from "./keeper.ts";
 import type { Lease } from "./lease.ts";
 import { covers } from "./terms.ts";
 
-/** The property of a nested lease with the outermost one, which exists on the server. Also in other copies of this module. */
+/** Links a nested lease to the outermost lease, which exists on the server. Shared across copies of this module. */
 const OUTERMOST = Symbol.for("holdfast.outermost");
 
 /**
- * Creates a lease inside a lease of the same name: a view of it, with the same owner, fencing token and deadline.
- * Releasing it ends only this level: the name is released with the outermost lease.
+ * Creates a nested view of a lease on the same lock, sharing its owner, fencing token, and deadline. Releasing the view
+ * only ends that level. The lock is released with the outermost lease.
  *
- * @throws LockLostError or HoldfastError `invalid-argument` when `outer` has ended, or does not cover the target; the
- * reason of `signal` if it has aborted.
+ * @throws LockLostError or HoldfastError `invalid-argument` if `outer` has ended or doesn't cover the target; the
+ * signal's reason if aborted.
  */
 export async function nest(
   keeper: LeaseKeeper,
@@ -29,7 +29,7 @@ export async function nest(
   const lease = outermost(outer);
   checkCovers(lease, target);
   signal?.throwIfAborted();
-  // Nested work begins at once, so it must not begin under an adopted lease that has long ended.
+  // Nested work starts immediately, so first verify that an adopted lease is still held.
   if (!lease.leaseState.isConfirmed) await lease.extend();
   if (lease.keeper.commands !== keeper.commands) await checkSameLock(keeper, lease, target.name);
   checkCovers(lease, target);
@@ -37,7 +37,7 @@ export async function nest(
   return createView(lease, target);
 }
 
-/** @throws HoldfastError `invalid-argument` for any other value. */
+/** @throws HoldfastError `invalid-argument` if `given` isn't a Holdfast lease. */
 export function outermost(given: Lease): HeldLease {
   const lease = (given as { [OUTERMOST]?: Lease } | null)?.[OUTERMOST] ?? given;
   if (!isHeldLease(lease)) throw invalid("within must be a lease from these locks.");
@@ -56,7 +56,7 @@ function checkCovers(lease: HeldLease, target: Target): void {
 }
 
 /**
- * Another client may use the same database and namespace, or not: only the store knows. The shortest extension asks it
+ * Only the store knows whether another client uses the same database and namespace. A minimal extension checks this
  * without changing the lease.
  */
 async function checkSameLock(
@@ -82,7 +82,7 @@ function createView(lease: HeldLease, { name, mode }: Target): Lease {
     owner: lease.owner,
     metadata: lease.metadata,
     acquiredAt: lease.acquiredAt,
-    /** A write lease ends with a downgrade of the outermost one. */
+    /** Downgrading the outermost lease also downgrades a nested write lease. */
     get mode() {
       return mode === "shared" ? mode : lease.mode;
     },
