@@ -1,5 +1,5 @@
-// All that the other packages use of this one besides its public entries. Users cannot import it. Each name here ties
-// another package to inner code, so add one only if no public name does the job.
+// Internals shared with the other packages. Users can't import them. Each export couples another package to internal
+// code, so add one only if no public export will do.
 
 export { type ClientInternals, clientInternals } from "./client/internals.ts";
 export { readPage } from "./client/transport/answers.ts";

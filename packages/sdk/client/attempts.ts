@@ -4,38 +4,37 @@ import type { Clock } from "../core/index.ts";
 import { countBytes, releases, withdrawals } from "./transport/requests.ts";
 import type { Call } from "./transport/transport.ts";
 
-/** What an attempt may have at the service: a lease, a queue entry, or a request that is still being sent. */
+/** An attempt that may have a lease, a queue entry, or an in-flight request at the service. */
 export interface Open {
   readonly name: string;
   readonly claim: Claim;
-  /** The request. Unknown for a lease that another process acquired. */
+  /** The acquire request. Undefined if another process acquired the lease. */
   readonly asked?: { readonly target: Target; readonly terms: AttemptTerms } | undefined;
   readonly fence?: number | undefined;
 }
 
 export interface Place {
-  /** From 1. */
+  /** Starts at 1. */
   readonly position: number;
-  /** The time until the current lease ends, unless it is extended. */
+  /** Time until the current lease expires, unless it's extended. */
   readonly freeInMs: number;
   readonly hash: string | undefined;
 }
 
-/** Follows the requests of one attempt. */
 export interface AttemptListener {
   onPlace?(place: Place): void;
-  /** A request has failed more than once, and is repeated. */
+  /** Called when retrying a request that has failed more than once. */
   onUnanswered?(): void;
-  /** A request to extend its lease is sent. `extended` rejects if the request fails. */
+  /** Called when an extend request is sent. `extended` rejects if it fails. */
   onExtending?(extended: Promise<unknown>): void;
 }
 
 interface Entry extends Open {
   fence?: number | undefined;
   readonly since: number;
-  /** When the lease ends, by the monotonic clock. Expired leases are removed. */
+  /** When the lease expires, on the monotonic clock. */
   endsAt: number;
-  /** How long the attempt waited until a wake-up granted the lease. Cleared once it is reported to the service. */
+  /** How long the attempt waited before a wake-up granted the lease. Cleared once reported to the service. */
   unreportedWait?: number | undefined;
   /** Another process may have adopted the lease, so only an explicit release ends it. */
   isHandedOver?: boolean;
@@ -50,7 +49,7 @@ const entryKey = (name: string, { attempt, owner }: Claim) => `${attempt} ${owne
 
 export type Attempts = ReturnType<typeof createAttempts>;
 
-/** What the client may have at the service, kept since there is no time to ask the service when the page ends. */
+/** Tracks open attempts locally, because there's no time to query the service when the page unloads. */
 export function createAttempts(clock: Clock, listener?: OpenListener) {
   const entries = new Map<string, Entry>();
   const watchers = new Map<string, AttemptListener>();
@@ -97,7 +96,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       const before = entries.get(key);
       const now = clock.now();
       const entry: Entry = { since: now, ...before, name, claim, fence, endsAt: now + remainingMs };
-      // The service has answered for this grant, so it knows of the wait.
+      // The service confirmed this grant, so it already knows the wait time.
       entry.unreportedWait = undefined;
       entries.set(key, entry);
       if (before?.fence !== fence) notify(key, entry);
@@ -117,7 +116,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       watchers.set(attempt, listener);
       return () => watchers.delete(attempt);
     },
-    /** Records a grant by a wake-up. Returns false if no current attempt has this nonce. */
+    /** Records a grant delivered by a wake-up. Returns false if no open attempt has this nonce. */
     grantedByWakeUp(nonce: string, fence: number): boolean {
       for (const [key, entry] of entries) {
         if (entry.asked?.terms.nonce !== nonce) continue;
@@ -129,7 +128,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       }
       return false;
     },
-    /** Returns how long the attempt waited, in the first request after a wake-up granted the lease. */
+    /** Returns the wait time, but only for the first request after a wake-up granted the lease. */
     unreportedWait(name: string, claim: Claim): number | undefined {
       const entry = entries.get(entryKey(name, claim));
       const waitedMs = entry?.unreportedWait;
@@ -144,11 +143,10 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     },
     ended: (name: string, claim: Claim): void => remove(entryKey(name, claim)),
     all,
-    /** Whether any attempt may still have a lease or a queue entry. */
     hasOpen: (): boolean => [...entries.values()].some(({ endsAt }) => endsAt > clock.now()),
-    /** Whether the page has released what the attempt had. The attempt must not send further requests. */
+    /** Whether the page has released this attempt. If so, the attempt must not send more requests. */
     isReleased: (claim: Claim): boolean => released.has(entryKey("", claim)),
-    /** Forgets all but the spared attempts, since the page releases them. Waiting ones notice with their next request. */
+    /** Drops all attempts except `spared` so the page can release them. Waiters find out on their next request. */
     abandon(spared: readonly Claim[] = []): Open[] {
       const sparedKeys = new Set(spared.map((claim) => entryKey("", claim)));
       const open = all().filter(({ claim }) => !sparedKeys.has(entryKey("", claim)));
@@ -163,7 +161,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
   };
 }
 
-/** The most that a browser sends for a closing page, in bytes. The limit is 64 KiB (Fetch standard) with headers. */
+/** Browsers limit a closing page's requests to 64 KiB including headers (Fetch standard). */
 const BEACON_BYTES = 60_000;
 
 export function releaseCalls(open: readonly Open[]): Call[] {

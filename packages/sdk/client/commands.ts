@@ -39,11 +39,11 @@ import type { Answer, Call, Transport } from "./transport/transport.ts";
 type LockEvent = Parameters<EventListener>[0];
 type Verb = Extract<LockEvent, { type: "retried" }>["during"];
 
-/** The time until everything that the client has is released. Then the next one begins. */
+/** A session lasts until the client releases everything. A new one then starts. */
 export interface Session {
-  /** Aborts when the page has released what waiting attempts had. Another one in each session. */
+  /** Aborts when the page releases its waiting attempts. Each session has its own signal. */
   readonly signal: AbortSignal;
-  /** No lock is asked for while the page is away. */
+  /** Blocks acquire requests after the user leaves the page. */
   readonly absence: Absence;
   /** @throws HoldfastError `invalid-argument` if the client is closed. */
   check(): void;
@@ -73,7 +73,10 @@ export function httpCommands(
         throw withLock(error, names, options);
       });
 
-    /** `ended`: the page has released the attempt meanwhile. It is kept if the service may have something of it. */
+    /**
+     * Returns `ended` if the page released the attempt meanwhile. Keeps tracking any attempt that may have state at the
+     * service.
+     */
     async function sendAcquire<Reply extends { readonly status: string }>(
       names: readonly string[],
       claim: Claim,
@@ -103,7 +106,7 @@ export function httpCommands(
         });
         if (pageEnd.aborted) return { status: "ended" };
         const { status } = reply;
-        // After several requests, an earlier one may still arrive.
+        // If multiple requests were sent, an earlier one may still arrive.
         const isRefused = (status === "held" || status === "full") && sent <= 1;
         if (isRefused || status === "ended" || status === "apart") forget(names, claim);
         return reply;
@@ -130,7 +133,7 @@ export function httpCommands(
       { owner, remainingMs }: { readonly owner: string; readonly remainingMs: number },
       fence: number,
     ): void {
-      // Another process has acquired the lease with the same attempt id.
+      // Another process acquired the lease with the same attempt ID.
       if (owner !== claim.owner) attempts.ended(name, claim);
       attempts.granted(name, { ...claim, owner }, fence, remainingMs);
     }
@@ -158,7 +161,7 @@ export function httpCommands(
         });
         if (reply.status === "granted") {
           noteGrant(name, claim, reply, reply.fence);
-          // This request has reported the wait, also if a wake-up came first.
+          // This request reported the wait time, even if a wake-up arrived first.
           attempts.unreportedWait(name, claim);
         }
         if (reply.status === "queued")
@@ -190,7 +193,8 @@ export function httpCommands(
           const answers = parts.map(({ call, count }) =>
             transport.call(call, run, (answer) => readRemaining(answer, count)),
           );
-          // After a dialog, an answer from before it would make the lease seem expired.
+          // Wait for the worker's renewal reports, or a response from before a dialog would make the lease look
+          // expired.
           return (await Promise.all(answers).finally(standIn?.caughtUp)).flat();
         };
         const extended = extendAtAnyService(rows, (sent) => extend(extensions(sent)));
@@ -226,7 +230,7 @@ export function httpCommands(
         };
         const call = { path: lockPath(name, "convert"), body, name };
         const reply = await send("extend", [name], options, call, readConvert);
-        // After "lost" the attempt stays, since its lease may only have the other mode.
+        // Keep tracking the attempt after "lost", because its lease may just be in the other mode.
         if (reply.status === "converted") attempts.granted(name, claim, reply.fence, reply.remainingMs);
         return reply;
       },

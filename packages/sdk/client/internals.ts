@@ -5,16 +5,16 @@ import type { SharedStream } from "./shared-stream.ts";
 import type { Transport } from "./transport/transport.ts";
 
 /**
- * Tells a worker, which has a client of its own, of the page's end. Returns what the page must release for it.
+ * Notifies a worker's client that the page is unloading. Returns the attempts the page must release for it.
  *
- * @param page - `persisted`: it may come back. `isLeft`: the worker must ask for no lock for now.
+ * @param page - `persisted`: the page may be restored. `isLeft`: the worker must not request locks for now.
  */
 export type WatchedWorker = (page: {
   readonly persisted: boolean;
   readonly isLeft: boolean;
 }) => readonly Open[];
 
-/** What the rest of this package uses of a client. It is not part of the public API. */
+/** Client internals used elsewhere in this package. Not public API. */
 export interface ClientInternals {
   readonly transport: Transport;
   readonly subscribe: Subscribe;
@@ -25,11 +25,11 @@ export interface ClientInternals {
   onClose(listener: () => void): void;
   readonly workers: Set<WatchedWorker>;
   send(open: readonly Open[]): Promise<void>;
-  /** Fetches the token now, since there is no time for that when the page ends. */
+  /** Prefetches the token, because there's no time when the page unloads. */
   prepare(): void;
-  /** Fetches a new token. Resolves to whether one came. */
+  /** Fetches a new token. Resolves to true on success. */
   replaceToken(): Promise<boolean>;
-  /** Returns a function that stops it. */
+  /** Returns an unsubscribe function. */
   watchAttempt(attempt: string, listener: AttemptListener): () => void;
 }
 

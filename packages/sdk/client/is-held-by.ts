@@ -6,29 +6,28 @@ import { clientInternals } from "./internals.ts";
 import type { InspectionBody } from "./transport/bodies.ts";
 import { lockPath } from "./transport/requests.ts";
 
-/** The holder that a server expects. */
+/** The holder that `isHeldBy` checks for. */
 export interface ExpectedHolder {
-  /** The user as your own session knows them: the value that your server puts into the claim `sub` of their JWT. */
+  /** The user ID from your own session, which your server puts in the JWT's `sub` claim. */
   readonly user: string;
-  /** The fencing token that the page has sent, `lease.fence`. */
+  /** The fencing token (`lease.fence`) sent by the page. */
   readonly fence: number;
   /**
-   * The claim `iss` of the user's JWT. It is required if the service has several issuers for the tenant, since each of
-   * them can have a user with this `sub`.
+   * The JWT's `iss` claim. Required if the tenant has multiple issuers, because each could have a user with this `sub`.
    */
   readonly issuer?: string | undefined;
 }
 
 /**
- * Checks a save on your server with one request: whether this user holds this lock now, with this fencing token. The
- * client needs the scope `locks:read` for the name. Only an exclusive lease counts, and neither a read lock nor a permit
- * of a semaphore, since those keep no other editor out.
+ * Checks whether a user currently holds a lock with the given fencing token. Use it on your server before saving. It
+ * sends one request and requires the `locks:read` scope for the lock. Only exclusive leases count, because read locks
+ * and semaphore permits don't exclude other editors.
  *
- * The lease can still end between the check and your write. To rule that out, store the token with the data and refuse a
- * smaller one.
+ * The lease can still end between the check and your write. To guard against that, store the token with the data and
+ * reject lower tokens.
  *
- * @throws HoldfastError `invalid-argument` if `user` is no text or `fence` no number, or if `issuer` is required and
- * missing; `unavailable` if the service does not answer.
+ * @throws HoldfastError `invalid-argument` if `user` isn't a string, `fence` isn't a number, or a required `issuer` is
+ * missing; `unavailable` if the service doesn't respond.
  * @example
  * ```ts
  * if (!(await isHeldBy(client, `document:${id}`, { user: session.userId, fence }))) return new Response(null, { status: 409 });

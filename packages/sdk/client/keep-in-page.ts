@@ -7,12 +7,12 @@ import { MAX_WAIT_MS } from "../core/limits.ts";
 import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/idle.ts";
 
 /**
- * Renews a lease until it is released or lost, like the option `renew`, and can let go of it when its user is idle. A
- * page that crashes blocks the lock for the lease's `ttlMs`, and 15,000 is a good value. A hidden tab needs no more.
+ * Renews a lease until it's released or lost, like the `renew` option, and optionally releases it when the user is
+ * idle. A crashed page blocks the lock for the lease's `ttlMs`; 15,000 is a good value, even for hidden tabs.
  *
- * When it lets go after `idleMs`, `lease.signal` aborts with the reason `taken`, so that the page stops editing.
+ * On release after `idleMs`, `lease.signal` aborts with reason `taken` so the page can stop editing.
  *
- * @throws HoldfastError `invalid-argument` for invalid options, or a value that is no lease.
+ * @throws HoldfastError `invalid-argument` if the options or the lease are invalid.
  * @example
  * ```ts
  * const lease = await client.acquire("document:42", { ttlMs: 15_000, waitMs: Number.POSITIVE_INFINITY });
@@ -32,7 +32,7 @@ export function keepInPage(lease: Lease, options: IdleOptions = {}): void {
   const stop = whenIdle(keeper.clock, idleMs, {
     save: () => onIdle?.(lease),
     letGo() {
-      // A plain release would not abort the signal, and the page would go on editing.
+      // A plain release wouldn't abort the signal, so the page would keep editing.
       state.lose("taken");
       void releaseLater(keeper, state);
     },

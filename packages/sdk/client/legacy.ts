@@ -1,8 +1,8 @@
-// Only for services of earlier builds. They refuse a field that they do not know, so the request is repeated without it.
+// Fallbacks for older services, which reject unknown fields.
 
 import { hasCode } from "../core/errors.ts";
 
-/** Extends the leases of these rows, if necessary without `minFence`. */
+/** Extends leases, retrying without `minFence` if necessary. */
 export function extendAtAnyService<Row extends { readonly minFence?: number }>(
   rows: readonly Row[],
   extend: (rows: readonly Omit<Row, "minFence">[]) => Promise<number[]>,
@@ -13,7 +13,7 @@ export function extendAtAnyService<Row extends { readonly minFence?: number }>(
   });
 }
 
-/** Reads a page of locks with their details, if necessary without. Its locks are then inspected one by one. */
+/** Lists a page of locks, retrying without details if necessary. The locks are then inspected individually. */
 export function listAtAnyService<Page>(path: string, get: (path: string) => Promise<Page>): Promise<Page> {
   return get(`${path}&details=true`).catch((error) => {
     if (hasCode(error, "invalid-argument")) return get(path);

@@ -4,8 +4,7 @@ import { createAttempts } from "./attempts.ts";
 import { createClient } from "./create-client.ts";
 import { watchWorker } from "./worker.ts";
 
-// The end of a page, without a browser: which requests are sent in which order, and which responses are ignored
-// afterwards.
+// Simulates page unload to check the order of requests and which late responses are ignored.
 
 interface Sent {
   readonly path: string;
@@ -30,7 +29,7 @@ afterEach(() => {
 });
 
 const leave = () => page.dispatchEvent(new Event("pagehide"));
-/** As the browser dispatches it, which no script can. */
+/** Dispatches a trusted event, which normally only the browser can do. */
 const leaveReally = () =>
   page.dispatchEvent(Object.defineProperty(new Event("pagehide"), "isTrusted", { value: true }));
 const lease = (owner: string | undefined, fence = 1) => ({
@@ -38,7 +37,7 @@ const lease = (owner: string | undefined, fence = 1) => ({
 });
 const until = (count: number) => vi.waitFor(() => expect(sent.length).toBe(count));
 const clientOf = (options: object = {}) => {
-  // Later requests of this client must not appear in the next test.
+  // Keep this client's late requests out of the next test.
   const own = sent;
   return createClient({
     url: "https://locks.example/",
@@ -74,7 +73,7 @@ it("ignores a grant that arrives later, and queues again with a new attempt", as
   await until(1);
   leave();
   sent[0]?.answer(lease(ownerOf(sent[0])));
-  // It queues again after it has released the ignored grant.
+  // The client queues again after releasing the ignored grant.
   await vi.waitFor(() => {
     for (const one of sent) if (one.path.endsWith("/withdraw")) one.answer({}, 204);
     expect(sent.filter(({ path }) => path.endsWith("/acquire")).length).toBe(2);
@@ -141,7 +140,7 @@ it.each(["open", "closed meanwhile"])("nor does its worker, with the page's clie
   const askedForB = () => sent.find(({ path }) => path === "/v1/locks/b/acquire");
   expect(askedForB()).toBeUndefined();
   page.dispatchEvent(new Event("pageshow"));
-  // Sooner than the absence would end by itself.
+  // Shorter than the `Absence` timeout.
   const asked = await vi.waitUntil(askedForB, { timeout: 1000 });
   asked.answer(lease(ownerOf(asked), 2));
   expect((await trying)?.fence).toBe(2);

@@ -2,41 +2,40 @@ import { onAbort } from "../core/abort.ts";
 import type { ListenEvents } from "../core/store/subscribe.ts";
 import type { OnEvent, ReadStream } from "./streams.ts";
 
-/** One of the two users of the stream. */
+/** A stream consumer: either the waiters or the watchers. */
 interface Use {
   readonly onEvent: OnEvent;
-  /** Called when its events have ended. */
   readonly onEnd: () => void;
 }
 
 /**
- * The one stream of a client, for the wake-ups of its waiters and the states of the locks that it watches. When either
- * begins, the stream is replaced by one that has both.
+ * A client's single stream, carrying both wake-ups and watched lock states. When either consumer subscribes, the stream
+ * is reopened to serve both.
  */
 export class SharedStream {
   readonly #read: ReadStream;
   #waiters: (Use & { readonly channel: string }) | undefined;
   #watchers: (Use & { readonly names: readonly string[] }) | undefined;
   #current: AbortController | undefined;
-  /** Resolves when the latest stream has ended, and has freed its slot for the next. */
+  /** Resolves once the latest stream has ended and freed its slot. */
   #ended: Promise<void> = Promise.resolve();
 
   constructor(read: ReadStream) {
     this.#read = read;
   }
 
-  /** Receives the messages of a channel. Resolves as soon as some may be missed. */
+  /** Listens to a channel. Resolves as soon as messages could be missed. */
   listen(channel: string, { ready, heard }: ListenEvents, signal: AbortSignal): Promise<void> {
     let wasOpen = false;
     const onEvent: OnEvent = (type, data) => {
       if (type === "wake-up") heard(data);
       if (type !== "open") return;
-      // Between two streams, a wake-up may have been missed.
+      // A wake-up may have been missed while reconnecting.
       if (wasOpen) heard("ask");
       wasOpen = true;
       ready();
     };
-    // A latch has a channel of its own. So have the waiters of each request of a Worker.
+    // Latches use their own channels, as do the waiters in each Worker request.
     if (this.#waiters || !channel.startsWith("wake:"))
       return this.#read({ path: "v1/wake-ups", body: { channel } }, onEvent, signal);
     return this.#use(signal, (onEnd) => {
@@ -44,14 +43,14 @@ export class SharedStream {
     });
   }
 
-  /** Receives the events of `POST /v1/watch`. Resolves when they have ended. Only one call may be open. */
+  /** Receives `POST /v1/watch` events until they end. Only one call can be active. */
   watch(names: readonly string[], onEvent: OnEvent, signal: AbortSignal): Promise<void> {
     return this.#use(signal, (onEnd) => {
       this.#watchers = onEnd && { names, onEvent, onEnd };
     });
   }
 
-  /** @param register - Enters the use, or without an argument removes it. */
+  /** @param register - Adds the consumer, or removes it when called without an argument. */
   #use(signal: AbortSignal, register: (onEnd?: () => void) => void): Promise<void> {
     return new Promise((resolve) => {
       if (signal.aborted) return resolve();
@@ -88,7 +87,7 @@ export class SharedStream {
     const onEvent: OnEvent = (type, data) => {
       if (signal.aborted) return;
       wasOpen ||= type === "open";
-      // The service has no wake-ups, as with locks on several nodes.
+      // The service doesn't support wake-ups, as with multi-node locks.
       if (names && type === "open" && data !== channel) this.#waiters?.onEnd();
       this.#waiters?.onEvent(type, data);
       this.#watchers?.onEvent(type, data);
@@ -96,7 +95,7 @@ export class SharedStream {
     await this.#read({ path: names ? "v1/watch" : "v1/wake-ups", body: { names, channel } }, onEvent, signal);
     if (signal.aborted) return;
     this.#watchers?.onEnd();
-    // The service may refuse to watch, and still have wake-ups.
+    // The service may reject the watch but still offer wake-ups.
     if (names && !wasOpen && this.#waiters) this.#replace();
     else this.#waiters?.onEnd();
   }

@@ -6,12 +6,12 @@ import type { Session } from "./commands.ts";
 import { inSlot } from "./page/stream-slots.ts";
 import type { Call, Transport } from "./transport/transport.ts";
 
-/** The service sends comments more often than this. A stream that is silent for longer is dead. */
+/** The service sends keep-alive comments more often than this, so longer silence means the stream is dead. */
 const SILENCE_MS = 40_000;
 
 export type OnEvent = (type: string, data: string) => void;
 
-/** Reads a stream of the service. Resolves when it has ended, or could not be opened. Never rejects. */
+/** Reads an event stream. Resolves when it ends or fails to open. Never rejects. */
 export type ReadStream = (call: Call, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
 
 export function streamsOver(
@@ -30,20 +30,20 @@ export function streamsOver(
       timer = backgroundTimer(clock, stop, SILENCE_MS);
     };
     const read = async () => {
-      // A proxy that collects responses passes nothing on, and the caller should poll soon.
+      // A buffering proxy forwards nothing, so time out early and let the caller poll.
       timer = backgroundTimer(clock, stop, timeoutMs);
       const { ok, body } = await transport.open(call, ended.signal);
       if (ok && body) await readEvents(body, onEvent, onBytes, ended.signal);
       else await body?.cancel();
     };
-    // Without a stream, waiters and watchers poll, and those requests report what is wrong.
+    // Without a stream, waiters and watchers poll, and those requests surface any error.
     await inSlot(transport.url, read, stop).catch(() => {});
     clock.clearTimeout(timer);
     ended.stop();
   };
 }
 
-/** The longest partial line, far more than any event has. */
+/** Maximum length of a partial line, far longer than any event. */
 const MAX_REST = 262_144;
 
 /** Reads Server-Sent Events (HTML standard §9.2.6). `onBytes` is called for all data, comments included. */

@@ -15,7 +15,7 @@ export function subscribeOver(
   );
 }
 
-/** If the page has released the grant meanwhile, the waiter is told to ask the service instead. */
+/** If the page already released the grant, tells the waiter to poll instead. */
 function unlessReleased(attempts: Attempts, message: string): string {
   const [type, nonce = "", fence] = message.split(" ");
   return type !== "granted" || attempts.grantedByWakeUp(nonce, Number(fence)) ? message : "ask";

@@ -14,9 +14,9 @@ type FromWorker =
   | { readonly end: true };
 
 interface ToWorker {
-  /** The page is being frozen, so release everything. */
+  /** The page is being hidden or frozen, so release everything. */
   readonly lost?: true;
-  /** True until the page returns, which it reports with another message. */
+  /** True until another message reports that the page is back. */
   readonly isLeft?: boolean;
 }
 
@@ -26,17 +26,20 @@ function checkWebLocks(what: string): void {
 }
 
 interface Reporter {
-  /** Resolves once the page can notice the end of the worker. No request may be sent before. */
+  /** Resolves once the page can detect worker termination. Requests must wait for this. */
   readonly ready: Promise<void>;
   readonly report: OpenListener;
   end(): void;
 }
 
-/** Reports before each request. The Web Lock is released however the worker ends, for which there is no event. */
+/**
+ * Reports attempts to the page before each request. Worker termination fires no event, but always releases the Web
+ * Lock.
+ */
 export function reportTo(port: MessagePort, clock: Clock, absence: Absence, onLost: () => void): Reporter {
   checkWebLocks("releasePort");
   const post = (message: FromWorker) => port.postMessage(message);
-  // A random name, so that no other code of the origin takes it.
+  // Use a random name so other same-origin code can't acquire it.
   const name = `holdfast:${[...clock.randomBytes(16)].join(".")}`;
   let end = () => {};
   const ended = new Promise<void>((resolve) => {
@@ -68,13 +71,13 @@ export function reportTo(port: MessagePort, clock: Clock, absence: Absence, onLo
 }
 
 /**
- * Releases the locks of a dedicated worker when it ends, even by `terminate()`, which sends the worker no event. Pass
- * the port to the worker's own client as `releasePort`, a separate port for each worker.
+ * Releases a dedicated worker's locks when it ends, even through `terminate()`, which fires no event in the worker.
+ * Pass the returned port to the worker's client as `releasePort`. Each worker needs its own port.
  *
- * It lasts until the worker's client is closed. `client` is the page's, and must be allowed to release the worker's
- * locks.
+ * Watching continues until the worker's client is closed. `client` is the page's client and needs permission to release
+ * the worker's locks.
  *
- * @throws HoldfastError `invalid-argument` without `navigator.locks`, which exists in secure contexts (https) only.
+ * @throws HoldfastError `invalid-argument` without `navigator.locks`, which requires a secure context (HTTPS).
  * @example
  * ```ts
  * const worker = new Worker("worker.js", { type: "module" });
@@ -95,13 +98,12 @@ export function watchWorker(client: Client): MessagePort {
   const onShow = () => post({ isLeft: false });
   const worker: WatchedWorker = ({ persisted, isLeft }) => {
     post({ lost: true, isLeft });
-    // A listener of its own, since the page's client may be closed before the page returns.
+    // Use a separate listener, because the page's client may close before the page returns.
     if (isLeft) addEventListener("pageshow", onShow, { once: true });
-    // A worker that is frozen with its page may resume, so only the worker itself can stop relying on its leases and
-    // then release them.
+    // A worker frozen with its page may resume, so it must invalidate and release its own leases.
     return persisted ? [] : [...open.values()];
   };
-  /** Entries are kept until they are released, since the page itself may end meanwhile. */
+  /** Keeps entries until they're released, because the page itself may unload meanwhile. */
   const releaseAll = async () => {
     const entries = [...open];
     await internals.send(entries.map(([, one]) => one)).catch(() => {});
@@ -122,7 +124,7 @@ export function watchWorker(client: Client): MessagePort {
     if (!("key" in data)) return;
     if (data.open) open.set(data.key, data.open);
     else open.delete(data.key);
-    // The worker sent this before it ended, but it arrived later.
+    // This message arrived after the worker terminated.
     if (ended && data.open) void releaseAll();
   };
   internals.workers.add(worker);

@@ -7,15 +7,15 @@ import { wrongClient } from "../core/store/adapters.ts";
 import { restStore } from "../core/store/rest-store.ts";
 import type { Store } from "../core/store/store.ts";
 
-/** A database's REST endpoint, as Upstash shows it. */
+/** A database's REST endpoint, as shown by Upstash. */
 export interface RestEndpoint {
   readonly url: string | undefined;
   readonly token: string | undefined;
 }
 
-/** A client of `@upstash/redis`, identified by its shape. Only its URL and token are used. */
+/** An `@upstash/redis` client, identified by its shape. Only its URL and token are used. */
 export interface UpstashRedisClient {
-  /** The client's method of this name. */
+  /** The client's `pipeline` method. */
   pipeline(): unknown;
   readonly evalsha: unknown;
 }
@@ -24,12 +24,12 @@ export interface UpstashRedisClient {
 export type LockSource<Locks extends Mutexes = Mutexes> = Locks | Store | RestEndpoint | UpstashRedisClient;
 
 /**
- * Returns the locks behind a replacement class. `create` makes them from a store.
+ * Resolves a replacement class's client argument to locks, calling `create` to build them from a store.
  *
- * Only the URL and the token of an `@upstash/redis` client are used, since `holdfast` installs no dependency. To use
- * the client's middleware too, pass `upstashStore(redis)`.
+ * Only an `@upstash/redis` client's URL and token are used, because `holdfast` has no dependencies. To use the client's
+ * middleware too, pass `upstashStore(redis)`.
  *
- * @throws HoldfastError `invalid-argument` for any other value.
+ * @throws HoldfastError `invalid-argument` for an unsupported source.
  */
 export function resolveLocks<Locks extends Mutexes>(
   className: string,
@@ -61,12 +61,12 @@ interface Client {
 }
 
 /**
- * Tries once, then waits `waitMs` in the queue if the lock is busy.
+ * Tries once, then waits up to `waitMs` in the queue if the lock is held.
  *
- * The originals limit the number of tries, not the time. The first request is therefore not part of `waitMs`: opening a
- * connection alone could take longer than a wait of a few hundred milliseconds.
+ * The original libraries limit attempts rather than time, so the first request doesn't count toward `waitMs`. Just
+ * opening a connection could outlast a wait of a few hundred milliseconds.
  *
- * @throws as `acquire`: `timeout` if the lock stayed busy, `unavailable` if the store does not answer.
+ * @throws the same errors as `acquire`: `timeout` if the lock stayed held, `unavailable` if the store doesn't respond.
  */
 export async function tryThenWait(
   acquire: (waitMs: number) => Promise<Lease>,

@@ -1,4 +1,3 @@
-/** The callbacks for one signal, and the listener that calls them. */
 interface SharedListener {
   readonly callbacks: Set<() => void>;
   readonly callAll: () => void;
@@ -7,17 +6,17 @@ interface SharedListener {
 const sharedListeners = new WeakMap<AbortSignal, SharedListener>();
 
 /**
- * Calls `callback` once when the signal aborts, unless the returned function was called before. Does nothing for a
- * signal that is already aborted.
+ * Calls `callback` once when the signal aborts, and returns an unsubscribe function. Does nothing if the signal is
+ * already aborted.
  *
- * All callbacks for a signal share one listener: Node 20 warns of a leak from the eleventh on, and many waits may use
- * one signal.
+ * A signal's callbacks share one listener, because many waits can use the same signal and Node 20 warns of a leak above
+ * ten listeners.
  */
 export function onAbort(signal: AbortSignal | undefined, callback: () => void): () => void {
   if (!signal) return () => {};
   const shared = sharedListeners.get(signal) ?? listen(signal);
   const { callbacks, callAll } = shared;
-  // A new function for each call, since the same callback may be registered twice.
+  // Wrap the callback, because the same function may be registered twice.
   const entry = () => callback();
   callbacks.add(entry);
   return () => {
@@ -28,7 +27,7 @@ export function onAbort(signal: AbortSignal | undefined, callback: () => void): 
   };
 }
 
-/** A signal that aborts with the first of these, until it is stopped. Older platforms have no `AbortSignal.any`. */
+/** Combines signals like `AbortSignal.any`, which older platforms lack. `stop` detaches the listeners. */
 export function abortedBy(...signals: readonly (AbortSignal | undefined)[]): {
   readonly signal: AbortSignal;
   stop(): void;
@@ -61,7 +60,7 @@ function listen(signal: AbortSignal): SharedListener {
   return shared;
 }
 
-/** The reasons of signals whose platform ignores them. */
+/** Abort reasons, for platforms that discard them. */
 const reasons = new WeakMap<AbortSignal, unknown>();
 
 /** Adds `reason` and `throwIfAborted` to the signals of older platforms, such as React Native. */
@@ -84,7 +83,7 @@ export function completeSignal(signal: AbortSignal): AbortSignal {
   });
 }
 
-/** Aborts with a reason, also on platforms that ignore it. */
+/** Aborts with a reason, even on platforms that ignore it. */
 export function abortWith(controller: AbortController, reason: unknown): void {
   if (completeSignal(controller.signal).aborted) return;
   reasons.set(controller.signal, reason);
@@ -92,8 +91,8 @@ export function abortWith(controller: AbortController, reason: unknown): void {
 }
 
 /**
- * Calls `check` before each read of the signal's state, so that `check` can abort the signal first. No timer fires
- * during a long computation: without this, `signal.aborted` would still be false after the lease has expired.
+ * Calls `check` before each read of the signal's state, so `check` can abort it first. Timers can't fire during a long
+ * computation, so `signal.aborted` would otherwise stay false after the lease expired.
  */
 export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal {
   const { throwIfAborted } = completeSignal(signal);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
 import { createBackground } from "./background.ts";
 
-// Each warning appears once in a process, so each test has a name of its own for the public function.
+// Each warning is logged once per process, so each test uses a different public function name.
 
 let warn: MockInstance<typeof console.warn>;
 beforeEach(() => {

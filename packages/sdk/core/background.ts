@@ -5,22 +5,21 @@ import { warnOnce } from "./warn.ts";
 type WaitUntil = (work: Promise<unknown>) => void;
 
 /**
- * Takes a promise that nothing awaits. Where the platform supports it (`waitUntil`), the process stays alive until the
- * promise settles. A rejection is ignored.
+ * Accepts an unawaited promise. On platforms with `waitUntil`, the process stays alive until it settles. Rejections are
+ * ignored.
  *
- * `endsWithCall`: the work is usually over when a call or its lease is, so a caller that awaits those leaves none behind.
+ * `endsWithCall` marks work that usually finishes with its call or lease, so awaiting those leaves nothing pending.
  */
 export type Background = (work: Promise<unknown>, options?: { readonly endsWithCall: true }) => void;
 
 /**
- * Keeps work alive that the platform would otherwise end with the response. `maker` is the public function or class that
- * was called.
+ * Keeps background work alive after the response is sent. `maker` names the public function or class that was called.
  */
 export function createBackground(maker: string, waitUntil: WaitUntil | undefined): Background {
   return (work, options) => {
     const settled = work.catch(() => {});
     warnWithoutWaitUntil(maker, waitUntil);
-    // Lambda has no `waitUntil` to pass, and most calls need none. So only work that is left behind is worth a warning.
+    // Lambda has no `waitUntil` and most calls don't need one, so only warn about work that outlives its call.
     if (!options?.endsWithCall && lacksWaitUntil(waitUntil) && isLambda()) warnOnce(frozen(maker));
     try {
       (waitUntil ?? findWaitUntil())?.(settled);
@@ -31,18 +30,20 @@ export function createBackground(maker: string, waitUntil: WaitUntil | undefined
   };
 }
 
-/** False where work stops with the response: in a Worker or on Lambda, without a `waitUntil`. */
+/** False in a Worker or on Lambda without `waitUntil`, where work stops once the response is sent. */
 export function canWorkInBackground(waitUntil: WaitUntil | undefined): boolean {
   return !lacksWaitUntil(waitUntil) || !(isWorkerd() || isLambda());
 }
 
-/** Not the export of `cloudflare:workers`: wrangler 3 lacks it, and code that also runs on Node cannot import it. */
+/**
+ * Avoids recommending the `cloudflare:workers` export, which wrangler 3 lacks and code shared with Node can't import.
+ */
 export const WAIT_UNTIL_OF_A_WORKER =
   "with waitUntil: (work) => ctx.waitUntil(work), where ctx is the third argument of the Worker's handler";
 
 /**
- * A Worker ends unfinished work without an error, and the harm shows only under load or in an outage. So the first call
- * says it, while its author is still watching `wrangler dev`.
+ * Workers silently cancel unfinished work, and the damage only shows under load or during an outage. Warn on the first
+ * call, while the developer is still watching `wrangler dev`.
  */
 export function warnWithoutWaitUntil(maker: string, waitUntil: WaitUntil | undefined): void {
   if (!isWorkerd() || !lacksWaitUntil(waitUntil)) return;
@@ -60,7 +61,7 @@ function frozen(maker: string): string {
   );
 }
 
-/** The classes that replace other libraries have no such option. */
+/** The compatibility classes have no `waitUntil` option. */
 function advise(maker: string, otherOptions: string): string {
   const isClass = /^[A-Z]/.test(maker);
   return isClass
@@ -83,7 +84,7 @@ function detached(maker: string): string {
   );
 }
 
-/** Vercel, and other hosts of Next.js, keep the `waitUntil` of the current request under these global symbols. */
+/** Vercel and other Next.js hosts expose the current request's `waitUntil` under these global symbols. */
 const REQUEST_CONTEXTS = [
   /* @__PURE__ */ Symbol.for("@vercel/request-context"),
   /* @__PURE__ */ Symbol.for("@next/request-context"),
@@ -95,9 +96,9 @@ interface Host {
 
 interface Globals {
   readonly [requestContext: symbol]: { get?(): Host | undefined } | undefined;
-  /** `context` is `null` outside of a request, and in a handler of Lambda's form. */
+  /** `context` is `null` outside a request and in Lambda-style handlers. */
   readonly Netlify?: { readonly context?: Host | null };
-  /** Supabase. Vercel's edge runtime has a string of that name. */
+  /** Supabase's global. On Vercel's edge runtime, this is a string. */
   readonly EdgeRuntime?: Host;
 }
 

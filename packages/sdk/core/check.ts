@@ -17,7 +17,7 @@ export function checkKnown<T extends object>(value: T, known: readonly string[],
   return value;
 }
 
-/** @throws HoldfastError `invalid-argument` unless `value` is a whole number within the limits. */
+/** @throws HoldfastError `invalid-argument` unless `value` is an integer within the limits. */
 export function checkWhole(
   name: string,
   value: unknown,
@@ -59,8 +59,8 @@ export function checkMetadata(metadata: unknown): string {
 }
 
 /**
- * @throws HoldfastError `invalid-argument` unless it is a signal or undefined. Checks the methods instead of the class,
- * since the signal may come from another realm.
+ * @throws HoldfastError `invalid-argument` unless `signal` is an AbortSignal or undefined. Checks its shape instead of
+ * its class, because it may come from another realm.
  */
 export function checkSignal(signal: unknown, name = "signal"): AbortSignal | undefined {
   if (signal === undefined) return undefined;

@@ -14,15 +14,17 @@ import type { Answer } from "../transport/transport.ts";
 import { beginAtAnyService, finishAtAnyService } from "./legacy.ts";
 
 /**
- * Returns the commands for the state of jobs over the lock service, for `createCronOver` and `createOnceOver`.
- * Cron handlers then need no database token. Does no I/O.
+ * Returns job state commands backed by the lock service, for `createCronOver` and `createOnceOver`, so cron handlers
+ * don't need a database token. Performs no I/O.
  *
- * A result must fit into a request of 16 KiB. A longer one is not stored, and later deliveries only learn of the
- * success. The key needs `locks:acquire` for names with the prefix `cron:<job>` (for `once`: `once:<key>`),
- * `locks:admin` for `force` and `remove`, and `locks:read` for histories. `once` needs `locks:read` for `peek`,
- * `onlyIf` and `shareFailure`, and to share a result that is not kept.
+ * Results must fit in a 16 KiB request. Larger results aren't stored, and later deliveries only see that the run
+ * succeeded.
  *
- * @throws HoldfastError `invalid-argument` for a client that `createClient` did not create.
+ * The API key needs `locks:acquire` for the prefix `cron:<job>` (`once:<key>` for `once`), `locks:admin` for `force`
+ * and `remove`, and `locks:read` for history. `once` needs `locks:read` for `peek`, `onlyIf`, and `shareFailure`, and
+ * to share a result that isn't kept.
+ *
+ * @throws HoldfastError `invalid-argument` if the client wasn't created by `createClient`.
  * @example
  * ```ts
  * const client = createClient({ url, token });
@@ -43,7 +45,7 @@ export function cronCommands(client: Client): CronCommands {
     async finish(ask, options) {
       const send = (body: FinishAsk) =>
         transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISHED));
-      // The caller then reports the success without its result.
+      // The caller handles this error by reporting success without the result.
       if (ask.result !== null && !fits(ask))
         throw new HoldfastError("refused", "the result is too large for a request to the lock service.", {
           reason: "too-large",
@@ -97,13 +99,13 @@ const BEGUN: ReadonlySet<BeginReply["state"]> = new Set([
 ]);
 const FINISHED: ReadonlySet<FinishReply["state"]> = new Set(["recorded", "stale"]);
 
-/** Accepts only known states. For an unknown state of a newer version, the function must not run. */
+/** Accepts only known states. The job must not run if a newer service returns an unknown one. */
 function readState<Reply extends { readonly state: string }>(states: ReadonlySet<Reply["state"]>) {
   return (answer: Answer): Reply | undefined =>
     states.has(answer.body.state as Reply["state"]) ? readTimed(answer) : undefined;
 }
 
-/** Checks the reply's time, since a proxy may have answered. */
+/** Validates the timestamp, because the response may come from a proxy. */
 function readTimed<Reply>({ body }: Answer): Reply | undefined {
   return Number.isSafeInteger(body.now) ? (body as Reply) : undefined;
 }

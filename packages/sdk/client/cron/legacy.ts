@@ -1,10 +1,12 @@
-// Only for services of earlier builds. They refuse what they do not know, so the request is repeated without it.
+// Fallbacks for older services, which reject fields and values they don't recognize.
 
 import { hasCode } from "../../core/errors.ts";
 import type { BeginAsk, BeginReply, FinishAsk, FinishReply } from "../../cron/index.ts";
 import { TASK_LIMITS } from "../../runs/check.ts";
 
-/** Begins a run, if necessary without `missedAfterMs`. Platforms set that by default, and only the status depends on it. */
+/**
+ * Starts a run, retrying without `missedAfterMs` if necessary. Platforms set it by default, and it only affects status.
+ */
 export function beginAtAnyService(
   ask: BeginAsk,
   send: (ask: BeginAsk) => Promise<BeginReply>,
@@ -14,8 +16,8 @@ export function beginAtAnyService(
 }
 
 /**
- * Finishes a run, if necessary with a `keepForMs` above 0, and at the first services also without `resultTypes`. The
- * success matters more than those: without it, the work is done again.
+ * Finishes a run, retrying with a positive `keepForMs` if necessary, then without `resultTypes` for the oldest
+ * services. Recording success matters more than either field, because otherwise the job runs again.
  */
 export function finishAtAnyService(
   ask: FinishAsk,
@@ -28,7 +30,7 @@ export function finishAtAnyService(
     .catch(ifRefused(resultTypes !== undefined, () => send({ ...plain, keepForMs })));
 }
 
-/** @param differs - Whether the other request differs from the refused one. */
+/** @param differs - Whether the fallback request differs from the rejected one. */
 function ifRefused<Reply>(differs: boolean, sendOther: () => Promise<Reply>) {
   return (error: unknown): Promise<Reply> => {
     if (differs && hasCode(error, "invalid-argument")) return sendOther();

@@ -2,14 +2,14 @@ import { atMost, backgroundTimer, systemClock } from "../../core/clock.ts";
 import { HoldfastError, invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 
-/** By then a page that was left is frozen or gone. If its timers still run, it is in use. */
+/** After this long, a page the user left is frozen or gone. If its timers still fire, it's in use. */
 const LEAVING_MS = 3000;
 
 /**
- * The time after `pagehide` in which no lock is asked for. A page still runs for a moment, and nobody would release a
- * lease or a place in a queue that it got then. It ends by itself, since a `pageshow` need not come.
+ * The period after `pagehide` when no locks are requested. The page keeps running briefly, and nothing would release a
+ * lease or queue entry it got then. The period ends automatically because `pageshow` may never fire.
  *
- * Its timers are the platform's own, which stop when the page is frozen.
+ * Uses native timers, which stop while the page is frozen.
  */
 export class Absence {
   #over: Promise<true> | undefined;
@@ -35,13 +35,14 @@ export class Absence {
   }
 
   /**
-   * Waits for its end, within the time limits of a request.
+   * Waits for the absence to end, within the request's time limits.
    *
-   * @param waits - Whether the call waits for its lock. If not, only its one request has a time limit.
-   * @throws HoldfastError `unavailable` if those end first, `invalid-argument` in a removed frame; the signal's reason.
+   * @param waits - Whether the call waits for its lock. If not, only the single request's limit applies.
+   * @throws HoldfastError `unavailable` on timeout, `invalid-argument` in a removed frame, or the signal's abort
+   * reason.
    */
   async wait(options: RunOptions, waits: boolean): Promise<void> {
-    // Another page may still call the client of a removed frame, in which no timer fires any more.
+    // Another page can still call a removed frame's client, but its timers never fire.
     if (globalThis.document?.defaultView === null)
       throw invalid("the page of this client is gone. Create a client in the page that uses it.");
     const { signal, budgetMs = Number.POSITIVE_INFINITY, patienceMs = budgetMs } = options;

@@ -4,39 +4,38 @@ import { invalid } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { MAX_WAIT_MS } from "../../core/limits.ts";
 
-/** When a page lets go of a lock that nobody uses. */
+/** Options for releasing a lock when the user is idle. */
 export interface IdleOptions {
   /**
-   * Releases the lock after this long without a key, a click, a touch or a movement of the pointer in the page. What
-   * happens inside an iframe does not count. 1,000 to 2,147,483,647 ms. Default: never.
+   * Releases the lock after this long without a keypress, click, touch, or pointer movement. Activity inside iframes
+   * doesn't count. Range: 1,000 to 2,147,483,647 ms. Default: never.
    */
   readonly idleMs?: number | undefined;
   /**
-   * Called after `idleMs`, while the lock is still held, so that the page can save. The lock is released when its promise
-   * settles, even if it rejects, and after 30 seconds at the latest. If the user comes back before that, the lock is kept.
+   * Called after `idleMs`, while the lock is still held, so the page can save. The lock is released when the returned
+   * promise resolves or rejects, or after 30 seconds at most. If the user returns before then, the lock is kept.
    */
   readonly onIdle?: ((lease: Lease) => unknown) | undefined;
 }
 
 const ACTIVITY_EVENTS = ["keydown", "input", "pointerdown", "pointermove", "wheel"];
 const MAX_SAVE_MS = 30_000;
-/** Timers stand still while a machine sleeps, so the clocks are read at least this often. */
+/** Timers pause during system sleep, so check the clocks at least this often. */
 const CHECK_MS = 1000;
 
-/** @throws HoldfastError `invalid-argument` for options that cannot work. */
 export function checkIdleOptions({ idleMs, onIdle }: IdleOptions): void {
   if (idleMs !== undefined) checkMs("idleMs", idleMs, 1000, MAX_WAIT_MS);
   if (onIdle !== undefined && typeof onIdle !== "function") throw invalid("onIdle must be a function.");
 }
 
 interface IdleSteps {
-  /** Whether the user counts as active without doing anything. */
+  /** Whether to treat the user as active even without input. */
   isExcused?(): boolean;
   save(): unknown;
   letGo(): void;
 }
 
-/** Saves and lets go once the user has done nothing for `idleMs`. Returns a function that stops it. */
+/** Saves and releases after `idleMs` of inactivity. Returns a cancel function. */
 export function whenIdle(clock: Clock, idleMs: number, { isExcused, save, letGo }: IdleSteps): () => void {
   let activeAt = instant(clock);
   let timer: unknown;
@@ -69,7 +68,7 @@ export function whenIdle(clock: Clock, idleMs: number, { isExcused, save, letGo 
   return stop;
 }
 
-/** Nobody waits for the function, so its error goes where those of event listeners go. */
+/** Nothing handles errors from `fn`, so report them like event listener errors. */
 async function reportingErrors(fn: () => unknown): Promise<void> {
   try {
     await fn();

@@ -1,10 +1,10 @@
 import { type Clock, systemClock } from "../../core/clock.ts";
 import { pageWorker } from "./page-worker.ts";
 
-/** A report that is older has waited for a page that was blocked. */
+/** A report older than this was delayed by a blocked page. */
 const HELD_UP_MS = 250;
 
-/** The clock of a client in a page. Its timers are those of the page's worker, or without one the page's own. */
+/** Uses the page worker's timers when available, and the page's own otherwise. */
 export const pageClock: Clock = {
   now: () => systemClock.now(),
   wall: () => systemClock.wall(),
@@ -19,8 +19,8 @@ function ownTimer(fn: () => void, ms: number): () => void {
 }
 
 /**
- * A timer that was held up goes to the end of the worker's reports once. So after a dialog the page first learns of the
- * renewals that the worker has made meanwhile, and only then checks whether a lease has expired.
+ * A delayed timer is requeued once behind the worker's pending reports. That way, after a dialog, the page sees the
+ * worker's renewals before checking whether a lease has expired.
  */
 function workerTimer(fn: () => void, ms: number): () => void {
   const fire = () => {

@@ -1,15 +1,14 @@
 export interface PageListener {
-  /** May be stopped at any point and is then called again, so it must forget nothing before it has sent it. */
+  /** Can be interrupted at any point and called again, so it must not discard anything before sending it. */
   onHide(event: PageTransitionEvent): void;
   onShow(): void;
 }
 
 /**
- * Reports when the page is closed or left, and when it returns from the back/forward cache. Returns a function that ends
- * that.
+ * Reports when the page unloads or returns from the back/forward cache. Returns an unsubscribe function.
  *
- * When Firefox closes a tab, it stops the running script once, wherever that is, and runs no `finally`. Later listeners
- * still run. So a second listener repeats the work if the first has not reached its end.
+ * When Firefox closes a tab, it interrupts the running script once, at an arbitrary point, and skips `finally` blocks.
+ * Later listeners still run, so a second listener retries if the first didn't finish.
  */
 export function followPage({ onHide, onShow }: PageListener): () => void {
   let hasFinished = false;

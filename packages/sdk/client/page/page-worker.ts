@@ -1,8 +1,8 @@
-/** What the worker is to do. */
+/** A task for the worker. */
 export interface Order {
-  /** When to report for the first time, in milliseconds from now. */
+  /** Delay before the first report. */
   readonly afterMs: number;
-  /** A request to send before each report. It is repeated at this interval, for this long. */
+  /** A request to send before each report, repeated every `everyMs` for `forMs`. */
   readonly repeat?: {
     readonly url: string;
     readonly init: RequestInit;
@@ -12,14 +12,14 @@ export interface Order {
 }
 
 export interface Report {
-  /** By the wall clock. */
+  /** Wall-clock time. */
   readonly postedAt: number;
-  /** With a request: how long after the order it was sent, and the JSON of its response. */
+  /** For requests, the delay between the order and sending. `body` is the JSON response. */
   readonly sentAfterMs?: number;
   readonly body?: Record<string, unknown>;
 }
 
-/** Text, so that no bundler has to know of a second file, and no compiler adds helpers that the worker lacks. */
+/** Inlined as a string so bundlers don't need a second file and compilers can't add helpers the worker lacks. */
 const PROGRAM = `
 const timers = new Map();
 const report = (fields) => postMessage({ postedAt: Date.now(), ...fields });
@@ -42,11 +42,11 @@ onmessage = ({ data: { id, afterMs, repeat } }) => {
 report({});`;
 
 /**
- * The dedicated worker of a page. Browsers do not slow its timers in a hidden tab, and it goes on while a dialog blocks
+ * The page's dedicated worker. Its timers aren't throttled in hidden tabs, and it keeps running while a dialog blocks
  * the page.
  */
 export class PageWorker {
-  /** False until the worker has started, and for good if the page's Content-Security-Policy forbids it. */
+  /** False until the worker starts. Stays false if the page's Content-Security-Policy blocks it. */
   isRunning = false;
   #worker: Worker | undefined;
   readonly #listeners = new Map<number, (report: Report) => void>();
@@ -60,11 +60,11 @@ export class PageWorker {
         this.#listeners.get(data.id)?.(data);
       };
     } catch {
-      // Some browsers throw for a forbidden worker. In the others it never reports.
+      // Some browsers throw if the worker is blocked. In others, it just never reports.
     }
   }
 
-  /** Returns a function that cancels the order. It must be called after the last report, too. */
+  /** Returns a cancel function, which must be called even after the last report. */
   order(order: Order, onReport: (report: Report) => void): () => void {
     const id = ++this.#lastId;
     this.#listeners.set(id, onReport);
@@ -77,7 +77,6 @@ export class PageWorker {
 
 let worker: PageWorker | undefined;
 
-/** All clients of a page share one worker, which starts when it is first needed. */
 export function pageWorker(): PageWorker {
   worker ??= new PageWorker();
   return worker;

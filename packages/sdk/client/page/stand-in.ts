@@ -6,22 +6,22 @@ import type { Transport } from "../transport/transport.ts";
 import { pageClock } from "./page-clock.ts";
 import { pageWorker } from "./page-worker.ts";
 
-/** How often a page that runs tells the worker so. */
+/** Interval between the page's heartbeats to the worker. */
 const BEAT_MS = 1000;
 /** The worker renews only after the page has been silent for this long. */
 const SILENT_MS = 2000;
-/** A page that is blocked for longer may hang for good, and must not keep its locks. */
+/** A page blocked for longer may be permanently hung and must not keep its locks. */
 const MAX_STAND_IN_MS = 600_000;
 const TRIES_PER_LEASE = 6;
 
-/** The first events after a browser has stopped a page, or after its machine has slept. */
+/** The first events to fire after a page freeze or system sleep. */
 const WAKING_EVENTS = ["resume", "visibilitychange", "keydown", "pointerdown"];
 
-/** Lets the page's worker renew leases while the page cannot, as during a dialog or a long computation. */
+/** Lets the worker renew leases while the page is blocked, such as by a dialog or long computation. */
 export interface StandIn {
   /** Call this when the page begins to renew a lease. */
   cover(lease: LeaseState): void;
-  /** Resolves once the page knows of all renewals that the worker has made so far. */
+  /** Resolves once the page has processed the worker's renewals so far. */
   caughtUp(): Promise<void>;
 }
 
@@ -48,7 +48,7 @@ export function createStandIn(transport: Transport): StandIn {
   };
 }
 
-/** Orders the renewals that are needed if the page falls silent now. Returns a function that cancels them. */
+/** Schedules the renewals needed if heartbeats stop now. Returns a cancel function. */
 function orderRenewals(transport: Transport, lease: LeaseState): () => void {
   const { names, claim, ttlMs } = lease.terms;
   const rows = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
@@ -65,7 +65,7 @@ function orderRenewals(transport: Transport, lease: LeaseState): () => void {
     const remaining = readRemaining({ status: 200, body }, rows.length);
     if (!remaining) return;
     const remainingMs = Math.min(...remaining);
-    // The worker got the order after `orderedAt`, so this is no later than the real moment.
+    // The worker received the order after `orderedAt`, so this is never later than the actual send time.
     const sentAt = { now: orderedAt.now + sentAfterMs, wall: orderedAt.wall + sentAfterMs };
     if (remainingMs > 0) lease.recordRenewal(sentAt, remainingMs);
     else if (!lease.isReleasing)
@@ -73,10 +73,10 @@ function orderRenewals(transport: Transport, lease: LeaseState): () => void {
   });
 }
 
-/** A lease that ran out while the page was stopped is lost before the page's own listeners run. */
+/** Marks a lease that expired during suspension as lost before the page's own listeners run. */
 function checkOnWaking(lease: LeaseState): void {
   const check = ({ type }: Event) => {
-    // Leaving the tab closes a dialog, and the worker's reports may then still be on their way.
+    // Leaving the tab dismisses a dialog, and the worker's reports may still be pending.
     const isLeaving = type === "visibilitychange" && document.visibilityState === "hidden";
     if (!isLeaving) lease.expireIfDue();
   };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { inSlot } from "./stream-slots.ts";
 
-// Node has Web Locks too. Each call stands for a tab; test/browser has real ones, but no HTTP/2.
+// Node also has Web Locks. Each call simulates a tab; test/browser uses real tabs but lacks HTTP/2.
 
 const SERVICE = "https://locks.example/";
 

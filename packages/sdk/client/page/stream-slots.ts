@@ -1,11 +1,10 @@
-// Over HTTP/1.1 a browser opens six connections to a host, for all its tabs together, and each stream occupies one. So
-// the tabs share a few slots for streams, and the other connections stay free for renewals and for the app's own
-// requests. A tab without a slot polls.
+// Over HTTP/1.1, a browser allows six connections per host across all tabs, and each stream uses one. Tabs share a few
+// stream slots to leave connections free for renewals and app requests. A tab without a slot polls.
 
-/** A hidden tab may use only the first, so that the tabs which somebody looks at find one. */
+/** Hidden tabs can only use the first slot, leaving the rest for visible tabs. */
 const SLOTS = [0, 1, 2];
 
-/** Whether streams to the service need a slot: in a browser, unless the service is known to speak HTTP/2 or HTTP/3. */
+/** True in a browser, unless the service is known to use HTTP/2 or HTTP/3. */
 function needsSlot(url: string): boolean {
   if (globalThis.isSecureContext === undefined) return false;
   const requests = performance.getEntriesByType("resource") as PerformanceResourceTiming[];
@@ -14,12 +13,12 @@ function needsSlot(url: string): boolean {
   );
 }
 
-/** The browser's own Web Locks, even if the page has replaced them. They exist in secure contexts only. */
+/** Returns native Web Locks, even if the page replaced them. Requires a secure context. */
 function browserLocks(): LockManager | undefined {
   return Reflect.get(Object.getPrototypeOf(navigator), "locks", navigator);
 }
 
-/** True while the page is being left, and while it is in the back/forward cache. */
+/** True while the page is unloading or in the back/forward cache. */
 let isLeft = false;
 
 function notePageTransition({ type }: Event): void {
@@ -29,9 +28,9 @@ function notePageTransition({ type }: Event): void {
 const isHidden = () => globalThis.document?.visibilityState === "hidden";
 
 /**
- * Runs a stream if a slot is free, and resolves when it has ended; at once if there is none.
+ * Runs a stream in a free slot and resolves when it ends. Resolves immediately if no slot is free.
  *
- * @param giveUp - Must end the stream. It is called when the tab is hidden, if the slot is for visible tabs.
+ * @param giveUp - Must end the stream. Called if the tab becomes hidden while using a slot for visible tabs.
  */
 export async function inSlot(url: string, stream: () => Promise<void>, giveUp: () => void): Promise<void> {
   if (!needsSlot(url)) return stream();
@@ -39,7 +38,7 @@ export async function inSlot(url: string, stream: () => Promise<void>, giveUp: (
   for (const type of ["pagehide", "pageshow"]) addEventListener(type, notePageTransition, true);
   const { origin } = new URL(url);
   for (const slot of isHidden() ? SLOTS.slice(0, 1) : [...SLOTS].reverse()) {
-    // The answer would run code in a cached page, for which Chromium discards the page.
+    // The lock callback would run in a cached page, causing Chromium to discard the page.
     if (isLeft) return;
     const onVisibilityChange = () => {
       if (slot > 0 && isHidden()) giveUp();

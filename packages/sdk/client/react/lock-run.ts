@@ -18,7 +18,6 @@ import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 import { waitForLock } from "./wait-for-lock.ts";
 import { watchRenewals } from "./watch-renewals.ts";
 
-/** What a component asks for. */
 export interface LockRequest {
   readonly locks: Locks;
   readonly name: string;
@@ -27,7 +26,7 @@ export interface LockRequest {
   onIdle(lease: Lease): unknown;
 }
 
-/** One wait for a lock, and the lease that follows. Once there is a lease, the state comes from it alone. */
+/** One wait for a lock and the resulting lease. Once acquired, the lease alone determines the state. */
 export class LockRun {
   readonly #request: LockRequest;
   readonly #onChange: () => void;
@@ -54,7 +53,6 @@ export class LockRun {
     return this.#state;
   }
 
-  /** Whether this run is that holder or waiter. */
   isOwn({ hash, fence }: { readonly hash: string; readonly fence?: number }): boolean {
     return hash === this.#hash || (fence !== undefined && fence === this.#lease?.fence);
   }
@@ -73,7 +71,7 @@ export class LockRun {
     await Promise.all([release(this.#lease), this.#waited]);
   }
 
-  /** Calls that overlap, as from a double click, share one request. A second one would end the lease of the first. */
+  /** Concurrent calls (from a double-click, say) share one request, because a second would revoke the first lease. */
   takeOver(): Promise<void> {
     this.#takingOver ??= this.#steal().finally(() => {
       this.#takingOver = undefined;
@@ -81,7 +79,7 @@ export class LockRun {
     return this.#takingOver;
   }
 
-  /** Takes what the watched lock says about this run: its position, and whether its lease has ended. */
+  /** Updates this run's queue position and lease status from the watched lock. */
   see({ holders, waiters }: WatchedLock): void {
     const state = this.#state;
     const position = waiters.findIndex((waiter) => this.isOwn(waiter)) + 1;
@@ -93,7 +91,7 @@ export class LockRun {
     const isSeenHolding = holders.some((holder) => this.isOwn(holder));
     const seemsEnded = successor || (this.#wasSeenHolding && !isSeenHolding);
     this.#wasSeenHolding = isSeenHolding;
-    // The lease would learn of its end only with its next renewal.
+    // Extend now, or the lease wouldn't detect the loss until its next renewal.
     if (seemsEnded && state.status === "held") state.lease.extend().catch(() => {});
     if (successor?.tookOver && state.status === "lost" && state.reason === "taken" && !state.takenBy)
       this.#show({ ...state, takenBy: successor });
@@ -122,8 +120,8 @@ export class LockRun {
   }
 
   /**
-   * Keeps its place in the queue until it has the lock, since the service may refuse. It stops with the run: a request
-   * that is repeated after that would take the lock from its holder for nobody.
+   * Stays in the queue until it has the lock, because the service may deny the takeover. Aborts with the run, because a
+   * later retry would evict the holder for nothing.
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;
@@ -136,7 +134,7 @@ export class LockRun {
   }
 
   #hold(lease: Lease): void {
-    // Its turn may have come while it was taking over. The later lease has then ended the earlier one.
+    // The queued wait may also have succeeded during a takeover. The newer lease then supersedes the older one.
     const before = this.#lease;
     if (this.#running.signal.aborted || (before && before.fence > lease.fence)) return void release(lease);
     this.#lease = lease;
@@ -155,12 +153,12 @@ export class LockRun {
       this.#stopIdling();
       if (!(reason instanceof LockLostError)) return this.#show(IDLE);
       this.#show({ status: "lost", reason: reason.reason });
-      // On the server it may last a little longer.
+      // The lease may last a little longer on the server.
       void release(lease);
     });
   }
 
-  /** Somebody who looks at a queue is not idle. A forgotten hidden tab leaves it, and never gets the lock. */
+  /** A waiter in a visible tab is never idle. A forgotten hidden tab leaves the queue without acquiring the lock. */
   #letGoWhenIdle(): void {
     const { idleMs, onIdle } = this.#request;
     this.#stopIdling();
@@ -179,7 +177,7 @@ export class LockRun {
   }
 }
 
-/** The signal of a lease reports a loss, but not a release. */
+/** A lease's signal aborts on loss, but not on release. */
 function onEnd(lease: Lease, listener: () => void): void {
   if (isHeldLease(lease)) lease.leaseState.onEnd(listener);
   else lease.signal.addEventListener("abort", listener, { once: true });

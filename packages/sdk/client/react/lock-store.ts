@@ -4,27 +4,27 @@ import { watcherOf } from "../watch/watcher.ts";
 import { type LockRequest, LockRun } from "./lock-run.ts";
 import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 
-/** The other tabs and users at a lock. They are known only if the token has the scope `locks:read`. */
+/** Other tabs and users holding or waiting for the lock. Requires the `locks:read` scope. */
 export interface LockOthers {
   /**
-   * Who holds the lock, unless that is this component. With `isYou`, it is another tab of the same user. It is also
-   * missing while the holder is unknown, so its absence does not mean that the lock is free.
+   * The lock's holder, unless it's this component. If `isYou` is true, it's the same user in another tab. Also
+   * undefined while the holder is unknown, so undefined doesn't mean the lock is free.
    */
   readonly holder: WatchedHolder | undefined;
-  /** The first 20 who wait for the lock, in their order, without this component. */
+  /** The first 20 waiters in queue order, excluding this component. */
   readonly waiters: readonly WatchedWaiter[];
 }
 
 const NOBODY: LockOthers = { holder: undefined, waiters: [] };
 
-/** The lock of one component, as a store for `useSyncExternalStore`. It waits and holds for as long as it is subscribed. */
+/** A `useSyncExternalStore` store that waits for and holds one component's lock while subscribed. */
 export class LockStore {
-  /** Without a request, the hook is not enabled. */
+  /** Undefined when the hook is disabled. */
   readonly #request: LockRequest | undefined;
   readonly #initial: LockState & LockOthers;
   #snapshot: LockState & LockOthers;
   #run: LockRun | undefined;
-  /** The watch may still show it for a moment after it has ended. */
+  /** The watch may still show this run briefly after it ends. */
   #previousRun: LockRun | undefined;
   #notify: (() => void) | undefined;
 
@@ -46,7 +46,7 @@ export class LockStore {
       this.#notify = undefined;
       unwatch?.();
       void run?.end();
-      // A hidden <Activity> keeps what it has rendered, and would show that again.
+      // Reset, or a hidden <Activity> would show its stale output when revealed.
       this.#snapshot = this.#initial;
       notify();
     };
@@ -60,7 +60,7 @@ export class LockStore {
 
   readonly takeOver = async (): Promise<void> => {
     if (this.#run?.state.status === "held") return;
-    // It joins the queue as well, and stays there if the service refuses.
+    // Also join the queue, in case the service denies the takeover.
     this.retry();
     await this.#run?.takeOver();
   };
@@ -86,7 +86,7 @@ export class LockStore {
     try {
       checkWatchedNames([name]);
     } catch {
-      // The run fails with the same error. The name must not stop the watches of other components.
+      // The run reports the same error. An invalid name must not break other components' watches.
       return undefined;
     }
     return watcherOf(locks).add([name], () => this.#update());
@@ -96,7 +96,7 @@ export class LockStore {
     const { status } = this.#run?.state ?? {};
     const hasNewStatus = status !== this.#snapshot.status;
     if (hasNewStatus && this.#request) watcherOf(this.#request.locks).refresh();
-    // What the watch knows about the queue may be older than what the run has just learned.
+    // The watch's view of the queue may be older than the run's.
     if (status === "lost") this.#update();
     else this.#publish();
   }
@@ -116,7 +116,7 @@ export class LockStore {
     if (!run) return;
     const { holders = [], waiters = [] } = this.#watched() ?? {};
     const isOther = (person: WatchedWaiter) => !run.isOwn(person) && !this.#previousRun?.isOwn(person);
-    // While this component holds the lock, any other holder is outdated.
+    // While this component holds the lock, any other reported holder is stale.
     const holder = run.state.status === "held" ? undefined : holders.find(isOther);
     this.#snapshot = { ...run.state, holder, waiters: waiters.filter(isOther) };
     this.#notify?.();

@@ -12,14 +12,14 @@ import type { Locks } from "../../core/index.ts";
 
 const LocksContext: Context<Locks | undefined> = /* @__PURE__ */ createContext<Locks | undefined>(undefined);
 
-/** The properties of `LocksProvider`. */
+/** Props for `LocksProvider`. */
 export interface LocksProviderProps {
   /**
-   * The client of the user who is signed in. Create it outside of rendering, and close it when that user signs out; the
-   * provider does not. With another client, all hooks start afresh.
+   * The signed-in user's client. Create it outside rendering and close it on sign-out, because the provider doesn't
+   * close it. Changing the client resets all hooks.
    */
   readonly client: Locks;
-  /** The components that may use the hooks. */
+  /** Components that can use the hooks. */
   readonly children?: ReactNode;
 }
 

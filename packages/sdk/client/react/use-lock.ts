@@ -6,36 +6,35 @@ import type { LockState } from "./lock-state.ts";
 import { type LockOthers, LockStore } from "./lock-store.ts";
 import { useProvidedLocks } from "./provider.ts";
 
-/** How long a page that crashes blocks the lock. */
 const TTL_MS = 15_000;
 
 /**
- * The options of `useLock`. They are compared by content: a change, except of `onIdle`, releases the lock and queues
- * again. With `idleMs`, a waiter in a hidden tab leaves the queue after that time.
+ * Options for `useLock`, compared by value. Changing any option except `onIdle` releases the lock and rejoins the
+ * queue. A waiter in a hidden tab leaves the queue after `idleMs`, if set.
  */
 export interface UseLockOptions
   extends Pick<AcquireOptions, "metadata" | "lockDelayMs" | "maxWaiters" | "claimMs">,
     IdleOptions {
-  /** How long a page that crashes or is frozen blocks the lock. 10 to 86,400,000 ms (24 h); default 15,000. */
+  /** How long a crashed or frozen page blocks the lock. Range: 10 to 86,400,000 ms (24 h). Default: 15,000. */
   readonly ttlMs?: number;
-  /** How long to wait for the lock. 0 or less tries once. At most 2,147,483,647 ms; default no limit. */
+  /** How long to wait for the lock. 0 or less tries once. Maximum: 2,147,483,647 ms. Default: unlimited. */
   readonly waitMs?: number;
-  /** Extends the lease in the background; `true` does so for at most 2,147,483,647 ms (25 days). Default true. */
+  /** Renews the lease in the background; `true` renews for up to 2,147,483,647 ms (25 days). Default: true. */
   readonly renew?: Renewal;
-  /** Whether to hold the lock. `false` releases it. Default true. */
+  /** Whether to hold the lock. `false` releases it. Default: true. */
   readonly enabled?: boolean;
 }
 
-/** What `useLock` returns: the state of the lock, who else is there, and what the user can do. */
+/** The result of `useLock`: the lock's state, other holders and waiters, and actions. */
 export type UseLock = LockState &
   LockOthers & {
-    /** Releases the lock, or leaves the queue. It stays idle until `retry()` or another name. */
+    /** Releases the lock or leaves the queue. The hook stays idle until you call `retry()` or change the name. */
     release(): Promise<void>;
-    /** Queues again after the lock was lost, failed or released. */
+    /** Rejoins the queue after a loss, failure, or release. */
     retry(): void;
     /**
-     * Takes the lock away from its holder, ahead of the queue. The token needs the scope `locks:take-over`. It stops
-     * trying, and resolves, after `release()` and when the component goes away.
+     * Takes the lock from its holder, skipping the queue. Requires the `locks:take-over` scope. Stops trying and
+     * resolves on `release()` or unmount.
      *
      * @throws HoldfastError `unauthorized` without that scope, or `unavailable`. The component then waits in the queue.
      */
@@ -43,8 +42,8 @@ export type UseLock = LockState &
   };
 
 /**
- * Holds the lock, or waits for it, while the component is mounted. Another name releases the old lock first. The lease
- * is renewed in a hidden tab and during dialogs, too. A page that crashes or is frozen blocks the lock for `ttlMs`.
+ * Waits for and holds a lock while the component is mounted. Changing the name releases the old lock first. Renewal
+ * continues in hidden tabs and during dialogs. A crashed or frozen page blocks the lock for `ttlMs`.
  *
  * @throws HoldfastError `invalid-argument` without a `LocksProvider`, or for an invalid `idleMs` or `onIdle`.
  * @example

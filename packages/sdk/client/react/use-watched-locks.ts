@@ -6,12 +6,12 @@ import { watcherOf } from "../watch/watcher.ts";
 import { useProvidedLocks } from "./provider.ts";
 
 /**
- * Returns who holds these locks and who waits for them, in the order of `names`, and renders again after each change. It
- * joins no queue. All components of a page share one stream, so each row of a list may call it with its own name. The
- * token needs the scope `locks:read`. `watchLocks` of `holdfast/client` says how current the states are.
+ * Returns each lock's holders and waiters, in the order of `names`, and re-renders on every change. It doesn't join any
+ * queue. All components on a page share one stream, so each row in a list can call it separately. Requires the
+ * `locks:read` scope. See `watchLocks` in `holdfast/client` for update latency.
  *
- * @param names - Compared by content.
- * @throws HoldfastError `invalid-argument` without a `LocksProvider`, or for a name that no lock can have.
+ * @param names - Compared by value.
+ * @throws HoldfastError `invalid-argument` without a `LocksProvider`, or for an invalid lock name.
  * @example
  * ```tsx
  * const [lock] = useWatchedLocks([`document:${id}`]);
@@ -34,7 +34,7 @@ function createStore(locks: Locks, names: readonly string[]) {
   return {
     subscribe: (notify: () => void) => watcher.add(names, notify),
     getServerSnapshot: () => unknown,
-    /** React needs the same list for as long as nothing has changed. */
+    /** React requires the same array until something changes. */
     getSnapshot() {
       const states = unknown.map((state) => watcher.get(state.name) ?? state);
       if (states.some((state, i) => state !== snapshot[i])) snapshot = states;

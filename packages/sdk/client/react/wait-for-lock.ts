@@ -9,12 +9,12 @@ const MIN_PAUSE_MS = 250;
 const MAX_PAUSE_MS = 10_000;
 
 export interface WaitListener {
-  /** `undefined`: the place in the queue is gone. */
+  /** Called with `undefined` when the queue entry is gone. */
   onPlace(place: Place | undefined): void;
   onOffline(error: HoldfastError): void;
 }
 
-/** Waits like `acquire`, but queues again after an outage and after the page was left, until `waitMs` is over. */
+/** Like `acquire`, but rejoins the queue after an outage or page restore, until `waitMs` elapses. */
 export async function waitForLock(
   locks: Locks,
   clock: Clock,
@@ -24,7 +24,7 @@ export async function waitForLock(
 ): Promise<Lease> {
   const { waitMs = Number.POSITIVE_INFINITY, signal } = options;
   const deadline = { from: instant(clock), ms: waitMs };
-  // An error that has ended an attempt says more, such as that the page's origin is not allowed.
+  // Replaced by any error that ends an attempt, since that's more specific (a disallowed origin, for example).
   let reason = new HoldfastError("unavailable", "the lock service does not answer.");
   const onUnanswered = () => onOffline(reason);
   for (let failures = 0; ; failures++) {
@@ -49,7 +49,6 @@ export async function waitForLock(
   }
 }
 
-/** Ends early when the browser says that the network is back. */
 async function pauseUntilOnline(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   const online = new AbortController();
   const onOnline = () => online.abort();

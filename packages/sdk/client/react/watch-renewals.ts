@@ -3,7 +3,7 @@ import { isHeldLease } from "../../core/lease/held-lease.ts";
 import { clientInternals } from "../internals.ts";
 import { asError } from "../transport/problems.ts";
 
-/** Reports each renewal of a lease until the lease ends: with an error if the renewal has failed. */
+/** Reports each renewal until the lease ends, passing an error on failure. */
 export function watchRenewals(locks: Locks, lease: Lease, onOutcome: (error?: HoldfastError) => void): void {
   const internals = clientInternals.get(locks);
   if (!internals || !isHeldLease(lease)) return;
@@ -16,7 +16,7 @@ export function watchRenewals(locks: Locks, lease: Lease, onOutcome: (error?: Ho
       successes++;
       onOutcome();
     } catch (error) {
-      // A request that hangs can fail after a later one has renewed the lease.
+      // A hung request can fail after a later one has renewed the lease.
       if (successes === successesBefore) onOutcome(asError(error));
     }
   }

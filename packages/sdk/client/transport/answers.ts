@@ -9,8 +9,8 @@ import { DAY_MS } from "../../core/limits.ts";
 import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "./bodies.ts";
 import type { Answer } from "./transport.ts";
 
-// Convert responses to replies of commands. They return `undefined` for anything that the lock service would not send,
-// since a proxy may have answered.
+// Converts responses to command replies. Readers return `undefined` for anything the lock service wouldn't send,
+// because the response may come from a proxy.
 
 function isWhole(value: unknown, min = 0, max: number = Number.MAX_SAFE_INTEGER): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max;
@@ -31,7 +31,7 @@ function readLease({ status, body }: Answer): LeaseBody | undefined {
   return isValid ? lease : undefined;
 }
 
-/** Reads what an error response says about the current holder. */
+/** Reads holder details from an error response. */
 function readBusy({ body }: Answer) {
   const { freeInMs = 0, heldForMs = 0, position = 0, storeTime } = body;
   if (!isWhole(freeInMs) || !isWhole(heldForMs) || !isWhole(storeTime)) return undefined;
@@ -55,13 +55,13 @@ export function readAcquire(answer: Answer): AcquireReply | undefined {
   const { code, retryInMs } = answer.body;
   if (code === "attempt-ended") return { status: "ended" };
   const busy = code === "held" || code === "queue-full" ? readBusy(answer) : undefined;
-  // On several nodes there is no queue, and earlier requests of this attempt may have left votes. They are withdrawn
-  // when the attempt is given up.
+  // Multi-node locks have no queue, and this attempt's earlier requests may have left votes behind. Those are withdrawn
+  // when the attempt is abandoned.
   const again = isWhole(retryInMs) && { retryInMs, unsettled: true };
   return busy && { status: code === "held" ? "held" : "full", ...busy, ...again };
 }
 
-/** Returns the waiter's hash in inspections. */
+/** Returns the hash that identifies the waiter in inspections. */
 export function readHash({ body }: Answer): string | undefined {
   return (body as Partial<QueuedAnswer>).queued?.hash;
 }
@@ -111,7 +111,7 @@ export function readNothing({ status }: Answer): true | undefined {
 
 type Shown = InspectReply["waiters"][number];
 
-/** What holders and waiters have in common, without the further fields of a newer service. */
+/** Picks the fields common to holders and waiters, dropping any added by newer services. */
 function known({ hash, weight, mode, metadata }: InspectionBody["waiters" | "holders"][number]) {
   return { hash, weight, mode, metadata } as Omit<Shown, "since">;
 }

@@ -1,7 +1,7 @@
 import type { LockKind } from "../../core/commands/target.ts";
 
-// The bodies that the client sends and reads, as far as it uses them. The service builds on the SDK, so its schemas cannot
-// be imported here. `test/client/bodies.test.ts` makes the compiler compare the two.
+// The request and response fields the client uses. The service depends on the SDK, so its schemas can't be imported
+// here. `test/client/bodies.test.ts` type-checks the two against each other.
 
 interface Terms {
   ttlMs: number;

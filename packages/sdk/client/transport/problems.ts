@@ -3,17 +3,17 @@ import { cloudflareError } from "../../core/store/cloudflare-error.ts";
 import { explained, platformWords } from "../../core/store/redact.ts";
 import type { ProblemBody } from "./bodies.ts";
 
-/** The body of an error response (RFC 9457), as far as it could be parsed. */
+/** An error response body (RFC 9457), possibly incomplete. */
 export type Problem = Partial<ProblemBody>;
 
-/** Returns the title if the service sent the response. Another server's response may repeat the request. */
+/** Returns the title only if the service sent it, because another server might echo the request. */
 export function ownTitle({ type, title }: Problem): string {
   return typeof type === "string" && type.startsWith("urn:holdfast:problem:") && typeof title === "string"
     ? ` (${title})`
     : "";
 }
 
-/** Returns the service's explanation: the invalid fields, or a text. The service repeats no values. */
+/** Returns the service's invalid fields or detail message. The service never echoes values. */
 function describeFaults(problem: Problem): string {
   const { errors, detail } = problem;
   if (ownTitle(problem) === "") return "";
@@ -33,24 +33,21 @@ export function isTemporary(status: number, { code }: Problem): boolean {
   return status === 429 || (status >= 500 && !FINAL.includes(code));
 }
 
-/** Whether the service or its database is down. A Worker gets 530 for a host that doesn't exist. */
+/** Whether the service or its database is down. A Worker gets 530 for a nonexistent host. */
 export function isOutage(status: number, problem: Problem): boolean {
   if (ownTitle(problem) === "") return status >= 500 && status !== 530;
   return problem.code === "unavailable" || problem.code === "stopping";
 }
 
-/** Statuses with which a server in front of the service judges the caller or the request. A retry would get the same. */
+/** Statuses a proxy uses to reject the caller or request. Retrying wouldn't help. */
 const VERDICTS = [401, 403, 413];
 
-/** Whether another server has answered in place of the service, such as a proxy with a 404 during a deployment. */
+/** Whether another server responded instead of the service, such as a proxy returning 404 during a deployment. */
 export function isFromProxy(status: number, problem: Problem): boolean {
   return ownTitle(problem) === "" && !VERDICTS.includes(status);
 }
 
-/**
- * Creates the error for a response that a retry cannot change. `name` is the lock's name, if the request had one, and
- * `text` is the response body.
- */
+/** Creates the error for a non-retryable response. `name` is the lock name, if any, and `text` is the response body. */
 export function problemError(
   status: number,
   problem: Problem,
@@ -92,14 +89,14 @@ export function problemError(
   );
 }
 
-/** Ignores a reason that this version does not know. */
+/** Ignores unrecognized reasons. */
 function refusal(answered: string, problem: Problem): HoldfastError {
   const reason = REFUSAL_REASONS.find((known) => known === problem.reason);
   const why = [reason && `${reason}.`, describeFaults(problem)].filter(Boolean).join(" ");
   return new HoldfastError("refused", why ? `${answered}: ${why}` : `${answered}.`, { reason });
 }
 
-/** For a state that can show only this kind of error. */
+/** Wraps other errors for states that can only expose a HoldfastError. */
 export function asError(error: unknown): HoldfastError {
   if (error instanceof HoldfastError) return error;
   const message = explained(

@@ -10,9 +10,9 @@ import type {
 } from "./bodies.ts";
 import type { Call } from "./transport.ts";
 
-// Convert commands on locks to requests of the API.
+// Converts lock commands to API requests.
 
-/** The size limit of a body in bytes, and of its list. Slightly less than the service accepts. */
+/** Limits on body size and list length, slightly below what the service accepts. */
 const MAX_BYTES = 16_000;
 const MAX_ROWS = 100;
 const MAX_WATCHED = 1000;
@@ -46,7 +46,7 @@ function encodeKind({ kind, mode, capacity, weight }: Target): RequestedKind {
   return { kind: kind === "mutex" ? kind : mode === "shared" ? "read" : "write" };
 }
 
-/** The part that is the same in all requests of an attempt. The service identifies the attempt by it. */
+/** Fields shared by all of an attempt's requests. The service uses them to identify the attempt. */
 function commonFields({ attempt, owner }: Claim, { ttlMs, metadata, lockDelayMs, claimMs }: AttemptTerms) {
   return {
     ttlMs,
@@ -58,7 +58,7 @@ function commonFields({ attempt, owner }: Claim, { ttlMs, metadata, lockDelayMs,
   };
 }
 
-/** `waitedMs` is the time so far. `undefined` if the request does not join the queue. */
+/** `waitedMs` is the wait so far, or `undefined` if the request doesn't join the queue. */
 export function acquireBody(
   target: Target,
   claim: Claim,
@@ -98,7 +98,7 @@ export function withdrawals(targets: readonly Target[], claim: Claim, terms: Att
   ];
 }
 
-/** `waitedMs`, for the service's history: how long the client waited for a lease that a wake-up granted. */
+/** `waitedMs` is the wait time for a lease granted by a wake-up. The service records it in its history. */
 export function releases(
   leases: readonly { name: string; fence: number }[],
   { attempt, owner }: Claim,
@@ -124,7 +124,7 @@ export function extensions(rows: readonly Extension[]): { call: Call; count: num
   }));
 }
 
-/** The names of locks to watch, in as many requests as they need. */
+/** Splits watched lock names into request-sized batches. */
 export function namePortions(names: readonly string[]): string[][] {
   return portions(names, MAX_BYTES - 500, MAX_WATCHED);
 }

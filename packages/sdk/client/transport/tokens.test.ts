@@ -71,13 +71,13 @@ it("uses a new token that seems expired until the service refuses it, since the 
   expect(tokens.refuse(token)).toBe(true);
   await tokens.get();
   expect(getToken).toHaveBeenLastCalledWith({ refresh: true });
-  // Refusing another token does not affect this one.
+  // Rejecting a different token doesn't affect this one.
   tokens.refuse("another");
   await tokens.get();
   expect(getToken).toHaveBeenCalledTimes(2);
 });
 
-/** A client of a service that accepts only `good`. */
+/** Creates a client whose service only accepts the token `good`. */
 function clientOf(getToken: GetToken) {
   const asked: string[] = [];
   const client = createClient({

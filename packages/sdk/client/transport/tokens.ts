@@ -1,25 +1,28 @@
 import type { Clock } from "../../core/index.ts";
 
 /**
- * Returns the token for requests. With `refresh`, the service has refused the last token or it expires soon, so do not
- * return a cached one.
+ * Returns the token for requests. Don't return a cached token when `refresh` is true, because the last one was rejected
+ * or expires soon.
  */
 export type GetToken = (options: { readonly refresh: boolean }) => string | Promise<string>;
 
 export interface Tokens {
-  /** The latest token, unless the service has refused it. */
+  /** The latest token, unless the service rejected it. */
   readonly current: string | undefined;
   /** Returns a valid token. Rejects with the provider's error. */
   get(): Promise<string>;
-  /** Call this after the service has refused a token. Returns whether another one can be fetched. */
+  /** Marks a token as rejected. Returns whether another can be fetched. */
   refuse(token: string): boolean;
-  /** Fetches a new token, which may allow more. The present one stays in use until then. Resolves to whether one came. */
+  /**
+   * Fetches a new token, which may have more permissions, while the current one stays in use. Resolves to true on
+   * success.
+   */
   replace(): Promise<boolean>;
-  /** Fetches no further token, since the provider may serve another user by now. */
+  /** Stops fetching tokens, because the provider may now serve another user. */
   stop(): void;
 }
 
-/** Accepts the characters of bearer tokens (RFC 6750 §2.1), and further ones that some services use. */
+/** Accepts bearer token characters (RFC 6750 §2.1), plus others that some services use. */
 export function isToken(value: unknown): value is string {
   return typeof value === "string" && /^[\x21-\x7e]+$/.test(value);
 }
@@ -35,15 +38,15 @@ export function fixedToken(token: string): Tokens {
 }
 
 /**
- * How long before the expiry a new token is fetched, or after half of its lifetime if that is later. A page that is
- * blocked by a dialog, or closed, cannot fetch one, and has to do with what is left.
+ * Tokens are refreshed this long before expiration, or halfway through their lifetime if that's later. A blocked or
+ * closing page can't fetch a token and must rely on the remaining time.
  */
 const EARLY_MS = 300_000;
 
-/** Once for all requests that need a token. A provider that does not answer within `timeoutMs` is called again. */
+/** Shares one `getToken` call among requests, calling again if it takes longer than `timeoutMs`. */
 export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: number): Tokens {
   let token: string | undefined;
-  /** By the wall clock. Infinite for a token without an expiry time. */
+  /** Wall-clock time. Infinity if the token doesn't expire. */
   let refreshAt = Number.POSITIVE_INFINITY;
   let endsAt = Number.POSITIVE_INFINITY;
   let pending: Promise<string> | undefined;
@@ -57,14 +60,14 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
     const now = clock.wall();
     const { expiresAt, lifetimeMs } = readTimes(newToken);
     token = newToken;
-    // If a new token seems to have expired, or to last longer than its lifetime, the local clock is wrong.
+    // If a new token appears expired or valid beyond its lifetime, the local clock is wrong.
     endsAt = expiresAt > now ? Math.min(expiresAt, now + lifetimeMs) : now + lifetimeMs;
     refreshAt = endsAt - Math.min(EARLY_MS, (endsAt - now) / 2);
     return newToken;
   }
 
   function fetchShared(): Promise<string> {
-    // A provider that hangs must not block later requests.
+    // A hung provider must not block later requests.
     if (pending === undefined || clock.now() - pendingSince > timeoutMs) {
       pendingSince = clock.now();
       const request = fetchToken(token !== undefined || endsAt === 0).finally(() => {
@@ -106,12 +109,11 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
   };
 }
 
-/** How often a page checks that its token is fresh. */
 const CHECK_MS = 2000;
 
 /**
- * A page that is closed has no time to fetch a token, so it needs a valid one for as long as it has something to release,
- * even if it sends no request meanwhile. Returns a function to call when that may have begun.
+ * Keeps the token fresh while the page has anything to release, even without requests, because a closing page has no
+ * time to fetch one. Call the returned function whenever `isNeeded` may have become true.
  */
 export function tokenKeeper(tokens: Tokens, clock: Clock, isNeeded: () => boolean): () => void {
   let isScheduled = false;
@@ -128,7 +130,10 @@ export function tokenKeeper(tokens: Tokens, clock: Clock, isNeeded: () => boolea
   return schedule;
 }
 
-/** In milliseconds; infinite if unknown. Without verification, since they only determine when to fetch the next token. */
+/**
+ * Returns milliseconds, or Infinity if unknown. The JWT isn't verified, because these values only schedule the next
+ * refresh.
+ */
 function readTimes(token: string): { readonly expiresAt: number; readonly lifetimeMs: number } {
   const unknown = Number.POSITIVE_INFINITY;
   try {

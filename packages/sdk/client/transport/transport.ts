@@ -32,7 +32,7 @@ export interface Call {
   readonly name?: string | undefined;
 }
 
-/** A response. Its body is a problem if it is an error. */
+/** A response. For errors, the body is a `Problem`. */
 export interface Answer {
   readonly status: number;
   readonly body: Record<string, unknown> & Problem;
@@ -41,7 +41,7 @@ export interface Answer {
 export type Transport = ReturnType<typeof createTransport>;
 
 export interface TransportOptions {
-  /** Ends with a slash. A path if there is no page. */
+  /** Ends with a slash. Stays a path if there's no page to resolve it against. */
   readonly url: string;
   readonly fetch: typeof globalThis.fetch;
   readonly tokens: Tokens;
@@ -49,7 +49,7 @@ export interface TransportOptions {
   readonly timeoutMs: number;
   readonly retry: Required<RetryPolicy>;
   readonly clock: Clock;
-  /** No request may be sent before this has resolved. */
+  /** Requests must wait for this to resolve. */
   readonly ready?: Promise<void> | undefined;
 }
 
@@ -65,9 +65,12 @@ export function createTransport({
 }: TransportOptions) {
   /** True once a response could be read, so the page's origin is allowed. */
   let originAllowed = false;
-  /** True once the service itself has answered. The URL is right then, and an answer of a proxy means an outage. */
+  /**
+   * True once the service itself has responded. That proves the URL is correct, so a later proxy response means an
+   * outage.
+   */
   let hasAnswered = false;
-  /** After a call without a response, calls that do not wait are sent only once, to spare a service that recovers. */
+  /** After a call gets no response, non-waiting calls skip retries to let the service recover. */
   let unreachable = false;
 
   const buildHeaders = (token: string, call: Call): Record<string, string> => ({
@@ -121,13 +124,13 @@ export function createTransport({
     originAllowed = true;
     const { status, headers, text } = sent;
     const body = parseJson(text) ?? {};
-    // The next token may allow a name that this one does not, such as that of a new document.
+    // A fresh token may allow a lock that this one doesn't, such as a new document's.
     const lacksName = status === 403 && call.name !== undefined;
     const hasNextToken = lacksName
       ? mayRefresh && (await atMost(clock, leftMs(), tokens.replace(), options.signal))
       : status === 401 && tokens.refuse(token);
     if (hasNextToken && mayRefresh)
-      // The refused request had no effect, so both count as one and leave nothing more to withdraw.
+      // The rejected request had no effect and leaves nothing to withdraw, so count both as one.
       return tryOnce(call, { ...options, onSend() {} }, read, leftMs(), false);
     if (isTemporary(status, body))
       return {
@@ -154,12 +157,12 @@ export function createTransport({
   return {
     url,
     /**
-     * With retries, until `read` accepts a response: it returns `undefined` for one that the service would not send. It
-     * also gets conflicts (409). Rejects with the errors of a store's `run`.
+     * Retries until `read` accepts a response. `read` also receives conflicts (409), and returns `undefined` for
+     * anything the service wouldn't send. Rejects with the same errors as a store's `run`.
      */
     async call<T>(call: Call, options: RunOptions, read: (answer: Answer) => T | undefined): Promise<T> {
       const run = unreachable && !options.patienceMs ? { ...options, retryWhile: () => false } : options;
-      /** Whether the last try may have failed because of the page's origin. The browser then fails it at once. */
+      /** Whether the last try may have failed CORS, which the browser reports as an immediate network error. */
       let mayBeRefused = false;
       try {
         const answer = await withRetries(clock, retry, timeoutMs, run, async (limitMs) => {
@@ -191,13 +194,13 @@ export function createTransport({
         await response.body?.cancel();
       }
     },
-    /** The arguments of `fetch`, for another thread. `undefined` without a token, or with the caller's own `fetch`. */
+    /** Returns `fetch` arguments for another thread, or `undefined` if there's no token or `fetch` is custom. */
     prepare(call: Call): { readonly url: string; readonly init: RequestInit } | undefined {
       const token = tokens.current;
       if (token === undefined || fetch !== platformFetch) return undefined;
       return { url: resolveUrl(call), init: { ...postOf(call), headers: buildHeaders(token, call) } };
     },
-    /** Sends a request that outlives the page, if a token is known. Nobody is left who could hear of a failure. */
+    /** Sends a request that outlives the page, if a token is available. Failures are ignored. */
     async beacon(call: Call): Promise<void> {
       const token = tokens.current;
       if (token === undefined) return;
@@ -223,7 +226,7 @@ export function parseJson(text: string): Record<string, unknown> | undefined {
 
 const PROBE_MS = 3000;
 
-/** The page cannot distinguish a refused origin from a network failure, but a `no-cors` request succeeds. */
+/** A page can't distinguish a CORS rejection from a network failure, but a `no-cors` request succeeds despite CORS. */
 async function refusedOrigin(fetch: typeof globalThis.fetch, url: string): Promise<string | undefined> {
   const origin = globalThis.location?.origin;
   if (!origin || origin === new URL(url).origin) return undefined;

@@ -5,16 +5,15 @@ import { namePortions } from "../transport/requests.ts";
 import { type Answer, parseJson } from "../transport/transport.ts";
 import { isPeople, type People } from "./watched-lock.ts";
 
-/** Where the states of locks come from. Both ways leave out the names that the token does not allow. */
+/** Supplies lock states. Both `read` and `follow` omit locks the token can't access. */
 export interface Source {
   readonly clock: Clock;
-  /** Whether no more states will come, since the client is closed. */
   isClosed(): boolean;
   onClose(listener: () => void): void;
   /** Resolves to whether the next request will have a new token. */
   replaceToken(): Promise<boolean>;
   read(names: readonly string[], signal: AbortSignal): Promise<People[]>;
-  /** Reports each state and then each change, and calls `onOpen` in between. Resolves when the stream has ended. */
+  /** Reports the initial states, calls `onOpen`, then reports each change. Resolves when the stream ends. */
   follow?(
     names: readonly string[],
     events: { onState(state: People): void; onOpen(): void },
@@ -37,7 +36,7 @@ export function sourceOf(locks: Locks): Source {
       return (await Promise.all(namePortions(names).map(readPortion))).flat();
     },
     async follow(names, { onState, onOpen }, signal) {
-      // More names than fit into one request are polled.
+      // Fall back to polling if the names don't fit in one request.
       if (namePortions(names).length > 1) return;
       const onEvent = (type: string, data: string) => {
         const state = type === "state" && parseJson(data);
@@ -53,12 +52,12 @@ function readStates({ body: { states } }: Answer): People[] | undefined {
   return Array.isArray(states) && states.every(isPeople) ? states : undefined;
 }
 
-/** For locks without a service, as in the tests of a component. They know no users. */
+/** Source for locks without a service, as in component tests. User information isn't available. */
 function inspections(locks: Locks): Source {
   async function inspect(name: string): Promise<People> {
     const { holders, waiters, waiting } = await locks.inspect(name);
     const person = ({ hash, mode, metadata, since }: (typeof holders | typeof waiters)[number]) => {
-      // The time is converted anew for each inspection, and would differ each time.
+      // Round `since`, because each inspection recomputes it slightly differently.
       return { hash, isYou: false, mode, metadata, since: Math.round(since / 1000) * 1000 };
     };
     return {

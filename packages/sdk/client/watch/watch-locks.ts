@@ -6,15 +6,15 @@ import { unknownLock, type WatchedLock } from "./watched-lock.ts";
 import { watcherOf } from "./watcher.ts";
 
 /**
- * Follows who holds these locks and who waits for them, without joining a queue. All watches and waits of a client share
- * one stream. The token needs the scope `locks:read`.
+ * Watches the holders and waiters of the given locks without joining a queue. A client's watches and waits share one
+ * stream. Requires the `locks:read` scope.
  *
- * A change that is made through the service arrives at once. An expiry, a lock that an SDK takes directly, and any change
- * in a service without a history arrive within 15 seconds. A tab without a stream polls, at least every 30 seconds.
+ * Changes made through the service arrive immediately. Expirations, locks acquired directly by an SDK, and all changes
+ * in a service without history arrive within 15 seconds. A tab without a stream polls at least every 30 seconds.
  *
- * @param onChange - Gets the state of each name, in the order of `names`: when they are first known, and after each change.
- * @returns a function that ends the watch.
- * @throws HoldfastError `invalid-argument` for a name that no lock can have. Other failures are in each state's `error`.
+ * @param onChange - Receives the states in the order of `names`, once they're first known and after each change.
+ * @returns a function that stops watching.
+ * @throws HoldfastError `invalid-argument` for an invalid lock name. Other failures appear in each state's `error`.
  * @example
  * ```ts
  * const stop = watchLocks(client, ["document:1", "document:2"], (locks) => {
@@ -33,7 +33,7 @@ export function watchLocks(
   const watcher = watcherOf(client);
   let isScheduled = false;
   let hasEnded = false;
-  // Changes that arrive together are reported together. An error of `onChange` does not reach the other watches.
+  // The microtask batches simultaneous changes and isolates other watches from `onChange` errors.
   const schedule = () => {
     if (isScheduled) return;
     isScheduled = true;
@@ -50,7 +50,7 @@ export function watchLocks(
   };
 }
 
-/** @throws HoldfastError `invalid-argument` for a name with which the service would refuse the whole list. */
+/** @throws HoldfastError `invalid-argument` if a name would make the service reject the whole list. */
 export function checkWatchedNames(names: readonly string[]): void {
   if (!Array.isArray(names)) throw invalid("the locks to watch must be a list of names.");
   for (const name of names) {

@@ -1,47 +1,47 @@
 import type { HoldfastError, Json } from "../../core/index.ts";
 
-/** Somebody who waits for a watched lock. */
+/** A waiter for a watched lock. */
 export interface WatchedWaiter {
-  /** Identifies this wait, and the lease that follows it. Proves nothing. */
+  /** Identifies this wait and the resulting lease. It isn't proof of ownership. */
   readonly hash: string;
-  /** The claim `sub` of the user's JWT, which the service has verified. Missing for API keys and for direct SDKs. */
+  /** The `sub` claim of the user's JWT, verified by the service. Missing for API keys and direct SDK access. */
   readonly user?: string | undefined;
-  /** Whether `user` is the user of this client, in this tab or in another one. */
+  /** Whether `user` is this client's user, in any tab. */
   readonly isYou: boolean;
-  /** `exclusive`, or `shared` for a reader and for a permit of a semaphore. */
+  /** `exclusive`, or `shared` for read locks and semaphore permits. */
   readonly mode: string;
-  /** What it passed as the option `metadata`, such as a name to show. Nobody has verified it. */
+  /** The caller's unverified `metadata` option, such as a display name. */
   readonly metadata?: Json | undefined;
-  /** When it joined the queue or got the lock, in milliseconds since the epoch. */
+  /** When the caller joined the queue or acquired the lock, in milliseconds since the epoch. */
   readonly since: number;
 }
 
-/** Somebody who holds a watched lock. */
+/** A holder of a watched lock. */
 export interface WatchedHolder extends WatchedWaiter {
-  /** The fencing token of the lease. */
+  /** The lease's fencing token. */
   readonly fence: number;
-  /** True if it took the lock over instead of waiting for it. Unknown for the operator's key and for direct SDKs. */
+  /** True if the holder took over the lock instead of waiting. Unknown for the operator's key and direct SDK access. */
   readonly tookOver?: boolean | undefined;
 }
 
-/** Who holds a lock and who waits for it. */
+/** A lock's holders and waiters. */
 export interface WatchedLock {
   readonly name: string;
-  /** `unknown` until the service has answered, and while it cannot be asked. The lists are empty then. */
+  /** `unknown`, with empty lists, until the service responds and whenever it can't be queried. */
   readonly status: "unknown" | "free" | "held";
-  /** The first of `holders`, which for a mutex is the only one. */
+  /** The first entry in `holders`. A mutex has at most one. */
   readonly holder: WatchedHolder | undefined;
   /** The first 20 holders. */
   readonly holders: readonly WatchedHolder[];
-  /** The first 20 waiters, in their order. */
+  /** The first 20 waiters, in queue order. */
   readonly waiters: readonly WatchedWaiter[];
-  /** The number of all waiters. */
+  /** The total number of waiters. */
   readonly waiting: number;
-  /** Why the status is `unknown`: `unavailable` while offline, `unauthorized` if the token may not read this name. */
+  /** Why the status is `unknown`: `unavailable` while offline, or `unauthorized` if the token can't read this lock. */
   readonly error?: HoldfastError | undefined;
 }
 
-/** A state as the service sends it. */
+/** A lock state in the service's wire format. */
 export type People = Pick<WatchedLock, "name" | "holders" | "waiters" | "waiting">;
 
 export function watchedLock({ name, holders, waiters, waiting }: People): WatchedLock {
@@ -53,7 +53,7 @@ export function unknownLock(name: string, error?: HoldfastError): WatchedLock {
   return { name, status: "unknown", holder: undefined, holders: [], waiters: [], waiting: 0, error };
 }
 
-/** A proxy may have answered in place of the service. */
+/** Guards against responses from a proxy. */
 export function isPeople(value: unknown): value is People {
   const { name, holders, waiters } = (value ?? {}) as Partial<People>;
   return typeof name === "string" && Array.isArray(holders) && Array.isArray(waiters);

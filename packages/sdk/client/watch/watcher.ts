@@ -7,13 +7,13 @@ import { asError } from "../transport/problems.ts";
 import { type Source, sourceOf } from "./source.ts";
 import { type People, unknownLock, type WatchedLock, watchedLock } from "./watched-lock.ts";
 
-/** Components that mount together, and rows of a list that is scrolled, share one new stream. */
+/** Debounce delay, so components that mount together or scroll into view share one new stream. */
 const GATHER_MS = 50;
-/** Without a stream, the pause between two reads begins with this, and doubles while nothing changes. */
+/** Initial polling interval without a stream. Doubles while nothing changes. */
 const MIN_PAUSE_MS = 1000;
 export const MAX_PAUSE_MS = 30_000;
 
-/** After these events, a pause would show something outdated to somebody who looks. */
+/** Refresh on these events so the user doesn't see stale state. */
 const WAKING_EVENTS = ["online", "visibilitychange", "pageshow"];
 
 interface Watch {
@@ -21,7 +21,7 @@ interface Watch {
   readonly onChange: () => void;
 }
 
-/** Keeps the states of all locks that are watched through one client up to date. */
+/** Tracks the state of every lock watched through one client. */
 export class Watcher {
   readonly #source: Source;
   readonly #watches = new Set<Watch>();
@@ -36,12 +36,12 @@ export class Watcher {
     source.onClose(() => this.#restart());
   }
 
-  /** The same object for as long as nothing changes. `undefined` until the first answer. */
+  /** Returns the same object until the state changes, or `undefined` before the first response. */
   get(name: string): WatchedLock | undefined {
     return this.#states.get(name);
   }
 
-  /** Returns a function that ends this watch. */
+  /** Returns an unsubscribe function. */
   add(names: readonly string[], onChange: () => void): () => void {
     const watch = { names, onChange };
     this.#watches.add(watch);
@@ -52,7 +52,7 @@ export class Watcher {
     };
   }
 
-  /** Reads at once, unless a stream reports changes anyway. */
+  /** Polls now, unless a stream is already reporting changes. */
   readonly refresh = (): void => {
     if (!this.#isStreaming) this.#restart();
   };
@@ -75,11 +75,11 @@ export class Watcher {
     this.#pauseMs = MIN_PAUSE_MS;
     if (this.#names.length === 0) this.#states.clear();
     else if (this.#source.isClosed()) this.#forget();
-    // It rejects only with the abort.
+    // `#run` only rejects on abort.
     else this.#run(this.#names, this.#running.signal).catch(() => {});
   }
 
-  /** The next user of the page must not see what the token of a closed client was allowed to read. */
+  /** The page's next user must not see data read with a closed client's token. */
   #forget(): void {
     for (const name of [...this.#states.keys(), ...this.#names]) this.#set(unknownLock(name));
   }
@@ -87,19 +87,19 @@ export class Watcher {
   async #run(names: readonly string[], signal: AbortSignal): Promise<void> {
     const { clock } = this.#source;
     await sleep(clock, GATHER_MS, signal);
-    // Nothing keeps the others up to date any more.
+    // Drop unwatched states, which would go stale.
     for (const name of this.#states.keys()) if (!names.includes(name)) this.#states.delete(name);
     for (;;) {
       const hadStream = await this.#follow(names, signal);
       const error = hadStream ? undefined : await this.#read(names, signal);
-      // Asking again would not give the token a scope that it lacks.
+      // Retrying can't fix a missing scope.
       if (error && !mayBeTemporary(error)) return;
       this.#pauseMs = Math.min(this.#pauseMs * 2, MAX_PAUSE_MS);
       await sleep(clock, hadStream ? MIN_PAUSE_MS : this.#pauseMs, signal);
     }
   }
 
-  /** Returns whether there was a stream. */
+  /** Returns whether a stream opened. */
   async #follow(names: readonly string[], signal: AbortSignal): Promise<boolean> {
     const answered = new Set<string>();
     const onState = (state: People) => {
@@ -140,7 +140,7 @@ export class Watcher {
       const text = `the token does not allow the name ${JSON.stringify(name)}: check its prefixes and names.`;
       this.#set(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
-    // The next token may allow the name, as for a document that the user has just created.
+    // A fresh token may allow the lock, such as for a newly created document.
     if (hasNewRefusal) void this.#source.replaceToken().then((isNew) => isNew && this.#restart());
   }
 

@@ -11,16 +11,16 @@ import {
 export type { Client, LockSource, RestEndpoint, UpstashRedisClient } from "../redlock/index.ts";
 export { Redlock as default };
 
-/** The original's options with its defaults. Custom scripts are refused. */
+/** Redlock options, with the original's defaults. Custom scripts are rejected. */
 export type Options = Partial<Omit<Settings, "automaticExtensionThreshold">>;
 
 /** A lock on one or more resources, returned by `Redlock.lock`. */
 export class Lock {
   readonly redlock: Redlock;
   readonly resource: string[];
-  /** The number of tries until the lock was acquired. */
+  /** The number of attempts it took to acquire the lock. */
   readonly attempts: number;
-  /** The number of allowed tries that were not needed. */
+  /** The number of unused attempts. */
   readonly attemptsRemaining: number;
   /** @internal Replaced by each `extend`. */
   held: HeldLock;
@@ -34,13 +34,13 @@ export class Lock {
     this.held = held;
   }
 
-  /** The owner token on one of the servers. A secret. */
+  /** The owner token on one of the servers. Keep it secret. */
   get value(): string {
     return this.held.value;
   }
 
   /**
-   * When the holder must stop relying on the lock, in milliseconds since the epoch by the local clock; 0 after its end.
+   * When to stop relying on the lock, in milliseconds since the epoch on the local clock. 0 once the lock has ended.
    */
   get expiration(): number {
     return this.held.expiration;
@@ -58,11 +58,11 @@ export class Lock {
 }
 
 /**
- * A lock could not be acquired, extended or released. Unlike the original, it has a `code`, which is `timeout` for a
- * busy lock.
+ * A lock couldn't be acquired, extended, or released. Unlike the original, this error has a `code`, which is `timeout`
+ * if the lock was held.
  */
 export class LockError extends HoldfastError {
-  /** The number of tries. */
+  /** The number of attempts. */
   readonly attempts: number;
 
   constructor(
@@ -78,8 +78,8 @@ export class LockError extends HoldfastError {
 }
 
 /**
- * `Redlock` of `redlock` 4 over Holdfast, with promises or callbacks. With one client, a lock waits in the queue, first
- * come, first served. With several, it needs a majority and retries like the original.
+ * A replacement for `Redlock` from `redlock` 4, supporting promises and callbacks. With one client, callers wait in a
+ * FIFO queue. With multiple clients, it requires a majority and retries like the original.
  *
  * @example
  * ```ts
@@ -95,11 +95,11 @@ export class LockError extends HoldfastError {
 export class Redlock extends ErrorEmitter<"clientError"> {
   static readonly LockError: typeof LockError = LockError;
   static readonly Lock: typeof Lock = Lock;
-  /** Another name for `lock`. */
+  /** Alias for `lock`. */
   readonly acquire: this["lock"] = this.lock;
-  /** Another name for `lockWithOptions`. */
+  /** Alias for `lockWithOptions`. */
   readonly acquireWithOptions: this["lockWithOptions"] = this.lockWithOptions;
-  /** Another name for `unlock`. */
+  /** Alias for `unlock`. */
   readonly release: this["unlock"] = this.unlock;
   readonly servers: readonly Client[];
   readonly driftFactor: number;
@@ -109,8 +109,10 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   readonly #redlock: Redlock5;
 
   /**
-   * @param clients one for each independent database: stores, locks, `@upstash/redis` clients or `{ url, token }`.
-   * @throws HoldfastError `invalid-argument` for a client or option that cannot work. Does no I/O.
+   * Creates an instance. Performs no I/O.
+   *
+   * @param clients one per independent database: stores, locks, `@upstash/redis` clients, or `{ url, token }`.
+   * @throws HoldfastError `invalid-argument` for an invalid client or option.
    */
   constructor(clients: readonly Client[], options: Options = {}) {
     super();
@@ -128,16 +130,16 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   }
 
   /**
-   * Takes one resource, or all of several.
+   * Acquires one or more resources, all or none.
    *
    * @param ttl 10 to 86,400,000 ms.
-   * @throws LockError when no majority of the servers granted the lock. `code` is `timeout` if it was busy.
+   * @throws LockError if a majority didn't grant the lock. `code` is `timeout` if it was held.
    */
   lock(resource: string | readonly string[], ttl: number, callback?: Callback<Lock>): Promise<Lock> {
     return this.lockWithOptions(resource, ttl, {}, callback);
   }
 
-  /** Same as `lock`, with its own `retryCount` and `retryDelay`. */
+  /** Like `lock`, with per-call `retryCount` and `retryDelay`. */
   lockWithOptions(
     resource: string | readonly string[],
     ttl: number,
@@ -154,9 +156,9 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   }
 
   /**
-   * Releases the lock. An expired or lost lock is not an error.
+   * Releases the lock. An expired or lost lock isn't an error.
    *
-   * @throws LockError `unavailable` when no majority answered. Releasing continues in the background.
+   * @throws LockError `unavailable` if a majority didn't respond. The release continues in the background.
    */
   unlock(lock: Lock, callback?: Callback<void>): Promise<void> {
     const unlocking = this.#redlock.release(lock.held).then(
@@ -167,10 +169,11 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   }
 
   /**
-   * Makes the lock last `ttl` from now. Never shortens it.
+   * Extends the lock to `ttl` ms from now. Never shortens it.
    *
    * @returns the same lock.
-   * @throws LockError `lost` when it is no longer held on a majority, `unavailable` when no majority answered in time.
+   * @throws LockError `lost` if the lock is no longer held on a majority, or `unavailable` if a majority didn't respond
+   * in time.
    */
   extend(lock: Lock, ttl: number, callback?: Callback<Lock>): Promise<Lock> {
     const extending = this.#redlock.extend(lock.held, ttl).then(
@@ -183,17 +186,17 @@ export class Redlock extends ErrorEmitter<"clientError"> {
     return nodeify(extending, callback);
   }
 
-  /** Does nothing: close the connections that you opened. */
+  /** Does nothing. Close your own connections. */
   quit(callback?: Callback<void>): Promise<void> {
     return nodeify(Promise.resolve(), callback);
   }
 }
 
-/** Converts the error of redlock 5 to that of redlock 4. Any other error, such as a wrong argument, is rethrown. */
+/** Converts a redlock 5 error to redlock 4's format. Rethrows other errors, such as invalid arguments. */
 function fail(message: string, error: unknown): never {
   const { name, code, attempts, message: why } = error as ExecutionError;
   if (name !== "ExecutionError") throw error;
-  // Programs recognize a busy lock by the original's message.
+  // Callers detect contention by matching the original's message.
   throw new LockError(code === "timeout" ? message : `${message} ${why}`, attempts.length, code, {
     cause: error,
   });

@@ -2,29 +2,29 @@ import { notify } from "../../core/events.ts";
 
 type Listener = (error: Error) => unknown;
 
-/** The part of Node's EventEmitter that users of Redlock need. Edge runtimes have no EventEmitter. */
+/** The subset of Node's EventEmitter that Redlock users need. Edge runtimes don't have EventEmitter. */
 export class ErrorEmitter<Event extends string> {
-  /** Another name for `on`. */
+  /** Alias for `on`. */
   readonly addListener: this["on"] = this.on;
-  /** Another name for `off`. */
+  /** Alias for `off`. */
   readonly removeListener: this["off"] = this.off;
   #entries: { readonly event: Event; readonly listener: Listener; readonly once: boolean }[] = [];
 
-  /** Calls the listener with each error of a server. It may be async; its own errors are ignored. */
+  /** Adds a listener for server errors. The listener can be async; its own errors are ignored. */
   on(event: Event, listener: Listener): this {
     this.#entries.push({ event, listener, once: false });
     return this;
   }
 
-  /** Same as `on`, for the next error only. */
+  /** Like `on`, but only for the next error. */
   once(event: Event, listener: Listener): this {
     this.#entries.push({ event, listener, once: true });
     return this;
   }
 
-  /** Removes a listener that was added for the event. */
+  /** Removes a listener from the event. */
   off(event: Event, listener: Listener): this {
-    // Like Node, it removes the newest if the listener was added several times.
+    // As in Node, remove the most recent registration of a duplicate listener.
     const removed = this.#of(event)
       .reverse()
       .find((entry) => entry.listener === listener);
@@ -32,7 +32,7 @@ export class ErrorEmitter<Event extends string> {
     return this;
   }
 
-  /** Removes the listeners of one event, or of all events. */
+  /** Removes all listeners, or only those for the given event. */
   removeAllListeners(event?: Event): this {
     this.#entries = this.#entries.filter((entry) => event !== undefined && entry.event !== event);
     return this;
@@ -44,9 +44,9 @@ export class ErrorEmitter<Event extends string> {
   }
 
   /**
-   * Calls the listeners of the event.
+   * Calls the event's listeners.
    *
-   * @returns whether there are listeners.
+   * @returns whether there were any listeners.
    */
   emit(event: Event, error: Error): boolean {
     const called = this.#of(event);

@@ -3,10 +3,10 @@ import type { ExecutionStats } from "./holding.ts";
 
 export type Attempts = Promise<ExecutionStats>[];
 
-/** The original has no `code`, so programs recognize a busy lock by comparing this whole sentence. */
+/** The original has no `code`, so callers detect contention by matching this exact message. */
 const BUSY = "The operation was unable to achieve a quorum during its retry window.";
 
-/** A server did not vote for the lock because a resource is busy. The `code` is `timeout`. */
+/** A server voted against the lock because a resource is already held. The `code` is `timeout`. */
 export class ResourceLockedError extends HoldfastError {
   constructor(message: string, options?: ErrorOptions) {
     super("timeout", message, options);
@@ -15,12 +15,12 @@ export class ResourceLockedError extends HoldfastError {
 }
 
 /**
- * No majority of the servers agreed. Unlike the original, it has a `code`: `timeout` if the resources were busy, `lost`
- * if the lock has ended, `unavailable` if servers did not answer. For busy resources the message is the original's, and
- * `cause` says which lock was busy.
+ * The operation didn't reach a quorum. Unlike the original, this error has a `code`: `timeout` if the resources were
+ * held, `lost` if the lock has ended, or `unavailable` if servers didn't respond. For held resources, the message
+ * matches the original's and `cause` identifies the lock.
  */
 export class ExecutionError extends HoldfastError {
-  /** The servers' votes in each try. */
+  /** The servers' votes for each attempt. */
   readonly attempts: ReadonlyArray<Promise<ExecutionStats>>;
 
   constructor(
@@ -36,9 +36,9 @@ export class ExecutionError extends HoldfastError {
 }
 
 /**
- * Creates the error for a lost vote, with the code that most of the servers' errors have, otherwise `unavailable`.
+ * Creates the error for a failed vote, using the majority's error code, or `unavailable` if there isn't one.
  *
- * @throws the error from outside this library, if most servers failed with one.
+ * @throws the underlying error if most failures came from outside this library.
  */
 export function lostVoteError(reasons: readonly Error[], attempts: Attempts): ExecutionError {
   const codes = reasons.map((error) => (error instanceof HoldfastError ? error.code : "foreign"));

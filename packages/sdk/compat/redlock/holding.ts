@@ -8,7 +8,7 @@ import type { LockSource } from "../shared.ts";
 /** A client as passed to the constructor. */
 export type Client = LockSource<Locks>;
 
-/** One server's answer. Exported only as a type of the original; `ExecutionStats` has the answers of all servers. */
+/** One server's vote. Exported only for type compatibility with the original; `ExecutionStats` has all votes. */
 export type ClientExecutionResult =
   | { readonly client: Client; readonly vote: "for"; readonly value: number }
   | { readonly client: Client; readonly vote: "against"; readonly error: Error };
@@ -24,9 +24,7 @@ export interface ExecutionStats {
 /** Aborts when the lock is lost. `error` and `reason` are the cause. */
 export type RedlockAbortSignal = AbortSignal & { error?: Error };
 
-/**
- * The leases of one lock, one from each server that granted it. The lock is held while a majority of servers hold it.
- */
+/** A lock's leases, one per granting server. The lock is held while a majority are valid. */
 export class Holding {
   readonly #leases = new Map<Client, Lease>();
   readonly #quorum: number;
@@ -37,7 +35,7 @@ export class Holding {
 
   constructor(quorum: number) {
     this.#quorum = quorum;
-    // A long computation keeps timers from firing, so check the expiry whenever the signal is read.
+    // Timers can't fire during a long computation, so check for expiration whenever the signal is read.
     guardSignal(this.signal, () => void this.expiresAt());
   }
 
@@ -49,7 +47,10 @@ export class Holding {
     };
   }
 
-  /** Calls `work` if the lock is still held. Of several servers none is asked first, since that one may be down. */
+  /**
+   * Calls `work` if the lock is still held. With multiple servers, skips verification because the chosen server might
+   * be down.
+   */
   begin<T>(work: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();
     const [lease] = this.#leases.values();
@@ -76,7 +77,7 @@ export class Holding {
     });
   }
 
-  /** When the lock is no longer held by a majority, in milliseconds since the epoch; 0 if it is not held now. */
+  /** When the lock will lose its majority, in milliseconds since the epoch, or 0 if it isn't held. */
   expiresAt(): number {
     const live = [...this.#leases.values()].filter((lease) => lease.remainingMs() > 0);
     const ends = live.map((lease) => lease.expiresAt).sort((a, b) => b - a);

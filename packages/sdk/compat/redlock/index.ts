@@ -19,8 +19,8 @@ export { ExecutionError, Redlock as default, ResourceLockedError };
 type Routine<T> = (signal: RedlockAbortSignal) => Promise<T>;
 
 /**
- * `Redlock` of `redlock` 5 over Holdfast. With one client, a lock waits in the queue, first come, first served. With
- * several, it needs a majority and retries like the original.
+ * A replacement for `Redlock` from `redlock` 5. With one client, callers wait in a FIFO queue. With multiple clients,
+ * it requires a majority and retries like the original.
  *
  * @example
  * ```ts
@@ -40,8 +40,10 @@ export class Redlock extends ErrorEmitter<"error"> {
   readonly #quorum: number;
 
   /**
-   * @param clients one for each independent database: stores, locks, `@upstash/redis` clients or `{ url, token }`.
-   * @throws HoldfastError `invalid-argument` for a client or setting that cannot work. Does no I/O.
+   * Creates an instance. Performs no I/O.
+   *
+   * @param clients one per independent database: stores, locks, `@upstash/redis` clients, or `{ url, token }`.
+   * @throws HoldfastError `invalid-argument` for an invalid client or setting.
    */
   constructor(clients: Iterable<Client>, settings?: Partial<Settings>) {
     super();
@@ -56,24 +58,24 @@ export class Redlock extends ErrorEmitter<"error"> {
     }
   }
 
-  /** Does nothing: close the connections that you opened. */
+  /** Does nothing. Close your own connections. */
   async quit(): Promise<void> {}
 
   /**
-   * Takes all resources or none. A number counts as its digits, as in the original.
+   * Acquires all resources or none. Numbers are converted to strings, as in the original.
    *
    * @param duration 10 to 86,400,000 ms.
-   * @throws ExecutionError when no majority of the servers granted the lock. `code` is `timeout` if it was busy. Errors
-   * from outside this library, such as those of Next.js, are rethrown unchanged.
+   * @throws ExecutionError if a majority didn't grant the lock. `code` is `timeout` if it was held. Errors from outside
+   * this library, such as Next.js errors, are rethrown unchanged.
    */
   acquire(resources: string[], duration: number, settings?: Partial<Settings>): Promise<Lock> {
     return this.#acquire(resources, duration, settings, false);
   }
 
   /**
-   * Releases the lock. An expired or lost lock is not an error.
+   * Releases the lock. An expired or lost lock isn't an error.
    *
-   * @throws ExecutionError `unavailable` when no majority answered within the retries of the settings. Releasing
+   * @throws ExecutionError `unavailable` if a majority didn't respond within the configured retries. The release
    * continues in the background.
    */
   async release(lock: Lock, settings?: Partial<Settings>): Promise<ExecutionResult> {
@@ -83,11 +85,11 @@ export class Redlock extends ErrorEmitter<"error"> {
   }
 
   /**
-   * Makes the lock last `duration` from now. Never shortens it.
+   * Extends the lock to `duration` ms from now. Never shortens it.
    *
-   * @returns a new lock, which replaces the given one.
-   * @throws ExecutionError `lost` when it is no longer held on a majority, `unavailable` when no majority answered in
-   * time.
+   * @returns a new lock that replaces the given one.
+   * @throws ExecutionError `lost` if the lock is no longer held on a majority, or `unavailable` if a majority didn't
+   * respond in time.
    */
   async extend(lock: Lock, duration: number, settings?: Partial<Settings>): Promise<Lock> {
     checkTtl(duration);
@@ -101,8 +103,8 @@ export class Redlock extends ErrorEmitter<"error"> {
   }
 
   /**
-   * Acquires the lock, runs `routine`, and releases the lock when the routine settles. The lock is renewed meanwhile,
-   * for at most a day. Returns the routine's result even if the lock was lost: the signal notifies the routine in time.
+   * Acquires the lock, runs `routine`, and releases the lock when it settles. The lock renews automatically for up to a
+   * day. Returns the routine's result even if the lock was lost, because the signal notifies the routine in time.
    */
   using<T>(
     resources: string[],
@@ -138,8 +140,8 @@ export class Redlock extends ErrorEmitter<"error"> {
   ): Promise<Lock> {
     const names = checkNames(Array.isArray(resources) ? resources.map(nameOf) : resources);
     checkTtl(duration);
-    // With one server, wait in its queue. With several, retry instead: two clients could each be first in one queue and
-    // wait for the other.
+    // With one server, wait in its queue. With multiple servers, retry instead, because two clients could each lead a
+    // different queue and deadlock.
     const single = this.clients.size === 1;
     let holding = new Holding(this.#quorum);
     const tryOnce = async (leftMs: number) => {
@@ -159,7 +161,8 @@ export class Redlock extends ErrorEmitter<"error"> {
   }
 
   /**
-   * Repeats a vote within the limits of the settings: while servers do not answer, or with `whileBusy` after any failure.
+   * Retries a vote within the configured limits while servers are unavailable, or after any failure if `whileBusy` is
+   * set.
    */
   async #repeat(
     given: Partial<Settings> | undefined,
@@ -198,7 +201,7 @@ export interface ExecutionResult {
 export class Lock {
   readonly redlock: Redlock;
   readonly resources: string[];
-  /** The servers' votes in each try. */
+  /** The servers' votes for each attempt. */
   readonly attempts: ReadonlyArray<Promise<ExecutionStats>>;
   /** @internal */
   readonly holding: Holding;
@@ -217,13 +220,13 @@ export class Lock {
     this.holding = holding;
   }
 
-  /** The owner token on one of the servers. A secret. */
+  /** The owner token on one of the servers. Keep it secret. */
   get value(): string {
     return this.holding.owner;
   }
 
   /**
-   * When the holder must stop relying on the lock, in milliseconds since the epoch by the local clock; 0 after its end.
+   * When to stop relying on the lock, in milliseconds since the epoch on the local clock. 0 once the lock has ended.
    */
   get expiration(): number {
     return this.#replaced ? 0 : this.holding.expiresAt();

@@ -2,23 +2,23 @@ import { checkKnown } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { checkAtLeast, checkDelay, retriesMs } from "../arguments.ts";
 
-/** The original's settings with its defaults. */
+/** Redlock settings, with the original's defaults. */
 export interface Settings {
   /**
-   * Clock drift as a fraction of the duration. Holdfast always allows for 0.01, the default: a smaller value has no
-   * effect, a larger one is refused.
+   * Clock drift as a fraction of the duration. Holdfast always allows for 0.01, the default. Smaller values have no
+   * effect, and larger values are rejected.
    */
   readonly driftFactor: number;
   /**
-   * The number of retries; -1 or `Infinity` for no limit. Default 10. With one client, `acquire` waits in the queue for
-   * `retryCount * retryDelay` instead, and retries for that long if the server is down.
+   * The number of retries, or -1 or `Infinity` for unlimited. Default: 10. With one client, `acquire` instead waits in
+   * the queue for `retryCount * retryDelay`, and retries for that long if the server is down.
    */
   readonly retryCount: number;
-  /** Milliseconds between tries. Default 200. */
+  /** Milliseconds between attempts. Default: 200. */
   readonly retryDelay: number;
-  /** The largest random change of the delay in either direction, in milliseconds. Default 100. */
+  /** Maximum random offset added to or subtracted from the delay, in milliseconds. Default: 100. */
   readonly retryJitter: number;
-  /** Accepted but not used: `using` renews long before a lock expires. */
+  /** Accepted but ignored, because `using` renews long before a lock expires. */
   readonly automaticExtensionThreshold: number;
 }
 
@@ -30,7 +30,7 @@ const DEFAULTS: Settings = {
   automaticExtensionThreshold: 500,
 };
 
-/** @throws HoldfastError `invalid-argument` for a setting that cannot work. */
+/** @throws HoldfastError `invalid-argument` for an invalid setting. */
 export function parseSettings(given: Partial<Settings> = {}, otherwise: Settings = DEFAULTS): Settings {
   checkKnown(given, Object.keys(DEFAULTS), "setting");
   const defined = Object.entries(given).filter(([, value]) => value !== undefined && value !== null);
@@ -43,12 +43,11 @@ export function parseSettings(given: Partial<Settings> = {}, otherwise: Settings
   return settings;
 }
 
-/** The duration of all retries, which is how long a waiter stays in the queue. */
 export function totalWaitMs({ retryCount, retryDelay }: Settings): number {
   return retriesMs(retryCount === -1 ? Number.POSITIVE_INFINITY : retryCount, retryDelay);
 }
 
-/** The pause before the next try. Randomized, so that two clients that collided do not retry together. */
+/** Adds jitter so colliding clients don't retry simultaneously. */
 export function retryPauseMs({ retryDelay, retryJitter }: Settings, chance: number): number {
   return Math.max(0, retryDelay + (chance * 2 - 1) * retryJitter);
 }

@@ -4,7 +4,7 @@ import type { Client, ExecutionStats } from "./holding.ts";
 
 export interface Vote {
   readonly won: boolean;
-  /** The errors of the servers that had voted against it when the result was decided. */
+  /** Errors from the servers that voted against before the outcome was decided. */
   readonly reasons: readonly Error[];
   readonly stats: Promise<ExecutionStats>;
 }
@@ -14,8 +14,8 @@ export function countMajority(clients: ReadonlySet<Client>): number {
 }
 
 /**
- * Asks all servers at once. Resolves as soon as no further vote can change the result, so it does not wait for slow
- * servers. Their votes still appear in `stats`.
+ * Queries all servers concurrently and resolves as soon as the outcome is certain. Slower servers' votes still appear
+ * in `stats`.
  */
 export function collectVotes(
   clients: ReadonlySet<Client>,

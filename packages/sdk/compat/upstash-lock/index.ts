@@ -10,36 +10,36 @@ import { type LockSource, resolveLocks, tryThenWait } from "../shared.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
 
-/** How long a `Lock` waits, in the terms of `@upstash/lock`. */
+/** How long a `Lock` waits, expressed as `@upstash/lock` retry settings. */
 export interface RetryConfig {
-  /** The original's number of tries. At least 1, and `Infinity` for no limit; default 3. */
+  /** The number of attempts the original would make. At least 1, or `Infinity` for unlimited. Default: 3. */
   readonly attempts?: number;
-  /** Milliseconds between two tries. Default 100. */
+  /** Milliseconds between attempts. Default: 100. */
   readonly delay?: number;
 }
 
-/** The options of a `Lock`'s `acquire`. */
+/** Options for `Lock.acquire`. */
 export interface LockAcquireConfig {
-  /** Same as in the constructor, for this lease only. */
+  /** Overrides the constructor's `lease` for this acquisition. */
   readonly lease?: number;
   readonly retry?: RetryConfig;
-  /** Accepted but not used: each lease gets a random owner token. */
+  /** Accepted but ignored. Each lease gets a random owner token. */
   readonly uuid?: string;
 }
 
-/** The options of the constructor of `Lock`. */
+/** Options for the `Lock` constructor. */
 export interface LockCreateConfig {
-  /** The lock's name: 1 to 512 UTF-16 units. */
+  /** The lock name, 1 to 512 UTF-16 code units. */
   readonly id: string;
-  /** A client of `@upstash/redis`, its URL and token, a store, or locks (for a namespace or `waitUntil`). */
+  /** An `@upstash/redis` client, its URL and token, a store, or locks (to set a namespace or `waitUntil`). */
   readonly redis: LockSource;
-  /** How long the lock is held unless it is extended. 10 to 86,400,000 ms; default 10,000. */
+  /** How long the lock is held unless extended. Range: 10 to 86,400,000 ms. Default: 10,000. */
   readonly lease?: number;
-  /** How long `acquire` waits: `(attempts - 1) * delay`. Default 200 ms. */
+  /** How long `acquire` waits: `(attempts - 1) * delay`. Default: 200 ms. */
   readonly retry?: RetryConfig;
 }
 
-/** What a `Lock`'s `getStatus` returns. */
+/** The result of `Lock.getStatus`. */
 export type LockStatus = "ACQUIRED" | "FREE";
 
 /** The configuration that the original stores. Exported only as a type. */
@@ -47,7 +47,7 @@ export interface LockConfig extends Required<LockCreateConfig> {
   readonly UUID: string | null;
 }
 
-/** Options of a class that the original documents but does not export. */
+/** Options for a class that the original documents but doesn't export. */
 export interface DebounceConfig {
   readonly redis: LockSource;
   readonly id: string;
@@ -60,10 +60,10 @@ export interface DebounceConfig {
 const RETRY_MS = 4300;
 
 /**
- * `Lock` of `@upstash/lock` over Holdfast. It waits in the queue instead of polling, survives lost replies, and extends
- * by milliseconds.
+ * A replacement for `Lock` from `@upstash/lock`. It waits in a queue instead of polling, tolerates lost responses, and
+ * extends with millisecond precision.
  *
- * Like the original, an object remembers the outcome of its latest `acquire` only, so each caller needs its own.
+ * As in the original, an instance only tracks its latest `acquire`, so each caller needs its own instance.
  *
  * @example
  * ```ts
@@ -81,10 +81,14 @@ export class Lock {
   readonly #locks: Mutexes;
   readonly #terms: Terms;
   #lease: Lease | undefined;
-  /** When the lock should expire, by the local clock. `remainingMs()` is less by the allowance for drift. */
+  /** Expected expiration on the local clock. Unlike `remainingMs()`, this doesn't subtract the drift allowance. */
   #until = 0;
 
-  /** @throws HoldfastError `invalid-argument` for an id, client or number that cannot work. Does no I/O. */
+  /**
+   * Creates a lock. Performs no I/O.
+   *
+   * @throws HoldfastError `invalid-argument` for an invalid ID, client, or number.
+   */
   constructor({ id, redis, lease, retry }: LockCreateConfig) {
     checkName(nameOf(id));
     this.#locks = resolveLocks("Lock", redis, createMutexesFor);
@@ -93,10 +97,10 @@ export class Lock {
   }
 
   /**
-   * Waits in the queue and takes the lock.
+   * Waits in the queue and acquires the lock.
    *
-   * @returns false when the lock stayed busy. If this object held it, it forgets that lease, which then expires.
-   * @throws HoldfastError `unavailable` when the database does not answer, so `false` always means busy.
+   * @returns false if the lock stayed held. If this instance was the holder, it drops that lease, which then expires.
+   * @throws HoldfastError `unavailable` if the database doesn't respond, so `false` always means the lock was held.
    */
   async acquire(config: LockAcquireConfig = {}): Promise<boolean> {
     checkKnown(config, ["lease", "retry", "uuid"], "acquire option");
@@ -107,7 +111,8 @@ export class Lock {
       this.#lease = await withRetries(() => tryThenWait(acquire, waitMs));
     } catch (error) {
       if (!hasCode(error, "timeout")) throw error;
-      // As in the original. If callers share this object, the `release` of a refused one must not end the holder's lease.
+      // Matches the original. If callers share this instance, an unsuccessful caller's `release` must not end the
+      // holder's lease.
       this.#lease = undefined;
       return false;
     }
@@ -116,10 +121,10 @@ export class Lock {
   }
 
   /**
-   * Releases the lock that the latest `acquire` of this object has taken.
+   * Releases the lock from this instance's latest `acquire`.
    *
-   * @returns false when the lock had ended before, or when that `acquire` returned false.
-   * @throws HoldfastError `unavailable` when the database does not answer. Releasing continues in the background.
+   * @returns false if the lock had already ended or that `acquire` returned false.
+   * @throws HoldfastError `unavailable` if the database doesn't respond. The release continues in the background.
    */
   async release(): Promise<boolean> {
     const lease = this.#lease;
@@ -134,9 +139,9 @@ export class Lock {
   }
 
   /**
-   * Adds `amt` milliseconds to the remaining time. A repeated request does not add them twice.
+   * Adds `amt` milliseconds to the remaining time. A retried request doesn't add them twice.
    *
-   * @returns false when the lock is lost, or was never acquired.
+   * @returns false if the lock was lost or never acquired.
    */
   async extend(amt: number): Promise<boolean> {
     checkMs("amt", amt, 1, DAY_MS);
@@ -156,7 +161,7 @@ export class Lock {
   }
 }
 
-/** Retries while the store does not answer, as `@upstash/redis` does. */
+/** Retries while the store is unavailable, like `@upstash/redis`. */
 async function withRetries<T>(work: () => Promise<T>): Promise<T> {
   const started = systemClock.now();
   for (let tries = 0; ; tries++) {
