@@ -13,7 +13,7 @@ export interface Answer {
 }
 
 /**
- * Sends one POST and reads the whole response, within `limitMs`. Network failures are returned, other errors thrown.
+ * Sends a POST request and reads the full response within `limitMs`. Returns network failures and throws other errors.
  */
 export async function exchange(
   clock: Clock,
@@ -30,7 +30,6 @@ export async function exchange(
   return "retry" in outcome ? { ...outcome, text: outcome.text ?? outcome.retry } : outcome;
 }
 
-/** Sends a request and reads the whole response. */
 export async function fetchText(
   fetch: typeof globalThis.fetch,
   url: string,
@@ -53,7 +52,7 @@ interface PostRequest extends RequestInit {
   readonly body: string;
 }
 
-/** A POST request that no cache answers and that follows no redirect, so that only the store can answer. */
+/** Builds a POST request that bypasses caches and doesn't follow redirects, so only the store can respond. */
 export function postRequest(
   headers: Readonly<Record<string, string>>,
   body: string,
@@ -81,7 +80,7 @@ function supportsNoStore(): boolean {
 }
 
 /**
- * The runtime's `fetch`. It is looked up for each request, since frameworks and tests replace it.
+ * The runtime's `fetch`, looked up on every request because frameworks and tests replace it.
  *
  * @throws HoldfastError `invalid-argument` if the runtime has no `fetch`.
  */

@@ -9,10 +9,10 @@ const BUG =
 /** Messages of network failures, for platforms and polyfills that do not use `TypeError`. */
 const NETWORK = /network|connection|socket|time.?out|abort|fetch failed|unable to connect|internal error/i;
 
-/** An error code of the operating system or of Node's `fetch`, such as ECONNRESET. */
+/** An OS or Node `fetch` error code, such as ECONNRESET. */
 const SYSTEM_CODE = /^(E[A-Z_]+|UND_ERR_\w+)$/;
 
-/** The parts of a request that no error may contain. */
+/** The parts of a request that must never appear in errors. */
 export interface Sent {
   readonly token: string;
   readonly body: string;
@@ -21,9 +21,10 @@ export interface Sent {
 }
 
 /**
- * Handles an error thrown by `fetch`, or by a client that calls it. Returns a network failure, so that the request is
- * retried, and rethrows anything else unchanged: Next.js throws to mark a page as dynamic, runtimes throw where
- * requests are not allowed, and code has bugs.
+ * Converts a network error from `fetch`, or a client that calls it, into a retryable failure.
+ *
+ * Other errors are rethrown unchanged: Next.js throws to mark a page as dynamic, runtimes throw where requests aren't
+ * allowed, and code has bugs.
  */
 export function fetchFailure(error: unknown, sent: Sent): TryFailure {
   const failure = networkFailure(error, sent);
@@ -31,10 +32,10 @@ export function fetchFailure(error: unknown, sent: Sent): TryFailure {
   return failure;
 }
 
-/** Node's `fetch` could not reach the server. Where only a proxy can, that is why. */
+/** Node's `fetch` couldn't reach the server, possibly because a proxy is required. */
 const UNREACHED = /^(ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT)$/;
 
-/** A failed connection. The error is quoted and becomes the `cause`, unless it contains a secret from the request. */
+/** Describes a failed connection. Quotes the error and sets it as `cause`, unless it contains a request secret. */
 export function networkFailure(error: unknown, sent: Sent): TryFailure {
   const cause = isError(error) && !containsSecret(error, sent) ? error : undefined;
   // The code cannot contain a secret, so it is always shown.
@@ -45,10 +46,9 @@ export function networkFailure(error: unknown, sent: Sent): TryFailure {
   return { retry: "network", text: text + advice, cause };
 }
 
-/** Describes a failed connection with its system error code and the platform's explanation. */
 export function connectionFailed(code: string, error: Error | undefined, sent: readonly string[]): string {
   const hasCode = /^[A-Z_]+$/.test(code);
-  // Node says only "fetch failed" and explains in the `cause`, often by repeating the code.
+  // Node's message is just "fetch failed". The details are in `cause`, which often repeats the code.
   const explanations = [error, error?.cause as Error | undefined]
     .filter((one) => one?.message !== "fetch failed")
     .map((one) => platformWords(one?.message, sent))
@@ -68,7 +68,7 @@ function ignoresProxy(): boolean {
   return (isSet("HTTPS_PROXY") || isSet("https_proxy")) && !isSet("NODE_USE_ENV_PROXY");
 }
 
-/** Checks a property instead of the class: in Jest, errors of `fetch` are not instances of the test's `Error`. */
+/** Avoids `instanceof` because in Jest, `fetch` errors aren't instances of the test's `Error`. */
 function isError(error: unknown): error is Error {
   return typeof (error as Error | undefined)?.stack === "string";
 }
@@ -78,28 +78,28 @@ function findCode(error: unknown): string {
   return typeof code === "string" ? code : "";
 }
 
-/** Whether the error comes from the network or the platform, so that another try may succeed. */
+/** Whether this is a network or platform error, so a retry might succeed. */
 export function isNetworkError(error: Error): boolean {
   const { name, message, cause } = error;
-  // React and Next.js mark the errors that they use as signals with this property.
+  // React and Next.js set this property on control-flow errors.
   if ("digest" in error) return false;
-  // Compares the name, since the error may come from another realm.
+  // Compare by name because the error may come from another realm.
   if (name === "TypeError") return !BUG.test(message);
   return NETWORK.test(`${name} ${message}`) || [error, cause].some((one) => SYSTEM_CODE.test(findCode(one)));
 }
 
 /**
- * Whether the word looks like an owner token, or like the digest of a script. Any text that quotes a command contains
- * one of them. Names of locks are not secret.
+ * Whether the word looks like an owner token or script digest. Any text that quotes a command contains one of these.
+ * Lock names aren't secret.
  */
 function isSecret(word: string): boolean {
   return word.length === 40 || (word.length === 22 && word !== word.toLowerCase());
 }
 
-/** An error with more parts, such as one that references a socket, is not shown. */
+/** Larger errors, such as those that reference a socket, aren't shown. */
 const MAX_PARTS = 500;
 
-/** Whether the value, or anything that it references, contains one of the secrets. True if it has too many parts. */
+/** Recursively searches the value for secrets. Also returns true if it exceeds `MAX_PARTS`. */
 function contains(value: unknown, secrets: readonly string[], seen = new Set<unknown>()): boolean {
   if (typeof value === "string") return secrets.some((secret) => value.includes(secret));
   if (typeof value !== "object" || value === null || seen.has(value)) return false;

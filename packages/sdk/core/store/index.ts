@@ -1,4 +1,4 @@
-/** For custom stores, and for other code that sends requests with `fetch`. */
+/** Building blocks for custom stores and other code that uses `fetch`. */
 export type { Clock } from "../clock.ts";
 export { type ErrorCode, HoldfastError } from "../errors.ts";
 export type { RetryReason, StoreNotice } from "../events.ts";

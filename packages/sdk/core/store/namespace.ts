@@ -6,19 +6,19 @@ import type { Store } from "./store.ts";
 import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE, readNamespaceVariable } from "./variables.ts";
 
 /**
- * The namespace of a client. One that comes from a variable is final only when the store has found its database: a
- * program may create its clients first and load its variables afterwards.
+ * A client's namespace. If it comes from an environment variable, it can change until the store finds its database,
+ * because an app may create clients before loading its environment.
  */
 export interface Namespace {
-  /** The namespace for a request that is sent now. */
+  /** The namespace for a request sent now. */
   current(): string;
-  /** Creates an object for the namespace, such as commands. Its members are always those for the current one. */
+  /** Creates a namespaced object, such as a command set, whose members always use the current namespace. */
   bind<T extends object>(create: (namespace: string) => T): T;
 }
 
 /**
- * Returns the namespace that was given, or else that of the variables in which the store finds its database, or else
- * the default. `maker` is the public function that was called.
+ * Returns the given namespace, falling back to the store's environment variables and then the default. `maker` is the
+ * public function that was called.
  *
  * @throws HoldfastError `invalid-argument` for an invalid namespace.
  */
@@ -53,9 +53,9 @@ function following(current: () => string): Namespace {
   };
 }
 
-/** The command line obeys the variable, so it would not see the locks of this client. */
+/** The CLI honors the environment variable, so it wouldn't see this client's locks. */
 function warnOfUnusedVariable(maker: string): void {
-  // workerd loads `process` at its first use, which takes most of the CPU that the free plan allows a request.
+  // workerd loads `process` on first use, which consumes most of the free plan's per-request CPU limit.
   if (isWorkerd()) return;
   const variable = readNamespaceVariable(processVariables());
   if (variable === "" || variable === DEFAULT_NAMESPACE) return;

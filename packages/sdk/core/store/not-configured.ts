@@ -26,7 +26,7 @@ const HOW_TO_SET: Readonly<Record<Platform, string>> = {
     "for development and prints them.",
 };
 
-/** A wrapper is created at module scope, where there is no `env`. This is how its function `store` gets one. */
+/** Example `store` functions for wrappers, which are created at module scope where `env` isn't available. */
 const STORE_FUNCTIONS: Readonly<Record<string, string>> = {
   cloudflareCron: "(_, env) => durableObjectStore(env.HOLDFAST)",
   idempotent: "(_, env) => durableObjectStore(env.HOLDFAST)",
@@ -40,16 +40,16 @@ function adviseObject(maker: string): string {
   return `To use a Durable Object, pass durableObjectStore(env.HOLDFAST) as the option store${how}.`;
 }
 
-/** The error for a missing variable: the problem, and how to set variables on this platform. */
+/** Creates an error for a missing environment variable, with platform-specific setup instructions. */
 export function notConfigured(problem: string): HoldfastError {
   return invalid(`${problem} ${HOW_TO_SET[detectPlatform()]}`);
 }
 
 /**
- * The error for variables that name no database.
+ * Creates the error for when the environment specifies no database.
  *
  * @param maker - The public function that was called.
- * @param env - The variables that it was given, if any.
+ * @param env - Its `env` option, if any.
  */
 export function foundNoDatabase(maker: string, env: object | undefined): HoldfastError {
   if (hasObjectBinding(env))
@@ -77,7 +77,7 @@ function hasObjectBinding(env: { readonly HOLDFAST?: unknown } | undefined): boo
   }
 }
 
-/** Says how to use a variable that is set, and that the user may have expected to be read. */
+/** Explains how to use an environment variable that the user may have expected Holdfast to read. */
 function describeOthers(variables: object): string | undefined {
   const names = variableNames(variables);
   const addresses = names.filter((name) => /(^|_)(REDIS|KV)_URL$/.test(name));
@@ -89,7 +89,7 @@ function describeOthers(variables: object): string | undefined {
   if (names.includes("HOLDFAST_URL"))
     return "To use the lock service of HOLDFAST_URL, call createClient of holdfast/client.";
   const [tcp] = addresses;
-  // A Worker keeps no connection between requests, so a TCP client is of no use there.
+  // Workers don't keep connections between requests, so a TCP client wouldn't help.
   if (tcp && detectPlatform() !== "workers")
     return `To use the Redis of ${tcp}, pass ioredisStore(client) or nodeRedisStore(client) of holdfast/redis as the option store.`;
   return undefined;

@@ -1,25 +1,25 @@
 import type { TryFailure } from "./retry.ts";
 import type { Reply } from "./store.ts";
 
-/** The answer to a command: its result, or the server's error line. */
+/** The reply to a command: its result or the server's error message. */
 export type CommandReply = { readonly result: Reply } | { readonly error: string };
 
-/** The replies to a command and to the one that was sent right after it. */
+/** The replies to a command and its follow-up command. */
 export type Replies = readonly [reply: CommandReply, next?: CommandReply | undefined];
 
-/** Returns the command to send right after another one, on the same connection, in a try of `limitMs`. */
+/** Returns the follow-up command to send on the same connection, given the attempt's time limit. */
 export type NextCommand = (limitMs: number) => readonly string[];
 
-/** Sends a command, and `next` right after it. Rejects if there is no answer. */
+/** Sends a command, immediately followed by `next`. Rejects if there's no response. */
 export type SendCommand = (command: readonly string[], next?: NextCommand) => Promise<Replies>;
 
-/** What became of one command: the server's reply, or the reason why there is none. */
+/** The outcome of a command: the server's reply, or why there wasn't one. */
 export type SendOutcome = CommandReply | TryFailure;
 
 /**
- * Sends commands in this order on one connection, and returns what became of each. See `Transport.send`.
+ * Sends commands in order on one connection and returns their outcomes. See `Transport.send`.
  *
- * @param onResend - Must be called before the commands are sent again, since they may have run.
+ * @param onResend - Must be called before resending the commands, because they may have already run.
  */
 export type SendCommands = (
   commands: readonly (readonly string[])[],

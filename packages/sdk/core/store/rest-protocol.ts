@@ -4,17 +4,16 @@ import type { CommandReply } from "./replies.ts";
 import type { Reply } from "./store.ts";
 import type { Listen } from "./subscribe.ts";
 
-/** The most streams of a store at a time, each with its own connection. Further waiters poll. */
+/** Maximum concurrent streams per store, each with its own connection. Additional waiters poll. */
 const MAX_STREAMS = 500;
 
-/** Appends a path to the URL of the database. */
 export function joinUrl(url: string, path: string): string {
   return new URL(path, url.endsWith("/") ? url : `${url}/`).href;
 }
 
 /**
- * Subscribes with `POST /subscribe/<channel>`. The lines of the stream are `subscribe,<channel>,1`, then
- * `message,<channel>,<payload>`.
+ * Subscribes with `POST /subscribe/<channel>`. The stream sends `subscribe,<channel>,1`, followed by
+ * `message,<channel>,<payload>` lines.
  */
 export function restListen(fetch: typeof globalThis.fetch, url: string, token: string): Listen {
   const headers = {
@@ -45,10 +44,9 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
 }
 
 /**
- * Decodes the answer to one or more commands over REST: a reply for each, or one error if the request was refused as a
- * whole.
+ * Decodes a REST response into one reply per command, or a single error if the whole request was rejected.
  *
- * @returns undefined if it is not the protocol's JSON.
+ * @returns undefined if the JSON doesn't match the protocol.
  */
 export function restReplies(answer: unknown, count: number): readonly CommandReply[] | undefined {
   const rows: readonly unknown[] = count > 1 && Array.isArray(answer) ? answer : [answer];
@@ -63,7 +61,7 @@ function decodeRow(row: unknown): CommandReply | undefined {
   return result === undefined ? undefined : { result };
 }
 
-/** The longest line. Notifications are far shorter. */
+/** Notifications are far shorter than this. */
 const MAX_LINE = 1_048_576;
 
 /**
@@ -82,9 +80,9 @@ export function readEventStream(
 }
 
 /**
- * Calls `onLines` for each chunk of a body, with the lines that end in it, if any.
+ * Calls `onLines` for each chunk of the body with the lines it completes, if any.
  *
- * @param signal - The signal of the `fetch`, whose abort also ends the body.
+ * @param signal - The `fetch` signal. Aborting it also ends the body.
  */
 export async function readLines(
   body: ReadableStream<Uint8Array>,

@@ -17,7 +17,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A store over a fetch that returns these responses in order and repeats the last one. Records the requests. */
+/** Creates a store whose `fetch` records requests and returns these responses in order, repeating the last. */
 function storeOver(answers: (() => Response | Promise<Response>)[], options: Partial<RestStoreOptions> = {}) {
   const sent: { init: RequestInit; headers: Record<string, string>; command: string[] }[] = [];
   const retries: RetryInfo[] = [];
@@ -207,7 +207,7 @@ it("opens at most 500 streams at a time, so that thousands of latches leave room
   const events = { ready: vi.fn(), heard: vi.fn() };
   const callers = Array.from({ length: 500 }, () => new AbortController());
   const streams = callers.map(({ signal }, i) => listen(`latch:${i}`, events, signal));
-  // One more ends at once: its waiter polls.
+  // A stream over the limit ends immediately, so its waiter polls.
   await listen("latch:500", events, new AbortController().signal);
   expect(fetch).toHaveBeenCalledTimes(500);
   callers[0]?.abort();

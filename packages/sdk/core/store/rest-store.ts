@@ -23,21 +23,22 @@ import type { Store } from "./store.ts";
 import { traitsOf } from "./traits.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./variables.ts";
 
-/** The options of `restStore`. */
+/** Options for `restStore`. */
 export interface RestStoreOptions extends StoreTiming {
   /**
-   * The database's REST URL. Default, if neither `url` nor `token` is named: the variable `UPSTASH_REDIS_REST_URL`, or
-   * else Vercel's `KV_REST_API_URL`, also behind a prefix. If it is named but `undefined`, each call rejects and says so.
+   * The database's REST URL. If both `url` and `token` are omitted, defaults to the `UPSTASH_REDIS_REST_URL`
+   * environment variable, then Vercel's `KV_REST_API_URL`, with or without a prefix. If you explicitly pass
+   * `undefined`, every call rejects with an error reporting the missing value.
    */
   readonly url?: string | undefined;
   /**
-   * The database's REST token, which must have the right to run scripts. Sent only in the header. Default:
-   * `UPSTASH_REDIS_REST_TOKEN` or `KV_REST_API_TOKEN`, like `url`.
+   * The database's REST token, which needs permission to run scripts. Sent only in a header. Default:
+   * `UPSTASH_REDIS_REST_TOKEN` or `KV_REST_API_TOKEN`, under the same rules as `url`.
    */
   readonly token?: string | undefined;
   /**
-   * The object in which to look for these variables and for `HOLDFAST_NAMESPACE`, such as a Worker's `env`. Default: the
-   * variables of the process.
+   * Where to read the database's environment variables and `HOLDFAST_NAMESPACE`, such as a Worker's `env`. Default: the
+   * process environment.
    */
   readonly env?: object;
   /** Replaces the platform's `fetch`. */
@@ -45,14 +46,14 @@ export interface RestStoreOptions extends StoreTiming {
 }
 
 /**
- * A store reached by `fetch` over the Upstash REST protocol. It can be created without its secrets, as in a build: the
- * first call then says what is missing.
+ * Creates a store that uses the Upstash REST protocol over `fetch`. You can create it without credentials, such as
+ * during a build; the first call then reports what's missing.
  *
  * @example
  * ```ts
  * const store = restStore({ url: env.LOCKS_URL, token: env.LOCKS_TOKEN });
  * ```
- * @throws HoldfastError `invalid-argument` for a URL, token or number that cannot work.
+ * @throws HoldfastError `invalid-argument` for an invalid URL, token, or numeric option.
  */
 export function restStore(options: RestStoreOptions = {}): Store {
   return createRestStore("restStore", options);
@@ -60,7 +61,7 @@ export function restStore(options: RestStoreOptions = {}): Store {
 
 const KNOWN = ["url", "token", "env", "fetch", "timeoutMs", "retry", "acks", "clock"];
 
-/** The same for a client's default store. `maker` is the public function that was called. */
+/** Like `restStore`, for a client's default store. `maker` is the public function that was called. */
 export function createRestStore(maker: string, options: RestStoreOptions): Store {
   const { url, token, env, fetch, ...rest } = checkKnown(options, KNOWN, "restStore option");
   if (fetch !== undefined && typeof fetch !== "function")
@@ -69,7 +70,7 @@ export function createRestStore(maker: string, options: RestStoreOptions): Store
     throw invalid(`${maker}: env must be an object with variables, such as a Worker's env.`);
   const timing = parseStoreTiming("restStore", rest);
 
-  // An option that is named but empty does not fall back on the variables: they may name another database.
+  // An explicit but empty option doesn't fall back to the environment, which might specify a different database.
   if (!("url" in options || "token" in options)) return storeOfVariables(maker, env, fetch, timing);
 
   if (env !== undefined) throw invalid("restStore takes url and token, or env, not both.");
@@ -83,7 +84,7 @@ export function createRestStore(maker: string, options: RestStoreOptions): Store
   });
 }
 
-/** The store that the variables name at its first call. From then on, their namespace stays the same too. */
+/** Configures the store from environment variables on its first call, after which the namespace is fixed too. */
 function storeOfVariables(
   maker: string,
   env: object | undefined,
@@ -103,7 +104,7 @@ function storeOfVariables(
   return { ...store, reportsRetries: true, defaultNamespace: () => namespace ?? readNamespace(variables()) };
 }
 
-/** Removes whitespace, line ends and a byte-order mark around a copied value. Returns "" for a missing one. */
+/** Trims whitespace and byte-order marks from a pasted value. Returns "" if it's missing. */
 function givenText(name: string, value: unknown): string {
   if (value === undefined || value === null) return "";
   if (typeof value !== "string") throw invalid(`restStore: ${name} must be a string.`);
@@ -122,7 +123,7 @@ function storeAt(
   const headers = {
     authorization: `Bearer ${token}`,
     "content-type": "application/json",
-    // From the latest response. Sending it back ensures read-your-writes if replicas answer.
+    // Echoing the latest response's sync token ensures read-your-writes on replicas.
     "upstash-sync-token": "",
   };
   const transport: Transport = {
@@ -139,23 +140,20 @@ function storeAt(
     host,
     opensConnections: true,
     listen: restListen(fetch, url, token),
-    // A custom `fetch` may send requests for this URL to another server, so do not share what is known about it.
+    // A custom `fetch` may route this URL to a different server, so don't share its traits.
     traits: ownFetch ? {} : traitsOf(url),
     scan: scanBy,
   };
-  // The transport listens and scans, so the store does.
+  // The cast is safe because the transport implements `listen` and `scan`.
   return storeOver(transport, timing) as EndpointStore;
 }
 
-/** The errors of Upstash if the URL has a path, which it takes for the beginning of the command. */
+/** Upstash returns these errors when it parses a URL path as the start of the command. */
 const PATH_AS_COMMAND = /^ERR (unknown command (?!.?eval)|wrong number of arguments|failed to parse)/i;
 /** Upstash does not document the status of this error. */
 const RATE_LIMITED = /^(ERR )?Your database has been temporarily rate-limited/;
 
-/**
- * Returns the reply to each command, or a single outcome if the whole request was refused. `hasPath`: whether the URL
- * has a path.
- */
+/** Returns one reply per command, or a single outcome if the whole request was rejected. */
 function decode(
   { status, headers, text }: Answer,
   clock: Clock,
@@ -168,7 +166,7 @@ function decode(
   const [first] = replies ?? [];
   const line = first && "error" in first ? first.error : "";
   if (replies && line && isQuotaError(line)) return replies;
-  // Only the protocol's error is quoted. Any other body may be the page of a proxy, which can repeat the request.
+  // Only quote protocol errors. Any other body could be a proxy page that echoes the request.
   const isQuoted = line !== "" && status < 500;
   const blocked = replies ? "" : cloudflareError(text);
   const describe = () =>

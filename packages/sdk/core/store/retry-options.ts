@@ -3,31 +3,31 @@ import { attemptMs, MAX_TIMER_MS } from "../clock.ts";
 import { LAST_TRY_MS, type Schedule } from "./schedule.ts";
 import type { RunOptions } from "./store.ts";
 
-// The public options of stores and of runs, and their translation into the schedule of a request.
+// Converts public store and run options into a request's retry schedule.
 
-/** The time for all tries of a caller whose wait is shorter, since even a call that does not wait needs an answer. */
+/** Minimum total time for a request's attempts. Even a call that doesn't wait needs time to get a response. */
 const ANSWER_MS = 5000;
 
-/** How a store repeats a request that got no answer, HTTP 429 or 5xx, or a temporary refusal. */
+/** How a store retries after a missing response, HTTP 429 or 5xx, or a temporary rejection. */
 export interface RetryPolicy {
   /**
-   * How often a request is repeated if its caller has no time left to wait, as with `tryAcquire` or `inspect`. Other
-   * requests are repeated until their caller's wait or their lease is over. With 0, the store repeats no request. From 0
-   * to 1,000; the default is 3.
+   * Number of retries when the caller has no time left to wait, as with `tryAcquire` or `inspect`. Other requests are
+   * retried until the caller's wait or lease ends. 0 disables all of the store's retries. Range: 0 to 1,000. Default:
+   * 3.
    */
   readonly retries?: number;
-  /** The first pause, in milliseconds. Each further pause is twice as long. The default is 50. */
+  /** Initial retry delay in milliseconds, doubled on each retry. Default: 50. */
   readonly minDelayMs?: number;
-  /** The longest pause, in milliseconds. The default is 1,000. */
+  /** Maximum retry delay in milliseconds. Default: 1,000. */
   readonly maxDelayMs?: number;
 }
 
 export const DEFAULT_POLICY: Required<RetryPolicy> = { retries: 3, minDelayMs: 50, maxDelayMs: 1000 };
 
 /**
- * Checks a retry policy, and fills in its defaults.
+ * Validates a retry policy and applies its defaults.
  *
- * @throws HoldfastError `invalid-argument` for a policy that cannot work.
+ * @throws HoldfastError `invalid-argument` for an invalid policy.
  */
 export function parseRetryPolicy(policy: RetryPolicy = {}): Required<RetryPolicy> {
   const {
@@ -43,8 +43,8 @@ export function parseRetryPolicy(policy: RetryPolicy = {}): Required<RetryPolicy
 }
 
 /**
- * The deadline of a request is the end of its caller's wait, or the time for an answer if that is later. A caller that
- * waits gets one last try after that. `budgetMs`, such as the rest of a lease, is never exceeded.
+ * A request's deadline is the end of the caller's wait or the time allowed for a response, whichever is later. A
+ * waiting caller gets one final attempt after that. `budgetMs` (such as the remaining lease time) is never exceeded.
  */
 export function scheduleOf(policy: Required<RetryPolicy>, timeoutMs: number, options: RunOptions): Schedule {
   const { budgetMs = Number.POSITIVE_INFINITY, patienceMs, attemptMs: firstTryMs = timeoutMs } = options;
@@ -58,14 +58,14 @@ export function scheduleOf(policy: Required<RetryPolicy>, timeoutMs: number, opt
     maxDelayMs: policy.maxDelayMs,
     deadlineMs: Math.min(callerMs + lastTryMs, budgetMs),
     lastTryMs,
-    // Leave time to repeat a request that was lost.
+    // Leave time to retry a lost request.
     firstTryMs: isRepeated ? Math.min(firstTryMs, attemptMs(callerMs)) : firstTryMs,
     maxTryMs: timeoutMs,
     spread: options.spread,
   };
 }
 
-/** Until when a failure is worth trying again, beyond the retries of the policy. */
+/** How long to keep retrying this failure, even beyond the policy's retry count. */
 export function waitsUntilMs(
   { retries, maxTryMs, spread }: Schedule,
   { patienceMs }: RunOptions,
@@ -73,8 +73,8 @@ export function waitsUntilMs(
 ): number {
   if (retries === 0) return 0;
   const spreadMs = spread?.overMs ?? 0;
-  // A server that says it is failing over will be back soon, so a call without a wait of its own waits for that.
+  // A server reporting a failover will be back soon, so retry even if the call has no wait time.
   if (failure.retry === "busy") return Math.max(patienceMs ?? maxTryMs, spreadMs);
-  // An error of the script itself is no outage, and waiting does not mend it.
+  // A script error isn't an outage, so waiting won't fix it.
   return failure.otherwise ? 0 : Math.max(patienceMs ?? 0, spreadMs);
 }

@@ -1,13 +1,13 @@
 import { atMost, type Clock, elapsedMs, type Instant, systemClock } from "../clock.ts";
 import { isWorkerd } from "../request-scope.ts";
 
-// Time in which the process could not run is not the database's failure, and does not count against a deadline. Leases
-// are another matter: they expire by the clock.
+// Time when the process couldn't run isn't the database's fault, so it doesn't count against deadlines. Leases still
+// expire in real time.
 
-/** Timers are never exact. One that is later than this was held up by a blocked thread or a frozen process. */
+/** Timers are never exact, but a longer delay indicates a blocked thread or frozen process. */
 const LATE_MS = 100;
 
-/** By the start of a call, the time that does not count. The requests of one call share their deadline. */
+/** Excluded time, keyed by call start because a call's requests share one deadline. */
 const uncounted = new WeakMap<Instant, number>();
 
 /** The time since `started` that counts against the deadline. */
@@ -15,19 +15,20 @@ export function runningMs(clock: Clock, started: Instant): number {
   return elapsedMs(clock, started) - (uncounted.get(started) ?? 0);
 }
 
-/** Call this after a try or a pause that should have ended at `dueMs`. If it was held up, it counts only until then. */
+/** Call after an attempt or delay that was due to end at `dueMs`. If it was stalled, the overrun isn't counted. */
 export function forgiveDelay(clock: Clock, started: Instant, dueMs: number): void {
   if (runningMs(clock, started) - dueMs > LATE_MS) uncounted.set(started, elapsedMs(clock, started) - dueMs);
 }
 
-/** How long to wait for the end of an aborted request, which a `fetch` may never report. */
+/** How long to wait for an aborted request to settle, since `fetch` may never do so. */
 const ABORT_WAIT_MS = 50;
 
 /**
- * Whether a request timed out because the clock was behind. The clock of a deployed Worker stands still while code
- * computes, and timers count from that stale time: after 20 seconds of computing, a limit of 5 is over as soon as it is
- * set. The timer does not seem late, since the clock shows the time for which it was set. But the end of the aborted
- * request is I/O, which moves the clock ahead, as far as the next timer.
+ * Whether a request timed out because the clock was behind.
+ *
+ * A deployed Worker's clock is frozen during computation, and timers start from that stale time. After 20 seconds of
+ * computation, a 5-second timeout fires immediately. The timer doesn't look late, because the clock shows its scheduled
+ * time. However, the aborted request settling is I/O, which advances the clock as far as the next timer.
  */
 export async function wasClockBehind(
   clock: Clock,
@@ -35,7 +36,7 @@ export async function wasClockBehind(
   background: boolean | undefined,
 ): Promise<boolean> {
   const before = clock.now();
-  // Not on `clock`, whose timers are in doubt.
+  // Avoid `clock`, whose timers may be unreliable.
   const hasEnded = await atMost(
     systemClock,
     ABORT_WAIT_MS,
@@ -46,7 +47,7 @@ export async function wasClockBehind(
   return hasEnded !== undefined && clock.now() - before > ABORT_WAIT_MS / 2;
 }
 
-/** A Worker has a single time for `performance.now()` and `Date.now()`. */
+/** In a Worker, `performance.now()` equals `Date.now()`. */
 export function isWorkerClock(clock: Clock): boolean {
   return isWorkerd() || clock.now() === clock.wall();
 }

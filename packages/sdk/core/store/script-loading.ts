@@ -1,12 +1,12 @@
-/** By digest, the end of the call that makes sure that the server has the script. */
+/** Maps each script digest to a promise that resolves when the call loading it finishes. */
 export type Loaders = Map<string, Promise<true>>;
 
-/** Waits for the end of another call. Returns `undefined` if that takes too long. */
+/** Waits for another call to finish. Returns `undefined` on timeout. */
 type WaitFor = (loader: Promise<true>) => Promise<true | undefined>;
 
 /**
- * The part of one call in getting a script to the server. Of many calls at once, one is the loader, and the others wait
- * for it. Otherwise each would send the source, and spend requests of which a Worker has only 50.
+ * Tracks one call's role in loading a script. Among concurrent calls, one becomes the loader and the rest wait.
+ * Otherwise each would send the source, wasting a Worker's limit of 50 requests.
  */
 export class ScriptLoading {
   readonly #loaders: Loaders;
@@ -14,7 +14,7 @@ export class ScriptLoading {
   readonly #waitFor: WaitFor;
   /** Set once this call has become the loader. */
   #own: { readonly ended: Promise<true>; end(): void } | undefined;
-  /** The loader for which this call has waited in vain. */
+  /** The loader that this call timed out waiting for. */
   #overdue: Promise<true> | undefined;
   #hasMetMissingScript = false;
 
@@ -24,7 +24,7 @@ export class ScriptLoading {
     this.#waitFor = waitFor;
   }
 
-  /** Call this before the first request. Returns the wait for the loader, unless this call becomes the loader. */
+  /** Call before the first request. Returns a promise to wait on, unless this call becomes the loader. */
   follow(): Promise<unknown> | undefined {
     const loader = this.#otherLoader();
     if (loader) return this.#hasEndedInTime(loader);
@@ -33,8 +33,8 @@ export class ScriptLoading {
   }
 
   /**
-   * Call this when the server lacks the script. Returns false after another call has sent the source. If a loader is
-   * overdue, one call takes its place, and the rest wait for that one.
+   * Call when the server doesn't have the script. Returns false once another call has sent the source. If the loader is
+   * overdue, one call replaces it and the rest wait for the new loader.
    */
   async mustSendSource(): Promise<boolean> {
     // In a cluster, the other call may have sent it to another node.
@@ -46,7 +46,7 @@ export class ScriptLoading {
     return true;
   }
 
-  /** Lets the calls go on that wait for this one. */
+  /** Unblocks the calls waiting for this one. */
   end(): void {
     if (this.#loaders.get(this.#digest) === this.#own?.ended) this.#loaders.delete(this.#digest);
     this.#own?.end();

@@ -5,7 +5,7 @@ import { traitsOf } from "./traits.ts";
 
 const script: Script = { name: "test", source: "return 1", digest: "plain", keyLockingDigest: "flagged" };
 
-/** A server with a script cache, with or without support for the flag. Records the commands. */
+/** A mock server that caches scripts, records commands, and optionally supports the key-locking flag. */
 function server({
   knowsFlag = false,
   refusal = "ERR Unexpected flag in script shebang: allow-key-locking",
@@ -26,7 +26,6 @@ function server({
   return { commands, fetch, flush: () => cached.clear() };
 }
 
-/** Runs the script with a new store. */
 const run = (url: string, fetch?: typeof globalThis.fetch) =>
   restStore({ url, token: "token", ...(fetch && { fetch }) }).run(script, ["key"], []);
 

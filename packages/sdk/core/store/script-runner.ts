@@ -8,10 +8,9 @@ import { serverError } from "./server-error.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
 import type { ServerTraits } from "./traits.ts";
 
-/** What running a script needs to know of its server. */
 export interface ScriptServer {
   readonly clock: Clock;
-  /** Sends commands of a call that began at `started`, from when its time limits count. */
+  /** Sends commands, measuring time limits from `started`. */
   ask(
     command: readonly string[],
     options: RunOptions,
@@ -24,19 +23,19 @@ export interface ScriptServer {
 }
 
 /**
- * How servers refuse the line {@link KEY_LOCKING}: Redis 7, Valkey and Kvrocks name the flag, older servers fail to compile
- * the script.
+ * Matches errors that reject {@link KEY_LOCKING}. Redis 7, Valkey, and Kvrocks report the flag; older servers fail to
+ * compile the script.
  */
 export const REFUSES_KEY_LOCKING: RegExp =
   /unexpected flag in script shebang|unknown flag given|error compiling script/i;
 
-/** How Upstash refuses a key that is not in KEYS, whether or not it shares a hash tag with one that is. */
+/** Upstash's error for a key missing from KEYS, even if it shares a hash tag with a declared key. */
 const REFUSES_KEY = /dynamic keys are not allowed/i;
 
-/** How long a call waits for another one to load a script, since that one may never be answered. */
+/** Limits the wait for another call to load a script, since that call may never get a response. */
 const MAX_LOAD_WAIT_MS = 1000;
 
-/** Runs a script by its digest, and sends the source only to a server that lacks it (NOSCRIPT). */
+/** Runs a script by digest, sending the source only after NOSCRIPT. */
 export async function runScript(
   server: ScriptServer,
   script: Script,
@@ -69,9 +68,9 @@ export async function runScript(
       const locksKeys = mayLockKeys(traits, script);
       let [reply, next] = await send("EVALSHA", locksKeys ? script.keyLockingDigest : script.digest);
       if ("error" in reply && reply.error.includes("NOSCRIPT")) {
-        // Another call has loaded it while this request was on its way.
+        // Another call loaded the script while this request was in flight.
         if (isLoaded() && !wasLoaded) continue;
-        // A server that has forgotten one script has forgotten all.
+        // If the server lost one script, it lost them all.
         if (isLoaded()) traits.loaded?.clear();
         if (!(await loading.mustSendSource())) continue;
         [reply, next] = await send("EVAL", locksKeys ? KEY_LOCKING + script.source : script.source);
@@ -84,7 +83,7 @@ export async function runScript(
       }
       if (!locksKeys || !noteKeyLockingRefusal(traits, script, reply.error))
         throw serverError(script.name, reply.error, [...keys, ...args]);
-      // The script has run up to that key.
+      // The script already ran up to the rejected key, so report a retry.
       if (REFUSES_KEY.test(reply.error)) options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
     }
   } catch (error) {
@@ -98,7 +97,7 @@ function mayLockKeys(traits: ServerTraits, script: Script): boolean {
   return !script.plain && !(traits.refusesKeyLocking ?? traits.plain) && !traits.unlocked?.has(script.digest);
 }
 
-/** Returns whether the error refuses key locking, for this script or for all, and remembers that. */
+/** Detects and records a rejection of key locking, for this script or all scripts. */
 function noteKeyLockingRefusal(traits: ServerTraits, script: Script, error: string): boolean {
   if (REFUSES_KEY.test(error)) traits.unlocked = new Set(traits.unlocked).add(script.digest);
   else if (REFUSES_KEY_LOCKING.test(error)) traits.refusesKeyLocking = true;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { CrossSlotError, UnacknowledgedError } from "../errors.ts";
 import { combineOutcomes, serverError } from "./server-error.ts";
 
-/** How Redis 6.2, Redis 7 and Upstash report the error of a command in a script. */
+/** How Redis 6.2, Redis 7, and Upstash report a command error inside a script. */
 const inScript: [string, (line: string) => string][] = [
   ["Redis 6.2", (line) => `ERR Error running script (call to f_1f9a): @user_script:12: -${line}`],
   [

@@ -10,25 +10,25 @@ import { redact } from "./redact.ts";
 import type { Replies, SendOutcome } from "./replies.ts";
 import type { TryOutcome } from "./retry.ts";
 
-/** What an error line of the server means. */
+/** Classifies a server error. */
 interface Rule {
-  /** The beginning of the line. The matched text is shown, so it must not contain anything that a caller sent. */
+  /** The matched prefix appears in errors, so it must not include anything the caller sent. */
   readonly beginning: RegExp;
   readonly code: ErrorCode;
   readonly reason?: RefusalReason;
-  /** What to do. Without it, the error names the missing right. */
+  /** How to fix it. If omitted, the error reports the missing permission. */
   readonly advice?: string;
   /**
-   * - `busy`: a temporary refusal. Retry for as long as the caller waits.
-   * - `status`: part of the script may have run. Retry a few times, to complete it.
+   * - `busy`: a temporary rejection. Retry for as long as the caller waits.
+   * - `status`: the script may have partially run. Retry a few times to complete it.
    * - none: nothing was written, and a retry would fail too.
    */
   readonly retry?: "busy" | "status";
 }
 
 /**
- * The first matching rule applies. Redis checks role, memory, disk and replicas before the first write of a script, so
- * after these errors nothing was written.
+ * The first matching rule wins. Redis checks its role, memory, disk, and replicas before a script's first write, so
+ * those errors mean nothing was written.
  */
 const RULES: readonly Rule[] = [
   {
@@ -119,10 +119,9 @@ const RULES: readonly Rule[] = [
   },
 ];
 
-/** The text that Redis 6.2 and Upstash put before the error of a command in a script, and the generic code ERR. */
+/** Matches the generic ERR code and the prefix that Redis 6.2 and Upstash add to command errors inside scripts. */
 const WRAPPING = /^(ERR )?(Error running script[^:]*: (@?user_script: ?\d+: )*-?(ERR )?)?/;
 
-/** Finds the rule for an error line, the text that it matched, and the rest of the line. */
 function classify(line: string): (Rule & { readonly match: string; readonly rest: string }) | undefined {
   const bare = line.replace(WRAPPING, "");
   for (const rule of RULES) {
@@ -132,10 +131,9 @@ function classify(line: string): (Rule & { readonly match: string; readonly rest
   return undefined;
 }
 
-/** Whether to retry a command that was answered with this error line, and how. */
 export function findRetryReason(line: string): Rule["retry"] {
   const rule = classify(line);
-  // An unknown error may have ended the script halfway.
+  // An unknown error may have stopped the script partway through.
   return rule ? rule.retry : "status";
 }
 
@@ -143,20 +141,20 @@ export function findRefusalReason(line: string): RefusalReason | undefined {
   return classify(line)?.reason;
 }
 
-/** Whether the line says that the plan is used up. Hosts send that with various HTTP statuses. */
+/** Whether the plan's quota is exhausted. Providers report this with various HTTP statuses. */
 export function isQuotaError(line: string): boolean {
   return findRefusalReason(line) === "quota";
 }
 
-/** Whether the server would answer any other command with the same error line. */
+/** Whether any other command would get the same error. */
 export function refusesAllCommands(line: string): boolean {
   const rule = classify(line);
   return rule?.reason === "quota" || rule?.retry === "busy" || rule?.code === "unauthorized";
 }
 
 /**
- * Decides from what became of a command, and of the one sent right after it, whether to retry. After the last try, the
- * error line counts as the answer.
+ * Decides whether to retry based on the outcomes of a command and its follow-up. After the final attempt, the server's
+ * error is treated as the response.
  */
 export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutcome<Replies> {
   if (!first) return { retry: "network", text: "there was no reply" };
@@ -165,24 +163,24 @@ export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutco
   if (retry) return { retry, otherwise: [first] };
   if ("error" in first || !next) return { answer: [first] };
   if ("retry" in next) return next;
-  // Other errors of the second command are handled by the code that sent it.
+  // The code that sent the second command handles its other errors.
   const isBusy = "error" in next && findRetryReason(next.error) === "busy";
   return isBusy ? { retry: "busy", otherwise: [next] } : { answer: [first, next] };
 }
 
-/** Advice that names the denied command, but only the words "key" or "channel", whose names may be confidential. */
+/** Names the denied command, but omits key and channel names, which may be confidential. */
 function missingRight(line: string): string {
   const [, name, kind = "command"] =
     /(?:permissions|can't).*?(?: '(.*)')? (command|key|channel)/.exec(line) ?? [];
   return `the token or user has no right to ${(kind === "command" && name) || `a ${kind}`}; use one with full access, or the ACL of docs/guides/stores.md`;
 }
 
-/** A word or a number of a sentence, unless it announces a secret. */
+/** A plain word or number, excluding words that introduce a secret. */
 const SENTENCE_WORD = /^\(?(?!password|pwd|secret)([a-z-]+('[st])?|\d+|…)?[).,:;!?]*$/i;
 
 /**
- * What a renamed error keeps of the server's line: its beginning, for as long as that is plain sentences. A proxy may
- * go on with the login of its database, in any form.
+ * Returns the start of a server error, up to the first token that isn't plain prose. The rest could include a proxy's
+ * database credentials in any format.
  */
 export function serverWords(line: string, sent: readonly string[]): string {
   const words = redact(line, sent).split(" ");
@@ -190,15 +188,15 @@ export function serverWords(line: string, sent: readonly string[]): string {
   return (end < 0 ? words : [...words.slice(0, end), "…"]).join(" ");
 }
 
-/** An unknown error needs its details, such as the line of a script, but no address with a login. */
+/** Masks URLs with credentials but keeps the details needed to debug an unknown error, such as line numbers. */
 function withoutLogin(line: string): string {
   return line.replace(/\S+/g, (word) => (word.includes("://") && word.includes("@") ? "…" : word));
 }
 
 /**
- * Converts a server's error line to an error that says what to do and contains nothing that was sent.
+ * Converts a server error message into an actionable error that contains nothing from the request.
  *
- * @param sent - The keys and arguments of the command. If they are given, the error shows the rest of the line.
+ * @param sent - The command's keys and arguments. If provided, the error includes the rest of the server's message.
  */
 export function serverError(script: string, line: string, sent?: readonly string[]): HoldfastError {
   const failed = `the script "${script}" failed`;
@@ -212,14 +210,14 @@ export function serverError(script: string, line: string, sent?: readonly string
     );
   }
   const { match, rest, code, reason, advice, retry } = rule;
-  // The code stays alone in its brackets, where other copies of this package look for it.
+  // Keep the code alone in its parentheses, because other copies of this package match on it.
   const words = sent && rest ? ` The server said "${match}${serverWords(rest, sent)}".` : "";
   const message = advice
     ? `${failed} (${match}): ${advice}.${words}`
     : `${failed} (NOPERM): ${missingRight(line)}.`;
   if (/LOADING|DOWN/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
-  // Upstash refuses a reply that is too large in the same words as a request, but after the script has run.
+  // Upstash uses the same error for oversized requests and replies, but rejects a reply after the script has run.
   if (retry === "status" || reason === "too-large") return new UnacknowledgedError(code, message, { reason });
   return new HoldfastError(code, message, { reason });
 }

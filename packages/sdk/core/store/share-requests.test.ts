@@ -14,7 +14,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A server that answers when it is told to. */
+/** A mock server that responds on demand. */
 function server() {
   const requests: { commands: string[]; signal: AbortSignal; answer(outcomes?: SendOutcome[]): void }[] = [];
   const send = shareRequests(
@@ -100,7 +100,7 @@ it("keeps a shared request below a megabyte, and sends a larger command alone", 
   const { requests, send, call } = server();
   for (const name of names(0, 32)) void call(name);
   const signal = () => new AbortController().signal;
-  // Three bytes for each character.
+  // Three bytes per character.
   const values = { a: 150_000, b: 150_000, c: 150_000, huge: 400_000, small: 1 };
   for (const [name, length] of Object.entries(values)) void send([[name, "€".repeat(length)]], signal);
   await vi.advanceTimersByTimeAsync(400);

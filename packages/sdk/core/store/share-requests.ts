@@ -6,18 +6,18 @@ import { isWorkerd } from "../request-scope.ts";
 import type { SendCommands, SendOutcome } from "./replies.ts";
 import { refusesAllCommands } from "./server-error.ts";
 
-/** The most requests of a store at a time. Each has its own connection, and a process has few file descriptors. */
+/** Each concurrent request needs its own connection, and file descriptors are limited. */
 const MAX_OPEN_REQUESTS = 32;
-/** In a Worker, further requests would wait for one of these to be answered. */
+/** Workers queue any requests beyond this limit. */
 const MAX_OPEN_IN_A_WORKER = 6;
-/** The most commands in one request, which is answered after the last of them. */
+/** Limits batch size, because the response arrives only after the last command. */
 const MAX_SHARED_COMMANDS = 100;
-/** The largest body that calls share: nginx accepts 1 MiB by default, Upstash 10 MB. A larger command goes alone. */
+/** nginx accepts 1 MiB bodies by default, and Upstash accepts 10 MB. Larger commands are sent alone. */
 const MAX_SHARED_BYTES = 1_000_000;
-/** Commands wait no longer than this for an answer to others, since the server may never send it. */
+/** Maximum time a command stays queued, since the server may never respond to earlier requests. */
 const MAX_WAIT_MS = 100;
 
-/** A call that waits for a request. */
+/** A queued call. */
 interface Call {
   readonly commands: readonly (readonly string[])[];
   readonly bytes: number;
@@ -28,8 +28,8 @@ interface Call {
 }
 
 /**
- * Limits the requests at a time. While that many are open, further commands wait for the next answer and then share a
- * request, in the order of their calls. A call that would succeed alone also succeeds beside others.
+ * Limits concurrent requests. At the limit, commands queue until the next response and are then batched in call order.
+ * A call that would succeed alone also succeeds in a batch.
  */
 export function shareRequests(clock: Clock, send: SendCommands): SendCommands {
   const maxOpen = isWorkerd() ? MAX_OPEN_IN_A_WORKER : MAX_OPEN_REQUESTS;
@@ -49,7 +49,7 @@ export function shareRequests(clock: Clock, send: SendCommands): SendCommands {
   };
 
   function isFull(): boolean {
-    // Some versions of `fetch` ignore their signal, and never settle.
+    // Some `fetch` implementations ignore the signal and never settle.
     if (open.size >= maxOpen) for (const signal of open) if (signal.aborted) open.delete(signal);
     return open.size >= maxOpen;
   }
@@ -76,12 +76,12 @@ function isAwaited({ signal }: Call): boolean {
   return !signal().aborted;
 }
 
-/** How many of the first calls fit into one request; at least one. */
+/** How many calls from the front of the queue fit in one request (at least one). */
 function countSharing(calls: readonly Call[]): number {
   let bytes = 0;
   for (const [i, call] of calls.entries()) {
     bytes += call.bytes;
-    // A script and the wait for its replicas have a request of their own, since that wait would delay others.
+    // Don't batch a script that waits for replicas, because it would delay the other calls.
     const fits = i < MAX_SHARED_COMMANDS && bytes <= MAX_SHARED_BYTES && call.commands.length === 1;
     if (!fits) return Math.max(i, 1);
   }
@@ -89,9 +89,9 @@ function countSharing(calls: readonly Call[]): number {
 }
 
 /**
- * Sends calls in one request, and settles them. If the request is refused as a whole, its size or one of its commands
- * may be the cause. Each half is then sent again, until only the calls that are refused alone have failed. The
- * commands may have run, as when only the reply was too large, so their callers are notified of the repetition.
+ * Sends calls as one batch and settles them. If the whole request is rejected, its size or a single command may be the
+ * cause, so the batch is recursively halved and resent until only calls that fail on their own are rejected. Callers
+ * are notified of each resend because their commands may have run, for example if only the reply was too large.
  */
 async function sendTogether(request: SendCommands, calls: readonly Call[]): Promise<void> {
   const [first, second] = calls;
@@ -119,17 +119,17 @@ async function sendTogether(request: SendCommands, calls: readonly Call[]): Prom
   ]);
 }
 
-/** Whether a request of several commands got a single error, which some of them alone might not get. */
+/** Whether a batch got a single error that might not apply to all its commands. */
 function mayConcernOne([only, another]: readonly SendOutcome[]): boolean {
   return only !== undefined && another === undefined && "error" in only && !refusesAllCommands(only.error);
 }
 
-/** Each call adds its own lock and stack to its error. */
+/** Each call needs a separate error because it adds its own lock and stack. */
 function copyError(error: unknown): unknown {
   return error instanceof HoldfastError ? new HoldfastError(error.code, error.message) : error;
 }
 
-/** A signal that aborts when no call waits for the request any more. */
+/** Aborts once every call in the batch has aborted. */
 function sharedSignal(calls: readonly Call[]): () => AbortSignal {
   const controller = new AbortController();
   let left = calls.length;

@@ -3,13 +3,13 @@ import { isRedisClient, wrongClient } from "./adapters.ts";
 import { createRestStore } from "./rest-store.ts";
 import type { Store } from "./store.ts";
 
-/** The options that say which database a client uses. */
+/** Options that select a client's database. */
 export interface StoreOption {
-  /** The database. Default: `restStore()`, which finds the usual variables. */
+  /** The store to use. Default: `restStore()`, configured from environment variables. */
   readonly store?: Store;
   /**
-   * The object in which to look for the database's variables and for `HOLDFAST_NAMESPACE`, such as a Worker's `env` or
-   * SvelteKit's private variables. It cannot be combined with `store`. Default: the variables of the process.
+   * Where to read the database's environment variables and `HOLDFAST_NAMESPACE`, such as a Worker's `env` or
+   * SvelteKit's private variables. Can't be combined with `store`. Default: the process environment.
    */
   readonly env?: object;
 }
@@ -17,10 +17,10 @@ export interface StoreOption {
 export const STORE_OPTION: readonly string[] = ["store", "env"];
 
 /**
- * Returns the store that the options name, or the default one. `maker` is the public function that was called.
+ * Returns the configured or default store. `maker` is the public function that was called.
  *
- * @throws HoldfastError `invalid-argument` for something else than a store. That includes `store: undefined`: the
- * variables may name another database than the one that was meant, and locks there would exclude nobody.
+ * @throws HoldfastError `invalid-argument` if `store` isn't a store. This includes `store: undefined`, because the
+ * environment might specify an unintended database, where locks wouldn't exclude anyone.
  */
 export function chooseStore(maker: string, options: StoreOption): Store {
   const needs = `${maker} needs a store: { store: restStore({ url, token }) }`;
@@ -33,7 +33,7 @@ export function chooseStore(maker: string, options: StoreOption): Store {
   return store;
 }
 
-/** A store, a client or an address in the place of the options is a common mistake. */
+/** Passing a store, client, or URL instead of options is a common mistake. */
 function isOptions(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return false;
   return !("run" in value || "url" in value || isRedisClient(value));

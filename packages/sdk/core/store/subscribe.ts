@@ -3,21 +3,20 @@ import type { Clock } from "../clock.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Subscribe } from "./store.ts";
 
-/** What a transport's `listen` calls to report on its subscription. */
+/** Callbacks that a transport's `listen` uses to report subscription events. */
 export interface ListenEvents {
-  /** Call this when the server has confirmed the subscription, so that no message is missed from now on. */
+  /** Call once the server confirms the subscription and no further messages will be missed. */
   ready(): void;
-  /** Call this for each message. */
+  /** Call for each message. */
   heard(message: string): void;
 }
 
 /**
- * Listens to a channel until the signal aborts. The promise must settle as soon as messages may be missed, whether it
- * resolves or rejects.
+ * Listens on a channel until the signal aborts. The promise must resolve or reject as soon as messages could be missed.
  */
 export type Listen = (channel: string, events: ListenEvents, signal: AbortSignal) => Promise<unknown>;
 
-/** Creates the `subscribe` of a store. It fails if the server does not confirm the subscription within `timeoutMs`. */
+/** Creates a store's `subscribe` method, which rejects unless the server confirms within `timeoutMs`. */
 export function subscribeBy(clock: Clock, timeoutMs: number, listen: Listen): Subscribe {
   return (channel, onMessage, signal) =>
     new Promise((resolve, reject) => {

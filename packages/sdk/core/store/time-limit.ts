@@ -5,14 +5,14 @@ import type { TryFailure } from "./retry.ts";
 import { isWorkerClock, wasClockBehind } from "./running-time.ts";
 import type { RunOptions } from "./store.ts";
 
-/** A Worker's clock stands still while code computes, and its timers count from that stale time. */
+/** A Worker's clock is frozen during computation, and timers start from that stale time. */
 const WORKER_HINT = " (in a Worker, computing since the last fetch can count too)";
 
 /**
- * Runs one try for at most `limitMs`, then returns a timeout. It settles in time even if the work ignores its signal.
- * What the work returns after that signal has aborted is ignored: `@upstash/redis` fabricates an answer then.
+ * Runs one attempt, returning a timeout after `limitMs` even if `work` ignores its signal. Results that arrive after
+ * the abort are ignored because `@upstash/redis` fabricates a response in that case.
  *
- * @param work - Gets a function that creates the signal. Without the call, none is made: that takes microseconds.
+ * @param work - Receives a function that creates the signal lazily, since creating one takes microseconds.
  */
 export async function withTimeLimit<T extends object>(
   clock: Clock,

@@ -1,26 +1,26 @@
 import { UPSTASH } from "./credentials.ts";
 
-/** What is known about a server. Stores for the same server can share it. */
+/** Known server capabilities and state, which stores for the same server can share. */
 export interface ServerTraits {
-  /** The server refuses the line `KEY_LOCKING`. */
+  /** Whether the server rejects the `KEY_LOCKING` line. */
   refusesKeyLocking?: boolean;
   /** @deprecated Use `refusesKeyLocking`. */
   readonly plain?: boolean;
-  /** Digests of scripts that use keys which the server refuses under key locking. */
+  /** Digests of scripts that use keys the server rejects under key locking. */
   unlocked?: ReadonlySet<string>;
-  /** Digests of scripts that the server has run, and probably still has. */
+  /** Digests of scripts the server has run and probably still caches. */
   loaded?: Set<string>;
-  /** The server runs all commands of a request on the same connection. */
+  /** Whether the server runs all of a request's commands on the same connection. */
   joined?: boolean;
 }
 
 const known = new Map<string, ServerTraits>();
 
 /**
- * What is known about the server at a URL, shared by all stores of this process that use the platform's `fetch`. If
- * each request creates its own store, as in a Worker, only the first one has to find out.
+ * Returns a server's traits, shared by all stores in this process that use the platform's `fetch`. If each request
+ * creates a store, as in a Worker, only the first has to detect them.
  *
- * @param url - Without credentials.
+ * @param url - The server URL, without credentials.
  */
 export function traitsOf(url: string): ServerTraits {
   // On Upstash, WAIT covers the writes of all connections.

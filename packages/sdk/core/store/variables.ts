@@ -2,16 +2,15 @@ import { invalid } from "../errors.ts";
 import { isNamespace, NAMESPACE_RULE } from "../names.ts";
 import { readVariable, variableNames } from "../platform.ts";
 
-// Which database and which namespace the variables name. The SDK, the command line and the service all ask here, since
-// programs that disagree about either would hold one name at the same time.
+// Resolves the database and namespace from environment variables. The SDK, CLI, and service share this code because
+// processes that disagreed on either could hold the same lock concurrently.
 
-/** A URL and a token, or the names of the variables that have them. */
+/** A URL and token, or the names of their environment variables. */
 export interface Credentials {
   readonly url: string;
   readonly token: string;
 }
 
-/** A URL and a token, with the names of their variables. */
 export interface FoundCredentials extends Credentials {
   readonly names: Credentials;
 }
@@ -24,17 +23,17 @@ const VERCEL_VARIABLES: Credentials = { url: "KV_REST_API_URL", token: "KV_REST_
 const SHORT_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", token: "UPSTASH_REDIS_TOKEN" };
 
 /**
- * Finds the database: in Upstash's variables, or else in Vercel's, or else in Vercel's behind a prefix, or else in
+ * Finds the database by checking Upstash's environment variables, Vercel's, Vercel's with a prefix, and finally
  * Upstash's without `REST`. Pairs are never mixed, since they may belong to different databases.
  *
- * @throws HoldfastError `invalid-argument` for half a pair, for several databases with prefixes, and if a
- *   database in other variables than Upstash's is not the one of `HOLDFAST_REDIS_URL`.
+ * @throws HoldfastError `invalid-argument` if a pair is incomplete, multiple prefixed databases exist, or a database
+ * found through a fallback differs from `HOLDFAST_REDIS_URL`.
  */
 export function findDatabase(variables: object): FoundCredentials | undefined {
   const upstash = readPair(variables, UPSTASH_VARIABLES);
   if (upstash) return upstash;
   const other = readPair(variables, VERCEL_VARIABLES) ?? findPrefixed(variables) ?? findShort(variables);
-  // The command line prefers this one to the others. Upstash serves both protocols of a database from one host.
+  // The CLI prefers this variable over the fallbacks. Upstash serves TCP and REST from the same host.
   const tcp = readVariable(variables, "HOLDFAST_REDIS_URL");
   if (other && tcp && hostOf(tcp) !== hostOf(other.url))
     throw invalid(
@@ -65,7 +64,7 @@ function findPrefixed(variables: object): FoundCredentials | undefined {
   return readPair(variables, { url, token: url.replace(/URL$/, "TOKEN") });
 }
 
-/** Many apps keep an address for TCP under this name, without a token. So anything but a whole pair for HTTP is not ours. */
+/** Many apps store a TCP URL here with no token, so only accept an HTTP URL with a token. */
 export function findShort(variables: object): FoundCredentials | undefined {
   const url = readVariable(variables, SHORT_VARIABLES.url);
   const token = readVariable(variables, SHORT_VARIABLES.token);
@@ -93,13 +92,13 @@ export function readPair(variables: object, names: Credentials): FoundCredential
 export const NAMESPACE_VARIABLE = "HOLDFAST_NAMESPACE";
 export const DEFAULT_NAMESPACE = "holdfast";
 
-/** Returns the namespace variable unchecked, or "" if it is not set. */
+/** Returns the unvalidated namespace variable, or "" if unset. */
 export function readNamespaceVariable(variables: object): string {
   // A Worker's `vars` are JSON, so a namespace such as 2027 may arrive as a number.
   return readVariable(variables, NAMESPACE_VARIABLE, true);
 }
 
-/** @throws HoldfastError `invalid-argument` if the variable is set to something that cannot be a namespace. */
+/** @throws HoldfastError `invalid-argument` if the variable isn't a valid namespace. */
 export function readNamespace(variables: object): string {
   const namespace = readNamespaceVariable(variables) || DEFAULT_NAMESPACE;
   if (!isNamespace(namespace)) throw invalid(`${NAMESPACE_VARIABLE} must be ${NAMESPACE_RULE}`);

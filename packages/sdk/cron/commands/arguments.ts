@@ -4,7 +4,7 @@ import { listedForMs } from "../schedule/retention.ts";
 
 export type Occurrence = Extract<Task, { job: string }>;
 
-/** The arguments of `begin.lua`. */
+/** ARGV for `begin.lua`. */
 export function beginArguments(ask: BeginAsk): (string | number)[] {
   const task = ask.task as Occurrence;
   return [
@@ -28,7 +28,7 @@ export function beginArguments(ask: BeginAsk): (string | number)[] {
   ];
 }
 
-/** The arguments of `finish.lua`. */
+/** ARGV for `finish.lua`. */
 export function finishArguments(ask: FinishAsk): (string | number)[] {
   const task = ask.task as Occurrence;
   return [

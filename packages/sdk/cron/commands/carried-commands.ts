@@ -17,12 +17,12 @@ import {
   withdrawJobStartScript,
 } from "./scripts.generated.ts";
 
-/** False for a store that runs no scripts and lacks these commands, as one from an earlier copy of this package. */
+/** False for stores that support neither scripts nor these commands, such as one from an older copy of this package. */
 export function carriesJobs(store: Store): boolean {
   return "carriedJobCommands" in store || !(isCronStore(store) || isCommandStore(store));
 }
 
-/** The commands of jobs that travel with the grant and the release of a lock. Check `carriesJobs` first. */
+/** Job commands that piggyback on acquiring and releasing the lock. Check `carriesJobs` first. */
 export function carriedJobCommands(store: Store, namespace: string, emit: Emit): CarriedJobCommands {
   if ("carriedJobCommands" in store) {
     const own = (store as CarriedJobStore).carriedJobCommands(store, namespace);
@@ -48,7 +48,7 @@ export function carriedJobCommands(store: Store, namespace: string, emit: Emit):
       const keys = taskKeys(namespace, ask.task);
       const work = { script: finishAndReleaseJobScript, keys, args: finishArguments(ask) };
       const reply = decodeFinishWithRelease(await scripts.release(work, lease, claim, options));
-      // Without the options of the release, which would repeat the note for as long as the lease lasts.
+      // Omit the release's options, which would retry this write for the rest of the lease.
       await list.noteEnd(ask, {});
       return reply;
     },

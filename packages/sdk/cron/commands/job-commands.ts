@@ -21,7 +21,9 @@ import { readJobs } from "./job-overview.ts";
 import { createReader, type Reader } from "./job-reader.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
 
-/** Creates the commands for jobs. They take no keys of `once`, whose scripts so stay out of a bundle. Does no I/O. */
+/**
+ * Creates job commands without performing I/O. `once` keys aren't supported, which keeps their scripts out of bundles.
+ */
 export function jobCommands(store: Store, namespace: string, locks?: InspectsLocks): CronCommands {
   if (isCronStore(store)) {
     const own = store.cronCommands(store, namespace, locks);
@@ -75,10 +77,10 @@ function toHistory({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
 }
 
 /**
- * Allows an occurrence that failed or was abandoned to run again, with all of its attempts. It starts with the next
- * delivery. With `force`, so does one that succeeded.
+ * Lets a failed or abandoned occurrence run again on its next delivery, with its attempts reset. With `force`, also
+ * reopens one that succeeded.
  *
- * @throws HoldfastError `refused` for a record of a later version, and the errors of the store's `run`.
+ * @throws HoldfastError `refused` if a newer version wrote the record, or any error from the store's `run`.
  */
 export async function reopenTask(
   store: Store,
@@ -99,7 +101,7 @@ async function reopen(
   { task, force }: { readonly task: Task; readonly force: boolean },
   options: RunOptions,
 ): Promise<Reopened> {
-  // A killed run is recorded as running until its deadline. Only its lock shows that it has ended.
+  // A killed run stays recorded as running until its deadline. Only its lock reveals that it ended.
   const [found] = (await reader.tasks([task], false, options)).found;
   const abandonedId = found?.record.state === "abandoned" ? found.runId : "";
   return decodeReopen(

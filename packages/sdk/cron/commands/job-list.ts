@@ -12,22 +12,22 @@ import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
-/** A job is added again by its first run after this time: see lib/start.lua. */
+/** The first run after this interval adds the job again. See lib/start.lua. */
 const LISTED_FOR_MS = 1_800_000;
-/** The longest time that a run waits for its job to be added. */
+/** Maximum time a run waits for its job to be listed. */
 const ADD_MS = 2000;
 const FAILURES_KEPT_MS = 86_400_000;
-/** Enough for about 200 failures. After more, the lock service reads all jobs. */
+/** Fits about 200 failures. Beyond that, the lock service reads all jobs. */
 const MAX_FAILURES_BYTES = 8000;
 
-/** Returns the jobs with failures that were noted between two readings of `failuresKey`. */
+/** Returns the jobs with failures recorded between two reads of `failuresKey`. */
 export function findNewFailures(before: string, now: string): string[] {
   const known = new Set(before.split("\n"));
   const added = now.split("\n").filter((line) => line !== "" && !known.has(line));
   return [...new Set(added.map((line) => decodeName(line.slice(line.indexOf(" ") + 1))))];
 }
 
-/** Whether so many failures were noted between two readings that the first of them may have been dropped. */
+/** Whether so many failures were recorded between two reads that the earliest may have been dropped. */
 export function mayLackFailures(before: string, now: string): boolean {
   const [latestKnown = ""] = before.split("\n", 1);
   if (latestKnown !== "" && now.includes(latestKnown)) return false;
@@ -35,17 +35,17 @@ export function mayLackFailures(before: string, now: string): boolean {
   return new TextEncoder().encode(now).length > MAX_FAILURES_BYTES / 2;
 }
 
-/** Whether the job has any data. Of a job in a later format, only the name is known. */
+/** Whether the job has any data. For jobs in a newer format, only the name is known. */
 export function isThere(job: FoundJob): boolean {
   return job.unknown || job.schedule !== null || job.runs.length > 0;
 }
 
-/** The names of all jobs. */
+/** Manages the list of all job names. */
 export function createJobList(store: Store, namespace: string) {
   const keys = listKeys(namespace);
   /**
-   * Returns the script's reply, or `undefined` after a failure: runs do not depend on the list, a read-only token cannot
-   * write it, and the next call repairs it.
+   * Returns the script's reply, or `undefined` on failure. Errors are ignored because runs don't depend on the list,
+   * read-only tokens can't write it, and the next call repairs it.
    */
   async function write(what: string, ms: number, words: readonly string[], options: RunOptions) {
     if (words.length === 0) return [];
@@ -69,7 +69,7 @@ export function createJobList(store: Store, namespace: string) {
     );
     return { scanned, names };
   };
-  /** @param ms How long to remember the jobs. */
+  /** @param ms How long to keep the jobs listed. */
   async function add(jobs: readonly string[], ms: number, options: RunOptions): Promise<void> {
     const briefly = { ...options, budgetMs: ADD_MS };
     const toCheck = await write("add", ms + LISTED_FOR_MS, jobs, briefly);
@@ -78,12 +78,11 @@ export function createJobList(store: Store, namespace: string) {
 
   return {
     add,
-    /** Adds the job of a run that has started. */
     noteStart(ask: BeginAsk, options: RunOptions): Promise<void> {
       const { job } = ask.task as Occurrence;
       return add([job], Math.max(ask.keepForMs, ask.lockAtMostForMs, listedForMs(ask)), options);
     },
-    /** Notes a run that has failed. Ignores errors: the failure is already stored, and is found later without the note. */
+    /** Logs a failed run. Errors are ignored because the failure is already stored and will be found later anyway. */
     async noteEnd({ task, state, fence, round }: FinishAsk, options: RunOptions): Promise<void> {
       if (state !== "failed") return;
       const { job } = task as Occurrence;
@@ -102,7 +101,7 @@ export function createJobList(store: Store, namespace: string) {
       const dropped = await write("drop", 0, jobs, options);
       return dropped && cursor.startsWith(".") ? `.${Number(cursor.slice(1)) - jobs.length}` : cursor;
     },
-    /** Returns a page of names, and the cursor of the next page, "0" after the last. */
+    /** Returns a page of names and the next cursor, which is "0" after the last page. */
     async page(prefix: string, cursor: string, options: RunOptions) {
       const names: string[] = [];
       let from = cursor;

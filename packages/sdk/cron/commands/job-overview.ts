@@ -7,9 +7,9 @@ import { createJobList } from "./job-list.ts";
 import { createReader } from "./job-reader.ts";
 
 /**
- * The list of jobs and a way to read them by name, for the lock service, which decides itself when to scan.
+ * Exposes the job list and lookup by name for the lock service, which controls when to scan.
  *
- * @param locks - The locks of the runs, if they are not in this store.
+ * @param locks - The runs' locks, if they're in a different store.
  */
 export function createJobOverview(store: Store, namespace: string, locks?: InspectsLocks) {
   const reader = createReader(store, namespace, locks);
@@ -20,7 +20,7 @@ export function createJobOverview(store: Store, namespace: string, locks?: Inspe
   };
 }
 
-/** Returns each job with its latest `limit` runs, its latest run that was not skipped, and the latest that has ended. */
+/** Returns each job with its latest `limit` runs, plus its latest non-skipped run and latest finished run. */
 export async function readJobs(
   reader: ReturnType<typeof createReader>,
   names: readonly string[],
@@ -28,8 +28,8 @@ export async function readJobs(
   options: RunOptions,
 ): Promise<FoundJob[]> {
   const latest = await reader.jobs(names, limit, options);
-  // While a long run is busy, many deliveries are skipped. The run still shows how the job is, and the one
-  // before it may have crashed.
+  // During a long run, skipped deliveries can fill the recent history. Look further back, because that run still
+  // determines the job's status and the previous run may have crashed.
   const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(hasEnded));
   const hiddenNames = hidden.map(({ job }) => job);
   const whole = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);

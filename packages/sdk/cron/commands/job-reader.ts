@@ -11,10 +11,10 @@ import {
 } from "../../runs/commands/task-reader.ts";
 import { historyScript } from "./scripts.generated.ts";
 
-/** A long script is stopped, and each job costs three commands. */
+/** Long-running scripts get killed, and each job costs three commands. */
 const JOBS_PER_SCRIPT = 15;
 
-/** Reads records in as many scripts as needed. */
+/** Reads records using as many script calls as needed. */
 export interface Reader {
   readonly tasks: ReadTasks;
   jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
@@ -46,14 +46,14 @@ export function createReader(store: Store, namespace: string, locks: InspectsLoc
 }
 
 /**
- * Returns the true state of a run that the history shows as running. The task's record is written first, so a stopped
- * script or a crash can leave the history outdated.
+ * Returns the actual state of a run that the history shows as running. The task record is written first, so an
+ * interrupted script or crash can leave the history stale.
  *
- * @param task `undefined`: the run has ended, and the history is right.
+ * @param task `undefined` if the run has ended and the history is accurate.
  */
 function settled(run: RunRecord, task: FoundTask | null | undefined): RunRecord[] {
   if (task === undefined || task?.record.state === "unknown") return [run];
-  // The record outlives every run of its task. If it belongs to a later run, this one has not succeeded.
+  // A task's record outlives all its runs. If it belongs to a later run, this one didn't succeed.
   if (task === null || task.runId !== run.id) return [{ ...run, state: "abandoned" }];
   const { state, endedAt, error } = task.record;
   if (state === "running") return [run];

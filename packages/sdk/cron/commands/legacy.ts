@@ -3,7 +3,7 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import { TASK_LIMITS } from "../../runs/check.ts";
 import { jobPattern, parseJobKey } from "../../runs/commands/keys.ts";
 
-// Only for the jobs of b1fa972, which keeps no list of jobs. A scan of the keys finds them, and adds them to the list.
+// Version b1fa972 doesn't maintain a job list, so its jobs are found by scanning keys and then added to the list.
 
 /** A page scans at most 10,000 keys, which limits its cost. */
 const SCANS_PER_PAGE = 10;
@@ -26,7 +26,7 @@ type WriteList = (
   options: RunOptions,
 ) => Promise<unknown>;
 
-/** Scans one page of keys from the cursor `from`. Returns the jobs that the list lacked, and the next cursor. */
+/** Scans one page of keys from cursor `from`. Returns the previously unlisted jobs and the next cursor. */
 export async function scanLegacyJobs(
   store: Store,
   namespace: string,
@@ -53,7 +53,7 @@ export async function scanLegacyJobs(
   const names = [...found];
   for (let i = 0; i < names.length; i += NAMES_PER_WRITE)
     await write("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_WRITE), options);
-  // If one page covers the whole database, it is scanned every time, so that the list is exact.
+  // If the whole database fits in one page, scan it every time to keep the list exact.
   if (from !== "0" || cursor !== "0") await write("scanned", SCANNED_MS, [cursor], options);
   return { names, cursor };
 }

@@ -7,12 +7,12 @@ import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { jobCommands } from "./job-commands.ts";
 
 /**
- * Creates the commands for a store. A service can offer them to clients that must not access the store. Does no I/O.
- * It does not check the arguments of commands.
+ * Creates cron commands for a store, which a service can expose to clients that must not access the store directly.
+ * Performs no I/O. Command arguments aren't validated.
  *
- * @param namespace - Default: the variable `HOLDFAST_NAMESPACE` if the store finds its database in variables, and
- *   otherwise `holdfast`.
- * @param locks - The locks of the runs, if they are not in this store.
+ * @param namespace - Default: `HOLDFAST_NAMESPACE` if the store is configured from environment variables, otherwise
+ * `holdfast`.
+ * @param locks - The runs' locks, if they're in a different store.
  * @throws HoldfastError `invalid-argument` for an invalid store or namespace.
  */
 export function storeCommands(store: Store, namespace?: string, locks?: InspectsLocks): CronCommands {

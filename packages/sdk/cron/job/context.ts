@@ -5,10 +5,10 @@ import { jobCommands } from "../commands/job-commands.ts";
 import { carriedRequests } from "./carried-requests.ts";
 import type { JobContext } from "./requests.ts";
 
-/** The options of `createCron`. */
+/** Options for `createCron`. */
 export interface CronOptions extends StoreContextOptions {}
 
-/** The context of jobs over a store. `maker` is the public function that was called. */
+/** Creates a store-backed job context. `maker` is the public function that was called. */
 export function storeContext(maker: string, options: CronOptions): JobContext {
   const context = contextWith(maker, options, jobCommands);
   const database = carryingDatabase(context);

@@ -16,18 +16,18 @@ import { type ParsedRun, parseRun, parseRunBeside } from "./parse-run.ts";
 import { perform } from "./perform.ts";
 import type { JobContext } from "./requests.ts";
 
-/** The argument of a run's function. */
+/** The argument passed to a job's function. */
 export interface Run extends Attempt {
   readonly job: string;
-  /** The occurrence: an ISO time, or the platform's id. */
+  /** The occurrence: an ISO timestamp or the platform's ID. */
   readonly occurrence: string;
-  /** The scheduled time, if the occurrence is a time. */
+  /** The scheduled time, if the occurrence is a timestamp. */
   readonly scheduledAt: Date | undefined;
 }
 
 type Work<T> = (run: Run) => T | Promise<T>;
 
-/** `cron.run`. */
+/** Implements `cron.run`. */
 export async function deliver<T>(
   context: JobContext,
   options: CronRunOptions,
@@ -37,7 +37,7 @@ export async function deliver<T>(
   if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
   const wallMs = context.clock.wall();
   let run = parseRun(options, wallMs, origin);
-  // The command line explains this itself, in terms of its flags.
+  // The CLI prints its own warning that refers to its flags.
   if (run.isGuessed && !origin.isZoneAssumed) warnOfGuess(run);
   const runNamed = () =>
     runCall(context, run.plan, fn, (plan, work) => runOccurrence(context, { ...run, plan }, work));
@@ -45,7 +45,8 @@ export async function deliver<T>(
   try {
     ending = await runNamed();
   } catch (error) {
-    // What has fired is the occurrence's fingerprint. Errors of the function are endings, not thrown.
+    // A fingerprint mismatch means another trigger or expression claimed this occurrence. Errors from `fn` are returned
+    // as an `Ending`, so they don't reach here.
     const isTaken =
       run.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
     if (!isTaken) throw error;
@@ -82,18 +83,18 @@ function warnOfGuess({ task }: ParsedRun): void {
   );
 }
 
-/** A run that is going on is not reopened, so the start that follows finds it. */
+/** A run in progress isn't reopened, so the subsequent start finds it running. */
 async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
   const { commands } = context;
   if (!commands.reopen)
     throw invalid("force needs a backend with the command reopen: add it, or pass a new occurrence.");
-  // The occurrence of this name may be that of another schedule.
+  // An occurrence with this ID may belong to a different schedule.
   const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).askOnArrival();
   if (known?.state === "mismatch") throw mismatchError(plan);
   await commands.reopen({ ...task, force: true }, startOptions(context, plan));
 }
 
-/** The options of a request that comes before the start of a run. */
+/** Options for requests sent before a run starts. */
 function startOptions({ clock }: Context, plan: Plan): RunOptions {
   const whileWaiting = beginWait(clock, plan);
   return { ...whileWaiting(), signal: plan.signal };

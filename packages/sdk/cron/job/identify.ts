@@ -8,24 +8,24 @@ import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
 import type { CronRunOptions } from "./options.ts";
 import type { Origin } from "./origin.ts";
 
-/** What a call says about the run that it delivers. */
+/** The run that a call delivers, derived from its options. */
 export interface Delivery {
   readonly occurrence: Occurrence;
   readonly schedule: Schedule | undefined;
-  /** The schedule of `firedBy`. */
+  /** Parsed from `firedBy`. */
   readonly fired: Schedule | undefined;
-  /** Set if the call fits no time of its schedule: how long after the latest one it came. */
+  /** Time since the latest scheduled time. Set only if the call doesn't match one. */
   readonly lateMs?: number;
-  /** Set if the call names no zone, and was taken for a firing of its schedule in another one. */
+  /** Set if the call specified no time zone and was assumed to be scheduled in a different one. */
   readonly isGuessed?: boolean;
-  /** Set for a job on a plain interval, which has neither an occurrence nor a schedule. */
+  /** Set for plain-interval jobs, which specify neither an occurrence nor a schedule. */
   readonly isTick?: boolean;
 }
 
 /**
- * Finds the occurrence of a call: the one that it names, or else a time of its schedule, or else a tick of its interval.
+ * Determines a call's occurrence: the explicit one, a scheduled time, or an interval tick, in that order.
  *
- * @throws HoldfastError `invalid-argument` if it has none of them, or one is invalid.
+ * @throws HoldfastError `invalid-argument` if none is available or one is invalid.
  */
 export function identify(options: CronRunOptions, wallMs: number, origin: Origin = {}): Delivery {
   const { skewMs, missedAfterMs = 0 } = options;
@@ -40,7 +40,8 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
   const schedule = fired ?? declared;
   if (!schedule) return identifyTick(options, wallMs);
   const time = deriveTime(schedule, wallMs, skewMs);
-  // A forced start is made by hand, and a late scheduler's delay says nothing about its zone. Neither is expected to fit.
+  // Neither is expected to match the schedule: forced runs are manual, and a late scheduler's delay doesn't indicate
+  // its time zone.
   if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
   const namesZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
@@ -63,7 +64,7 @@ function identifyNamed(options: CronRunOptions, named: Occurrence): Delivery {
   const { scheduledAt } = named;
   const { declared, fired } = parseSchedules(options, scheduledAt === undefined ? "id" : "time");
   if (scheduledAt === undefined) return { occurrence: named, schedule: fired ?? declared, fired };
-  // An expression that does not have this time fired in a zone that the call does not name. The status must not use it.
+  // If the expression doesn't match this time, it fired in an unspecified time zone, so the status must not use it.
   const schedule = fired && matchTime(fired, scheduledAt) !== undefined ? fired : declared;
   const time = schedule && matchTime(schedule, scheduledAt);
   return { occurrence: occurrenceAt(time ?? scheduledAt), schedule, fired };

@@ -5,14 +5,14 @@ import type { Context } from "../../runs/context.ts";
 import { lookUp } from "../status/history.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
-/** The Durable Object of builds up to 4bda6a2b has no commands that carry a job's start and end, and says so in these words. */
+/** Durable Objects up to build 4bda6a2b reject the combined lock and job commands with this message. */
 export function isUnknownToObject(error: unknown): boolean {
   return hasCode(error, "refused") && error.message.includes("which its Durable Object does not understand");
 }
 
 /**
- * Returns the ending of this delivery if its occurrence is running, or has succeeded, under the name that builds up to
- * 9f9c896a gave it. `schedule/legacy.ts` finds that name.
+ * Returns this delivery's result if the occurrence is running or succeeded under the name used by builds up to
+ * 9f9c896a. `schedule/legacy.ts` computes that name.
  */
 export async function findLegacyEnding(
   context: Context,

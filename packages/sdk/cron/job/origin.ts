@@ -1,13 +1,13 @@
-/** What a platform's handler or the command line knows about a delivery, besides the options of `cron.run`. */
+/** Delivery details from a platform handler or the CLI, beyond the `cron.run` options. */
 export interface Origin {
-  /** Tells apart what fires at the same time with the same expression, such as two paths of one route. */
+  /** Distinguishes triggers that fire simultaneously with the same expression, such as two paths of one route. */
   readonly trigger?: string;
-  /** Set if `timeZone` is the machine's zone, and not one that the user has named. */
+  /** Set if `timeZone` came from the machine rather than the user. */
   readonly isZoneAssumed?: boolean;
-  /** Set if the scheduler is known to have started this delivery, and may be late by any time. */
+  /** Set if this delivery is known to come from the scheduler and may be arbitrarily late. */
   readonly mayBeLate?: boolean;
-  /** Set if a wait ends at the next time of the schedule, in case that comes before the end of `waitMs`. */
+  /** Set to stop waiting at the next scheduled time, if that comes before `waitMs` elapses. */
   readonly waitsUntilNextTime?: boolean;
-  /** The most requests for waiting, on a platform that limits requests. The option `maxRequests` replaces it. */
+  /** Maximum requests to spend waiting, on platforms that limit them. Overridden by `maxRequests`. */
   readonly maxWaitRequests?: number;
 }

@@ -8,60 +8,60 @@ interface Named {
   readonly occurrence: string;
 }
 
-/** The outcome of a delivery. A duplicate is an outcome, not an error. */
+/** The outcome of a delivery. Duplicates are reported as outcomes, not errors. */
 export type Outcome<T> = Named &
   (
-    | /** The function ran, and succeeded. */ {
+    | /** The function ran and succeeded. */ {
         readonly outcome: "ran";
         readonly result: T;
         readonly attempt: number;
         readonly fence: number;
-        /** False: the success is not stored, so another delivery may run it again. */
+        /** False if the success wasn't stored, so another delivery may run it again. */
         readonly recorded: boolean;
-        /** False: the result is too long or not JSON, so later deliveries learn of the success only. */
+        /** False if the result is too long or isn't JSON, so later deliveries only see that it succeeded. */
         readonly remembered: boolean;
         readonly startedAt: Date;
         readonly durationMs: number;
-        /** Set if this call fits no time of `schedule`: how long after the latest one it came. */
+        /** Time since the latest scheduled time. Set only if this call doesn't match `schedule`. */
         readonly lateMs?: number;
       }
-    | /** An earlier delivery succeeded. `result` is its result, as a copy, if `remembered`. */ {
+    | /** An earlier delivery succeeded. If `remembered` is true, `result` is a copy of its result. */ {
         readonly outcome: "skipped";
         readonly why: "succeeded";
         readonly result: T | undefined;
         readonly remembered: boolean;
         readonly attempt: number;
-        /** By the server's clock. */
+        /** When the run ended, by the server's clock. */
         readonly endedAt: Date;
         /**
-         * Set if this call fits no time of `schedule`, and is not a repetition of the call that succeeded: how long
-         * after that time it came. Its work may be left undone, so `answerFor` and `requireDone` report an error.
+         * Time since the scheduled time. Set only if this call doesn't match `schedule` and isn't a duplicate of the
+         * successful call. Its work may remain undone, so `answerFor` and `requireDone` report an error.
          */
         readonly lateMs?: number;
       }
-    | /** `running`: this occurrence runs elsewhere. `overlap`: another one runs. `too-soon`: see `lockAtLeastForMs`. */ {
+    | /** `running`: this occurrence is running elsewhere. `overlap`: another one is running. `too-soon`: see `lockAtLeastForMs`. */ {
         readonly outcome: "skipped";
         readonly why: "running" | "overlap" | "too-soon";
         /**
-         * When to deliver it again. For `running`: when that run must have ended. For `overlap` and `too-soon`: when it
-         * can start, after the others that were refused before it.
+         * How long to wait before redelivering. For `running`, the time until that run's deadline. For `overlap` and
+         * `too-soon`, the time until this occurrence can start, after those skipped before it.
          */
         readonly retryAfterMs?: number;
       }
-    | /** It ran elsewhere, and succeeded while this call waited. */ {
+    | /** The occurrence succeeded elsewhere while this call waited. */ {
         readonly outcome: "waited";
         readonly result: T | undefined;
         readonly remembered: boolean;
         readonly attempt: number;
       }
-    | /** The function threw; only with `throwOnFailure: false`. */ {
+    | /** The function threw. Only returned with `throwOnFailure: false`. */ {
         readonly outcome: "failed";
         readonly error: unknown;
         readonly attempt: number;
-        /** `Infinity` without a limit. */
+        /** `Infinity` if attempts are unlimited. */
         readonly attemptsLeft: number;
       }
-    | /** Every attempt failed. `error` is the error that this call caught, or the text of an earlier one. */ {
+    | /** Every attempt failed. `error` is the error that this call caught, or an earlier error's message. */ {
         readonly outcome: "gave-up";
         readonly attempts: number;
         readonly error: unknown;
@@ -70,10 +70,13 @@ export type Outcome<T> = Named &
 
 type WithoutNames<T> = T extends unknown ? Omit<T, "job" | "occurrence"> : never;
 
-/** A call within this time of a success repeats it, however late both are. Machines fire one crontab together. */
+/**
+ * A call this close to a success is a duplicate, however late both are, because machines sharing a crontab fire
+ * together.
+ */
 const REPETITION_MS = 15 * MINUTE_MS;
 
-/** @throws The error of a failed attempt, with `throwOnFailure`. */
+/** @throws The failed attempt's error, if `throwOnFailure` is set. */
 export function toOutcome<T>(ending: Ending<T>, run: ParsedRun, wallMs: number): WithoutNames<Outcome<T>> {
   const { throwOnFailure, lateMs } = run;
   switch (ending.state) {
@@ -96,7 +99,7 @@ export function toOutcome<T>(ending: Ending<T>, run: ParsedRun, wallMs: number):
       const { remembered, attempt, endedAt, waited } = ending;
       const result = decodeResult(ending.result, ending.resultTypes) as T | undefined;
       if (waited) return { outcome: "waited", result, remembered, attempt };
-      // A call that fits no time but has an occurrence of its own can only have met its own success.
+      // An off-schedule call with its own occurrence can only have found its own success.
       const isRepetition =
         run.occurrence.scheduledAt === undefined || Math.abs(wallMs - endedAt) < REPETITION_MS;
       return {

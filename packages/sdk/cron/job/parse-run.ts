@@ -24,12 +24,11 @@ const MIN_KEEP_MS = MINUTE_MS;
 const DEFAULT_ROUNDS = 3;
 
 interface Firing extends Delivery {
-  /** What has fired: the trigger and the expression. Empty if the call names neither. */
+  /** The trigger and expression that fired. Empty if the call specifies neither. */
   readonly fingerprint: string;
   readonly origin: Origin;
 }
 
-/** Checked options of a call. */
 export interface ParsedRun extends Firing {
   readonly plan: Plan;
   readonly task: JobTask;
@@ -65,8 +64,8 @@ export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin
 }
 
 /**
- * Returns the same call for an occurrence whose time another schedule of the job has taken. It is named after the
- * time and its own fingerprint.
+ * Replans a call whose scheduled time was claimed by another of the job's schedules. The new occurrence ID combines the
+ * time and fingerprint.
  */
 export function parseRunBeside(options: CronRunOptions, first: ParsedRun, wallMs: number): ParsedRun {
   const id = `${first.task.occurrence} (${first.fingerprint})`.slice(0, TASK_LIMITS.occurrenceLength);
@@ -92,7 +91,7 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
       scheduledAt: occurrence.scheduledAt ?? null,
       schedule: schedule?.text ?? null,
       timeZone: schedule?.timeZone ?? null,
-      // Legacy: services up to 9f9c896a refuse fields that they do not know.
+      // Legacy: services up to 9f9c896a reject unknown fields.
       ...(missedAfterMs !== undefined && { missedAfterMs }),
       metadata: given.metadata ?? null,
       fingerprint,
@@ -101,7 +100,7 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
     budget: {
       ...plan.budget,
       waiting: maxWaitRequests ?? plan.budget.waiting,
-      // The default wait of a wrapper is meant for another run, and would put minutes between few tries.
+      // A wrapper's default wait is sized for waiting on another run, so it would space outage retries minutes apart.
       ...(origin.waitsUntilNextTime && { outageMs: JOB_START_MS }),
     },
     waitMs: Math.min(plan.waitMs, longestWaitMs(firing, wallMs)),
@@ -111,17 +110,17 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
   };
 }
 
-/** `lockAtLeastForMs` may not exceed `lockAtMostForMs`, whose default is too short for an interval of several hours. */
+/** `lockAtLeastForMs` can't exceed `lockAtMostForMs`, whose default is too short for multi-hour intervals. */
 function fitInterval({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions, { isTick }: Firing) {
   if (!isTick || lockAtMostForMs !== undefined) return {};
   checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, DAY_MS);
   return { lockAtMostForMs: Math.max(lockAtLeastForMs, HOUR_MS) };
 }
 
-/** At the next time, another delivery takes this one's place. If both waited, a slow job would build a backlog. */
+/** The next scheduled delivery replaces this one. If both waited, a slow job would build a backlog. */
 function longestWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Firing, wallMs: number): number {
   if (!origin.waitsUntilNextTime || scheduledAt === undefined) return Number.POSITIVE_INFINITY;
-  // A delivery may come before its own time, or after later ones have passed.
+  // A delivery can arrive early, or after later scheduled times have passed.
   const nextAt = schedule?.after(Math.max(scheduledAt, wallMs)) ?? Number.POSITIVE_INFINITY;
   return Math.ceil(nextAt - wallMs);
 }

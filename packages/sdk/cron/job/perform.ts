@@ -19,7 +19,7 @@ import { ThrownSuccess } from "../../runs/results/thrown-success.ts";
 import { type JobContext, type JobRequests, separateRequests, type Tried } from "./requests.ts";
 
 const MIN_WAIT_MS = 500;
-/** How often to check for the end of a run that holds another lock. */
+/** How often to poll for the end of a run that holds a different lock. */
 const CHECK_MS = 1000;
 /** Acquire, begin, release. */
 const REQUESTS_PER_CHECK = 3;
@@ -31,15 +31,15 @@ interface Delivery<T> {
   readonly requests: JobRequests;
   readonly fn: (run: Attempt) => T | Promise<T>;
   remainingWaitMs(): number;
-  /** What is left of the plan's budget for waiting. */
+  /** Remaining request budget for waiting. */
   waitRequests: number;
   /** Whether the occurrence was found running elsewhere. */
   sawItRunning: boolean;
 }
 
 /**
- * Runs the function for an occurrence once: asks whether there is anything to do, takes the lock, begins, and runs.
- * Otherwise returns the reason, after waiting if the plan says so.
+ * Runs an occurrence once: checks whether there's work to do, acquires the lock, begins an attempt, and calls the
+ * function. If it can't run, returns the reason, after waiting if the plan allows.
  */
 export async function perform<T>(
   context: JobContext,
@@ -76,7 +76,7 @@ export async function perform<T>(
   }
 }
 
-/** Asks why the lock is busy, and waits for it if that can help. */
+/** Checks why the lock is held and waits for it if that could help. */
 async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease> {
   const { context, plan, requests, remainingWaitMs } = delivery;
   const askWhy = async (isFinal: boolean) => requests.askWhyBusy(await isHeldForTask(delivery), isFinal);
@@ -89,8 +89,8 @@ async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease>
   const isLimited = Number.isFinite(maxRequests);
   if (isLimited) delivery.waitRequests = 0;
   try {
-    // A request with a very short wait could end as `unavailable` before it is answered. So wait first, and then ask
-    // with 0, which gives the request its usual time limit.
+    // A request with a very short wait could fail as `unavailable` before the response arrives. Sleep first instead,
+    // then acquire with `waitMs: 0`, which uses the normal timeout.
     const isShort = remainingWaitMs() < MIN_WAIT_MS;
     if (isShort) await sleep(context.clock, remainingWaitMs(), plan.signal);
     // A timer can fire early, so the remaining time may still be above 0.
@@ -103,7 +103,7 @@ async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease>
   }
 }
 
-/** Whether the lock is held for this very occurrence. Its attempt may not have started yet. */
+/** Whether the lock is held for this same occurrence, whose attempt may not have started yet. */
 async function isHeldForTask<T>({ context, plan, requests }: Delivery<T>): Promise<boolean> {
   const { ask, lockName, signal } = plan;
   if (ask.lock === "task") return true;
@@ -115,17 +115,17 @@ async function isHeldForTask<T>({ context, plan, requests }: Delivery<T>): Promi
   return "job" in ask.task && metadata?.occurrence === ask.task.occurrence;
 }
 
-/** Returns when to try again after a refusal under the lease, or `undefined` if the call ends with it. */
+/** Returns the retry delay after `begin` is rejected under the lease, or `undefined` to stop. */
 function pauseBeforeCheck<T>(delivery: Delivery<T>, refusal: Refusal): number | undefined {
   const { waits } = delivery.plan;
   if (refusal.state === "too-soon" && waits.busy) return refusal.retryAfterMs;
-  // The run holds another lock: some callers of this job allow overlap, and others do not.
+  // The other run holds a different lock, because only some of this job's callers allow overlap.
   if (refusal.state !== "running" || !waits.running) return undefined;
   const checksLeft = Math.floor(delivery.waitRequests / REQUESTS_PER_CHECK);
   return Math.max(CHECK_MS, delivery.remainingWaitMs() / checksLeft);
 }
 
-/** Begins and runs an attempt, and more of them after failures if the plan has a backoff. */
+/** Runs an attempt, retrying failures if the plan has a backoff. */
 async function runUnder<T>(
   delivery: Delivery<T>,
   lease: Lease,
@@ -141,7 +141,7 @@ async function runUnder<T>(
   for (let round = 2; round <= Math.min(plan.rounds, plan.budget.rounds); round++) {
     if (ending.state !== "failed" || ending.attemptsLeft === 0) break;
     if (!(await pauseBeforeRetry(delivery, lease, round, leaseEndsAt))) break;
-    // An error of the store would say that the function has not run, so the call ends with the function's error.
+    // A store error would imply that the function never ran, so report the function's error instead.
     const next = await requests.begin(lease, round, isFinal).catch(() => undefined);
     if (next === undefined) break;
     if (next.state !== "began") return next;
@@ -164,7 +164,7 @@ async function runOnce<T>(
   return { ...ending, result };
 }
 
-/** Returns false if there is to be no retry: the plan has no backoff, or the lease would not last. */
+/** Returns false if the call shouldn't retry, such as when there's no backoff or the lease would expire first. */
 async function pauseBeforeRetry<T>(
   { context: { clock }, plan: { backoff, signal } }: Delivery<T>,
   lease: Lease,

@@ -9,27 +9,26 @@ import {
 import type { CronCommands } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
 
-/** What a try for the lock has got. */
+/** The result of trying to acquire the lock. */
 export interface Tried {
   /** `null` if the lock is busy. */
   readonly lease: Lease | null;
-  /** Set if the store has answered the first `begin` with the grant. `send` then only returns that answer. */
+  /** Set if the first `begin` was combined with the acquire. `send` then just returns that response. */
   readonly begun?: { readonly isFinal: boolean; readonly send: CronCommands["begin"] };
 }
 
-/** The requests of one delivery. */
 export interface JobRequests extends StartRequests {
-  /** Returns why there is nothing to do, or else tries to take the lock. */
+  /** Returns the reason there's nothing to do, or tries to acquire the lock. */
   arrive(isFinal: boolean): Promise<Refusal | Tried>;
   tryLock(): Promise<Tried>;
 }
 
-/** The context of jobs. Without `carriedRequests`, each step of a run is a request of its own. */
+/** Without `carriedRequests`, each step of a run is a separate request. */
 export interface JobContext extends Context {
   readonly carriedRequests?: (plan: Plan) => JobRequests;
 }
 
-/** One request for each step, where the lock cannot carry work: over the lock service, or a quorum. */
+/** Sends one request per step, for when lock requests can't include job commands (the lock service or a quorum). */
 export function separateRequests(context: Context, plan: Plan): JobRequests {
   const requests = createStartRequests(context, plan);
   const tryLock = async () => ({
@@ -45,7 +44,7 @@ export function separateRequests(context: Context, plan: Plan): JobRequests {
   };
 }
 
-/** Only the lock shows whether a run that is recorded as running is still alive. */
+/** Only the lock reveals whether a run recorded as running is still alive. */
 export function needsLock({ state }: Refusal): boolean {
   return state === "running" || state === "busy";
 }

@@ -1,15 +1,15 @@
--- The first request of a delivery. It asks whether there is anything to do, tries to take the lock if so, and
--- starts an attempt with the grant. A duplicate that took the lock would make another occurrence give way.
+-- A delivery's first request. If there's work to do, tries to acquire the lock and start an attempt. It checks first
+-- because a duplicate holding the lock would block another occurrence.
 --
--- KEYS  the five keys of the lock, then the four of begin.lua, then the attempt's cancellation key
--- ARGV  1 to 5 those of the locks' acquire.lua  6 to 24 those of begin.lua, without a lease
+-- KEYS  the lock's five keys, then begin.lua's four, then the attempt's cancellation key
+-- ARGV  1 to 5 as in the locks' acquire.lua  6 to 24 as in begin.lua, without a lease
 --       25 "1" if the call would queue for the lock
--- reply {{"skipped"}, the reply of begin.lua}: the lock was not needed
---       | {the reply of acquire.lua, the reply of begin.lua under the lease if it was granted, else without}
---       | a refusal of the lock's name, as from acquire.lua
+-- reply {{"skipped"}, begin.lua's reply}: the lock wasn't needed
+--       | {acquire.lua's reply, begin.lua's reply (under the lease, if granted)}
+--       | a rejection of the lock name, as in acquire.lua
 --
--- One step, to save round trips, and to read the records once. If it is stopped after the grant, its
--- repetition gets the same lease.
+-- Atomic to save round trips and read the records only once. If interrupted after the grant, a retry gets the same
+-- lease.
 --@acknowledged beganWithLock
 local AcquireWith = require('locks.acquire-with')
 local Begin = require('jobs.begin')
@@ -25,9 +25,9 @@ if Calls.is_over(call.task, args.call_id) then return { { 'skipped' }, { 'stale'
 
 local function ask_on_arrival()
   local arrival = Begin.decode_args(unpack(ARGV, 6))
-  -- Neither answer ends the call yet: only the lock shows whether another run is alive.
+  -- Neither reply is final yet, because only the lock reveals whether another run is alive.
   arrival.final_if_running, arrival.final_if_busy = false, false
-  -- A call that queues would outwait the time between two starts, so it is measured between arrivals, too.
+  -- A queued call would simply wait out the minimum time between starts, so enforce it between arrivals too.
   if not would_queue then arrival.lock_at_least_ms = 0 end
   return Begin.answer({ args = arrival, task = call.task, job = call.job })
 end

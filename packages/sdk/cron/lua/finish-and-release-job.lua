@@ -1,11 +1,11 @@
--- Records how an attempt of a job ended, and releases its lease.
+-- Records a job attempt's outcome and releases its lease.
 --
--- KEYS  the five keys of the lock, then the four of finish.lua
--- ARGV  1 to 3 see `lease`  4 to 13 those of finish.lua
+-- KEYS  the lock's five keys, then finish.lua's four
+-- ARGV  1 to 3 see `lease`  4 to 13 as in finish.lua
 -- reply {1 if the lease was released, now or by an earlier execution, else 0;
---       "recorded" | "stale" | "newer", as from finish.lua}
+--       "recorded" | "stale" | "newer", as in finish.lua}
 --
--- One step, to save a round trip. The records are written first: the next holder must find them.
+-- Combined to save a round trip. Records are written first because the next holder must see them.
 --@acknowledged recordedWithRelease
 local FastPath = require('locks.fast-path')
 local Finish = require('jobs.finish')

@@ -1,12 +1,12 @@
--- Records the end of a job's attempt, or withdraws one that never ran.
+-- Records a job attempt's outcome, or withdraws an attempt that never ran.
 --
--- KEYS  1 the task  2 the job  3 the order of its runs  4 its runs
--- ARGV  see `Finish.decode_args` in lib/finish.lua, which has the steps
+-- KEYS  1 task  2 job  3 run order  4 runs
+-- ARGV  see `Finish.decode_args` in lib/finish.lua, which contains the implementation
 -- reply {"recorded", now}
 --       | {"stale", now}: a later attempt has started, or another one has succeeded
---       | {"newer", now}: the task's record has a later version's format
+--       | {"newer", now}: the task record uses a newer format
 --
--- One step, so that an attempt cannot overwrite a later one.
+-- Atomic so that an attempt can't overwrite a later one.
 --@acknowledged recorded
 local Finish = require('jobs.finish')
 

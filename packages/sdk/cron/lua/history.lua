@@ -1,14 +1,14 @@
 -- Returns jobs with their latest runs, newest first.
 --
--- KEYS  for each job: its record, the order of its runs, its runs; at most 15 jobs
--- ARGV  1 the number of runs for each job
+-- KEYS  for each job: record, run order, runs; at most 15 jobs
+-- ARGV  1 runs per job
 -- reply {now, job, ...}, where a job is
 --       {schedule, time zone, succeeded_at, scheduled_since, scheduled_until, failed_at, error,
---       missed_after_ms, succeeded_until (all as in lib/job.lua), then for each run its id and its line
+--       missed_after_ms, succeeded_until (all as in lib/job.lua), then each run's ID and line
 --       (lib/runs.lua)}
---       | {"newer"}: the job's record has a later version's format
+--       | {"newer"}: the job record uses a newer format
 --
--- One step, since a run could be dropped between two.
+-- Atomic because a run could be dropped between reads.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')

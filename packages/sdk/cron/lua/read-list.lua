@@ -1,14 +1,14 @@
 -- Returns names from the job list, in order.
 --
 -- KEYS  see update-list.lua
--- ARGV  1 the prefix of the names  2 offset  3 count, -1 for all
--- reply {cursor of the scan for unlisted jobs ("0": complete, "": not started), name, ...}
+-- ARGV  1 name prefix  2 offset  3 count, -1 for all
+-- reply {scan cursor for unlisted jobs ("0": complete, "": not started), name, ...}
 local Listing = require('jobs.listing')
 
 local names_key, scan_key = KEYS[1], KEYS[2]
 local prefix, offset, count = ARGV[1], ARGV[2], ARGV[3]
 
--- No UTF-8 text contains the byte 255, so this range has exactly the members with the prefix.
+-- Byte 255 never occurs in UTF-8, so this range contains exactly the members with the prefix.
 local from = '[' .. Listing.encode(prefix)
 local to = '(' .. Listing.encode(prefix) .. '\255'
 local members = redis.call('ZRANGE', names_key, from, to, 'BYLEX', 'LIMIT', offset, count)

@@ -1,10 +1,10 @@
--- Deletes a job's record and its history. The records of its occurrences stay, so that none runs twice.
+-- Deletes a job's record and history. Occurrence records are kept so that none runs twice.
 --
--- KEYS  1 the job  2 the order of its runs  3 its runs
--- reply {"removed"} | {"unknown"}: there is no such job
---       | {"newer"}: the job's record has a later version's format
+-- KEYS  1 job  2 run order  3 runs
+-- reply {"removed"} | {"unknown"}: no such job
+--       | {"newer"}: the job record uses a newer format
 --
--- One step, since a later version could write the record between two.
+-- Atomic because a newer version could write the record between the check and the delete.
 local Job = require('jobs.job')
 
 local job = Job.read(KEYS[1], KEYS[2], KEYS[3])
