@@ -15,7 +15,7 @@ import { waitingContract, wakeUpContract } from "./waiting.ts";
 
 export type { StoreContract } from "./clients.ts";
 
-/** Registers the tests that all locks must pass, whatever carries their commands. */
+/** Registers the tests that every lock must pass, regardless of transport. */
 export function locksContract(clients: ContractClients): void {
   describe("mutexes", () => mutexContract(clients));
   describe("waiting", () => waitingContract(clients));
@@ -26,9 +26,9 @@ export function locksContract(clients: ContractClients): void {
 }
 
 /**
- * Registers tests for a custom store with Vitest: replies and errors of `run`, `subscribe` if the store has it, and all
- * kinds of locks. Call it at the top level of a test file. The tests take a few seconds with a server nearby. They use
- * unique names, so that the server may be shared.
+ * Registers Vitest tests for a custom store. They cover `run` replies and errors, `subscribe` if the store has it, and
+ * every kind of lock. Call it at the top level of a test file. The tests take a few seconds against a nearby server and
+ * use unique names, so the server can be shared.
  *
  * @param contract the store to test.
  * @example

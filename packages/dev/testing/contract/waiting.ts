@@ -112,7 +112,7 @@ export function wakeUpContract({ store, name }: ContractClients): void {
       ...Array.from({ length: 50 }, (_, i) => `message ${i}`),
     ];
     for (const message of messages) {
-      // Published by one server, since messages of different cluster servers may arrive in another order.
+      // Publish through one server, because messages from different cluster nodes may arrive out of order.
       await speaker.run(await publish(), [key], [channel, message]);
       await speaker.run(await publish(), [key], [other, "not for this one"]);
     }
@@ -127,7 +127,7 @@ export function wakeUpContract({ store, name }: ContractClients): void {
     const [speaker, listener] = [await store(), await store()];
     if (!listener.subscribe) return skip("this store has no subscriptions; its waiters poll");
     const channel = name();
-    // Each server of a cluster counts only its own subscribers, so publish on all of them.
+    // Each cluster node counts only its own subscribers, so publish on all of them.
     const places = Array.from({ length: speaker.slotOf ? 50 : 1 }, () => name());
     const reached = async () => {
       const script = await publish();
@@ -142,7 +142,6 @@ export function wakeUpContract({ store, name }: ContractClients): void {
     stop.abort();
     await closed;
     await vi.waitFor(async () => expect(await reached()).toBe(0), 5000);
-    // The store still works, and can subscribe again.
     expect(await listener.run(await createScript("return 1"), [name()], [])).toBe(1);
     const again = new AbortController();
     await listener.subscribe(channel, () => {}, again.signal);

@@ -4,14 +4,14 @@ import type { History, NameHistory } from "./history.ts";
 /** Checks a history for one kind of violation. Each event costs O(1) or O(log n). */
 export type Check = (history: History, measures: Measures, report: Report) => void;
 
-/** Checks each name on its own. */
+/** Checks each lock independently. */
 export function perName(check: (name: NameHistory, measures: Measures, report: Report) => void): Check {
   return ({ names }, measures, report) => {
     for (const name of names.values()) check(name, measures, report);
   };
 }
 
-/** A violation of one of the lock's promises. */
+/** A violation of a lock guarantee. */
 export interface Violation {
   /** The check that found it; see `CHECKS`. */
   readonly promise: string;
@@ -19,22 +19,23 @@ export interface Violation {
   readonly at: number;
   /** The operations involved. */
   readonly ops: readonly Operation[];
-  /** A sentence for people. */
+  /** A human-readable description. */
   readonly text: string;
 }
 
 /**
- * Reports a violation with a template: its time, a colon, and the text. The operations in the text are those involved.
+ * Reports a violation as a tagged template: the time, a colon, then the message. Operations in the message are recorded
+ * as involved.
  *
  * @example report`${at}: ${{ op }} was granted ${{ name }} twice`;
  */
 export type Report = (texts: TemplateStringsArray, at: number, ...parts: readonly Part[]) => void;
 
-/** A part of a text: operations, a name or a time, which are formatted for people, or anything else. */
+/** A value in a message. Operations, lock names, and times get special formatting. */
 type Part =
   | { readonly op: Operation }
   | { readonly ops: readonly Operation[] }
-  /** More operations that are involved. They are not in the text. */
+  /** Other involved operations, omitted from the message. */
   | { readonly besides: readonly Operation[] }
   | { readonly name: string }
   | { readonly at: number }
@@ -59,58 +60,56 @@ export function reporter(history: History, promise: string, violations: Violatio
   };
 }
 
-/** Options of the checks. Durations are in milliseconds. */
+/** Options for the checks. Durations are in milliseconds. */
 export interface CheckOptions {
-  /** Which checks to run. Default: all. Checks that need missing data (fencing tokens, server states) find nothing. */
+  /**
+   * The checks to run. A check finds nothing if the history lacks the data it needs (fencing tokens or server states).
+   * Default: all.
+   */
   readonly checks?: readonly string[];
   /**
-   * How late a holder may learn of a loss, since clocks count whole milliseconds and timers fire slightly late. Does
-   * not weaken mutual exclusion. Default: 5.
+   * How late a holder may detect a lost lease, because clocks count whole milliseconds and timers fire slightly late.
+   * Doesn't weaken mutual exclusion. Default: 5.
    */
   readonly toleranceMs?: number;
-  /**
-   * How long a grant to a waiter lasts until the client claims it. Default: not checked, unless an operation has its
-   * own.
-   */
+  /** How long a waiter's unconfirmed reservation lasts. Default: not checked, unless the operation sets `claimMs`. */
   readonly claimMs?: number;
-  /** After the last fault, how long a failed operation may leave data on the server. Default: not checked. */
+  /** How long a failed operation may leave data on the server after the last fault. Default: not checked. */
   readonly graceMs?: number;
-  /** After the last fault, how long a client may wait. Default: until the end of the history. */
+  /** How long a client may wait after the last fault. Default: until the history ends. */
   readonly livenessMs?: number;
-  /** After the last fault, how long a name may be free while a client waits for it. Default: not checked. */
+  /** How long a lock with a waiter may stay free after the last fault. Default: not checked. */
   readonly idleMs?: number;
   /**
-   * How long a client's request takes at most to have its effect without a fault of the client or the server: a few
-   * round trips. For histories that contain every fault. Default: not checked.
+   * Maximum time for a request to take effect without client or server faults, typically a few round trips. Use it for
+   * histories that record every fault. Default: not checked.
    */
   readonly promptMs?: number;
   /**
-   * How long a fault may have effects after its end, such as a request that waits for a lost answer. Used with
-   * `promptMs`. Default: 0.
+   * How long a fault's effects may linger, such as a request waiting for a lost response. Used with `promptMs`.
+   * Default: 0.
    */
   readonly aftermathMs?: number;
   /**
-   * How long it takes at most, without a fault, until a caller has the lease that the server has granted or confirmed.
-   * Default: it is not checked that a lease lasts for its `ttlMs`.
+   * Maximum time, without faults, for a lease to reach the caller after the server grants or confirms it. By default,
+   * leases aren't checked to last their full `ttlMs`.
    */
   readonly travelMs?: number;
-  /** A lease that is renewed survives an outage that ends this long before it does. Default: not checked. */
+  /** A renewing lease must survive an outage that ends this long before it expires. Default: not checked. */
   readonly recoveryMs?: number;
-  /** How long a call that does not wait may take while the server does not answer. Default: not checked. */
+  /** How long a non-waiting call may take while the server is unresponsive. Default: not checked. */
   readonly tryMs?: number;
-  /** Whether waiters that died with the holder are skipped together. Default: false, and not checked. */
+  /** Whether waiters that died with the holder are skipped together. Default: false (not checked). */
   readonly skipsDead?: boolean;
-  /** Whether a queue entry expires after `waitMs`. Default: false, and not checked. */
+  /** Whether a queue entry expires after `waitMs`. Default: false (not checked). */
   readonly placesEnd?: boolean;
-  /** Whether a release grants the lock to the next waiter in the same step. Default: false, and not checked. */
+  /** Whether a release atomically grants the lock to the next waiter. Default: false (not checked). */
   readonly handsOn?: boolean;
-  /**
-   * With `handsOn`: how long clients with `fair: false` may take the lock again ahead of the next waiter. Default: 0.
-   */
+  /** With `handsOn`, how long `fair: false` clients may reacquire the lock ahead of the next waiter. Default: 0. */
   readonly passedMs?: number;
   /**
-   * After how many later grants of a name the server may forget an attempt and treat a late duplicate as a new request.
-   * Default: never.
+   * Number of later grants of a lock after which the server may forget an attempt and treat a late duplicate as a new
+   * request. Default: never.
    */
   readonly remembered?: number;
 }

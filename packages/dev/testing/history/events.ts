@@ -1,6 +1,6 @@
 /**
- * An event of a history. Times (`at`, `until`) are in milliseconds of one clock that all events share: the simulation's
- * true time, or the clock of a machine that recorded several processes. Events are ordered by `at`.
+ * An event in a history. Times (`at`, `until`) are in milliseconds on a shared clock: the simulation's true time, or
+ * the clock of the machine that recorded the processes. Events are ordered by `at`.
  */
 export type HistoryEvent =
   | Invoked
@@ -24,7 +24,7 @@ export type HistoryEvent =
   | Quiet
   | End;
 
-/** An operation: one acquire call of a client, and its lease if it gets one. */
+/** Identifies one acquire call and the resulting lease, if any. */
 export type Operation = string;
 
 interface OfOperation<Type extends string = string> {
@@ -36,57 +36,57 @@ interface OfOperation<Type extends string = string> {
 /** A client calls acquire. */
 export interface Invoked extends OfOperation<"invoked"> {
   readonly client: string;
-  /** More than one if it acquires several names together. */
+  /** The locks to acquire together. */
   readonly names: readonly string[];
-  /** The capacity of each name: 1 for a mutex, `Infinity` or a large number for a read/write lock. */
+  /** Each lock's capacity: 1 for a mutex, `Infinity` or a large number for a read/write lock. */
   readonly capacity: number;
-  /** How much of the capacity it needs. */
+  /** How much capacity the call needs. */
   readonly weight: number;
-  /** False if it may acquire a free lock ahead of waiters. Default true. */
+  /** False if the call may acquire a free lock ahead of waiters. Default: true. */
   readonly fair?: boolean;
-  /** False if it fails instead of waiting. Default true. */
+  /** False if the call fails instead of waiting. Default: true. */
   readonly waits?: boolean;
-  /** Longest wait. The server may remove the queue entry afterwards. Default: until the call ends. */
+  /** Maximum wait, after which the server may remove the queue entry. Default: until the call ends. */
   readonly waitMs?: number;
-  /** How long a lease lasts without a renewal. Default: unknown and not checked. */
+  /** How long the lease lasts without renewal. Default: unknown and not checked. */
   readonly ttlMs?: number;
-  /** How long a grant to a waiter lasts until the client claims it. Default: the option. */
+  /** How long an unconfirmed reservation lasts. Default: the check options' `claimMs`. */
   readonly claimMs?: number;
-  /** How long the lease lasts with renewals: at most, and without failures also at least. Default: not checked. */
+  /** Maximum lease duration with renewals. Without failures, this is also the minimum. Default: not checked. */
   readonly lastsMs?: number;
-  /** It fails instead of waiting if there are this many waiters. Default: no limit. */
+  /** The call fails instead of queuing behind this many waiters. Default: unlimited. */
   readonly maxWaiters?: number;
-  /** How long the name stays locked if the lease expires. Default: 0. */
+  /** How long the lock stays unavailable if the lease expires. Default: 0. */
   readonly lockDelayMs?: number;
 }
 
-/** The client learned that it is in the queue. */
+/** The client learned that it's queued. */
 export type Queued = OfOperation<"queued">;
 
-/** The client learned that it holds the names. */
+/** The client learned that it holds the locks. */
 export interface Granted extends OfOperation<"granted"> {
-  /** One per name, in the order of `names`; empty for a lock without fencing tokens. */
+  /** One fencing token per lock, in `names` order. Empty for locks without tokens. */
   readonly fences: readonly number[];
-  /** The one token that the holder of several names sends with writes to any of them. Default: each name's own. */
+  /** The common token that a holder of multiple locks sends with every write. Default: each lock's own token. */
   readonly fence?: number;
-  /** The time until which the holder may rely on the lease. */
+  /** When the holder must stop relying on the lease. */
   readonly until: number;
-  /** For how long all clocks of the holder have been standing, as on a Worker that has had no I/O. Default: 0. */
+  /** How long all the holder's clocks have been stopped, as on a Worker without I/O. Default: 0. */
   readonly clockLagMs?: number;
 }
 
-/** The call ended without a lease. `failed`: it holds nothing. `unknown`: the client cannot tell. */
+/** The call ended without a lease. `failed` means it holds nothing; `unknown` means the client can't tell. */
 export interface Ended extends OfOperation<"failed" | "unknown"> {
   /**
-   * True if the server refused, so that the client has nothing to undo. If the network repeats the request, its effect
-   * may remain until it expires. Default false.
+   * True if the server rejected the request, leaving the client nothing to undo. If the network duplicates the request,
+   * the duplicate's effect may remain until it expires. Default: false.
    */
   readonly turnedAway?: boolean;
-  /** True if the error says that the server did not answer. Default false. */
+  /** True if the error reports an unresponsive server. Default: false. */
   readonly unavailable?: boolean;
 }
 
-/** The holder extends its lease by another time than the call's `ttlMs`, counted from now. */
+/** The holder requests an extension, measured from now, with a TTL other than the original `ttlMs`. */
 export interface Extending extends OfOperation<"extending"> {
   readonly ttlMs: number;
 }
@@ -97,29 +97,29 @@ export interface Extended extends OfOperation<"extended"> {
 }
 
 /**
- * The holder requests another weight: a writer downgrades, or the only reader upgrades. Until the answer, it may rely
- * on the smaller weight.
+ * The holder requests a different weight: a writer downgrades, or the only reader upgrades. Until the response arrives,
+ * it may rely on the smaller weight.
  */
 export interface Converting extends OfOperation<"converting"> {
   readonly weight: number;
 }
 
-/** The holder learned that its lease now has the weight that it requested last. */
+/** The holder learned that its lease now has the most recently requested weight. */
 export interface Converted extends OfOperation<"converted"> {
-  /** One per name, in the order of `names`; empty for a lock without fencing tokens. */
+  /** One fencing token per lock, in `names` order. Empty for locks without tokens. */
   readonly fences: readonly number[];
 }
 
-/** The holder learned that its lease keeps its weight, because others hold the name as well. */
+/** The holder learned that its weight is unchanged because the lock has other holders. */
 export type Refused = OfOperation<"refused">;
 
-/** A view of the lease says that it is held: the lease itself, one that is nested in it, or an adopted copy. */
+/** A view of the lease (the original, a nested lease, or an adopted copy) reports that it's held. */
 export interface Observed extends OfOperation<"observed"> {
   readonly weight: number;
   readonly until: number;
 }
 
-/** The holder passes the lease on, and no longer relies on it. The other client may extend and release it. */
+/** The holder transfers the lease and stops relying on it. The recipient may extend and release it. */
 export interface Handed extends OfOperation<"handed"> {
   readonly to: string;
 }
@@ -127,21 +127,18 @@ export interface Handed extends OfOperation<"handed"> {
 /** The holder learned that it can no longer rely on the lease. */
 export type Lost = OfOperation<"lost">;
 
-/** The holder starts to release, and no longer relies on the lease. */
+/** The holder starts releasing the lease and stops relying on it. */
 export interface Releasing extends OfOperation<"releasing"> {
-  /** For how long all clocks of the holder have been standing, as on a Worker that has had no I/O. Default: 0. */
+  /** How long all the holder's clocks have been stopped, as on a Worker without I/O. Default: 0. */
   readonly clockLagMs?: number;
 }
 
-/** The release was answered. */
+/** The release returned a result. */
 export interface Released extends OfOperation<"released"> {
   readonly outcome: "released" | "expired" | "lost" | "unknown";
 }
 
-/**
- * The server executed the cancellation of an operation, for all or one of its names. Only for recorders that see the
- * requests on the server.
- */
+/** The server canceled an operation for one or all of its locks. Only for recorders that see requests on the server. */
 export interface Withdrawn extends OfOperation<"withdrawn"> {
   readonly name: string;
   readonly attempt?: string;
@@ -150,35 +147,35 @@ export interface Withdrawn extends OfOperation<"withdrawn"> {
 /** The holder wrote to the protected resource. */
 export interface Effect extends OfOperation<"effect"> {
   readonly name: string;
-  /** The fencing token of the write, if the resource checks it. */
+  /** The write's fencing token, if the resource checks it. */
   readonly fence?: number;
   /** Whether the resource accepted the write. */
   readonly accepted: boolean;
 }
 
-/** The server's state of a name, after a script changed it. */
+/** A lock's server-side state after a script changed it. */
 export interface ServerState {
   readonly type: "server";
   readonly at: number;
   readonly name: string;
   readonly capacity: number;
   readonly holders: readonly ServerHolder[];
-  /** The waiters, first one first. */
+  /** The waiters, in queue order. */
   readonly queue: readonly ServerWaiter[];
-  /** Waiters that were first but seemed dead. They return to the front if they poll again. Default: none. */
+  /** Waiters skipped because they seemed dead. They return to the front if they poll again. Default: none. */
   readonly aside?: readonly ServerWaiter[];
-  /** The operations whose request has led to this state. Default: unknown. */
+  /** The operations whose request produced this state. Default: unknown. */
   readonly requestedBy?: readonly Operation[];
-  /** True if that request was a duplicate that the network made, of which its client knows nothing. Default false. */
+  /** True if the network duplicated that request without the client's knowledge. Default: false. */
   readonly byDuplicate?: boolean;
-  /** The lock cannot be acquired before this time. Default: it can. */
+  /** The lock can't be acquired before this time. Default: no restriction. */
   readonly closedUntil?: number;
 }
 
-/** A holder of a lock, as the server has recorded it. */
+/** A lock holder, as recorded by the server. */
 export interface ServerHolder {
   readonly op: Operation;
-  /** Distinguishes the attempts of an operation, if the server stores them. */
+  /** Distinguishes an operation's attempts, if the server stores them. */
   readonly attempt?: string;
   readonly fence?: number;
   readonly weight: number;
@@ -186,12 +183,10 @@ export interface ServerHolder {
   readonly until: number;
 }
 
-/** A waiter for a lock, as the server has recorded it. */
+/** A waiter, as recorded by the server. */
 export interface ServerWaiter {
   readonly op: Operation;
-  /**
-   * The client is known to poll, so the server need not grant the lock before the client's next request. Default false.
-   */
+  /** True if the client is known to poll, so the server can defer the grant until its next request. Default: false. */
   readonly polls?: boolean;
   readonly attempt?: string;
 }
@@ -201,37 +196,37 @@ export interface Fault {
   readonly type: "fault";
   readonly at: number;
   readonly until?: number;
-  /** A description for people. */
+  /** A human-readable description. */
   readonly what: string;
   /**
-   * Which promises the lock need not keep because of it:
+   * Which guarantees this fault suspends:
    *
    * - `exclusion`: the server lost acknowledged data, or its clock jumped. Leases that existed or were being granted
-   * between `at` and `until` are no longer exclusive. Fencing tokens must still increase.
+   *   between `at` and `until` are no longer exclusive. Fencing tokens must still increase.
    * - `order`: queue entries were lost.
-   * - `client`: this client was dead or frozen, and can neither receive nor do anything meanwhile.
-   * - `listening`: this client may miss published messages meanwhile. It notices when it polls.
-   * - `nothing`: messages were lost, late or repeated. The lock must keep all promises.
+   * - `client`: the client is dead or frozen, and can't receive or do anything during the fault.
+   * - `listening`: the client may miss published messages during the fault. It catches up when it polls.
+   * - `nothing`: messages were lost, delayed, or duplicated. All guarantees still apply.
    */
   readonly breaks: "exclusion" | "order" | "client" | "listening" | "nothing";
-  /** The affected client; none for the server. */
+  /** The affected client. Omitted for server faults. */
   readonly client?: string;
-  /** Whether the client's monotonic clock stopped as well, so that its timers fire late by that time. Default false. */
+  /** Whether the client's monotonic clock also stopped, delaying its timers by the same amount. Default: false. */
   readonly clockStopped?: boolean;
-  /** How long the fault may have effects after its end. Default: `aftermathMs` of the options. */
+  /** How long the fault's effects may linger after it ends. Default: the `aftermathMs` option. */
   readonly feltMs?: number;
   /**
-   * Set if it affects nothing else: `requests` fail or are late, as in an outage, or `notifications` do. Default: it may
-   * affect anything.
+   * Set if only `requests` (as in an outage) or only `notifications` fail or are delayed. By default, anything may be
+   * affected.
    */
   readonly only?: "requests" | "notifications";
-  /** For how long after its end it may hold up a message that then still arrives. Default: it holds up none. */
+  /** How long after the fault ends a delayed message may still arrive. Default: no messages are delayed. */
   readonly delaysMs?: number;
-  /** The names on the affected server, if each name has one of several. Default: all. */
+  /** The locks on the affected server, if locks are sharded across servers. Default: all. */
   readonly names?: readonly string[];
 }
 
-/** No fault is active from now on: every waiter must get an answer. */
+/** All faults have ended, so every waiter must get a response. */
 export interface Quiet {
   readonly type: "quiet";
   readonly at: number;

@@ -3,16 +3,16 @@ import type { Fault, HistoryEvent, Operation, ServerState } from "./events.ts";
 
 /** Selects the part of a history to show. */
 export interface FormatOptions {
-  /** The operations to show, together with events that affect all. Default: all operations. */
+  /** The operations to show, along with global events. Default: all operations. */
   readonly ops?: Iterable<Operation>;
-  /** First time to show, by the history's clock. Default: the start. */
+  /** Earliest time to show, on the history's clock. Default: the start. */
   readonly from?: number;
-  /** Last time to show. Default: the end. */
+  /** Latest time to show. Default: the end. */
   readonly to?: number;
 }
 
 /**
- * Formats a history as a timeline for people, one line per event: time, client, operation and what happened. Shows only
+ * Formats a history as a readable timeline, one line per event: time, client, operation, and description. Shows only
  * the server states that changed for the selected operations.
  */
 export function formatHistory(events: readonly HistoryEvent[], options: FormatOptions = {}): string {
@@ -104,7 +104,6 @@ function faultWords({ at, until, what, breaks }: Fault): string {
   return `!! ${what}${lasts}${breaks === "nothing" ? "" : ` (breaks ${breaks})`}`;
 }
 
-/** The part of a state that concerns these operations. */
 function formatPart({ holders, queue }: ServerState, ops: ReadonlySet<Operation>): string {
   const held = holders.filter(({ op }) => ops.has(op)).map(({ op, until }) => `${op} ${until}`);
   const waits = queue.flatMap(({ op }, place) => (ops.has(op) ? [`${op} ${place}`] : []));

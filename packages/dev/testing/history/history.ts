@@ -18,13 +18,13 @@ export interface History {
   readonly operations: ReadonlyMap<Operation, OperationRecord>;
   readonly names: ReadonlyMap<string, NameHistory>;
   readonly faults: FaultIndex;
-  /** When the last fault ended, if the history says so. */
+  /** When the last fault ended, if recorded. */
   readonly quietAt: number | undefined;
   readonly end: End | undefined;
   readonly lastAt: number;
 }
 
-/** @param toleranceMs how long after its end a lease may be extended, since some clocks count whole milliseconds. */
+/** @param toleranceMs how long after expiration a lease may be extended, since some clocks count whole milliseconds. */
 export function readHistory(events: readonly HistoryEvent[], toleranceMs: number): History {
   const operations = new Map<Operation, OperationRecord>();
   const names = new Map<string, NameHistory>();
@@ -90,7 +90,7 @@ function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: n
       break;
     case "failed":
     case "unknown":
-      // A failure after the grant shows in the loss or the release.
+      // A failure after the grant shows up as a `lost` or `released` event.
       if (!record.granted) record.ended ??= event;
       break;
     case "extending":
@@ -109,7 +109,7 @@ function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: n
     }
     case "extended":
       if (!reliance) break;
-      // A lease that had ended cannot be extended. The holder must learn of the loss.
+      // A lease that has ended can't be extended. The holder must detect the loss.
       if (reliance.end !== "until" || event.at >= reliance.to + toleranceMs) record.revived ??= event;
       else reliance.to = Math.max(event.until, event.at);
       break;
@@ -141,8 +141,8 @@ function endReliance({ reliance }: OperationRecord, { type, at }: Handed | Lost 
 }
 
 /**
- * From when on a lease may overlap with others because the server lost it or its clock jumped; `Infinity` if it may
- * not. That is the start of the lease if the fault occurred while the grant was on its way to the client.
+ * Returns when a lease stops being exclusive because the server lost it or the server's clock jumped, or `Infinity` if
+ * never. If the fault occurred while the grant was in flight, the whole lease is exempt.
  */
 export function exemptFrom(name: NameHistory, record: OperationRecord): number {
   const { reliance } = record;
@@ -157,17 +157,17 @@ function grantedAt(name: NameHistory, record: OperationRecord): number {
   return serve?.from ?? record.invoked.at;
 }
 
-/** The part of a history that concerns one name. */
+/** The history of one lock. */
 export class NameHistory {
   readonly history: History;
   readonly name: string;
-  /** Operations that requested it, in the order of their calls. */
+  /** Operations that requested the lock, in call order. */
   readonly asked: OperationRecord[] = [];
-  /** Operations that were granted it, in the order in which their clients learned it. */
+  /** Operations that acquired the lock, in the order their clients found out. */
   readonly granted: OperationRecord[] = [];
   /** Empty if the history has no server states. */
   readonly states: ServerState[] = [];
-  /** Operations cancelled on the server, each with the index of the next state in `states`. */
+  /** Operations canceled on the server, each with the index of the latest preceding state in `states`. */
   readonly withdrawn: (Withdrawn & { readonly state: number })[] = [];
   #served: Served | undefined;
 

@@ -5,10 +5,10 @@ interface Interval {
   readonly until: number;
 }
 
-/** A set of time intervals, ends included, that may overlap. Each query costs O(log n). */
+/** A set of closed time intervals that may overlap. Each query costs O(log n). */
 export class Intervals {
   readonly #from: number[];
-  /** The latest end of each interval and all before it. */
+  /** The running maximum of the interval ends. */
   readonly #latestEnd: number[] = [];
 
   constructor(intervals: readonly Interval[]) {
@@ -32,13 +32,13 @@ export class Intervals {
     return this.firstIn(from, to) !== undefined;
   }
 
-  /** Whether an interval begins between `from` and `to`. */
+  /** Whether an interval starts between `from` and `to`. */
   beginIn(from: number, to: number): boolean {
     const next = this.#from[countWhile(this.#from.length, (i) => (this.#from[i] as number) < from)];
     return next !== undefined && next <= to;
   }
 
-  /** The latest end of the intervals that have begun by then; NaN if there are none. */
+  /** The latest end among intervals that started by `moment`, or NaN if none did. */
   endOf(moment: number): number {
     return this.#latestEnd[this.#begunBy(moment) - 1] ?? Number.NaN;
   }
@@ -48,7 +48,7 @@ export class Intervals {
   }
 }
 
-/** Finds the first index for which a condition does not hold, which must hold for all indexes before it. */
+/** Binary search for the first index where `holds` is false. All true values must come first. */
 export function countWhile(length: number, holds: (index: number) => boolean): number {
   let [low, high] = [0, length];
   while (low < high) {
@@ -78,12 +78,12 @@ export class FaultIndex {
   readonly clockStopped: OfClient;
   /** When a client may have missed published messages. */
   readonly deaf: OfClient;
-  /** When a fault affected the server, or the client other than by missed messages. */
+  /** When any fault affected the server or the client, except for the client's missed messages. */
   readonly touching: OfClient;
-  /** When an answer may have been held up on its way to a client's caller. */
+  /** When a response to the client may have been delayed. */
   readonly late: OfClient;
   readonly all: readonly Fault[];
-  /** Faults that have effects for as long as the options say. */
+  /** Faults whose effects linger for the default `aftermathMs`. */
   readonly #feltAsUsual: OfClient;
   readonly #feltForItself: OfClient;
 
@@ -113,7 +113,7 @@ export class FaultIndex {
     );
   }
 
-  /** Whether a fault of the client or the server may have had effects between `from` and `to`. */
+  /** Whether a client or server fault may have had effects between `from` and `to`. */
   felt(client: string, from: number, to: number, aftermathMs: number): boolean {
     return (
       this.#feltAsUsual(client).overlap(from - aftermathMs, to) ||
@@ -121,7 +121,7 @@ export class FaultIndex {
     );
   }
 
-  /** The faults between `from` and `to` of the client, or of a server that has one of the names. Costs O(n). */
+  /** Faults between `from` and `to` affecting the client or a server hosting one of its locks. Costs O(n). */
   during({ client, names }: Caller, from: number, to: number): Fault[] {
     return this.all.filter(
       (fault) =>
@@ -132,14 +132,14 @@ export class FaultIndex {
     );
   }
 
-  /** The first time after `from` at which `lengthMs` without a fault of the client or the server begins. */
+  /** The start of the first `lengthMs` period after `from` without client or server faults. */
   calmFrom(client: string, from: number, lengthMs: number): number {
     const faults = this.touching(client);
     let calm = from;
     for (;;) {
       const at = faults.firstIn(calm, calm + lengthMs);
       if (at === undefined || at === Number.POSITIVE_INFINITY) return calm;
-      // Continue just after the fault, since its end belongs to it.
+      // Intervals include their end, so continue just past it.
       calm = faults.endOf(at) + 1e-6;
     }
   }
@@ -149,7 +149,7 @@ function intervals(faults: readonly Fault[]): Intervals {
   return new Intervals(faults.map(({ at, until = at }) => ({ at, until })));
 }
 
-/** Finds the faults of each client, together with those of the server. */
+/** Looks up a client's faults, including server faults. */
 function byClient(faults: readonly Fault[]): OfClient {
   const found = new Map<string, Intervals>();
   return (client) => {

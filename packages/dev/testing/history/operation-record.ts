@@ -16,10 +16,10 @@ import type {
 
 type Request = Pick<Invoked, "op" | "client" | "names" | "capacity" | "weight" | "fair" | "waits">;
 
-/** An event with its index in the history, since several events can have the same time. */
+/** An event with its history index, since events can share a timestamp. */
 export type Noted<Event = { readonly at: number }> = Event & { readonly index: number };
 
-/** A request of a holder for another weight, and its answer, if any. */
+/** A holder's request to change its weight, and the response, if any. */
 export interface Conversion {
   readonly asked: Noted<Converting>;
   readonly weight: number;
@@ -27,7 +27,7 @@ export interface Conversion {
   refused?: Noted<Refused>;
 }
 
-/** What the client of an operation did and learned: the first event of each kind. */
+/** What an operation's client did and learned. Keeps the first event of each kind. */
 export interface OperationRecord extends Required<Request> {
   readonly invoked: Noted<Invoked>;
   readonly exclusive: boolean;
@@ -46,7 +46,7 @@ export interface OperationRecord extends Required<Request> {
   reliance?: Reliance;
 }
 
-/** Stands for an unlimited capacity. A finite number, since weights are added and subtracted. */
+/** Represents unlimited capacity. It must be finite because weights are added and subtracted. */
 const UNBOUNDED = 2 ** 45;
 
 export function bounded(weight: number): number {
@@ -61,7 +61,7 @@ export function createRecord(invoked: Noted<Invoked>): OperationRecord {
   return { ...request, invoked, exclusive, extending: [], conversions: [], observed: [] };
 }
 
-/** The fencing token that the client got for a name with the grant. */
+/** The fencing token the client received when it acquired the lock. */
 export function findFence(record: OperationRecord, name: string): number | undefined {
   return fenceIn(record, name, record.granted);
 }
@@ -70,19 +70,19 @@ function fenceIn({ names }: OperationRecord, name: string, told?: Granted | Conv
   return told?.fences[names.length === 1 ? 0 : names.indexOf(name)];
 }
 
-/** A fencing token that a client got for a name. */
+/** A fencing token that a client received. */
 export interface Token extends Noted {
   readonly op: Operation;
   readonly fence: number;
-  /** The index of the client's earliest request for which it may have been issued. */
+  /** The index of the earliest request that could have produced this token. */
   readonly askedIndex: number;
   readonly weight: number;
 }
 
-/** All fencing tokens that the client got for a name, from the grant and from conversions. */
+/** All the client's fencing tokens for a lock, from the grant and from conversions. */
 export function listFences(record: OperationRecord, name: string): Token[] {
   const grant = { asked: record.invoked, converted: record.granted, weight: record.weight };
-  // A conversion without an answer may have been executed. A later one to the same weight then gets its token.
+  // A conversion with no response may have run. A later conversion to the same weight then gets its token.
   const firstAsked = new Map<number, number>();
   return [grant, ...record.conversions].flatMap(({ asked, converted: told, weight }) => {
     const askedIndex = firstAsked.get(weight) ?? asked.index;
@@ -95,12 +95,11 @@ export function listFences(record: OperationRecord, name: string): Token[] {
 }
 
 /**
- * The period in which a holder could rely on its lease: from learning of the grant until it released, handed it
- * over, learned of the loss, or the promised time ended.
+ * The period when a holder could rely on its lease: from learning of the grant until it released the lease, transferred
+ * it, detected its loss, or reached its expiration.
  */
 interface Reliance {
   readonly from: number;
   to: number;
-  /** What ended the period. */
   end: "until" | "handed" | "lost" | "releasing";
 }

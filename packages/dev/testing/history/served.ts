@@ -1,31 +1,31 @@
 import type { Operation, ServerHolder, ServerState, ServerWaiter } from "./events.ts";
 import { bounded } from "./operation-record.ts";
 
-/** A period in which the server held a name for an operation without a change. */
+/** A period when the server held a lock for an operation, unchanged. */
 export interface Serve {
   readonly op: Operation;
   readonly attempt: string | undefined;
   readonly fence: number | undefined;
   readonly weight: number;
-  /** What the same attempt held until then, if only the fencing token or weight changed. */
+  /** The same attempt's preceding period, if only the fencing token or weight changed. */
   readonly continues: Serve | undefined;
   readonly from: number;
-  /** The first expiry that the server set. */
+  /** The initial expiration time. */
   readonly firstUntil: number;
   /** When it expired or was removed. */
   to: number;
-  /** When it was removed before its expiry. */
+  /** When the lease was removed, if before it expired. */
   takenAt: number | undefined;
-  /** Whether the operation was in the queue before. */
+  /** Whether the operation was previously queued. */
   readonly fromQueue: boolean;
-  /** The first and the last state that contain it. */
+  /** The first and last states that contain this lease. */
   readonly begunIn: ServerState;
   seenIn: ServerState;
 }
 
-/** What the server granted for a name. */
+/** The server's grants of one lock. */
 export interface Served {
-  /** In the order of their starts. */
+  /** Ordered by start time. */
   readonly all: readonly Serve[];
   of(op: Operation): readonly Serve[];
   /** How many ended between these times. */
@@ -48,8 +48,8 @@ export function readServed(states: readonly ServerState[]): Served {
       place = findPlace(holder, before, place);
       let serve = before[place];
       if (!serve || (at > serve.to && holder.until > at)) serve = begin(holder, state);
-      // An expired holder stays in the data until the next request. If the clock jumped ahead, longer leases end now,
-      // and not earlier.
+      // An expired holder stays stored until the next request. If the clock jumped forward, the leases it cut short end
+      // now, not earlier.
       else if (at <= serve.to) serve.to = Math.max(holder.until, at);
       serve.seenIn = state;
       now.push(serve);
@@ -111,7 +111,7 @@ function findPlace(
   return before.length;
 }
 
-/** When the name has room for this weight, as leases expire. */
+/** When enough leases will have expired for `weight` to fit. */
 export function freeFrom({ at, holders, capacity, closedUntil = at }: ServerState, weight: number): number {
   let room = bounded(capacity) - weight;
   if (room < 0) return Number.POSITIVE_INFINITY;
@@ -125,14 +125,13 @@ export function freeFrom({ at, holders, capacity, closedUntil = at }: ServerStat
 
 /** The difference between two successive states of a queue. */
 export interface QueueChange {
-  /** Waiters that left their position: gone, or also in `come` and thus further back. */
+  /** Waiters that left their position. Those also in `come` moved further back; the rest are gone. */
   readonly left: readonly ServerWaiter[];
   readonly come: readonly ServerWaiter[];
   /** How many of `come` are ahead of a waiter that stayed. */
   readonly ahead: number;
 }
 
-/** Identifies an attempt of an operation. */
 export function encodeKey({ op, attempt = "" }: { op: Operation; attempt?: string | undefined }): string {
   return `${op} ${attempt}`;
 }
@@ -143,7 +142,7 @@ export function sameWaiter(a: ServerWaiter | undefined, b: ServerWaiter | undefi
 
 const NONE: readonly ServerWaiter[] = [];
 
-/** Compares both queues in parallel: linear time if few waiters change at once. */
+/** Walks both queues in parallel. Takes linear time if few waiters changed. */
 export function compareQueues(before: readonly ServerWaiter[], now: readonly ServerWaiter[]): QueueChange {
   let i = 0;
   while (i < before.length && sameWaiter(before[i], now[i])) i++;

@@ -3,7 +3,7 @@ import { startRedisServer } from "./redis-server.ts";
 
 /** A real engine to run a test suite on. */
 export interface TestEngine {
-  /** Name in the title of the test suite. */
+  /** The name shown in the suite title. */
   readonly name: "embedded Valkey" | "redis-server";
   /** Starts an empty server. */
   start(): Promise<RunningEngine>;
@@ -11,11 +11,11 @@ export interface TestEngine {
 
 /** A running engine. Can be passed as options to the gateway. */
 export interface RunningEngine {
-  /** `redis://…`; undefined if the gateway runs its own. */
+  /** The `redis://…` URL, or undefined if the gateway runs its own server. */
   readonly redisUrl?: string;
   /** Restarts the server on the same port. Undefined if the gateway does that itself. */
   restart?(): Promise<void>;
-  /** Stops what `start` started. */
+  /** Stops the engine. */
   stop(): Promise<void>;
 }
 
@@ -35,9 +35,9 @@ const redis: TestEngine = {
 let warned = false;
 
 /**
- * Returns the real `redis-server` as an engine, or `null` with a warning if it is not installed.
+ * Returns `redis-server` as an engine. If it isn't installed, logs a warning and returns `null`.
  *
- * @throws Error with `CI=true`, where a missing engine is a failure.
+ * @throws Error if it's missing and `CI=true`.
  */
 export function realRedis(): TestEngine | null {
   if (redisServerPath() !== null) return redis;
@@ -49,8 +49,7 @@ export function realRedis(): TestEngine | null {
 }
 
 /**
- * Returns the engines of this machine to test on: `redis-server`, or the gateway's embedded Valkey where it is not
- * installed.
+ * Returns the engines to test on: `redis-server` if installed, otherwise the gateway's embedded Valkey.
  *
  * @throws Error like {@link realRedis}.
  * @example
@@ -64,7 +63,7 @@ export function engines(): readonly TestEngine[] {
   return [real ?? embedded];
 }
 
-/** Whether this runs in CI, where a missing program is a failure instead of a notice. */
+/** Whether this is CI, where a missing program causes a failure instead of a warning. */
 export function isCi(): boolean {
   return !["", "0", "false"].includes(process.env.CI ?? "");
 }

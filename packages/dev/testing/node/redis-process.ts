@@ -6,8 +6,8 @@ import { delimiter, join, resolve, sep } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**
- * Whether the given process answers PING on this port. Another server may have taken the port just before ours fails to
- * use it. A server that requires a password counts as answering.
+ * Whether the given process responds to PING on this port. Another server may have taken the port first. A password
+ * error counts as a response.
  */
 async function redisAnswers(port: number, pid: number): Promise<boolean> {
   const replies = await exchange(port, "PING\r\nINFO server\r\n");
@@ -36,7 +36,7 @@ export function exchange(port: number, commands: string): Promise<string> {
   });
 }
 
-/** Long, since a server may take many seconds to start on a busy machine. */
+/** A server can take many seconds to start on a busy machine. */
 const START_TIMEOUT_MS = 60_000;
 const ASK_AGAIN_MS = 10;
 
@@ -45,23 +45,23 @@ interface RedisProcessOptions {
   port: number;
   folder: string;
   args: readonly string[];
-  /** Called with the process id before the server answers, and with `undefined` when the process has ended. */
+  /** Called with the process ID before the server responds, and with `undefined` when it exits. */
   onProcess: (pid: number | undefined) => void;
 }
 
-/** The process ended before it answered, possibly because another process had taken the port. */
+/** The process exited before responding, possibly because the port was taken. */
 export class RedisStartError extends Error {
   override name = "RedisStartError";
 }
 
-/** Starts `redis-server` and waits until it answers. */
+/** Starts `redis-server` and waits until it responds. */
 export async function spawnRedis(options: RedisProcessOptions): Promise<ChildProcess> {
   const log = join(options.folder, "redis-server.log");
   const output = openSync(log, "w");
   const child = spawn(options.path, commandLine(options), {
     cwd: options.folder,
     stdio: ["ignore", output, output],
-    // Its own process group: Ctrl-C in the terminal must not end the server before the programs that use it.
+    // Use a separate process group so Ctrl-C doesn't stop the server before its clients.
     detached: true,
   });
   closeSync(output);
@@ -85,7 +85,7 @@ export async function spawnRedis(options: RedisProcessOptions): Promise<ChildPro
   });
 }
 
-/** Sends a signal and waits until the process has ended. */
+/** Sends a signal and waits for the process to exit. */
 export async function endProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   if (hasEnded(child) || child.pid === undefined) return;
   // Keep this process running while it waits.
@@ -100,7 +100,7 @@ export function hasEnded(child: ChildProcess): boolean {
 }
 
 function commandLine({ port, folder, args }: RedisProcessOptions): string[] {
-  // `save` options on the command line add up, so the default is left out if the caller sets one.
+  // `--save` options accumulate, so omit the default if the caller sets one.
   const save = args.includes("--save") ? [] : ["--save", ""];
   return ["--port", `${port}`, "--bind", "127.0.0.1", "--dir", folder, "--daemonize", "no", ...save, ...args];
 }
@@ -116,10 +116,10 @@ function tail(log: string): string {
 /**
  * Finds the database server for development and tests.
  *
- * @param program - A path, or a name on `PATH`. Default: what `HOLDFAST_REDIS_SERVER` names, else the first
+ * @param program - A path, or a name on `PATH`. Default: `HOLDFAST_REDIS_SERVER` if set, otherwise the first
  * `redis-server` or `valkey-server` on `PATH`.
- * @returns the absolute path, or `null` if there is none.
- * @throws Error if the named program does not exist.
+ * @returns the absolute path, or `null` if not found.
+ * @throws Error if the named program doesn't exist.
  */
 export function redisServerPath(
   program: string | undefined = process.env.HOLDFAST_REDIS_SERVER,
@@ -147,8 +147,8 @@ export function findProgram(program: string): string | null {
 }
 
 /**
- * Kills a child process and removes its folder when this process ends, for whatever reason. An exit handler would not
- * run after SIGKILL, which test runners use for workers that hang.
+ * Kills a child process and removes its folder when this process exits for any reason. An exit handler wouldn't run
+ * after SIGKILL, which test runners send to hung workers.
  */
 export interface Reaper {
   /** Sets the process to kill; `undefined` if there is none. */
@@ -157,19 +157,19 @@ export interface Reaper {
   dismiss(): void;
 }
 
-// The pipe closes when the last process with its write end exits, and only this process has it.
+// Only this process has the pipe's write end, so the pipe closes when it exits.
 const SCRIPT = `
 pid=
 while read -r line; do pid=$line; done
 if [ -n "$pid" ]; then kill -KILL "$pid" 2>/dev/null; fi
 rm -rf -- "$1"`;
 
-/** Starts a shell that waits until this process ends. */
+/** Starts a shell that waits for this process to exit. */
 export function startReaper(folder: string): Reaper {
   const shell = spawn("/bin/sh", ["-c", SCRIPT, "reaper", folder], {
     stdio: ["pipe", "ignore", "ignore"],
     cwd: "/",
-    // Its own session, so that Ctrl-C in the terminal does not end the reaper too.
+    // Use a separate session so Ctrl-C doesn't kill the reaper too.
     detached: true,
   });
   shell.unref();

@@ -14,14 +14,14 @@ import {
 
 const PORT_ATTEMPTS = 5;
 
-/** Signals that do not end a Redis server. */
+/** Signals that don't terminate a Redis server. */
 const SURVIVED: ReadonlySet<NodeJS.Signals> = new Set(["SIGSTOP", "SIGTSTP", "SIGCONT", "SIGHUP", "SIGPIPE"]);
 
-/** Options of {@link startRedisServer}. */
+/** Options for {@link startRedisServer}. */
 export interface RedisServerOptions {
-  /** The program to run: a path, or a name on `PATH`. Default: as {@link redisServerPath} finds it. */
+  /** The executable: a path, or a name on `PATH`. Default: the result of {@link redisServerPath}. */
   path?: string;
-  /** Additional arguments for `redis-server`, which override the defaults, such as `["--appendonly", "yes"]`. */
+  /** Additional `redis-server` arguments, such as `["--appendonly", "yes"]`. They override the defaults. */
   args?: readonly string[];
   /** The port on 127.0.0.1. Default: a free port. */
   port?: number;
@@ -32,15 +32,15 @@ export interface RedisServer extends AsyncDisposable {
   /** `redis://127.0.0.1:<port>`. */
   readonly url: string;
   readonly port: number;
-  /** The process id; changes with {@link RedisServer.restart}. */
+  /** The process ID. Changes after {@link RedisServer.restart}. */
   readonly pid: number;
-  /** Whether the process exists. A frozen one does. */
+  /** Whether the process exists, even if frozen. */
   readonly running: boolean;
   /**
-   * Sends a signal. Resolves when the process has ended, or at once for a signal that does not end it, such as
-   * `SIGSTOP` (frozen, with open connections) and `SIGCONT`.
+   * Sends a signal. Resolves when the process exits, or immediately for nonfatal signals such as `SIGSTOP` (which
+   * freezes it with connections open) and `SIGCONT`.
    *
-   * @param signal default `SIGKILL`: a crash.
+   * @param signal default `SIGKILL`, which simulates a crash.
    */
   kill(signal?: NodeJS.Signals): Promise<void>;
   /** Restarts the server with the same port and data folder. A running server is shut down first. */
@@ -50,10 +50,10 @@ export interface RedisServer extends AsyncDisposable {
 }
 
 /**
- * Starts a real `redis-server` on a free local port, with its own data folder and without persistence. Resolves when it
- * answers. The server stops when this process ends, if not before.
+ * Starts a real `redis-server` on a free local port, with its own data folder and no persistence. Resolves when it
+ * responds. The server stops automatically when this process exits.
  *
- * @throws Error if `redis-server` is not installed or does not start; the message contains its last log lines.
+ * @throws Error if `redis-server` isn't installed or doesn't start. The message includes its last log lines.
  * @example
  * await using redis = await startRedisServer({ args: ["--appendonly", "yes"] });
  * await redis.kill(); // as in a crash
@@ -98,7 +98,7 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
     async restart() {
       if (stopped) throw new Error("the server was stopped and its data removed");
       if (!hasEnded(child)) {
-        // A frozen process could not shut down.
+        // A frozen process can't shut down.
         child.kill("SIGCONT");
         await endProcess(child, "SIGTERM");
       }
@@ -114,8 +114,7 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
 }
 
 /**
- * Another process may take a port that we chose before the server listens, so try again. A port that the caller chose
- * is final.
+ * Retries because another process may take the port before the server listens. Never retries a caller-specified port.
  */
 async function startOnPort(
   wanted: number | undefined,
@@ -132,7 +131,7 @@ async function startOnPort(
   }
 }
 
-/** Starts several servers side by side: all, or none if one fails. */
+/** Starts servers concurrently. If one fails, stops the rest. */
 export async function startAll(options: readonly RedisServerOptions[]): Promise<RedisServer[]> {
   const started = await Promise.allSettled(options.map(startRedisServer));
   const failed = started.find((outcome) => outcome.status === "rejected");

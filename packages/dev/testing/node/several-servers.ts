@@ -7,9 +7,11 @@ const SLOTS = 16_384;
 const READY_TIMEOUT_MS = 30_000;
 const ASK_AGAIN_MS = 20;
 
-/** Options of {@link startRedisCluster}. */
+/** Options for {@link startRedisCluster}. */
 export interface RedisClusterOptions {
-  /** How many servers share the slots: 3 to 16. Default 3, the smallest number with a majority after one failure. */
+  /**
+   * Number of servers sharing the slots. Range: 3 to 16. Default: 3, the fewest that keep a majority after one failure.
+   */
   masters?: number;
   /** Additional arguments for each `redis-server`. */
   args?: readonly string[];
@@ -17,7 +19,7 @@ export interface RedisClusterOptions {
 
 /** The servers of a Redis Cluster. */
 export interface RedisCluster extends AsyncDisposable {
-  /** The masters. Each has an equal share of the slots, in this order. */
+  /** The masters, in slot order. Each owns an equal share. */
   readonly masters: readonly RedisServer[];
   /** The master that owns the slot. */
   masterOf(slot: number): RedisServer;
@@ -26,10 +28,10 @@ export interface RedisCluster extends AsyncDisposable {
 }
 
 /**
- * Starts a Redis Cluster of real `redis-server` processes without replicas. Resolves when each of them serves its slots
- * and knows the owners of the others. The cluster stops when this process ends, if not before.
+ * Starts a Redis Cluster of real `redis-server` processes without replicas. Resolves when every node serves its slots
+ * and knows who owns the rest. The cluster stops automatically when this process exits.
  *
- * @throws Error like {@link startRedisServer}, or if the servers do not form a cluster in time. Needs Redis 7.
+ * @throws Error like {@link startRedisServer}, or if the cluster doesn't form in time. Requires Redis 7.
  * @example
  * await using cluster = await startRedisCluster({ masters: 3 });
  * const client = new Cluster(cluster.masters.map(({ port }) => ({ host: "127.0.0.1", port })));
@@ -60,7 +62,7 @@ export async function startRedisCluster(options: RedisClusterOptions = {}): Prom
   };
 }
 
-/** Waits until servers are ready for each other, and stops them if that fails. */
+/** Waits for `ready`, and stops the servers if it rejects. */
 async function together(servers: readonly RedisServer[], ready: Promise<void>) {
   const stop = () => stopAll(servers);
   await ready.catch(async (error) => {
@@ -76,7 +78,7 @@ async function join(servers: readonly RedisServer[], busPorts: readonly number[]
   for (const [i, server] of servers.entries()) {
     const from = Math.ceil((i * SLOTS) / servers.length);
     const to = Math.ceil(((i + 1) * SLOTS) / servers.length) - 1;
-    // Different epochs, since the nodes would take seconds to resolve a conflict.
+    // Assign distinct epochs, because resolving a conflict takes seconds.
     const replies = await exchange(
       server.port,
       `CLUSTER ADDSLOTSRANGE ${from} ${to}\r\nCLUSTER SET-CONFIG-EPOCH ${i + 1}\r\n`,
@@ -111,9 +113,9 @@ async function knowsAll({ port }: RedisServer, count: number): Promise<boolean> 
   ].every((line) => info.includes(`${line}\r\n`));
 }
 
-/** Options of {@link startReplicatedRedis}. */
+/** Options for {@link startReplicatedRedis}. */
 export interface ReplicatedRedisOptions {
-  /** How many replicas the primary has: 1 to 8. Default 2. */
+  /** Number of replicas. Range: 1 to 8. Default: 2. */
   replicas?: number;
   /** Additional arguments for each `redis-server`. */
   args?: readonly string[];
@@ -123,19 +125,19 @@ export interface ReplicatedRedisOptions {
 export interface ReplicatedRedis extends AsyncDisposable {
   readonly primary: RedisServer;
   readonly replicas: readonly RedisServer[];
-  /** Resolves when this many replicas have received all writes of the primary. */
+  /** Resolves when this many replicas have received all the primary's writes. */
   untilInStep(replicas: number): Promise<void>;
-  /** Promotes a replica to a primary, as a failover does. Writes that it has not received are lost. */
+  /** Promotes a replica to primary, as in a failover. Writes it hasn't received are lost. */
   promote(replica: RedisServer): Promise<void>;
   /** Stops all servers and removes their data. Can be called repeatedly. */
   stop(): Promise<void>;
 }
 
 /**
- * Starts a real `redis-server` with replicas, and resolves when all of them are synchronized. The servers stop when
- * this process ends, if not before.
+ * Starts a real `redis-server` with replicas and resolves when they're all in sync. The servers stop automatically when
+ * this process exits.
  *
- * @throws Error like {@link startRedisServer}, or if a replica does not synchronize in time.
+ * @throws Error like {@link startRedisServer}, or if a replica doesn't sync in time.
  * @example
  * await using redis = await startReplicatedRedis({ replicas: 2 });
  * await redis.replicas[0]?.kill("SIGSTOP"); // no longer acknowledges writes

@@ -13,25 +13,25 @@ interface Answer {
   readonly body: string;
 }
 
-// Earlier builds returned the answer, and one returned a promise of it. Programs for either compile with this type.
-/** The answer, which also works as a promise of itself. */
+// Earlier builds returned the response directly, and one returned a promise. This type supports both.
+/** A response that also works as a promise of itself. */
 export type CarriedOut = Answer & Promise<Answer | undefined>;
 
-/** What `carryOut` needs of its server. */
+/** The server features that `carryOut` needs. */
 interface Server {
   readonly table: CommandTable;
   readonly time: { entered(): void };
   isDown(): boolean;
   withStops(inScripts: FindScriptFault | undefined): FindScriptFault;
   execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<Answer | undefined>;
-  /** Sends `sent` in the place of the client's `args`, and reports what `replyTo` makes of the server's reply. */
+  /** Sends `sent` instead of the client's `args`, and reports the reply as transformed by `replyTo`. */
   send(sent: readonly Argument[], args: readonly string[], replyTo: (reply: Reply) => Reply): Reply;
 }
 
 const TRANSACTION = /\/multi-exec\/?(?:\?|$)/;
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
-/** The server's `carryOut`, which returns its answer at once. The gateway's executor cannot, since it awaits replies. */
+/** Creates the synchronous `carryOut`. It can't use the gateway's executor, which awaits replies. */
 export function createCarryOut({ table, time, isDown, withStops, execute, send }: Server) {
   const keyLocking = new KeyLocking(table, true, { strictKeyLocking: false });
   const sources = new Map<string, Argument>();
@@ -42,7 +42,7 @@ export function createCarryOut({ table, time, isDown, withStops, execute, send }
     if (prepared.source !== undefined) sources.set(sha1(prepared.source), prepared.source);
     const fault = command.name.startsWith("eval") ? find(args) : undefined;
     if (!fault) return send(prepared.args, args, prepared.reply ?? ((reply) => reply));
-    // Faults are added to the source. If only its digest is known, the client has to send it.
+    // Faults are injected into the script source. If only the digest is known, the client must send the source.
     const source = prepared.source ?? sources.get(String(prepared.args[1]));
     if (source === undefined) return NO_SCRIPT;
     return send(["EVAL", disturbed(source, fault, true), ...prepared.args.slice(2)], args, (reply) => {
@@ -71,7 +71,7 @@ export function createCarryOut({ table, time, isDown, withStops, execute, send }
   }
 
   function carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault) {
-    // Only the release that returned promises had these faults, and transactions.
+    // Only the release that returned promises supported these faults and transactions.
     if (typeof stopAfter === "function") return execute(request, stopAfter);
     if (stopAfter === undefined && TRANSACTION.test(request.url)) return execute(request);
     time.entered();
@@ -80,7 +80,7 @@ export function createCarryOut({ table, time, isDown, withStops, execute, send }
   return carryOut as (...args: Parameters<typeof carryOut>) => CarriedOut;
 }
 
-/** They are not enumerable, so the answer still equals a plain one. */
+/** The methods aren't enumerable, so the response still equals a plain object. */
 function addPromiseMethods(answer: Answer): Answer {
   const promise = Promise.resolve({ ...answer });
   for (const name of ["then", "catch", "finally"] as const)

@@ -10,7 +10,7 @@ export interface Scene {
   readonly random: Random;
   readonly faultsMs: number;
   readonly time: VirtualTime;
-  /** Undefined if there are several servers, which have faults of their own. */
+  /** Undefined with multiple servers, whose faults are planned separately. */
   readonly server: SimulatedServer | undefined;
   readonly injector: Injector;
   readonly clients: ReadonlyMap<string, StruckClient>;
@@ -27,7 +27,7 @@ const MAX_DOWN_MS = 2000;
 const MAX_STANDSTILL_MS = 20_000;
 const MAX_STEP_MS = 60_000;
 const MAX_LAG_MS = 1000;
-/** A client notices a change of the server's clock with the next answer. Every waiter polls at least every 30 s. */
+/** A client notices a server clock change in the next response. Every waiter polls at least every 30 s. */
 const STEP_NOTICED_AFTER_MS = 40_000;
 const SERVER_STEP_MS = [1000, 10_000] as const;
 
@@ -37,10 +37,10 @@ const onStreams =
     for (const { streams } of networks) streams[what]();
   };
 
-/** Plans the disasters of a run. The affected client is chosen when the disaster happens, among those that run then. */
+/** Schedules a run's disasters. Each one picks from the clients that are running when it happens. */
 export function planDisasters({ kinds, random, faultsMs, time, server, injector, clients }: Scene): void {
-  // No lock survives some combinations, so they are left out: a server that forgets fencing tokens while its clock goes
-  // back, and a machine on which both clocks are wrong.
+  // Exclude the combinations that no lock can survive: a server that loses fencing tokens while its clock goes
+  // backward, and a machine with both clocks wrong.
   const forgets = kinds.has("lose-data") || kinds.has("failover");
   const suspends = kinds.has("suspend");
 

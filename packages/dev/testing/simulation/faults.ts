@@ -1,6 +1,6 @@
 import type { VirtualTime } from "./virtual-time.ts";
 
-/** Faults of a simulated network, per message. */
+/** Simulated network faults, applied per message. */
 export const NETWORK_FAULTS = {
   delay: "a message takes up to a few seconds, so that others overtake it",
   "lose-request": "a request is lost before the server sees it",
@@ -12,7 +12,7 @@ export const NETWORK_FAULTS = {
   "repeat-wake-up": "a message of an event stream arrives twice, the second time late",
 } as const;
 
-/** Faults of clients and servers that happen at planned times. */
+/** Client and server faults that happen at scheduled times. */
 export const DISASTERS = {
   "cut-stream": "an event stream breaks",
   "stall-stream": "an event stream stays open but delivers nothing",
@@ -29,7 +29,7 @@ export const DISASTERS = {
   "out-of-memory": "the server's memory is full for a while, so that it refuses writes",
 } as const;
 
-/** Additional faults of one server among several. */
+/** Additional faults for one server in a multi-server simulation. */
 export const NODE_FAULTS = {
   "pause-server": "one of several servers is frozen for a while, and then executes the requests that arrived",
   "isolate-server":
@@ -37,12 +37,12 @@ export const NODE_FAULTS = {
   "slow-server": "one of several servers takes up to a few seconds longer for each request",
 } as const;
 
-/** Faults of a script. */
+/** Faults during script execution. */
 export const SCRIPT_FAULTS = {
   "stop-script": "the server ends a script after some of its commands, and its writes remain",
 } as const;
 
-/** Faults of serverless platforms, between two steps of a caller. */
+/** Serverless platform faults that occur between a caller's steps. */
 export const PLATFORM_FAULTS = {
   compute: "a Worker computes for up to 30 s, and its clock shows that only after the next I/O",
   "freeze-idle": "a Lambda is frozen between two invocations, and its event streams are dropped unnoticed",
@@ -69,14 +69,14 @@ export const FAULT_KINDS: readonly FaultKind[] = Object.keys({
   ...PLATFORM_FAULTS,
 }) as FaultKind[];
 
-/** A fault that was injected. */
+/** An injected fault. */
 export interface InjectedFault {
-  /** The same when the run is repeated, so that the fault can be left out. */
+  /** Stable across reruns, so the fault can be excluded. */
   readonly id: string;
   readonly kind: FaultKind;
   readonly atMs: number;
   readonly untilMs?: number;
-  /** The affected client; none for the server. */
+  /** The affected client. Omitted for server faults. */
   readonly client?: string;
   /** The affected server, if there are several. */
   readonly server?: string;
@@ -85,11 +85,11 @@ export interface InjectedFault {
 /** Decides which faults happen, and records them. */
 export interface Injector {
   readonly injected: readonly InjectedFault[];
-  /** The probability of a fault per message: 0 if it is not part of the run or faults have ended. */
+  /** A fault's probability per message, or 0 if the run excludes it or faults have ended. */
   rate(kind: FaultKind): number;
   /** Whether a planned fault happens. Records it if so. */
   inject(kind: FaultKind, id: string, client?: string, lastsMs?: number, server?: string): boolean;
-  /** Injects no more faults from now on. */
+  /** Stops injecting faults. */
   end(): void;
   onFault(listener: (fault: InjectedFault) => void): void;
 }

@@ -3,38 +3,38 @@ import type { Random } from "../random.ts";
 import type { Planned } from "../timeline.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-/** Any two real clocks differ in rate by at most this (assumption of promise P1). */
+/** Maximum rate difference between any two real clocks, as assumed by guarantee P1. */
 export const MAX_DRIFT = 0.0095;
 const EPOCH_MS = Date.UTC(2026, 0, 1);
 /** Timers fire slightly late, and on some platforms slightly early. */
 const TIMER_JITTER_MS = [-0.5, 1.5] as const;
 
-/** The machine of a client, with its own clock. It can be frozen or killed. */
+/** A client's machine, with its own clock. It can be frozen or killed. */
 export interface Machine {
   readonly clock: Clock;
   readonly state: "running" | "frozen" | "dead";
-  /** How fast its clock runs, relative to the true time. */
+  /** The clock's speed relative to true time. */
   readonly rate: number;
-  /** Whether its clock is that of a deployed Worker. */
+  /** Whether the clock behaves like a deployed Worker's. */
   readonly stands: boolean;
-  /** How far a standing clock is behind, in its own milliseconds; 0 for other clocks. */
+  /** How far a Worker's clock lags, in its own milliseconds. 0 for other clocks. */
   readonly lagMs: number;
-  /** Calls a function on the machine: now, after it thaws, or never. */
+  /** Calls a function immediately if the machine is running, on resume if frozen, or never if dead. */
   deliver(what: () => void): void;
-  /** Stops the machine for `ms`. `clockStops`: the monotonic clock stops too, as in a paused virtual machine. */
+  /** Freezes the machine for `ms`. With `clockStops`, the monotonic clock stops too, as in a paused VM. */
   freeze(ms: number, clockStops: boolean): void;
-  /** Stops the machine for `ms`. The caller then continues before any timer or message. */
+  /** Freezes the machine for `ms`. The caller then resumes before any timer or message. */
   block(ms: number): Promise<void>;
-  /** Lets a machine that was stopped run again. */
+  /** Resumes a frozen machine. */
   thaw(): void;
-  /** Stops the machine for good. */
+  /** Stops the machine permanently. */
   kill(): void;
   /** Changes the wall clock. */
   stepWall(ms: number): void;
 }
 
 interface Timer {
-  /** By the machine's monotonic clock. */
+  /** On the machine's monotonic clock. */
   readonly dueMs: number;
   readonly fire: () => void;
   planned: Planned;
@@ -42,8 +42,8 @@ interface Timer {
 
 /**
  * @param maxDrift how much the clock's rate may differ from the true rate.
- * @param stands whether the clock is that of a deployed Worker. It moves only when a message arrives or a timer fires,
- * and never past a timer that has not fired. Its monotonic clock is its wall clock, which nobody sets or stops.
+ * @param stands whether the clock behaves like a deployed Worker's. It advances only when a message arrives or a timer
+ * fires, and never past a pending timer. It serves as both the monotonic and wall clock, and can't be set or suspended.
  */
 export function createMachine(
   time: VirtualTime,
@@ -61,7 +61,7 @@ export function createMachine(
   let backlog: { what: () => void; timer: boolean }[] = [];
   const timers = new Map<number, Timer>();
   let handles = 0;
-  /** Continues the caller of `block`. */
+  /** Resumes the caller of `block`. */
   let unblock: (() => void) | undefined;
 
   const monotonic = () => startMs + ((clockStoppedAt ?? time.nowMs) - stoppedMs) * rate;
@@ -70,7 +70,7 @@ export function createMachine(
   let shownMs = monotonic();
   const now = () => (stands ? Math.floor(shownMs) : monotonic());
 
-  /** Moves a standing clock as far as its timers allow. */
+  /** Advances a Worker's clock as far as its timers allow. */
   function catchUp(): void {
     const dueMs = Math.min(monotonic(), ...[...timers.values()].map((timer) => timer.dueMs));
     shownMs = Math.max(shownMs, dueMs);
@@ -84,7 +84,7 @@ export function createMachine(
     } else if (state === "frozen") backlog.push({ what, timer });
   }
 
-  /** A Worker fires its timers in the order of their times, also if several are overdue. */
+  /** A Worker fires timers in due order, even if multiple are overdue. */
   function findEarliestTimer(): number {
     const [[handle]] = [...timers].sort(([, a], [, b]) => a.dueMs - b.dueMs) as [[number, Timer]];
     return handle;

@@ -7,7 +7,7 @@ import { createStreams, type Ends, type Streams } from "./streams.ts";
 export interface Network {
   readonly fetch: typeof globalThis.fetch;
   readonly streams: Streams;
-  /** Loses every message in both directions for `ms`, without an error. */
+  /** Silently drops all messages in both directions for `ms`. */
   partition(ms: number): void;
   heal(): void;
 }
@@ -17,7 +17,7 @@ const MAX_DELAY_MS = 4000;
 const LATEST_STOP = 12;
 const MAX_REPEAT_MS = 1500;
 
-/** How much shorter the round trips of a near client are. */
+/** Round-trip time multiplier for a nearby client. */
 const NEAR = 1 / 20;
 
 export function createNetwork(ends: Ends): Network {
@@ -29,14 +29,14 @@ export function createNetwork(ends: Ends): Network {
   const oneWayMs = () => (roundTripMs / 2) * random.between(0.7, 1.5);
   const streams = createStreams(ends, { reachable, oneWayMs });
 
-  /** Always draws the same number of random values, so that leaving out one fault does not change the others. */
+  /** Always draws the same number of random values, so excluding one fault doesn't change the others. */
   function drawFaults() {
     const id = `${link}#${++requests}`;
     const [delay, late, lose, repeat, status, garbage] = [1, 2, 3, 4, 5, 6].map(() =>
       random.between(0, 1),
     ) as [number, number, number, number, number, number];
     const delayMs = random.magnitude(20, MAX_DELAY_MS);
-    // After how long the connection breaks if no answer arrives; undefined if never.
+    // Time until the connection breaks if no response arrives. Undefined means never.
     const cutAfterMs = random.chance(0.5) ? random.magnitude(1, 500) : undefined;
     const repeatAfterMs = random.magnitude(1, MAX_REPEAT_MS);
     const code = random.pick([429, 500, 502, 503]);
@@ -71,7 +71,7 @@ export function createNetwork(ends: Ends): Network {
     const { thereMs, backMs, lost, cutAfterMs, proxy, repeatAfterMs, inScripts } = drawFaults();
     return new Promise((resolve, reject) => {
       const fail = () => reject(request.signal?.reason);
-      // The end of an aborted request is I/O, which moves a standing clock.
+      // Aborting a request counts as I/O, which advances a Worker's clock.
       const abort = machine.stands ? () => void time.at(time.nowMs, () => machine.deliver(fail)) : fail;
       if (request.signal?.aborted) return abort();
       request.signal?.addEventListener("abort", abort, { once: true });

@@ -7,9 +7,9 @@ export interface Node {
 }
 
 interface NodeScene extends Omit<Scene, "server"> {
-  /** For how long a restarted node counts as broken. */
+  /** How long a restarted node is considered unhealthy. */
   readonly mendMs: number;
-  /** In the order of the clients' networks. */
+  /** In the same order as each client's networks. */
   readonly nodes: readonly Node[];
 }
 
@@ -35,18 +35,18 @@ const MAX_SLOW_MS = 3000;
 const STEP_MS = [1000, 20_000] as const;
 
 /**
- * Plans the disasters of several servers. At most a minority of servers forgets data or cannot vote at the same time,
- * since a quorum survives no more. In most runs, more servers may be unreachable, which only delays clients.
+ * Schedules disasters for multiple servers. At most a minority lose data or can't vote at any time, which is all a
+ * quorum tolerates. In most runs, more servers may be unreachable, which only delays clients.
  */
 export function planNodeDisasters(scene: NodeScene): void {
   const { kinds, random, faultsMs, mendMs, time, nodes, injector, clients } = scene;
   const most = Math.ceil(nodes.length / 2) - 1;
   const reckless = random.chance(0.7);
-  // Makes a server forget its data when exactly a majority is reachable, where it does the most harm.
+  // Make a server lose its data at the worst time: when exactly a majority is reachable.
   const plots = reckless && kinds.has("isolate-server");
   const brokenUntil = new Map<string, number>();
 
-  /** Chooses a node: any if few are broken, otherwise one of the broken ones. */
+  /** Picks any node if few are unhealthy, otherwise an already unhealthy one. */
   function choose(chosen: number, lastsMs: number, counts: boolean): Node | undefined {
     const broken = nodes.filter(({ name }) => (brokenUntil.get(name) ?? 0) > time.nowMs);
     const candidates = counts && broken.length >= most ? broken : nodes;
@@ -88,7 +88,7 @@ export function planNodeDisasters(scene: NodeScene): void {
         if (injector.inject("isolate-server", id, undefined, forMs, node.name)) cutOff(node, forMs);
       };
       /**
-       * A server forgets its data while others are unreachable or just after. Soon after it may vote again, the
+       * A server loses its data during or just after an outage of other servers. Soon after it can vote again, the
        * remaining servers become unreachable.
        */
       const plot = () => {

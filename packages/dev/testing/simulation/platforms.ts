@@ -2,15 +2,15 @@ import type { Random } from "../random.ts";
 import type { StruckClient } from "./disasters.ts";
 import type { Injector, PlatformFault } from "./faults.ts";
 
-/** Where a client runs: in a process of its own, in a deployed Cloudflare Worker, or in an AWS Lambda. */
+/** Where a client runs: a standalone process, a deployed Cloudflare Worker, or AWS Lambda. */
 export type Platform = "server" | "worker" | "lambda";
 
 const FAULTS: Partial<Record<Platform, PlatformFault>> = { worker: "compute", lambda: "freeze-idle" };
 const PAUSE_MS = [1000, 30_000] as const;
-/** Connections outlast a shorter freeze. */
+/** Connections survive shorter freezes. */
 const DROPS_AFTER_MS = 3000;
 
-/** Returns a client's `pause`: see `SimulatedClient`. */
+/** Creates `SimulatedClient.pause`. */
 export function createPause(
   name: string,
   platform: Platform,

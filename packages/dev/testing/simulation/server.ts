@@ -12,23 +12,29 @@ import type { VirtualTime } from "./virtual-time.ts";
 export const EPOCH_MS: number = Date.UTC(2026, 0, 1);
 const ORIGIN = /^\w+:\/\/[^/?#]+/;
 
-/** A serverless Redis in this process: the gateway's REST protocol on a real Valkey, without sockets, with faults. */
+/**
+ * An in-process serverless Redis with fault injection. Runs the gateway's REST protocol on real Valkey, without
+ * sockets.
+ */
 export interface SimulatedServer {
   /**
-   * Executes a request and returns the answer, or `undefined` while the server is down.
+   * Executes a request and returns the response, or `undefined` while the server is down.
    *
-   * @param inScripts - The faults of its scripts.
+   * @param inScripts - Faults to inject into the request's scripts.
    */
   execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<ServerAnswer | undefined>;
   /**
-   * @deprecated Use `execute`. This returns the answer, which also works as a promise of itself. While the server is
-   * down it returns `undefined`, so use `await` instead of `then` there.
-   * @param stopAfter - Stops its scripts after that many commands. With a function, this is `execute`.
+   * @deprecated Use `execute`. This returns a response that also works as a promise of itself. It returns `undefined`
+   * while the server is down, so use `await` instead of `then`.
+   * @param stopAfter - Stops scripts after this many commands. With a function, behaves like `execute`.
    */
   carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault): CarriedOut;
   /** Stops the next matching script after `after` commands. */
   stopNext(after: number, fits: (command: readonly string[]) => boolean): PlannedStop;
-  /** Subscribes until the returned function is called or the server ends it. `undefined` while the server is down. */
+  /**
+   * Subscribes until you call the returned function or the server disconnects. Returns `undefined` while the server is
+   * down.
+   */
   subscribe(
     channel: string,
     onMessage: (message: string) => void,
@@ -38,28 +44,28 @@ export interface SimulatedServer {
   command(...args: readonly string[]): ServerReply;
   /** The server's clock in milliseconds since the epoch. */
   wallMs(): number;
-  /** Calls the listener after each command of a client. */
+  /** Calls the listener after each client command. */
   onCommand(listener: CommandListener, look?: Look): void;
-  /** Breaks all connections and answers nothing for `downMs`. `data`: what the server has afterwards. */
+  /** Drops all connections and stops responding for `downMs`. `data` controls what survives the restart. */
   restart(downMs: number, data: "kept" | "lost" | "as copied"): void;
-  /** Saves a copy of the data for a later failover, like a replica that lags behind. */
+  /** Snapshots the data for a later failover, simulating a lagging replica. */
   copy(): void;
   /** Changes the server's clock by `ms`. */
   stepClock(ms: number): void;
-  /** Refuses writes for `forMs` or until it restarts, because its memory is full. */
+  /** Simulates full memory, rejecting writes for `forMs` or until a restart. */
   fillMemory(forMs: number): void;
-  /** Freezes for `forMs` or until it restarts, and then executes the requests that arrived. */
+  /** Freezes for `forMs` or until a restart, then executes the pending requests. */
   pause(forMs: number): void;
-  /** Takes `byMs` longer for each request, for `forMs`. */
+  /** Adds `byMs` of latency to each request for `forMs`. */
   slowDown(byMs: number, forMs: number): void;
-  /** How long a request that arrives now waits until it is executed. */
+  /** How long a request arriving now waits before it runs. */
   waitMs(): number;
-  /** Ends all faults that can end: the server is up, not frozen or slow, and has memory. */
+  /** Ends any outage, freeze, slowdown, or memory shortage. */
   heal(): void;
 }
 
 export interface PlannedStop {
-  /** Whether the script was stopped, or ended before; `undefined` if none has matched yet. */
+  /** True if the script was stopped, false if it finished first, or `undefined` if none has matched yet. */
   readonly stopped: boolean | undefined;
 }
 
@@ -70,10 +76,10 @@ export interface ServerClock {
 }
 
 /**
- * Receives each command that the simulated server has executed, with its reply.
+ * Receives each command the simulated server executes, with its reply.
  *
- * @param seen the replies to the commands of the listener's `look`.
- * @param isDuplicate whether the network has delivered this request before. A client's retry is a new request.
+ * @param seen the replies to the listener's `look` commands.
+ * @param isDuplicate whether the network already delivered this request. A client's retry is a new request.
  */
 export type CommandListener = (
   args: readonly string[],
@@ -85,7 +91,7 @@ export type CommandListener = (
 /** Returns commands to run right after a client's command, before anything else. */
 export type Look = (args: readonly string[]) => readonly (readonly string[])[];
 
-/** An HTTP response of the simulated server. */
+/** An HTTP response from the simulated server. */
 export interface ServerAnswer {
   readonly status: number;
   readonly body: string;
@@ -97,7 +103,7 @@ interface Copied {
   readonly expiresAt: string;
 }
 
-/** The same for all servers. */
+/** Shared by all servers. */
 let facts: ReturnType<typeof readServerFacts> | undefined;
 
 /** @param clock default: the true time. */
@@ -109,7 +115,7 @@ export async function startServer(
   const wallMs = () => offsetMs + time.nowMs * rate;
   const valkey = await bootValkey(wallMs);
   const main = valkey.connect();
-  // Time jumps from event to event here. The server need not run its periodic tasks at each.
+  // Time jumps from event to event, and the server doesn't need to run periodic tasks at each one.
   main.call("CONFIG", "SET", "hz", "1");
   const subscribers = createSubscribers(valkey);
   const engine = engineOver(main, subscribers);
@@ -128,7 +134,7 @@ export async function startServer(
     stopped: boolean | undefined;
   }[] = [];
 
-  /** Tells the listeners of a command, with the state right after it. */
+  /** Notifies listeners of a command and the state right after it. */
   function tell(args: readonly string[], reply: Reply, isDuplicate = false): void {
     const looks = watchers.map(({ look }) => look(args));
     const seen = main.calls(looks.flat());
@@ -150,7 +156,7 @@ export async function startServer(
     }));
   }
 
-  /** The faults of a script: a planned stop comes first. */
+  /** A scheduled stop takes precedence over other script faults. */
   const withStops =
     (inScripts: FindScriptFault | undefined): FindScriptFault =>
     (script) => {
@@ -258,7 +264,7 @@ export async function startServer(
   return server;
 }
 
-/** For the gateway's code. One connection serves all clients, since each command ends before the next one begins. */
+/** Adapts a connection for the gateway. All clients can share it because commands run one at a time. */
 function engineOver(main: ValkeyConnection, subscribers: Subscribers): CommandEngine {
   const connection = {
     async send(args: Parameters<ValkeyConnection["send"]>[0]) {
@@ -279,7 +285,7 @@ type Subscribers = ReturnType<typeof createSubscribers>;
 function createSubscribers(valkey: Valkey) {
   const all = new Set<{ connection: ValkeyConnection; onMessage(message: string): void; onEnd(): void }>();
   return {
-    /** Subscribes to a channel. Returns a function that ends the subscription. */
+    /** Returns an unsubscribe function. */
     add(channel: string, onMessage: (message: string) => void, onEnd: () => void) {
       const subscriber = { connection: valkey.connect(), onMessage, onEnd };
       subscriber.connection.call("SUBSCRIBE", channel);
@@ -288,13 +294,13 @@ function createSubscribers(valkey: Valkey) {
         if (all.delete(subscriber)) subscriber.connection.close();
       };
     },
-    /** Delivers what was published. Call it after each command. */
+    /** Delivers published messages. Call it after each command. */
     deliver() {
       for (const { connection, onMessage } of [...all])
         for (const message of connection.pushed())
           if (Array.isArray(message) && message[0] === "message") onMessage(String(message[2]));
     },
-    /** Closes all connections, like a server that ends. */
+    /** Closes all connections, as in a server shutdown. */
     cut() {
       for (const subscriber of [...all]) {
         all.delete(subscriber);

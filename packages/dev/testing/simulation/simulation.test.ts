@@ -25,7 +25,6 @@ async function increments(seed: number, faults: readonly FaultKind[], without?: 
   return { seen, injected: faulty, count: Number(simulation.server.command("GET", "count")) };
 }
 
-/** Finds a seed whose run has this fault. */
 async function withFault(kind: FaultKind) {
   for (let seed = 1; ; seed++) {
     const run = await increments(seed, [kind]);

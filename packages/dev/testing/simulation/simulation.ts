@@ -9,32 +9,32 @@ import { createPause, type Platform } from "./platforms.ts";
 import { type SimulatedServer, startServer } from "./server.ts";
 import { createVirtualTime, type VirtualTime } from "./virtual-time.ts";
 
-/** The options of `startSimulation`. */
+/** Options for `startSimulation`. */
 export interface SimulationOptions {
-  /** Determines all random choices. An integer. */
+  /** An integer that determines all random choices. */
   readonly seed: number;
-  /** The faults that may happen. Each run has some of them. Default: all. */
+  /** The possible faults. Each run uses a subset. Default: all. */
   readonly faults?: readonly FaultKind[];
-  /** Whether each run has all of `faults` instead of about half of them. Default false. */
+  /** Whether each run uses all of `faults` instead of about half. Default: false. */
   readonly every?: boolean;
-  /** How long faults happen, in milliseconds of true time. */
+  /** How long to inject faults, in milliseconds of true time. */
   readonly faultsMs: number;
-  /** Ids of faults to leave out of the run. Default: none. */
+  /** IDs of faults to exclude. Default: none. */
   readonly without?: ReadonlySet<string>;
-  /** Simulates several independent servers. Default: one. */
+  /** Simulates multiple independent servers. Default: one. */
   readonly nodes?: NodesOptions;
 }
 
 /**
- * Options for several servers. Their clocks are seconds apart, and their rates differ by up to 1 % from each other and
- * from the clients'.
+ * Options for multiple servers. Their clocks are seconds apart, and their clock rates differ by up to 1% from each
+ * other and from the clients'.
  */
 export interface NodesOptions {
   /** The number of servers. */
   readonly count: number;
-  /** For how long a restarted server counts as broken, in milliseconds. At most a minority may be broken. */
+  /** How long a restarted server is considered unhealthy, in milliseconds. At most a minority can be unhealthy. */
   readonly mendMs: number;
-  /** Whether all their clocks run at the true rate. Default false. */
+  /** Whether all server clocks run at the true rate. Default: false. */
   readonly sameRate?: boolean;
 }
 
@@ -49,32 +49,32 @@ export interface SimulatedClient {
   readonly fetch: typeof globalThis.fetch;
   readonly machine: Machine;
   readonly platform: Platform;
-  /** Call this where a Worker may compute, or a Lambda be frozen. Resolves to whether that has happened. */
+  /** Call this wherever a Worker might compute or a Lambda might freeze. Resolves to whether it did. */
   pause(): Promise<boolean>;
 }
 
-/** One or several servers, clients and a network with a common simulated time, controlled by a seed. */
+/** A seeded simulation of servers, clients, and a network that share virtual time. */
 export interface Simulation {
   readonly time: VirtualTime;
   readonly server: SimulatedServer;
-  /** In the order of a client's `urls`. */
+  /** In the same order as a client's `urls`. */
   readonly servers: readonly SimulatedServer[];
   readonly injected: readonly InjectedFault[];
   /** Calls the listener when a fault begins. */
   onFault(listener: (fault: InjectedFault) => void): void;
   /**
-   * Adds a client on a machine of its own.
+   * Adds a client on its own machine.
    *
-   * @param options `near`: whether the client is in the server's data centre, with round trips of 0.1 to 3 ms instead of
-   * 2 to 60. Default false. `platform`: where it runs. Default `server`.
+   * @param options `near`: whether the client is in the server's data center, with round trips of 0.1 to 3 ms instead
+   * of 2 to 60. Default: false. `platform`: where it runs. Default: `server`.
    */
   addClient(
     name: string,
     options?: { readonly near?: boolean; readonly platform?: Platform },
   ): SimulatedClient;
-  /** Random numbers for the clients' work; one source per label. */
+  /** Returns a separate random source per label, for client workloads. */
   random(label: string): Random;
-  /** Ends all faults that can end. Killed clients stay dead. */
+  /** Ends all recoverable faults. Killed clients stay dead. */
   heal(): void;
 }
 
@@ -85,9 +85,9 @@ const MAX_DRIFT_EACH = MAX_DRIFT / 2;
 const MAX_SKEW_MS = 30_000;
 
 /**
- * Starts a simulation. Planned disasters happen until `faultsMs`. The caller adds clients, starts their work and
- * advances `time`. Each seed has its own selection and rates of faults, so that rare combinations occur (swarm testing,
- * Groce et al. 2012).
+ * Starts a simulation with disasters scheduled until `faultsMs`. The caller adds clients, starts their workloads, and
+ * advances `time`. Each seed selects different faults and rates, so rare combinations occur (swarm testing, Groce et
+ * al. 2012).
  */
 export async function startSimulation(options: SimulationOptions): Promise<Simulation> {
   const {
@@ -195,7 +195,7 @@ function fetchOver(urls: readonly string[], networks: readonly Network[]): typeo
   };
 }
 
-/** A lock may break promises after these faults. They are part of fewer runs, so that most runs check every promise. */
+/** These faults may break lock guarantees. Fewer runs include them, so most runs check every guarantee. */
 const SELDOM: ReadonlySet<FaultKind> = new Set(["lose-data", "failover", "step-server-clock"]);
 /** A quorum tolerates a server that loses its data. */
 const SELDOM_FOR_NODES: ReadonlySet<FaultKind> = new Set(["step-server-clock"]);

@@ -1,16 +1,17 @@
 import type { Check } from "../check.ts";
 
-/** Two clocks may differ by 1.5 %, and a holder counts its lease as shorter by the same share. */
+/** Two clocks may differ by 1.5%, and the holder shortens its lease by another 1.5%. */
 const SHORTEST = 0.97;
 
-/** A lease that is renewed survives every outage that ends `recoveryMs` before the lease does. */
+/** A renewing lease survives any outage that ends `recoveryMs` before the lease expires. */
 export const outages: Check = ({ operations, faults }, { recoveryMs }, report) => {
   if (recoveryMs === undefined) return;
   for (const record of operations.values()) {
     const { op, invoked, granted, lost } = record;
     const { ttlMs = 0, lastsMs = ttlMs } = invoked;
     if (!granted || !lost || lastsMs <= ttlMs || ttlMs < recoveryMs) continue;
-    // Its own release may have ended it on the server. An update's lease runs on until that is answered.
+    // The holder's own release may have ended the lease on the server. An update's lease stays active until that
+    // release returns.
     if (record.releasing && record.releasing.at <= lost.at) continue;
     const calmFrom = lost.at - recoveryMs;
     if (calmFrom < granted.at || lost.at >= invoked.at + lastsMs * SHORTEST - recoveryMs) continue;
@@ -22,8 +23,8 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
 };
 
 /**
- * A call says that the server did not answer only if there was a fault, or too little time for an answer. One that does
- * not wait for the lock says so within `tryMs`.
+ * A call reports an unresponsive server only if there was a fault or too little time for a response. A non-waiting call
+ * reports it within `tryMs`.
  */
 export const availability: Check = ({ operations, faults }, measures, report) => {
   const { promptMs, aftermathMs = 0, toleranceMs, tryMs = Number.POSITIVE_INFINITY } = measures;
@@ -36,7 +37,7 @@ export const availability: Check = ({ operations, faults }, measures, report) =>
 
     const { ttlMs = promptMs, waitMs = promptMs } = invoked;
     if (Math.min(ttlMs, waitMs) < promptMs) continue;
-    // A pause that ended with the start of the call is no excuse.
+    // Ignore a pause that ended just as the call started.
     const from = invoked.at + toleranceMs;
     if (faults.felt(client, from, Math.max(ended.at, from), aftermathMs)) continue;
     report`${ended.at}: ${{ op }} was told at ${{ at: ended.at }} that the server did not answer, though there was no fault`;

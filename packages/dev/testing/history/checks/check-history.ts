@@ -15,7 +15,7 @@ import { refusals } from "./refusals.ts";
 import { lastLook, successors } from "./successors.ts";
 import { claims, handOn, places, wakeUps } from "./waiting.ts";
 
-/** Time does not go back, and each event belongs to a call. Otherwise, other checks prove nothing. */
+/** Time never goes backward, and each event belongs to a call. The other checks depend on this. */
 const wellFormed: Check = ({ events, operations }, _, report) => {
   let last = Number.NEGATIVE_INFINITY;
   for (const [index, event] of events.entries()) {
@@ -73,9 +73,9 @@ const CHECKED = {
 export const CHECKS: readonly string[] = Object.keys(CHECKED);
 
 /**
- * Returns the violations in a history of a lock; none if the lock was correct.
+ * Returns the violations in a lock's history, or an empty array if there are none.
  *
- * @param events in the order in which they happened.
+ * @param events in chronological order.
  * @throws RangeError for an unknown check.
  */
 export function checkHistory(events: readonly HistoryEvent[], options: CheckOptions = {}): Violation[] {

@@ -72,7 +72,7 @@ describe("the check `conversions`", () => {
 
 describe("the weight that a holder relies on", () => {
   it("is the smaller one from its request on, and the greater one only after the answer", () => {
-    // Granted while the writer had not requested to downgrade yet.
+    // The reader acquires the lock before the writer requests a downgrade.
     const both = [a1.granted(10, 800), b1.granted(15, 700)];
     const early = [a1.asks(0, writer), b1.asks(0, reader), ...both, a1.converting(20, 1)];
     expect(check("exclusion", ...early)).toHaveLength(1);
@@ -128,7 +128,7 @@ describe("the fence of a converted lease", () => {
 
     const older = ['the lock gave op a1 (client a) fence 3 of "x" after fence 5 to op b1 (client b)'];
     expect(check("fences", ...writes, ...reads, a1.converting(60, 1), a1.converted(70, 3))).toEqual(older);
-    // A writer's token must be above those of all readers, whenever it was requested.
+    // A writer's token must exceed every reader's, regardless of when it was requested.
     const upgrades = [a1.converting(20, ALL), ...reads, a1.converting(60, ALL), a1.converted(70, 3)];
     expect(check("fences", a1.asks(0, reader), a1.granted(10, 800, 2), ...upgrades)).toEqual(older);
   });

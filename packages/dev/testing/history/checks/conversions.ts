@@ -5,8 +5,8 @@ import { countWhile } from "../intervals.ts";
 import type { Conversion, OperationRecord } from "../operation-record.ts";
 
 /**
- * A lease changes its weight only on request, once per request, and a request is refused only if there are other
- * holders, or may be. Uses the server's states.
+ * A lease changes weight only on request, and once per request. A request is rejected only if there are, or may be,
+ * other holders. Uses server states.
  */
 export const conversions: Check = perName((name, _, report) => {
   if (name.states.length === 0) return;
@@ -18,8 +18,7 @@ function askedFor({ history, name, served }: NameHistory, report: Report): void 
   const used = new Map<Operation, number>();
   for (const { op, from, weight, continues } of served.all) {
     const asked = history.operations.get(op)?.conversions ?? [];
-    // If only the second of two requests, for less and then for more weight, arrives, the weight stays and the token
-    // changes.
+    // If a downgrade is lost and the following upgrade arrives, the token changes but the weight doesn't.
     if (!continues || (continues.weight === weight && asked.length === 0)) continue;
     if (history.faults.exclusion.overlap(continues.from, from)) continue;
     const next = used.get(op) ?? 0;
@@ -42,7 +41,6 @@ function refusedAlone({ history, name, granted, states }: NameHistory, report: R
     }
 }
 
-/** The server's states while a conversion was in progress. */
 function statesDuring(states: readonly ServerState[], { asked, refused }: Conversion): ServerState[] {
   const first = countWhile(states.length, (i) => (states[i] as ServerState).at <= asked.at) - 1;
   return states.slice(Math.max(first, 0)).filter(({ at }) => at <= (refused?.at ?? 0));
@@ -50,21 +48,20 @@ function statesDuring(states: readonly ServerState[], { asked, refused }: Conver
 
 function isAlone({ at, holders, closedUntil = 0 }: ServerState, op: Operation, askedAt: number): boolean {
   return (
-    // A lock-delay: an expired holder may still work.
+    // During a lock-delay, an expired holder may still be working.
     closedUntil <= Math.max(at, askedAt) &&
     holders.some((holder) => holder.op === op) &&
     holders.every((holder) => holder.op === op || holder.until <= at)
   );
 }
 
-/** A period in which a holder could rely on one weight. */
+/** A period when a holder could rely on a constant weight. */
 export interface Stretch {
   readonly from: number;
   readonly to: number;
   readonly weight: number;
 }
 
-/** The holder's periods until `to`. */
 export function listStretches({ reliance, weight, conversions }: OperationRecord, to: number): Stretch[] {
   if (!reliance || to <= reliance.from) return [];
   const stretches: Stretch[] = [];
@@ -84,7 +81,7 @@ export function listStretches({ reliance, weight, conversions }: OperationRecord
   return stretches;
 }
 
-/** The weight that the holder could rely on at that time, or the last one before. */
+/** The latest weight the holder could rely on as of `at`. */
 export function weightAt(record: OperationRecord, at: number): number {
   const stretches = listStretches(record, Number.POSITIVE_INFINITY);
   return stretches.findLast(({ from }) => from <= at)?.weight ?? record.weight;

@@ -8,8 +8,8 @@ interface Span extends Stretch {
 }
 
 /**
- * The total weight that holders rely on never exceeds the capacity. Goes through the starts and ends of all leases of a
- * name in order; at the same time, ends come first.
+ * The total weight that holders rely on never exceeds the capacity. Scans each lock's lease starts and ends in order,
+ * processing ends first on ties.
  */
 export const exclusion: Check = perName((named, _, report) => {
   const { name } = named;
@@ -46,8 +46,8 @@ function spans(name: NameHistory): Span[] {
 }
 
 /**
- * The remaining time of a lease never exceeds the longest TTL that was requested: renewals do not add up. They also
- * stop after the maximum time for which the lease may be held.
+ * A lease's remaining time never exceeds the longest requested TTL, because renewals don't accumulate. Renewals also
+ * stop after the maximum hold time.
  */
 export const renewal: Check = perName(({ history, name, states }, measures, report) => {
   const { toleranceMs, promptMs = Number.POSITIVE_INFINITY } = measures;
@@ -69,7 +69,7 @@ export const renewal: Check = perName(({ history, name, states }, measures, repo
 /** The server's clock may be slower by this factor. */
 const LONGEST = 1.02;
 
-/** When a renewed lease must end. Infinite if the holder extends it itself. */
+/** When a renewing lease must end. Infinite if the holder extends it manually. */
 function holdEnd(
   { faults }: History,
   { client, invoked, granted, extending }: OperationRecord,
@@ -84,7 +84,7 @@ function holdEnd(
     faults.touching(client).overlap(invoked.at, at)
   )
     return Number.POSITIVE_INFINITY;
-  // The time counts from the confirmation of the grant.
+  // The hold time starts when the grant is confirmed.
   const confirmedMs = lastsMs > ttlMs ? 0 : claimMs;
   return granted.at + confirmedMs + Math.max(lastsMs, ttlMs) * LONGEST + promptMs;
 }

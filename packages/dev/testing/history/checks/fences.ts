@@ -6,8 +6,8 @@ import { listFences, type Token } from "../operation-record.ts";
 import { weightAt } from "./conversions.ts";
 
 /**
- * Each fencing token is greater than those of all earlier grants of the name. A grant is known to be earlier from the
- * server's states, if its client knew of it before the other call began, or if the leases cannot overlap.
+ * Each fencing token is greater than the lock's earlier tokens. A grant is known to be earlier if the server states
+ * show it, if its client received it before the other call started, or if the leases can't overlap.
  */
 export const fences: Check = perName((name, _, report) => {
   byServer(name, report);
@@ -43,8 +43,8 @@ function byClients(named: NameHistory, report: Report): void {
   const { name } = named;
   const tokens = named.granted.flatMap((record) => {
     const isExempt = exemptFrom(named, record) < Number.POSITIVE_INFINITY;
-    // A token may reach a paused client after its lease has ended, and after later grants: that of a conversion, or
-    // that of a grant while the client's clocks still stand.
+    // A paused client may receive a token after its lease has ended and after later grants. This happens with
+    // conversions, and with grants that arrive while the client's clocks are stopped.
     const { granted, reliance } = record;
     const cameInTime = granted && reliance && granted.until >= granted.at;
     const reliedUntil = cameInTime ? reliance.to : Number.NEGATIVE_INFINITY;
@@ -56,7 +56,7 @@ function byClients(named: NameHistory, report: Report): void {
     }));
   });
   const owners = new Map<number, Token>();
-  /** Each token that was the greatest so far. */
+  /** Each token that set a new maximum. */
   const peaks: Token[] = [];
   let highestExclusive = NONE;
   let highestOrdered = NONE;
@@ -68,7 +68,7 @@ function byClients(named: NameHistory, report: Report): void {
       continue;
     }
     const owner = owners.get(fence);
-    // It may stay the same with less weight.
+    // A downgrade may keep the same token.
     if (owner?.op === op && weight <= owner.weight) continue;
     const exclusive = weight >= token.capacity;
     const apart = exclusive ? highestOrdered : highestExclusive;
@@ -92,8 +92,8 @@ interface Write {
 }
 
 /**
- * A resource that checks fencing tokens accepts no write after one with a greater token, unless both leases may exist
- * together. Writes without a token are ignored.
+ * A resource that checks fencing tokens never accepts a write after one with a greater token, unless the two leases can
+ * coexist. Writes without a token are ignored.
  */
 export const effects: Check = (history, _, report) => {
   const latest = new Map<string, { any?: Write; exclusive?: Write }>();

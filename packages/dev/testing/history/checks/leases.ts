@@ -44,12 +44,12 @@ function gapIn(
   return { at: covered, text };
 }
 
-/** Whether the holder's clocks stood at a time before the end of the lease. */
+/** Whether the holder's clocks were stopped at a time before the lease expired. */
 function isEndHidden({ at, until, clockLagMs }: Granted): boolean {
   return clockLagMs !== undefined && at - clockLagMs < until;
 }
 
-/** A granted lease has time left by its holder's clocks, and one that ended by its own release is not reported as lost. */
+/** A new lease has time left on its holder's clocks, and a lease ended by its own release isn't reported as lost. */
 export const answers: Check = (history, _, report) => {
   for (const { op, granted, lost, reliance } of history.operations.values())
     if (granted && lost?.at === granted.at && reliance && reliance.to <= granted.at && !isEndHidden(granted))
@@ -75,31 +75,31 @@ export const capacity: Check = perName(({ name, states }, _, report) => {
   }
 });
 
-/** Two clocks may differ by 1.5 %, and a holder counts its lease as shorter by the same share. */
+/** Two clocks may differ by 1.5%, and the holder shortens its lease by another 1.5%. */
 const SHORTEST = 0.97;
 
 /**
- * Without a fault of the client or the server, a lease lasts as long as requested: the client confirms a grant with a
- * claim window, and renews in time.
+ * Without client or server faults, a lease lasts as long as requested, because the client confirms reservations and
+ * renews on time.
  */
 export const lasting: Check = (history, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
   for (const { op, client, invoked, granted, lost } of history.operations.values()) {
     const { lastsMs, ttlMs = 0, claimMs = ttlMs } = invoked;
     if (lastsMs === undefined || !granted || !lost) continue;
-    // A lease of a few round trips can end before it is confirmed.
+    // A lease lasting only a few round trips can expire before it's confirmed.
     if (Math.min(ttlMs, claimMs) < promptMs || lost.at >= granted.at + lastsMs * SHORTEST - promptMs)
       continue;
     if (history.faults.felt(client, granted.at, lost.at, aftermathMs)) continue;
-    // A client that misses messages on an open stream learns late of its grant.
+    // A client that misses messages on an open stream learns of its grant late.
     if (history.faults.deaf(client).overlap(invoked.at, granted.at)) continue;
     report`${lost.at}: ${{ op }} was granted its lease at ${{ at: granted.at }} and lost it at ${{ at: lost.at }}, though it should have lasted ${lastsMs} and there was no fault`;
   }
 };
 
 /**
- * A holder learns of a loss by the time until which it may rely on the lease. A client that was frozen learns of it
- * before any extension. After a loss, a release reports no success, unless nothing could show the loss.
+ * A holder detects a lost lease by the time the lease expires. A frozen client detects it before any extension.
+ * Releasing a lost lease never reports success, unless the loss was undetectable.
  */
 export const loss: Check = (history, { toleranceMs }, report) => {
   for (const record of history.operations.values()) {
@@ -128,8 +128,8 @@ export const loss: Check = (history, { toleranceMs }, report) => {
 };
 
 /**
- * Whether the holder's clocks stood at a time before `due` when it released, and the server still stored the lease. No
- * other client can have taken its place then.
+ * Whether, at release, the holder's clocks were stopped at a time before `due` and the server still stored the lease.
+ * If so, no other client can have replaced it.
  */
 function isLossHidden(
   history: History,

@@ -4,9 +4,9 @@ import type { History } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
 
 /**
- * A failed or released operation soon disappears from the server. After the last fault, a failed operation has neither
- * a lease nor a queue entry after `graceMs`. If the history contains all faults, it has none after `promptMs` without a
- * fault of the client or the server, and otherwise soon after the fault.
+ * A failed or released operation soon disappears from the server. A failed operation's lease and queue entry are gone
+ * `graceMs` after the last fault. If the history records all faults, they're gone within `promptMs` when there's no
+ * client or server fault, and otherwise soon after the fault.
  */
 export const leftovers: Check = perName(({ history, name, states, served }, measures, report) => {
   const { operations, faults, lastAt } = history;
@@ -20,7 +20,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
       if (!due.has(record)) due.set(record, findDue(history, record, measures));
       const gone = due.get(record);
       if (!gone || until <= gone.by || faults.exclusion.overlap(record.invoked.at, at)) return;
-      // The server may have ended the lease long before the answer arrived.
+      // The server may have ended the lease long before the response arrived.
       const endedAt = Math.min(gone.at, ...served.of(op).map(({ to }) => to));
       const { remembered = Number.POSITIVE_INFINITY } = measures;
       if (record.released && served.endedIn(endedAt, at) >= remembered) return;
@@ -39,7 +39,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
 /** The server's clock may be slower by this factor. */
 const LONGEST = 1.02;
 
-/** When the queue entry of an ended call expires. The server may still store it. */
+/** When a finished call's queue entry expires. The server may still store it. */
 function findPlaceEnd(record: OperationRecord | undefined): number {
   const waitMs = record?.invoked.waitMs;
   return record?.ended && waitMs !== undefined
@@ -50,7 +50,7 @@ function findPlaceEnd(record: OperationRecord | undefined): number {
 interface Due {
   readonly at: number;
   readonly how: string;
-  /** When it must have disappeared. */
+  /** The deadline for removal from the server. */
   readonly by: number;
 }
 
@@ -61,7 +61,7 @@ function findDue(history: History, record: OperationRecord, measures: Measures):
     const how = `ended as ${ended.type}`;
     return { at: ended.at, how, by: goneBy(history, client, ended.at, measures) };
   }
-  // Without knowing all faults, a lost release cannot be explained.
+  // A lost release can't be explained unless all faults are known.
   if (!released || measures.promptMs === undefined) return undefined;
   const how = `got the answer ${released.outcome} to its release`;
   const by = released.outcome === "released" ? released.at : goneBy(history, client, released.at, measures);
@@ -69,8 +69,8 @@ function findDue(history: History, record: OperationRecord, measures: Measures):
 }
 
 /**
- * Whether the server had a lease or queue entry of an operation when its call ended, and from a request that its client
- * knows of. A duplicate may be executed while the refusal is still on its way.
+ * Whether the operation had a lease or queue entry when its call ended, created by a request the client knows about. A
+ * network duplicate may run while the rejection is still in flight.
  */
 function isOwnDoing(states: readonly ServerState[], op: Operation, endedAt: number): boolean {
   const earlier = states.filter(({ at }) => at <= endedAt);
@@ -88,15 +88,15 @@ function goneBy(
 ): number {
   if (promptMs === undefined)
     return quietAt === undefined ? Number.POSITIVE_INFINITY : Math.max(quietAt, at) + graceMs;
-  // The last requests of a call are sent before it ends.
+  // A call sends its last requests before it ends.
   const sentAt = at - promptMs;
   const touching = faults.touching(client);
   if (!touching.overlap(sentAt, at + promptMs)) {
-    // The clean-up may have to wait for an earlier request whose answer was lost.
+    // Cleanup may have to wait for an earlier request whose response was lost.
     const lastFaultAt = touching.endOf(at);
     return (Number.isNaN(lastFaultAt) ? at : Math.max(at, lastFaultAt + aftermathMs)) + promptMs;
   }
-  // The client may wait in vain for a last answer, and after many retries its backoff is long.
+  // The client may wait for a final response that never arrives, and many retries make its backoff long.
   const calm = Math.max(faults.calmFrom(client, sentAt, 2 * aftermathMs + promptMs), at);
   return calm + Math.min(calm - at, aftermathMs) + aftermathMs + promptMs;
 }

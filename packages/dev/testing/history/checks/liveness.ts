@@ -2,7 +2,7 @@ import { type Check, perName, timeWords } from "../check.ts";
 import type { Fault, Operation } from "../events.ts";
 import { freeFrom } from "../served.ts";
 
-/** No client waits forever, or for longer than it wanted to. */
+/** No client waits forever or beyond its timeout. */
 export const liveness: Check = (history, measures, report) => {
   endless(history, measures, report);
   overdue(history, measures, report);
@@ -26,8 +26,8 @@ const endless: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, repo
 const LONGEST = 1.02;
 
 /**
- * If its requests are answered, a wait for one name ends after `waitMs`, or as soon as its frozen client runs again. It
- * may count from its first answer, since a Worker cannot know the time before that.
+ * If its requests get responses, a wait for one lock ends after `waitMs`, or as soon as its frozen client resumes. The
+ * timeout may start at the first response, because a Worker can't know the time before then.
  */
 const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
@@ -45,14 +45,14 @@ const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, r
   }
 };
 
-/** Whether requests are answered and timers fire on time, once the client runs. */
+/** Whether requests get responses and timers fire on time once the client is running. */
 function leavesWaitsAlone({ breaks, only, clockStopped }: Fault): boolean {
   return only === "notifications" || (breaks === "client" && !clockStopped);
 }
 
 /**
- * After the last fault, a name is not free for longer than `idleMs` while the first waiter could have it. If the
- * history contains all faults, it is never free for longer than `promptMs` without a fault of the first waiter.
+ * After the last fault, a lock that the first waiter could acquire stays free for at most `idleMs`. If the history
+ * records all faults, it stays free for at most `promptMs` unless a fault affects that waiter.
  */
 export const stalls: Check = (history, measures, report) => {
   idle(history, measures, report);
@@ -73,7 +73,7 @@ const idle = perName(({ history, name, states }, { idleMs }, report) => {
     }
     if (freeSince?.first !== first.op) freeSince = { first: first.op, at: free };
     const from = freeSince.at;
-    // Nobody polls if all waiters are dead, or were served before a late duplicate created their queue entry.
+    // Nobody polls if every waiter is dead or acquired the lock before a late duplicate created its queue entry.
     const alive = state.queue.some(({ op }) => {
       const record = operations.get(op);
       if (!record || record.ended || (record.granted && record.granted.at <= from)) return false;
@@ -98,7 +98,7 @@ const calm = perName(({ history, name, states }, { promptMs, aftermathMs }, repo
     const nextAt = states[i + 1]?.at ?? lastAt;
     const free = freeFrom(state, weight);
     if (first?.op !== op) first = { op, since: state.at, free };
-    // Keep the earlier time if the name was free already, and nobody has taken it ahead of the queue.
+    // Keep the earlier time if the lock was already free and nobody jumped the queue.
     else if (first.free > state.at || free > state.at) first.free = free;
     const by = first.free + promptMs;
     if (by >= nextAt || (ended && ended.at <= by) || (granted && granted.at <= by)) return;

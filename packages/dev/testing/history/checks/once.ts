@@ -4,8 +4,8 @@ import type { History } from "../history.ts";
 import { encodeKey, type Serve, sameWaiter } from "../served.ts";
 
 /**
- * An operation has one effect, even if the network repeats its requests: the client gets one grant, each attempt one
- * fencing token, and the server has at most one entry of it at a time.
+ * An operation takes effect once, even if the network duplicates its requests. The client gets one grant, each attempt
+ * gets one fencing token, and the server has at most one entry for the operation at a time.
  */
 export const once: Check = (history, measures, report) => {
   grantedOnce(history, report);
@@ -34,7 +34,7 @@ const servedOnce = perName(({ history, name, served }, measures, report) => {
     if (!before || history.faults.exclusion.overlap(before.from, serve.from)) continue;
     const { op, from, fence, attempt, weight, continues } = serve;
     const { conversions = [], names = [] } = history.operations.get(op) ?? {};
-    // The check of conversions covers these. Names that were taken one by one get a common token.
+    // The `conversions` check covers these. Locks acquired one at a time get a common token.
     const converted =
       continues && (continues.weight !== weight || conversions.length > 0 || names.length > 1);
     if (from < before.to) report`${from}: the server held ${{ name }} for ${{ op }} twice at ${{ at: from }}`;
@@ -59,7 +59,7 @@ const queuedOnce = perName(({ history, name, states }, _, report) => {
     const { op } = last;
     const record = history.operations.get(op);
     if (!record || history.faults.order.overlap(record.invoked.at, at)) continue;
-    // A call that missed its lease asks again with a new attempt. Its release of the old one may be lost.
+    // A call that missed its lease retries with a new attempt. The old attempt's release may be lost.
     const isDisturbed = history.faults.touching(record.client).overlap(record.invoked.at, at);
     const held = holders.some(
       (holder) => holder.op === op && holder.until > at && (holder.attempt === last.attempt || !isDisturbed),
@@ -69,12 +69,12 @@ const queuedOnce = perName(({ history, name, states }, _, report) => {
   }
 });
 
-/** After the server cancelled an attempt, it neither holds nor waits, even if a request of it arrives late. */
+/** A canceled attempt never holds or waits for the lock, even if one of its requests arrives late. */
 export const withdrawals: Check = perName(({ history, name, states, withdrawn }, _, report) => {
   const cancelled = new Map<string, Withdrawn>();
   let next = 0;
   states.forEach(({ at, holders, queue }, i) => {
-    // The first state to check is the one after the cancellation.
+    // Start with the first state after the cancellation.
     for (let one = withdrawn[next]; one && one.state <= i; one = withdrawn[++next])
       cancelled.set(encodeKey(one), one);
     if (cancelled.size === 0) return;

@@ -2,11 +2,11 @@ import { type Check, perName } from "../check.ts";
 import type { NameHistory } from "../history.ts";
 import { bounded, type OperationRecord } from "../operation-record.ts";
 
-// These checks compare the server's states with what a caller asked for, whatever its lease says about itself.
+// These checks compare server states with what the caller requested, regardless of what the lease reports.
 
 /**
- * When a call hands out a lease, the server holds it for the whole `ttlMs`, less the time on the way. The state of that
- * moment counts: a later request might never be sent.
+ * When a call returns a lease, the server holds it for the full `ttlMs`, minus transit time. Only the state at that
+ * moment counts, because a later request might never be sent.
  */
 export const wholeLease: Check = perName((named, { travelMs, toleranceMs, aftermathMs = 0 }, report) => {
   if (travelMs === undefined) return;
@@ -16,7 +16,7 @@ export const wholeLease: Check = perName((named, { travelMs, toleranceMs, afterm
     const holder = granted && holderAt(named, record, granted.at);
     if (!granted || !holder || invoked.ttlMs === undefined) continue;
     const begun = served.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
-    // One of several names may wait for the repeated request of another.
+    // With multiple locks, one may have to wait while another's request is retried.
     const isLate =
       record.names.length > 1
         ? history.faults.felt(record.client, begun, granted.at, aftermathMs)
@@ -44,18 +44,18 @@ export const views: Check = perName((named, _, report) => {
     }
 });
 
-/** After a lease with a lock-delay has expired, nobody is granted the name for that time. */
+/** After a lease with a lock-delay expires, nobody acquires the lock until the delay passes. */
 export const lockDelay: Check = perName(({ history, name, granted, served }, { toleranceMs }, report) => {
   const { faults } = history;
   for (const { op, client, invoked, granted: told, lost, releasing } of granted) {
     const { lockDelayMs = 0, ttlMs = 0, lastsMs = ttlMs } = invoked;
     const last = served.of(op).at(-1);
     if (lockDelayMs === 0 || !told || !last || last.takenAt !== undefined) continue;
-    // A late duplicate of a request was granted, of which the caller knows nothing.
+    // A late duplicate request was granted without the caller's knowledge.
     if (last.from > told.at && !last.continues) continue;
     const next = served.all.find(({ from, continues }) => from >= last.to && !continues);
     if (!next || next.from >= last.to + lockDelayMs - toleranceMs) continue;
-    // A late release still ends the delay. A client releases by itself when it stops renewing, or is closed.
+    // A late release still ends the delay. A client releases automatically when it stops renewing or is closed.
     const byItself = lost && (lastsMs > ttlMs || faults.touching(client).overlap(lost.at, lost.at));
     if (byItself || (releasing && releasing.at <= next.from)) continue;
     if (faults.exclusion.overlap(invoked.at, next.from)) continue;
@@ -63,10 +63,10 @@ export const lockDelay: Check = perName(({ history, name, granted, served }, { t
   }
 });
 
-/** What the server held for an operation at that time, unless it may have lost data or its clock has jumped. */
+/** The operation's lease on the server at that time, unless the server may have lost data or its clock jumped. */
 function holderAt(named: NameHistory, { op, invoked }: OperationRecord, at: number) {
   if (named.history.faults.exclusion.overlap(invoked.at, at)) return undefined;
   const own = named.stateAt(at)?.holders.filter((holder) => holder.op === op && holder.until > at);
-  // An attempt that was given up may still be there.
+  // An abandoned attempt may still be stored.
   return own?.sort((a, b) => b.until - a.until)[0];
 }

@@ -5,8 +5,8 @@ import { findFence, type OperationRecord } from "../operation-record.ts";
 import { compareQueues, type QueueChange, sameWaiter } from "../served.ts";
 
 /**
- * First come, first served, according to the server's states: no request overtakes waiters, waiters keep their order,
- * and no waiter loses its queue entry without a reason.
+ * Checks FIFO order in the server states: no request overtakes waiters, waiters keep their order, and no queue entry
+ * disappears without a reason.
  */
 export const queue: Check = perName((name, measures, report) => {
   let before: ServerState | undefined;
@@ -38,7 +38,7 @@ function places(
   const isAside = (waiter: ServerWaiter, { aside = [] }: ServerState) =>
     aside.some((other) => sameWaiter(other, waiter));
   for (const waiter of left) {
-    // It keeps its position.
+    // A skipped waiter keeps its position.
     if (isAside(waiter, state)) continue;
     const moved = come.some((other) => sameWaiter(other, waiter));
     if (!mayLeave(name, waiter, state, measures))
@@ -49,7 +49,6 @@ function places(
       found(waiter, "was added ahead of others in");
 }
 
-/** Whether the waiter may have left the queue. */
 function mayLeave(
   { history, served, withdrawn }: NameHistory,
   { op }: ServerWaiter,
@@ -59,16 +58,16 @@ function mayLeave(
   const record = history.operations.get(op);
   if (!record || hasGivenUp(record, at, toleranceMs)) return true;
   if (holders.some((holder) => holder.op === op) || served.of(op).some(({ from }) => from < at)) return true;
-  // A script that was stopped may have removed it before the client repeats the cancellation.
+  // An interrupted script may have removed the waiter before the client retried the cancellation.
   if (withdrawn.some((one) => one.op === op && one.at <= at + promptMs)) return true;
   const { invoked, client } = record;
   return history.faults.order.overlap(invoked.at, at) || history.faults.down(client).overlap(invoked.at, at);
 }
 
-/** The server's clock may be 1 % faster. */
+/** The server's clock may be 1% faster. */
 const SHORTEST = 0.99;
 
-/** Whether its wait was over by then. Without a known `waitMs`, this is true if the call ended. */
+/** Whether the wait was over by `at`. If `waitMs` is unknown, any call that ended counts. */
 function hasGivenUp({ invoked, ended }: OperationRecord, at: number, toleranceMs: number): boolean {
   const { waitMs } = invoked;
   if (waitMs === undefined) return ended !== undefined;
@@ -76,8 +75,8 @@ function hasGivenUp({ invoked, ended }: OperationRecord, at: number, toleranceMs
 }
 
 /**
- * No fair request is granted ahead of an earlier waiter. A client that gave up may send one more late request, and so
- * be in the queue again, behind all others.
+ * No fair request is granted ahead of an earlier waiter. A client that gave up may send one more late request and
+ * rejoin at the back of the queue.
  */
 function grantsInOrder(
   { history, name }: NameHistory,
@@ -91,7 +90,7 @@ function grantsInOrder(
   for (const holder of now.holders) {
     if (!history.operations.get(holder.op)?.fair) continue;
     if (before.holders.some((other) => sameWaiter(other, holder))) continue;
-    // It was ahead of all waiters in the queue.
+    // A skipped waiter was ahead of the whole queue.
     if (before.aside?.some((other) => sameWaiter(other, holder))) continue;
     const place = before.queue.findIndex((waiter) => sameWaiter(waiter, holder));
     const ahead = place < 0 ? before.queue : before.queue.slice(0, place);
@@ -105,9 +104,9 @@ function grantsInOrder(
 }
 
 /**
- * First come, first served, as clients see it: a client that knew of its queue entry before another one called acquire
- * is granted the lock first. Only for exclusive leases, since others may share the lock, and only without server
- * states, which are more exact. After any fault of the waiting client, even a lost notification, it may lose its turn.
+ * Checks FIFO order as clients see it: a client that knew it was queued before another called acquire gets the lock
+ * first. Applies only to exclusive leases, since others may share the lock, and only without server states, which are
+ * more precise. Any fault on the waiting client, even a lost notification, may cost it its position.
  */
 export const overtaking: Check = perName(({ history, name, states, asked }, _, report) => {
   if (states.length > 0) return;
@@ -117,7 +116,7 @@ export const overtaking: Check = perName(({ history, name, states, asked }, _, r
   const waiters = asked
     .filter((record) => record.queued && inLine(record) && undisturbed(history, record))
     .sort((a, b) => queuedAt(a) - queuedAt(b));
-  // Fencing tokens, if any, show the order of the grants on the server.
+  // Fencing tokens, if any, show the server's grant order.
   const fenced = waiters.every((record) => findFence(record, name) !== undefined);
   const findOrder = (record: OperationRecord) =>
     (fenced ? findFence(record, name) : record.granted?.index) ?? 0;

@@ -5,8 +5,8 @@ import type { OperationRecord } from "../operation-record.ts";
 import { freeFrom } from "../served.ts";
 
 /**
- * Without a fault, a call that does not wait is refused only if somebody is in its way. A lease that its own client has
- * released before is not, even if that release is still on its way.
+ * Without faults, a non-waiting call is rejected only if someone blocks it. A lease that the same client already
+ * released doesn't count, even if the release is still in flight.
  */
 export const refusals: Check = perName((named, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;

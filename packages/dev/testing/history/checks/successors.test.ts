@@ -5,7 +5,7 @@ import { a1, b1, c1, end, fault, of, server, verdict } from "../test-support/han
 describe("the check `successors`", () => {
   const terms = { ttlMs: 1000, claimMs: 100 };
   const kill = (client: string) => fault(50, "client", { client, until: Number.POSITIVE_INFINITY });
-  /** The holder "a1" and a waiter die. Then "b1" is granted the name. */
+  /** The holder "a1" and a waiter die. Then "b1" acquires the lock. */
   const check = (waiter: string, grantedAt: number) =>
     verdict(
       "successors",

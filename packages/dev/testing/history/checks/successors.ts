@@ -5,8 +5,8 @@ import type { OperationRecord } from "../operation-record.ts";
 import { freeFrom } from "../served.ts";
 
 /**
- * If the holders die together with the waiters ahead, a live client is granted the name two claim windows after their
- * leases have ended, however many they were. If they were several clients, it may take one more `ttlMs`.
+ * If the holders and any number of waiters at the front die together, a live client acquires the lock within two claim
+ * windows after the leases expire. If multiple clients died, it may take one more `ttlMs`.
  */
 export const successors: Check = perName((named, measures, report) => {
   const { history, name, served } = named;
@@ -15,7 +15,7 @@ export const successors: Check = perName((named, measures, report) => {
   const { faults, operations, lastAt } = history;
   for (const death of faults.all) {
     if (death.breaks !== "client" || death.until !== Number.POSITIVE_INFINITY) continue;
-    // The last requests of the dead client have arrived by then.
+    // The dead client's last requests have arrived by then.
     const at = death.at + promptMs;
     const found = successorAt(named, at, measures);
     if (!found) continue;
@@ -36,7 +36,7 @@ export const successors: Check = perName((named, measures, report) => {
   }
 });
 
-/** The first live waiter behind dead holders, and by when it must have its turn. */
+/** The first live waiter behind dead holders, and its deadline for acquiring the lock. */
 function successorAt(named: NameHistory, at: number, { promptMs = 0, claimMs: usualMs = 0 }: Measures) {
   const state = named.stateAt(at);
   const records = (entries: readonly { op: string }[]) =>
@@ -46,7 +46,7 @@ function successorAt(named: NameHistory, at: number, { promptMs = 0, claimMs: us
   const queue = records(state?.queue ?? []);
   const waiter = queue.find(isAlive);
   if (!state || !waiter || leases.length === 0 || records(leases).some(isAlive)) return undefined;
-  // A late duplicate of a request has left this entry.
+  // A late duplicate request created this entry.
   if (waiter.granted && waiter.granted.at <= at) return undefined;
 
   const dead = [...records(leases), ...queue.slice(0, queue.indexOf(waiter))];
@@ -63,7 +63,7 @@ function isDead({ history }: NameHistory, client: string, at: number): boolean {
   return history.faults.down(client).endOf(at) === Number.POSITIVE_INFINITY;
 }
 
-/** A wait asks once more before it gives up, so it does not time out just because it missed a notification. */
+/** A waiter polls once more before giving up, so a missed notification alone can't cause a timeout. */
 export const lastLook: Check = perName((named, { promptMs, travelMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined || travelMs === undefined) return;
   const { history, name } = named;
@@ -81,7 +81,7 @@ export const lastLook: Check = perName((named, { promptMs, travelMs, aftermathMs
   }
 });
 
-/** Whether the name was reserved for the waiter all that time, or free with nobody ahead of it. */
+/** Whether, for the whole period, the lock was reserved for the waiter or free with nobody ahead. */
 function isItsTurn(state: ServerState, { op, weight }: OperationRecord, from: number, to: number): boolean {
   if (state.holders.some((holder) => holder.op === op && holder.until > to)) return true;
   return state.queue[0]?.op === op && freeFrom(state, weight) <= from;

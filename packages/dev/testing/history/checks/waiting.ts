@@ -4,20 +4,20 @@ import type { NameHistory } from "../history.ts";
 import { findFence } from "../operation-record.ts";
 import { encodeKey, freeFrom, type Serve } from "../served.ts";
 
-/** A grant to a waiter lasts one claim window until it is claimed, so that a dead waiter delays others no longer. */
+/** An unconfirmed reservation lasts one claim window, which limits how long a dead waiter delays others. */
 export const claims: Check = perName(({ history, name, served, states }, measures, report) => {
   for (const serve of served.all) {
     const { op, from } = serve;
     const record = history.operations.get(op);
     const claimMs = record?.invoked.claimMs ?? measures.claimMs;
-    // An unfair request can acquire a free name ahead of the queue, even if it is queued itself.
+    // An unfair request can acquire a free lock ahead of other waiters, even while queued.
     if (!serve.fromQueue || !record?.fair || claimMs === undefined) continue;
     if (serve.begunIn.requestedBy?.includes(op)) continue;
-    // After a loss of data, the server may grant the name again to a client that has it, and renews it.
+    // After data loss, the server may grant the lock again to a client that holds and renews it.
     const knownSince = Math.min(record.granted?.at ?? from, from);
     if (history.faults.exclusion.overlap(knownSince, serve.to)) continue;
     const limit = from + claimMs + measures.toleranceMs;
-    // No grant event is recorded for one name of several, or if the client does not know what it got.
+    // No grant event is recorded for one of multiple locks, or if the client doesn't know the outcome.
     const claimed =
       record.names.length > 1 ||
       record.ended?.type === "unknown" ||
@@ -31,24 +31,26 @@ export const claims: Check = perName(({ history, name, served, states }, measure
   }
 });
 
-/** Whether a request of the operation arrived in that time, even if its caller never got the answer. */
+/** Whether a request from the operation arrived in that period, even if the response was lost. */
 function wasConfirmed(states: readonly ServerState[], op: Operation, from: number, to: number): boolean {
   return states.some(({ at, requestedBy }) => at >= from && at <= to && requestedBy?.includes(op));
 }
 
-/** Whether its own request may have been granted the name, for the whole TTL, if the states do not say so. */
+/**
+ * For states without `requestedBy`: whether the operation's own request may have acquired the lock for the full TTL.
+ */
 function byOwnRequest(states: readonly ServerState[], at: number, op: Operation): boolean {
   const before = states.filter((state) => state.at < at).at(-1);
-  // The name was free, so only a request of the first waiter can have acquired it.
+  // The lock was free, so only the first waiter's request can have acquired it.
   const wasFree = before?.holders.every(({ until }) => until < at) === true;
   if (wasFree && before?.queue[0]?.op === op) return true;
-  // The server waits for the request of a first waiter that polls, until a later waiter may overtake it.
+  // If the first waiter polls, the server waits for its request until a later waiter is allowed to overtake it.
   return before?.queue[0]?.polls === true || before?.aside?.some((waiter) => waiter.op === op) === true;
 }
 
 /**
- * A release grants the lock to the next waiter in the same step: the name is not free in between. Only a client with
- * `fair: false` may leave it free, for at most `passedMs` after it first does so to a waiter.
+ * A release atomically grants the lock to the next waiter. Only a `fair: false` client may leave it free, for at most
+ * `passedMs` after first bypassing that waiter.
  */
 export const handOn: Check = perName(({ history, name, states, served }, measures, report) => {
   const { handsOn, passedMs = 0, toleranceMs } = measures;
@@ -59,7 +61,7 @@ export const handOn: Check = perName(({ history, name, states, served }, measure
   for (const state of states) {
     const { at } = state;
     const [holder] = before?.holders ?? [];
-    // A step may serve a limited number of waiters. The check `stalls` covers the others.
+    // One step may serve a limited number of waiters. The `stalls` check covers the rest.
     const hasServedSeveral = (before?.queue.length ?? 0) - state.queue.length > 1;
     before = state;
     const first = state.queue[0] && history.operations.get(state.queue[0].op);
@@ -75,10 +77,10 @@ export const handOn: Check = perName(({ history, name, states, served }, measure
   }
 });
 
-/** The client's clock may be slower by this factor, and its last request find the lock free. */
+/** The client's clock may be slower by this factor, and its last request may find the lock free. */
 const LONGEST = 1.02;
 
-/** A queue entry is valid while its operation waits, and has no more others before it than it allows. */
+/** A queue entry is valid only while its operation waits, and respects the operation's `maxWaiters`. */
 export const places: Check = perName((name, measures, report) => {
   const { toleranceMs, placesEnd, remembered = Number.POSITIVE_INFINITY } = measures;
   const { history, served } = name;
@@ -103,23 +105,22 @@ export const places: Check = perName((name, measures, report) => {
   }
 });
 
-/** Whether a request that the call had sent while it waited arrived after its end, and took the lock. */
+/** Whether a request sent during the wait arrived after the call ended and acquired the lock. */
 function isByOwnLateRequest({ history }: NameHistory, { op, from, begunIn }: Serve): boolean {
   const endedAt = history.operations.get(op)?.ended?.at ?? Number.POSITIVE_INFINITY;
   return endedAt <= from && begunIn.requestedBy?.includes(op) === true;
 }
 
-/** Whether its expired entry was dropped, and a late copy of its request has joined again after `since`. */
+/** Whether the expired entry was dropped and a late duplicate request rejoined the queue after `since`. */
 function hasRejoined({ states }: NameHistory, serve: Serve, since: number): boolean {
   const isWaiting = ({ queue, aside = [] }: ServerState) =>
     [...queue, ...aside].some((waiter) => encodeKey(waiter) === encodeKey(serve));
-  // By their order, since a server that was frozen executes many requests at the same time.
+  // Compare by position, because a server resuming from a freeze runs many requests at the same timestamp.
   const earlier = states.slice(0, states.indexOf(serve.begunIn));
   const rejoined = earlier[earlier.findLastIndex((state) => !isWaiting(state)) + 1];
   return rejoined !== undefined && rejoined.at >= since;
 }
 
-/** When each waiter joined the queue. */
 function joinTimes({ history, name, states }: NameHistory, report: Report): Map<string, number> {
   const since = new Map<string, number>();
   // New waiters are at the end.
@@ -147,13 +148,13 @@ export const wakeUps: Check = perName(({ history, name, served }, measures, repo
     if (windowMs < promptMs) continue;
     const by = from + windowMs + toleranceMs;
     const { client, granted, ended } = record;
-    // It was served already: a late duplicate created this queue entry.
+    // The client already acquired the lock. A late duplicate created this queue entry.
     if (granted && granted.at < from) continue;
-    // A confirmed lease may be released again at once, if it is one of several names and another was lost.
+    // With multiple locks, a confirmed lease may be released immediately if another was lost.
     const isConfirmed = to > by || seenIn.holders.some((holder) => holder.op === op && holder.until > by);
     const knows =
       isConfirmed || (granted && granted.at <= by && (findFence(record, name) ?? fence) === fence);
-    // One of several names is handed out with a common token, which may be greater.
+    // Locks acquired together get a common token, which may be greater.
     const isRaised = served.of(op).some(({ continues }) => continues?.from === from);
     if (knows || isRaised || by > history.lastAt || (ended && ended.at <= by)) continue;
     if (history.faults.felt(client, from, by, aftermathMs) || history.faults.deaf(client).overlap(from, by))

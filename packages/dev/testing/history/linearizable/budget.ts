@@ -7,7 +7,7 @@ export class Budget {
     this.#steps = steps;
   }
 
-  /** Counts a step. False if there was none left; results are incomplete then. */
+  /** Counts a step. Returns false if the budget is exhausted, leaving results incomplete. */
   spend(): boolean {
     return ++this.spent <= this.#steps;
   }

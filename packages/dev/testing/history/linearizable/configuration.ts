@@ -4,13 +4,13 @@ import { countWhile, Intervals } from "../intervals.ts";
 import { bounded, type OperationRecord } from "../operation-record.ts";
 import type { Budget } from "./budget.ts";
 
-/** A possible state at some moment: who holds the name, and what is undecided. Immutable. */
+/** An immutable candidate state: who holds the lock and what's still undecided. */
 export interface Configuration {
   readonly used: number;
   readonly held: readonly Item[];
-  /** Requests without an effect so far. */
+  /** Requests that haven't taken effect yet. */
   readonly open: readonly Item[];
-  /** Refusals without an explanation so far. */
+  /** Rejections that aren't explained yet. */
   readonly unexplained: readonly Item[];
 }
 
@@ -41,8 +41,8 @@ export function released(before: Configuration, item: Item): Configuration {
 }
 
 /**
- * All ways in which an open item can acquire the name now: next to its holders, or after some of them that may have
- * released did so. Releases happen as late as possible, since a holder can only explain refusals until then.
+ * Every way an open item can acquire the lock now: alongside the current holders, or after some eligible holders
+ * release. Releases happen as late as possible, because a holder can only explain rejections until it releases.
  */
 export function afterAcquiring(
   before: Configuration,
@@ -81,16 +81,16 @@ function waysToFree(leavers: readonly Item[], lacking: number, budget: Budget): 
 }
 
 /**
- * The effect of an operation on a name, and when it may happen. Times are positions in the history: an event's position
- * is its index, and positions between two events are fractions.
+ * An operation's effect on a lock, and when it may happen. Times are positions in the history: an event's position is
+ * its index, and positions between events are fractions.
  */
 export interface Item {
   readonly id: number;
   readonly record: OperationRecord;
   /**
    * - `lease`: acquires the weight between `call` and `due`, and releases it between `free` and `gone`, if ever.
-   * - `ghost`: the same at any time after `call`, or nothing at all. Its client does not know.
-   * - `refusal`: between `call` and `due`, the weight did not fit.
+   * - `ghost`: does the same at any time after `call`, or does nothing. The client doesn't know which.
+   * - `refusal`: the weight didn't fit at some point between `call` and `due`.
    */
   readonly kind: "lease" | "ghost" | "refusal";
   readonly weight: number;
@@ -126,9 +126,9 @@ export function listItems(name: NameHistory, model: LockModel, lingerMs: number)
       // Nothing is known about a lease that its holder could not rely on.
       add(to <= reliance.from ? ghost : { ...ghost, kind: "lease", due: granted.index, free, gone });
     } else if (ended?.type !== "failed") add(ghost);
-    // For several names, any of them may have been the reason.
+    // With multiple locks, any of them may have caused the rejection.
     else if (!waits && record.names.length === 1) {
-      // A request is also refused if another one may be waiting, or if the server may have lost its data.
+      // A rejection is also explained by a possible waiter or by possible data loss on the server.
       const explained =
         waiting.overlap(call, ended.index) ||
         history.faults.exclusion.overlap(invoked.at - lingerMs, ended.at);
@@ -138,7 +138,7 @@ export function listItems(name: NameHistory, model: LockModel, lingerMs: number)
   return items;
 }
 
-/** When a client waited for the name, or may have. */
+/** When a client was, or may have been, waiting for the lock. */
 function waitingTimes({ history, asked }: NameHistory, lingerMs: number): Intervals {
   const waiters = asked.filter(({ waits }) => waits);
   return new Intervals(
@@ -149,23 +149,23 @@ function waitingTimes({ history, asked }: NameHistory, lingerMs: number): Interv
   );
 }
 
-/** The position before all events of that time. */
+/** The position before all events at that time. */
 function rightBefore(events: readonly HistoryEvent[], at: number): number {
   return countWhile(events.length, (i) => (events[i] as HistoryEvent).at < at) - 0.5;
 }
 
-/** The expected behaviour of a lock. The total weight of its holders never exceeds the capacity. */
+/** A lock's expected behavior. Its holders' total weight never exceeds the capacity. */
 export interface LockModel {
-  /** The capacity. Default: that of each operation. */
+  /** The lock's capacity. Default: each operation's capacity. */
   readonly capacity?: number;
-  /** The weight of each operation. Default: the requested one. */
+  /** Each operation's weight. Default: the requested weight. */
   readonly weight?: number;
 }
 
-/** One holder at a time, whatever weights the operations have. */
+/** One holder at a time, regardless of weights. */
 export const mutexModel: LockModel = { capacity: 1, weight: 1 };
 
-/** A semaphore with this many permits, of which operations take their weight. */
+/** A semaphore with this many permits. Each operation takes its weight in permits. */
 export function semaphoreModel(permits: number): LockModel {
   return { capacity: permits };
 }

@@ -5,13 +5,13 @@ import { Budget } from "./budget.ts";
 import { findCapacity, type LockModel, listItems } from "./configuration.ts";
 import { type Stuck, search } from "./search.ts";
 
-/** Options of {@link linearizable}. */
+/** Options for {@link linearizable}. */
 export interface LinearizableOptions {
-  /** Longest search, after which the result is `undecided`. Default: 1,000,000. */
+  /** Maximum search steps before the result is `undecided`. Default: 1,000,000. */
   readonly maxSteps?: number;
   /**
-   * For how many milliseconds a call that ended without a lease may leave a queue entry or a lease behind, which
-   * explains refusals of others. Default: forever.
+   * How long, in milliseconds, an unsuccessful call may leave behind a queue entry or lease that explains other
+   * rejections. Default: forever.
    */
   readonly lingerMs?: number;
 }
@@ -23,7 +23,7 @@ export type Linearizability =
       readonly verdict: "not linearizable";
       readonly steps: number;
       readonly name: string;
-      /** The first event that cannot be explained. */
+      /** The time of the first event that can't be explained. */
       readonly at: number;
       /** The operation that cannot be explained, and those that conflict with it. */
       readonly ops: readonly Operation[];
@@ -31,16 +31,16 @@ export type Linearizability =
     };
 
 /**
- * Checks whether a lock that executes one operation at a time, each at a moment between its call and its answer,
- * explains what the clients saw. Needs no server states.
+ * Checks whether the clients' observations match a lock that runs operations one at a time, each at some point between
+ * its call and response. Doesn't need server states.
  *
  * A lease without a confirmed release may end at any time after its holder could no longer rely on it. A call with the
- * outcome `unknown` may have been granted. A call that does not wait may be refused if the weight does not fit or
- * another client waits. Each name is checked on its own. A refusal of several names is ignored, since any of them may
- * have been the reason.
+ * outcome `unknown` may have been granted. A non-waiting call may be rejected if its weight doesn't fit or another
+ * client is waiting. Each lock is checked independently. Rejected calls for multiple locks are ignored, since any of
+ * the locks could be the cause.
  *
- * The time is linear in the number of events as long as refusals have an obvious reason. The worst case is exponential,
- * limited by `maxSteps`.
+ * Runs in time linear in the number of events as long as rejections have an obvious cause. The worst case is
+ * exponential, limited by `maxSteps`.
  */
 export function linearizable(
   events: readonly HistoryEvent[],

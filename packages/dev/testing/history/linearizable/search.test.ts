@@ -8,7 +8,7 @@ import { search } from "./search.ts";
 const record = { op: "?" } as OperationRecord;
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** Items with different positions, like events. */
+/** Generates items with distinct positions, like real events. */
 function items(most: number, weights: number): fc.Arbitrary<Item[]> {
   const shape = fc.record({
     kind: fc.constantFrom("lease", "lease", "lease", "ghost", "refusal", "refusal"),
@@ -86,7 +86,7 @@ interface Point {
   readonly change: number;
 }
 
-/** Whether any order of all effects explains the items. Tries every order, so it is only for a few items. */
+/** Whether any ordering of the effects explains the items. Uses brute force, so keep the input small. */
 function explainable(items: readonly Item[], capacity: number): boolean {
   const points = items.flatMap((item) => pointsOf(item, capacity));
   return tryAll(points, new Set(), Number.NEGATIVE_INFINITY, 0);

@@ -26,13 +26,13 @@ export interface Stuck {
 }
 
 /**
- * The search of Wing and Gong ("Testing and verifying concurrent objects", 1993) with Lowe's improvements ("Testing for
- * linearizability", 2017): it skips known configurations, and no item takes effect before it must. For locks, this
- * leaves few choices, since a holder only blocks others or explains refusals. So there is one configuration at a time,
- * until a refusal has no explanation or leases of different weights could be released.
+ * Wing and Gong's search ("Testing and verifying concurrent objects", 1993) with Lowe's improvements ("Testing for
+ * linearizability", 2017): known configurations are skipped, and no item takes effect before it must. For locks, this
+ * leaves few choices, since a holder only blocks others or explains rejections. The search branches only when a
+ * rejection is unexplained or leases of different weights could be released.
  *
- * Steps follow the order of the history. If no configuration is left at a step, the history up to that step is not
- * linearizable, but the history before it is.
+ * Steps follow history order. If no configuration survives a step, the history is linearizable before that step but not
+ * including it.
  */
 export function search(items: readonly Item[], limits: Limits): Found {
   const steps = listSteps(items);
@@ -86,8 +86,8 @@ function follow(before: Configuration, { place, what, item }: Step, limits: Limi
 }
 
 /**
- * This configuration, and those in which an open item has already taken effect and so explains a refusal. Called before
- * a release or the end of a refusal, after which it would be too late.
+ * Returns `start` plus the configurations where an open item has already taken effect and explains a rejection. Must
+ * run before a release or the end of a rejected call.
  */
 function explained(start: Configuration, limits: Limits, place: number): Configuration[] {
   const found = [start];

@@ -11,13 +11,13 @@ import type {
   ServerState,
 } from "../events.ts";
 
-// Creates events for tests. The default name is "x".
+// Event builders for tests. The default lock name is "x".
 
 type Of<Type> = HistoryEvent & { readonly type: Type };
 
-/** The events of an operation, and its lease in a state of the server. "a1" belongs to client "a". */
+/** Builds an operation's events and server-side lease. "a1" belongs to client "a". */
 export const of = (op: Operation) => {
-  /** Creates the events of one type from their time and what `rest` makes of the further values. */
+  /** Returns a builder for one event type. `rest` maps the arguments after the time to fields. */
   const event =
     <Type extends HistoryEvent["type"], Values extends readonly unknown[]>(
       type: Type,
@@ -88,7 +88,6 @@ export const fault = (at: number, breaks: Fault["breaks"], more: Partial<Fault> 
 export const quiet = (at: number): HistoryEvent => ({ type: "quiet", at });
 export const end = (at: number, keys = 0): End => ({ type: "end", at, keys });
 
-/** The violations that one check finds in a history. */
 export function verdict(
   check: string,
   events: readonly HistoryEvent[],
