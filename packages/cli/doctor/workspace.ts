@@ -4,7 +4,7 @@ import { backgroundWork, waitAtMost } from "../background.ts";
 import type { Database } from "./database.ts";
 import { deniesKeys } from "./finding.ts";
 
-/** How long background work may delay the clean-up, in milliseconds. */
+/** Maximum time that background work can delay cleanup. */
 const SETTLE_MS = 1500;
 const DELETE_LIMIT_MS = 1000;
 
@@ -12,12 +12,12 @@ function wroteNothing(error: string): boolean {
   return /WRONGPASS|NOAUTH|HTTP 40[13]/.test(error) || (error.includes("NOPERM") && deniesKeys(error));
 }
 
-/** Returns the number of remaining keys. */
+/** Deletes the keys and returns how many remain. */
 async function remove(database: Database, keys: readonly string[]): Promise<number> {
   const ask = async (...command: string[]) => {
     const answer = await database.ask(command, DELETE_LIMIT_MS);
     if ("result" in answer) return Number(answer.result);
-    // Without access to the keys, nothing was written.
+    // Nothing was written if access to the keys is denied.
     return wroteNothing(answer.error) ? 0 : undefined;
   };
   try {
@@ -25,15 +25,15 @@ async function remove(database: Database, keys: readonly string[]): Promise<numb
   } catch {
     return keys.length;
   }
-  // Without the right to delete, set the TTL to 1 ms.
+  // If DEL isn't permitted, expire the keys instead.
   await Promise.all(keys.map((key) => ask("PEXPIRE", key, "1")));
   return (await ask("EXISTS", ...keys)) ?? keys.length;
 }
 
-/** The names and keys of one examination, and their clean-up. */
+/** Creates the lock names and keys for one `doctor` run, and tracks them for cleanup. */
 export function createWorkspace(database: Database, namespace: string) {
   const id = `doctor-${randomBytes(8).toString("hex")}`;
-  /** Keys by hash tag, since one command can only delete keys in the same slot. */
+  /** Keys grouped by hash tag, because one command can only delete keys in the same slot. */
   const written = new Map<string, Set<string>>();
   const { keep, settled } = backgroundWork();
 
@@ -60,7 +60,7 @@ export function createWorkspace(database: Database, namespace: string) {
       return { ...store, run };
     },
     keep,
-    /** Deletes what was written. Returns the number of keys that may be left; they have a TTL. */
+    /** Deletes the written keys and returns how many may remain. Remaining keys have a TTL. */
     async clear() {
       await waitAtMost(SETTLE_MS, settled());
       const left = [...written.values()].map((keys) => remove(database, [...keys]));

@@ -1,7 +1,7 @@
 import type { JobStatus, RunRecord } from "@holdfast/sdk/cron";
 import { moment, span, table } from "./text.ts";
 
-/** A run in the output of `--json`, whose format is stable. Times are ISO 8601, by the server's clock. */
+/** Formats a run for the stable `--json` output. Times are ISO 8601, from the server's clock. */
 export function runJson(run: RunRecord): object {
   const { occurrence, state, why = null, attempt, fence, scheduledAt, startedAt, endedAt, host, error } = run;
   return {
@@ -18,7 +18,7 @@ export function runJson(run: RunRecord): object {
   };
 }
 
-/** A job in the output of `--json`. */
+/** Formats a job for `--json`. */
 export function jobJson(status: JobStatus): object {
   const { job, schedule, timeZone, state, overdue, lastSucceededAt, nextAt, latest } = status;
   return {
@@ -53,7 +53,7 @@ export function jobsText(jobs: readonly JobStatus[]): string {
   if (jobs.length === 0) return "No jobs.";
   const rows = jobs.map(({ job, state, latest, lastSucceededAt, nextAt, overdue, schedule, timeZone }) => [
     job,
-    // "OVERDUE" points at the scheduler, which has done its part if a run has failed.
+    // "OVERDUE" blames the scheduler, which isn't at fault if a run failed.
     overdue && state !== "failed" && state !== "abandoned" ? "OVERDUE" : (state ?? "-"),
     latest?.occurrence ?? "-",
     lastSucceededAt?.toISOString() ?? "-",

@@ -1,7 +1,7 @@
 import type { Holder, Inspection, Waiter } from "@holdfast/sdk";
 import { moment, span, table } from "./text.ts";
 
-/** A lock in the output of `--json`, whose format is stable. Times are ISO 8601, by this machine's clock. */
+/** Formats a lock for the stable `--json` output. Times are ISO 8601, from the local clock. */
 export function lockJson(lock: Inspection): object {
   const { name, kind = null, held, capacity, used, waiting, lastFence } = lock;
   return {
@@ -83,7 +83,7 @@ export function lockText(lock: Inspection): string {
   return parts.join("\n\n");
 }
 
-/** Waiters that are gone stay in the queue until their turn. */
+/** Waiters marked `gone` stay queued until their turn. */
 function queue({ waiting, waiters }: Inspection): string {
   const gone = waiters.filter((waiter) => waiter.gone).length;
   return gone === 0 ? String(waiting) : `${waiting - gone} (+${gone} gone)`;
@@ -96,7 +96,7 @@ function state({ held, kind, used, capacity, holders }: Inspection): string {
   return kind === "readwrite" ? "writing" : "held";
 }
 
-/** The holder's host and process, which this command line writes into the metadata of its leases. */
+/** Formats the host and PID that the CLI stores in lease metadata. */
 function describeHolder(metadata: unknown): string {
   const { host, pid } = (metadata ?? {}) as { host?: unknown; pid?: unknown };
   return typeof host === "string" ? `${host}${typeof pid === "number" ? `:${pid}` : ""}` : "-";

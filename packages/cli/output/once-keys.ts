@@ -1,7 +1,7 @@
 import type { ExplainedKey } from "@holdfast/sdk/internal";
 import { moment, printable, span } from "./text.ts";
 
-/** A key of `once` in the output of `--json`, whose format is stable. */
+/** Formats a `once` key for the stable `--json` output. */
 export function keyJson({
   key,
   state,
@@ -15,7 +15,7 @@ export function keyJson({
   const [startedAt, endedAt, keptUntil] = [times.startedAt, times.endedAt, times.keptUntil].map((ms) =>
     ms === null ? null : moment(ms),
   );
-  // Scripts read `remembered` as "does not run again", which also holds for a request that was cut off.
+  // Scripts take `remembered` to mean "won't run again", which also applies to an interrupted request.
   return {
     key,
     state: retryStatus === undefined ? state : "remembered",
@@ -29,7 +29,7 @@ export function keyJson({
   };
 }
 
-/** One line for each thing that is known, since keys and errors are too long for columns. */
+/** One line per known field, because keys and errors are too long for columns. */
 export function keyText(report: ExplainedKey): string {
   const lines = {
     "ONCE KEY": report.key,

@@ -9,7 +9,7 @@ interface Start {
   readonly quiet: boolean;
 }
 
-/** Returns what `holdfast run` says about its outcome. cron(8) mails all output, so a routine start says nothing. */
+/** Returns the messages `holdfast run` prints. Routine runs are silent because cron(8) emails all output. */
 export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] {
   const messages: string[] = [];
   const lateMs = "lateMs" in outcome ? outcome.lateMs : undefined;
@@ -30,13 +30,12 @@ export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] 
   return messages;
 }
 
-/** Only a start without a terminal, in the minute of its scheduled time, is taken for that of a crontab. */
+/** A run is attributed to cron only if it starts within a minute of its scheduled time, without a terminal. */
 function mayBeByHand(occurrence: string, { startedMs }: Start): boolean {
   const isPunctual = Math.abs(startedMs - Date.parse(occurrence)) < MINUTE_MS;
   return !isPunctual || process.stderr.isTTY === true;
 }
 
-/** Describes the outcome of a delivery in a sentence. */
 function describeOutcome(outcome: Outcome<void>): string {
   const which = `${outcome.job} ${outcome.occurrence}`;
   switch (outcome.outcome) {

@@ -3,7 +3,7 @@ import widthOf from "fast-string-width";
 import { wrapAnsi } from "fast-wrap-ansi";
 import prettyMs from "pretty-ms";
 
-/** Escapes control and invisible characters. Names can be any string, and could otherwise control the terminal. */
+/** Escapes control and invisible characters, so arbitrary names can't manipulate the terminal. */
 export function printable(text: string): string {
   return text.replaceAll(
     /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu,
@@ -22,7 +22,7 @@ export function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** Writes a message to standard error. It may have several lines. */
+/** Writes a possibly multiline message to standard error. */
 export function printMessage(text: string): void {
   process.stderr.write(`holdfast: ${text.split("\n").map(printable).join("\n")}\n`);
 }
@@ -32,7 +32,7 @@ export function moment(ms: number): string {
   return new Date(ms).toISOString();
 }
 
-/** Formats a duration without blanks: `2h5m`, `12s`, `340ms`. Negative ones are `0s`. */
+/** Formats a duration without spaces: `2h5m`, `12s`, `340ms`. Negative durations become `0s`. */
 export function span(ms: number): string {
   const whole = ms < 1000 ? Math.max(Math.round(ms), 0) : Math.floor(ms / 1000) * 1000;
   return whole === 0 ? "0s" : prettyMs(whole, { unitCount: 2, hideYear: true }).replaceAll(" ", "");
@@ -41,8 +41,8 @@ export function span(ms: number): string {
 const GAP = 2;
 
 /**
- * Formats a table with aligned columns, two blanks between them, for people and for `awk`. With `widths`, in
- * characters, long cells are wrapped.
+ * Formats a table for people and `awk`, with aligned columns two spaces apart. If `widths` (in characters) is set, long
+ * cells wrap.
  */
 export function table(
   head: readonly string[],

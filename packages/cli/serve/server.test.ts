@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { type Database, openDatabase } from "./index.ts";
 import { type RunningServer, type ServerOptions, startServer } from "./server.ts";
 
-// Stopping the server: requests in progress, and their data in the database.
+// Graceful shutdown: in-flight requests and their database state.
 
 const KEY = "operator-key-for-tests";
 const PATIENCE = { timeout: 15_000, interval: 10 };
@@ -36,7 +36,7 @@ const beside = () => {
   return createLocks({ store: restStore({ url, token }) });
 };
 
-/** A body that ends when the test says so. */
+/** A request body that stays open until `finish()`. */
 function slowBody(): { readonly body: RequestInit; finish(): void } {
   const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>();
   const writer = writable.getWriter();
@@ -56,7 +56,7 @@ it("requests in progress get their responses, and new connections are refused", 
   const server = await serve();
   const { body, finish } = slowBody();
   const answer = fetch(`${server.url}/v1/locks/served/acquire`, body);
-  // Connections are accepted in order, so the server has the request then.
+  // Connections are accepted in order, so this ensures the server has the earlier request.
   await fetch(`${server.url}/livez`);
   const stopped = server.stop();
   await expect(fetch(`${server.url}/livez`)).rejects.toThrow();

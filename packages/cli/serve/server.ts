@@ -9,15 +9,15 @@ import { createAdaptorServer, type HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
 import { backgroundWork, waitAtMost } from "../background.ts";
 
-/** Load balancers keep idle connections for 60 s. If the server closed them earlier, requests could be lost. */
+/** Load balancers keep idle connections for 60 s. Closing them sooner could drop requests. */
 const KEEP_ALIVE_MS = 65_000;
-/** Together with the following steps, this is less than the 10 s that `docker stop` waits. */
+/** Keeps the whole shutdown under the 10 s that `docker stop` allows. */
 const GRACE_MS = 7000;
-/** Alerts are also checked at this interval, since there may be no requests. */
+/** Alerts are also checked at this interval, in case no requests arrive. */
 const LOOK_MS = 60_000;
 /**
- * How long background work of requests may take when the server stops, such as leaving a queue. Without open requests, it
- * then stops within a second.
+ * How long shutdown waits for background work, such as leaving a queue. With no in-flight requests, the server stops
+ * within a second.
  */
 const SETTLE_MS = 600;
 
@@ -26,20 +26,20 @@ export interface ServerOptions {
   /** 0 selects a free port. */
   readonly port: number;
   readonly variables: ServiceVariables;
-  /** The folder of the built dashboard. */
+  /** The built dashboard's directory. */
   readonly site: URL;
-  /** How long open requests may take when the server stops, in milliseconds. Default 7000. */
+  /** How long shutdown waits for in-flight requests, in milliseconds. Default: 7000. */
   readonly graceMs?: number;
 }
 
 export interface RunningServer {
-  /** The server's URL, without a slash at the end. */
+  /** The server's URL, without a trailing slash. */
   readonly url: string;
-  /** Returns why the database cannot be used, if so. */
+  /** Returns the reason the database is unusable, if any. */
   trouble(): Promise<string | undefined>;
   /**
-   * Accepts no more connections, and waits for open requests and their background work. Requests that wait for a lock
-   * are refused at once, and their clients continue at another instance.
+   * Stops accepting connections and waits for in-flight requests and their background work. Requests waiting for a lock
+   * are rejected immediately, and their clients retry on another instance.
    */
   stop(): Promise<void>;
 }
@@ -52,10 +52,10 @@ export interface RunningServer {
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host, port, variables, site, graceMs = GRACE_MS } = options;
   const stopping = new AbortController();
-  // Each waiting request listens. Node 20 would warn of that.
+  // Every waiting request adds a listener, which would trigger Node 20's warning.
   setMaxListeners(0, stopping.signal);
   const app = createApp(variables, site, stopping.signal);
-  /** Event streams do not end by themselves. Their clients reconnect. */
+  /** Event streams must be closed explicitly. Their clients reconnect. */
   const streams = new Set<ServerResponse>();
   const { keep, settled } = backgroundWork();
   const context = {
@@ -92,7 +92,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     const sweep = setInterval(() => server.closeIdleConnections(), 20);
     await waitAtMost(graceMs, closed);
     clearInterval(sweep);
-    // The service cancels what is left when its connection is closed.
+    // The service cancels remaining requests when their connections close.
     server.closeAllConnections();
     await closed;
     await waitAtMost(SETTLE_MS, settled());
@@ -116,11 +116,11 @@ function formatUrl({ address, port }: AddressInfo): string {
 }
 
 /**
- * Creates the lock service with its dashboard, like the Worker.
+ * Creates the lock service and dashboard, as the Worker does.
  *
- * @param site - The folder of the built dashboard.
+ * @param site - The built dashboard's directory.
  * @param stopping - Aborts when the server stops.
- * @throws Problem `misconfigured` for invalid variables, at startup.
+ * @throws Problem `misconfigured` at startup if environment variables are invalid.
  */
 function createApp(variables: ServiceVariables, site: URL, stopping: AbortSignal): Hono {
   const app = new Hono();
@@ -135,7 +135,6 @@ function createApp(variables: ServiceVariables, site: URL, stopping: AbortSignal
   return app;
 }
 
-/** Returns the addresses of a webhook's host. */
 async function resolveAddresses(host: string): Promise<string[]> {
   return (await lookup(host, { all: true })).map(({ address }) => address);
 }

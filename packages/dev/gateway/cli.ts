@@ -15,7 +15,7 @@ interface Given extends Omit<GatewayOptions, "tokens" | "redisUrl"> {
   redis?: string;
 }
 
-/** Secrets can come from the environment, since other users of the machine can see command lines. */
+/** Secrets can come from environment variables, because other local users can see command-line arguments. */
 const command = new Command("holdfast-gateway")
   .description(
     "An Upstash-compatible REST server with a Redis or Valkey of its own, or in front of any other.",
@@ -57,7 +57,7 @@ const { token, readOnlyToken, redis, ...options } = command.opts<Given>();
 const tokens: GatewayToken[] = [{ name: "standard", token, access: "full" }];
 if (readOnlyToken !== undefined)
   tokens.push({ name: "read-only", token: readOnlyToken, access: "read-only" });
-// A program on the command line takes precedence over a URL in the environment.
+// `--redis-server` takes precedence over a URL from the environment.
 const usesUrl =
   redis !== undefined && !(options.redisServer && command.getOptionValueSource("redis") === "env");
 
@@ -79,7 +79,7 @@ process.stdout.write(
     `UPSTASH_REDIS_REST_TOKEN=${token === DEFAULT_TOKEN ? DEFAULT_TOKEN : "(the one you gave)"}\n`,
 );
 const stop = () => {
-  // A second Ctrl-C ends the process at once, in case closing hangs.
+  // Let a second Ctrl-C exit immediately, in case closing hangs.
   process.removeAllListeners("SIGINT");
   process.removeAllListeners("SIGTERM");
   void gateway.close().then(() => process.exit(0));

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { startGateway } from "./index.ts";
 import { openStream, startTestGateway, type TestGateway, TOKEN } from "./test-client.ts";
 
-// What does not depend on the engine. `conformance/` tests the protocol and the faults on each of them.
+// Engine-independent tests. `conformance/` tests the protocol and faults on each engine.
 
 const refused = { status: 400, json: { error: expect.any(String) } };
 

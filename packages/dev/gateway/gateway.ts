@@ -12,34 +12,35 @@ import { plainValue } from "./reply.ts";
 
 /** A running gateway. */
 export interface Gateway {
-  /** Base URL, without a slash at the end. */
+  /** The base URL, without a trailing slash. */
   readonly url: string;
   readonly host: string;
   readonly port: number;
   /** Injects faults. Its methods throw unless the gateway was started with `faults: true`. */
   readonly faults: FaultControl;
-  /** Counts what clients have used, and can be reset. */
+  /** Reads or resets the client usage counters. */
   readonly meter: { read(): Promise<MeterReading>; reset(): Promise<void> };
-  /** The database server behind it and where it comes from, such as "Redis 7.0.15 (/usr/bin/redis-server)". */
+  /** The backing database server and its origin, such as "Redis 7.0.15 (/usr/bin/redis-server)". */
   readonly database: string;
   readonly engine: {
     readonly kind: "embedded" | "redis";
-    /** Embedded: kills the engine and starts an empty one. With a URL: closes all connections and opens new ones. */
+    /** Replaces an embedded engine with an empty one. With `redisUrl`, closes all connections and reconnects. */
     restart(): Promise<void>;
   };
   /**
-   * Runs one command directly on the engine, without tokens, faults or meter.
-   * @throws Error with the engine's text for an error reply.
+   * Runs a command directly on the engine, bypassing authentication, faults, and metering.
+   *
+   * @throws Error with the engine's message if it replies with an error.
    */
   command(...args: (string | number)[]): Promise<unknown>;
-  /** Ends all requests, streams and connections, and the engine. Calling it again has no effect. */
+  /** Closes all requests, streams, connections, and the engine. Calling it again has no effect. */
   close(): Promise<void>;
 }
 
 /**
- * Starts an Upstash-compatible REST server with a database server of its own, or for any Redis server.
+ * Starts an Upstash-compatible REST server, backed by an embedded database or any Redis server.
  *
- * @throws TypeError for an invalid option; EngineUnavailableError if the engine cannot be reached; the system's error
+ * @throws TypeError for an invalid option, EngineUnavailableError if the engine is unreachable, or the system error
  * (`code` "EADDRINUSE") if the port is in use.
  * @example
  * const gateway = await startGateway({ port: 0 });
@@ -100,7 +101,7 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
     engine: {
       kind: engine.kind,
       async restart() {
-        // Read the statistics first, since a new engine starts from zero.
+        // Read the statistics first, because a restart resets them.
         await meter.look().catch(() => {});
         await engine.restart();
       },

@@ -1,10 +1,10 @@
 /**
- * A RESP2 reply, unchanged. Strings are bytes, status lines text, and nil is null. An error reply is an `Error` with the
- * server's text without the "-".
+ * A raw RESP2 reply. Bulk strings are buffers, status lines are strings, and nil is null. An error reply is an `Error`
+ * with the server's message, minus the leading "-".
  */
 export type Reply = Buffer | string | bigint | null | Error | Reply[];
 
-/** The representation of strings in JSON: text, with U+FFFD for invalid UTF-8, or base64. */
+/** How strings are encoded in JSON. `utf8` replaces invalid bytes with U+FFFD. */
 type TextEncoding = "utf8" | "base64";
 
 export interface ReplyForm {
@@ -12,7 +12,7 @@ export interface ReplyForm {
   encoding: TextEncoding;
 }
 
-/** One command, several in order, or several as one. */
+/** How a request's commands are executed. */
 export type RequestKind = "single" | "pipeline" | "transaction";
 
 export interface Answer {
@@ -33,20 +33,20 @@ const value = (reply: Exclude<Reply, Error>, encoding: TextEncoding, top: boolea
   if (reply === null) return "null";
   if (Array.isArray(reply)) return `[${reply.map((item) => element(item, encoding)).join(",")}]`;
   if (typeof reply === "bigint") return String(reply);
-  // Clients decode every string, except for an OK that is the whole result.
+  // Clients decode every string except a top-level OK.
   if (top && reply.length === 2 && reply.toString() === "OK") return '"OK"';
   return string(reply, encoding);
 };
 
-/** Inside an array, errors are represented as text. */
+/** Errors inside arrays become strings. */
 const element = (reply: Reply, encoding: TextEncoding): string =>
   reply instanceof Error ? string(reply.message, encoding) : value(reply, encoding, false);
 
-/** Returns `{"result": …}` or `{"error": "…"}`. The text of errors is never encoded. */
+/** Returns `{"result": …}` or `{"error": "…"}`. Error messages are never encoded. */
 const jsonReply = (reply: Reply, encoding: TextEncoding): string =>
   reply instanceof Error ? errorBody(reply.message) : `{"result":${value(reply, encoding, true)}}`;
 
-/** Converts a reply to plain values for code in this process: strings, numbers if they are exact, null and arrays. */
+/** Converts a reply to plain values for in-process callers: strings, numbers (if exact), null, and arrays. */
 export const plainValue = (reply: Reply): unknown => {
   if (reply instanceof Buffer) return reply.toString();
   if (Array.isArray(reply)) return reply.map(plainValue);
@@ -67,14 +67,14 @@ const parts = (reply: Reply, out: (string | Buffer)[]): void => {
   else out.push(`${typeof reply === "bigint" ? ":" : "+"}${reply}${CRLF}`);
 };
 
-/** Serializes replies like for a TCP client. Every nil is a null bulk string. */
+/** Serializes replies as RESP2. Every nil becomes a null bulk string. */
 const resp2Replies = (replies: readonly Reply[]): Buffer => {
   const out: (string | Buffer)[] = [];
   for (const reply of replies) parts(reply, out);
   return Buffer.concat(out.map((part) => (typeof part === "string" ? Buffer.from(part) : part)));
 };
 
-/** The response for the replies, or for the error because of which a transaction did not run. */
+/** Builds the response from the replies, or from the error that aborted a transaction. */
 export const answerOf = (
   kind: RequestKind,
   outcome: readonly Reply[] | Error,
@@ -83,7 +83,7 @@ export const answerOf = (
   if (outcome instanceof Error) return { status: 400, body: errorBody(outcome.message), headers: JSON_TYPE };
   const [first = null] = outcome;
   const status = kind === "single" && first instanceof Error ? 400 : 200;
-  // The response to a transaction is always JSON, as on Upstash.
+  // Transaction responses are always JSON, as on Upstash.
   if (resp2 && kind !== "transaction") return { status, body: resp2Replies(outcome), headers: RESP2_TYPE };
   const replies = outcome.map((reply) => jsonReply(reply, encoding));
   return {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { type Gateway, type GatewayOptions, startGateway } from "./index.ts";
 
-/** A raw response, with its body as JSON (undefined if it is not JSON). */
+/** A raw response with its parsed JSON body, if any. */
 export interface Answer {
   status: number;
   headers: Headers;
@@ -10,7 +10,7 @@ export interface Answer {
   json: unknown;
 }
 
-/** A request for `fetch`. The method is POST if there is a body. */
+/** Request options. The method defaults to POST if there's a body. */
 export interface Ask {
   method?: string;
   headers?: Record<string, string>;
@@ -21,7 +21,7 @@ export interface Ask {
 
 const BASE64 = { "Upstash-Encoding": "base64" };
 
-/** Uses the REST protocol with `fetch` only, so that tests see the real requests and responses. */
+/** A REST client that uses plain `fetch`, so tests see the raw requests and responses. */
 export class Wire {
   readonly url: string;
   readonly #token: string | undefined;
@@ -31,7 +31,7 @@ export class Wire {
     this.#token = token;
   }
 
-  /** Returns the same gateway with another token, or without one. */
+  /** Returns a client for the same gateway with a different token, or none. */
   as(token: string | undefined): Wire {
     return new Wire(this.url, token);
   }
@@ -61,7 +61,7 @@ export class Wire {
     return this.ask("/", { body: command });
   }
 
-  /** `POST /` with one command, for strings in base64. */
+  /** Like `run`, but requests base64-encoded strings. */
   run64(...command: unknown[]): Promise<Answer> {
     return this.ask("/", { body: command, headers: BASE64 });
   }
@@ -83,7 +83,7 @@ const payload = (body: unknown): BodyInit =>
 /** What a client has received from an event stream. */
 export class SseStream {
   readonly response: Response;
-  /** Everything received, unchanged. */
+  /** The raw text received so far. */
   text = "";
   /** "ended": the server closed the stream normally; "broken": the connection failed. */
   state: "open" | "ended" | "broken" = "open";
@@ -101,13 +101,13 @@ export class SseStream {
     return whole.split("\n").flatMap((line) => (line.startsWith("data: ") ? [line.slice(6)] : []));
   }
 
-  /** Waits until there are this many `data:` lines. */
+  /** Waits for at least `count` `data:` lines. */
   async lines(count: number): Promise<string[]> {
     await expect.poll(() => this.data.length, { timeout: 5_000, interval: 5 }).toBeGreaterThanOrEqual(count);
     return this.data;
   }
 
-  /** Disconnects like a client, by aborting the request. */
+  /** Disconnects by aborting the request. */
   leave(): void {
     this.#left.abort();
   }
@@ -134,7 +134,7 @@ export async function openStream(wire: Wire, path: string, ask: Ask = {}): Promi
 
 export const TOKEN = "conformance-token";
 
-/** A gateway for a test, and requests to it with plain `fetch` and the token. */
+/** A test gateway with an authenticated client. */
 export type TestGateway = Gateway & { readonly wire: Wire };
 
 export async function startTestGateway(options: GatewayOptions = {}): Promise<TestGateway> {
@@ -151,7 +151,7 @@ export function isAlive(pid: number): boolean {
   }
 }
 
-/** Resolves when the engine no longer answers because a script blocks it. */
+/** Resolves once a script is blocking the engine. */
 export async function untilBusy(gateway: Gateway): Promise<void> {
   while (await Promise.race([gateway.command("PING"), sleep(200)]).catch(() => false));
 }

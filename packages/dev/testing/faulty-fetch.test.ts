@@ -8,7 +8,7 @@ const DATABASE = "http://db.test/";
 const clock = manualClock();
 let executed = 0;
 
-/** Answers each request with the number of requests so far. */
+/** Responds with the request count so far. */
 const counter: typeof fetch = async (_input, init) => {
   init?.signal?.throwIfAborted();
   executed++;
@@ -19,7 +19,7 @@ const network = faultyFetch(counter, { clock });
 const post = (command: unknown[] = ["INCR", "k"], init?: RequestInit) =>
   network.fetch(DATABASE, { method: "POST", body: JSON.stringify(command), ...init });
 
-/** The current state of a promise. */
+/** Tracks a promise's state. */
 function watch(promise: Promise<Response>): { state: string } {
   const seen = { state: "pending" };
   promise.then(

@@ -5,15 +5,15 @@ import { readRequest } from "./fetch-request.ts";
 /** A request that was passed to {@link FaultyFetch.fetch}. */
 export interface RecordedRequest {
   readonly url: string;
-  /** In upper case. */
+  /** The uppercase HTTP method. */
   readonly method: string;
-  /** The body as text; empty if there is none. */
+  /** The request body, or an empty string. */
   readonly body: string;
-  /** The commands of the Upstash REST protocol in it, with every argument as text; empty if it has none. */
+  /** The request's Upstash REST commands, if any, with arguments as strings. */
   readonly commands: readonly (readonly string[])[];
-  /** When it was sent, in milliseconds of the clock's `now()`. */
+  /** When the request was sent, in milliseconds from the clock's `now()`. */
   readonly startedAt: number;
-  /** The faults that affected it, in the order in which they were added. */
+  /** The faults applied, in the order they were added. */
   readonly faults: readonly FaultAction[];
 }
 
@@ -21,22 +21,22 @@ export interface RecordedRequest {
 export interface FaultyFetch {
   /** Pass this to the client under test. */
   readonly fetch: typeof globalThis.fetch;
-  /** All requests so far, oldest first. Headers are not stored, since they contain the token. */
+  /** All requests so far, oldest first. Headers are omitted because they contain the token. */
   readonly requests: readonly RecordedRequest[];
   /**
-   * Adds a fault for the next `times` requests that match it. Several faults may affect one request: the one added
-   * first is applied last, closest to the client.
+   * Adds a fault for the next `times` matching requests. If multiple faults match a request, the one added first is
+   * applied last, closest to the client.
    *
-   * @throws TypeError for an invalid fault.
+   * @throws TypeError if the fault is invalid.
    */
   fail(fault: FetchFault): void;
-  /** Removes all faults and recorded requests. Requests in progress keep their faults. */
+  /** Removes all faults and recorded requests. In-flight requests keep their faults. */
   clear(): void;
 }
 
-/** Options of {@link faultyFetch}. */
+/** Options for {@link faultyFetch}. */
 export interface FaultyFetchOptions {
-  /** Clock for the timestamps of requests and for delays. Default: the platform's clock. */
+  /** Clock for request timestamps and delays. Default: the platform's clock. */
   clock?: Pick<Clock, "now" | "setTimeout">;
 }
 
@@ -46,10 +46,10 @@ const platformClock: Pick<Clock, "now" | "setTimeout"> = {
 };
 
 /**
- * Wraps a `fetch` so that requests and replies can be lost, delayed, duplicated or damaged. Simulates network failures
- * in process, without a socket.
+ * Wraps `fetch` to drop, delay, duplicate, or corrupt requests and responses. Failures are simulated in process,
+ * without a socket.
  *
- * @param fetch sends the requests. Default: the platform's `fetch`.
+ * @param fetch The underlying implementation. Default: the platform's `fetch`.
  * @example
  * const network = faultyFetch();
  * const store = restStore({ url, token, fetch: network.fetch });
@@ -62,7 +62,7 @@ export function faultyFetch(
   const requests: RecordedRequest[] = [];
   let armed: { fault: FetchFault; left: number }[] = [];
 
-  /** Returns the faults for this request and counts them as used. */
+  /** Consumes and returns this request's faults. */
   function take(commands: RecordedRequest["commands"], index: number): FetchFault[] {
     const hits = armed.filter(({ fault }) => fault.when?.(commands, index) ?? true);
     for (const hit of hits) hit.left--;
@@ -73,7 +73,7 @@ export function faultyFetch(
   async function faulty(input: RequestInfo | URL, init?: RequestInit): Promise<Response> {
     const startedAt = clock.now();
     const read = readRequest(input, init);
-    // Awaited only if necessary, so that `requests` has the request as soon as `fetch` was called.
+    // Await only if necessary, so the request is recorded synchronously.
     const { url, method, body, commands, resend, signal } = read instanceof Promise ? await read : read;
     const faults = take(commands, requests.length);
     requests.push({ url, method, body, commands, startedAt, faults: faults.map(({ action }) => action) });
@@ -81,7 +81,7 @@ export function faultyFetch(
 
     const heeded = faults.some((fault) => fault.ignoreAbort) ? null : signal;
     heeded?.throwIfAborted();
-    // The caller cannot abort a request that the network already has, so the inner requests have no signal.
+    // Omit the signal, because callers can't abort a request that's already on the network.
     const send: Send = () => fetch(url, resend);
     const answer = faults.reduceRight<Send>((next, fault) => applyFault(fault, next, clock), send)();
     return heeded ? untilAborted(answer, heeded) : answer;
@@ -104,7 +104,7 @@ export function faultyFetch(
   };
 }
 
-/** The answer, or a rejection with the signal's reason if it aborts first. */
+/** Rejects with the signal's reason if it aborts before the response arrives. */
 function untilAborted(answer: Promise<Response>, signal: AbortSignal): Promise<Response> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason);

@@ -3,58 +3,58 @@ import { disturb, type Wire } from "../gateway/execution/disturb.ts";
 
 /** Which requests a fault affects. */
 export interface FaultTarget {
-  /** How many requests it affects. Default 1; `Infinity` is allowed. */
+  /** Number of requests to affect. Default: 1. Can be `Infinity`. */
   times?: number;
   /**
-   * Selects the requests. Default: all.
+   * Selects the requests to affect. Default: all.
    *
-   * @param commands the commands in the request, as in `RecordedRequest`.
-   * @param index the request's index since the start or the last `clear()`, from 0.
+   * @param commands The request's commands, as in `RecordedRequest`.
+   * @param index The request's zero-based index since creation or the last `clear()`.
    */
   when?: (commands: readonly (readonly string[])[], index: number) => boolean;
   /** Keep the caller waiting after its signal aborts, like a `fetch` without abort support. Default false. */
   ignoreAbort?: boolean;
 }
 
-/** A fault. An abort by the caller does not undo a request that has run. */
+/** A simulated network fault. Aborting doesn't undo a request that already ran. */
 export type FetchFault = FaultTarget &
   (
     | {
-        /** The connection breaks before the request runs (`drop-request`), or after it (`drop-reply`). */
+        /** Drops the connection before (`drop-request`) or after (`drop-reply`) the request runs. */
         action: "drop-request" | "drop-reply";
       }
     | {
-        /** Never answers. */
+        /** Never responds. */
         action: "hang";
         /** Run the request first. Default false. */
         afterExecuting?: boolean;
       }
     | {
-        /** `delay-request`: waits, then runs, even if the caller has given up. `delay-reply`: runs, then waits. */
+        /** Waits before (`delay-request`) or after (`delay-reply`) running the request, even if the caller aborts. */
         action: "delay-request" | "delay-reply";
         /** In milliseconds, 0 or more. */
         delayMs: number;
       }
     | {
-        /** Runs the request twice, one after the other. */
+        /** Runs the request twice, sequentially. */
         action: "duplicate";
-        /** Which answer the caller gets. Default `second`, as from a proxy that retried. */
+        /** Which response the caller gets. Default: `second`, as if a proxy had retried. */
         answer?: "first" | "second";
       }
     | {
-        /** Answers with an error status and `{"error": …}`. */
+        /** Responds with an error status and `{"error": …}`. */
         action: "status";
-        /** Default 503. */
+        /** The HTTP status. Default: 503. */
         status?: number;
-        /** For example `{ "retry-after": "1" }` with status 429. */
+        /** Response headers, such as `{ "retry-after": "1" }` with status 429. */
         headers?: Record<string, string>;
-        /** The error text. Default: a text with the status. */
+        /** The error message. Default: a message containing the status. */
         error?: string;
-        /** Run the request first, as behind a proxy that timed out. Default false. */
+        /** Runs the request first, as if a proxy had timed out. Default: false. */
         afterExecuting?: boolean;
       }
     | {
-        /** Runs the request and damages the body of the answer. */
+        /** Runs the request and corrupts the response body. */
         action: "garbage";
         body: Garbage;
       }
@@ -63,7 +63,7 @@ export type FetchFault = FaultTarget &
 /** What a fault does to a request. */
 export type FaultAction = FetchFault["action"];
 
-/** Sends a request and resolves with its answer. */
+/** Sends a request and resolves with its response. */
 export type Send = () => Promise<Response>;
 
 /** Applies a fault to `next`, which sends the request through the remaining faults. */
@@ -73,7 +73,7 @@ export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "se
     const answers: Response[] = [];
     const execute = async () => {
       const answer = await next();
-      // Read the whole answer first, so that a delay affects only the reply. An event stream can only start late.
+      // Buffer the response so a delay affects only the reply. Event streams only support `delay-request`.
       answers.push(fault.action === "delay-request" ? answer : await buffered(answer));
     };
     return disturb([{ error, ...fault }], fetchWire(clock), execute, () => {
@@ -84,7 +84,7 @@ export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "se
   };
 }
 
-/** What faults do to a call of `fetch`. */
+/** Implements fault operations for `fetch`. */
 export function fetchWire(clock: Pick<Clock, "setTimeout">): Wire<Response> {
   return {
     async flushScripts() {},
@@ -92,7 +92,7 @@ export function fetchWire(clock: Pick<Clock, "setTimeout">): Wire<Response> {
       if (ms > 0) await new Promise<void>((resolve) => void clock.setTimeout(resolve, ms));
     },
     cut() {
-      // The same error as that of Node's `fetch`.
+      // Matches the error from Node's `fetch`.
       const cause = Object.assign(new Error("read ECONNRESET"), { code: "ECONNRESET" });
       throw new TypeError("fetch failed", { cause });
     },
@@ -108,20 +108,20 @@ export function fetchWire(clock: Pick<Clock, "setTimeout">): Wire<Response> {
 async function buffered(answer: Response): Promise<Response> {
   const body = await answer.arrayBuffer();
   const { status, statusText, headers } = answer;
-  // An answer with one of these statuses must not have a body, not even an empty one.
+  // These statuses don't allow a body, even an empty one.
   const isBodyless = [204, 205, 304].includes(status);
   return new Response(isBodyless ? null : body, { status, statusText, headers });
 }
 
 /**
- * How the body of an answer is damaged:
+ * How to corrupt a response body:
  * - `truncated`: the first half only.
  * - `html`: a proxy's error page.
  * - `empty`: no body.
  * - `error`: `{"error": …}` with status 200.
- * - `huge-numbers`: every number is 1e300, which is not a safe integer.
- * - `wrong-types`: numbers become words, strings become numbers and nulls become objects; the structure stays.
- * - a function: returns the new body for the original one.
+ * - `huge-numbers`: every number becomes 1e300, which isn't a safe integer.
+ * - `wrong-types`: numbers become words, strings become numbers, and nulls become objects. The structure is preserved.
+ * - a function: maps the original body to a new one.
  */
 export type Garbage =
   | "truncated"
@@ -134,7 +134,7 @@ export type Garbage =
 
 const PAGE = "<!doctype html><html><head><title>Bad gateway</title></head><body>Bad gateway</body></html>";
 
-/** The answer with status 200 and a damaged body. */
+/** Returns a 200 response with a corrupted body. */
 async function garbled(answer: Response, garbage: Garbage): Promise<Response> {
   const body = damage(await answer.text(), garbage);
   const type = garbage === "html" ? "text/html" : "application/json";
@@ -165,7 +165,7 @@ function wrongType(value: unknown): unknown {
   return value === null ? {} : value;
 }
 
-/** Replaces the primitive values in a JSON text. Text that is not JSON stays as it is. */
+/** Replaces the primitive values in a JSON string. Invalid JSON is returned unchanged. */
 function mapValues(json: string, replace: (value: unknown) => unknown): string {
   try {
     return JSON.stringify(JSON.parse(json, (_key, value: unknown) => replace(value)));

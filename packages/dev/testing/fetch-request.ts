@@ -1,10 +1,10 @@
-/** The parts of a request, which can be inspected and sent any number of times. */
+/** A buffered request that can be inspected and resent. */
 export interface ReadRequest {
   readonly url: string;
   readonly method: string;
   readonly body: string;
   readonly commands: readonly (readonly string[])[];
-  /** Options to send the request again, without the caller's signal. */
+  /** Options for resending the request, without the caller's signal. */
   readonly resend: RequestInit;
   readonly signal: AbortSignal | null;
 }
@@ -22,7 +22,7 @@ export function readRequest(
 async function readOther(input: RequestInfo | URL, init: RequestInit): Promise<ReadRequest> {
   const original = input instanceof Request ? input : undefined;
   const { signal = original?.signal ?? null, ...rest } = init;
-  // `Request` merges both arguments. The signal is left out because the body of an aborted request cannot be read.
+  // `Request` merges both arguments. Omit the signal, because an aborted request's body can't be read.
   const request = new Request(original?.clone() ?? input, { ...rest, signal: null });
   const { method, headers, redirect } = request;
   return readParts(request.url, { ...rest, headers, redirect }, method, await request.text(), signal);
@@ -46,8 +46,8 @@ const BATCHES: ReadonlySet<string | undefined> = new Set(["pipeline", "multi-exe
 const STREAMS: ReadonlySet<string | undefined> = new Set(["subscribe", "psubscribe", "monitor"]);
 
 /**
- * Returns the commands in a request of the Upstash REST protocol: a JSON array as the body, an array of such arrays for
- * `/pipeline` and `/multi-exec`, or one command in the path with the body as its last argument.
+ * Parses the commands in an Upstash REST request: a JSON array in the body, an array of arrays for `/pipeline` and
+ * `/multi-exec`, or one command in the path with the body as its last argument.
  */
 export function parseCommands(url: string, method: string, body: string): string[][] {
   const path = splitPath(url);

@@ -29,7 +29,7 @@ describe("manualClock", () => {
     const work = async () => {
       for (let round = 0; round < 3; round++) {
         await sleep(10);
-        // Reading an in-process reply takes many promises.
+        // Reading an in-process response takes many microtasks.
         await new Response(JSON.stringify({ round })).json();
       }
       done(clock.now());

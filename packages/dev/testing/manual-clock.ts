@@ -5,16 +5,16 @@ import { createTimeline, type Planned } from "./timeline.ts";
 /** A clock that moves only when a test advances it. */
 export interface ManualClock extends Clock {
   /**
-   * Advances the clock by `ms` milliseconds and fires the timers due by then in order, each at its own time. Promises
-   * and in-process replies that a timer started settle before the next timer fires. External work, such as a request
-   * over a socket, is not awaited.
+   * Advances the clock by `ms` milliseconds, firing due timers in order at their scheduled times. Promises and
+   * in-process replies started by a timer settle before the next one fires. External work, such as socket I/O, isn't
+   * awaited.
    *
-   * @throws Error if another `advance` is running, or if timers keep starting timers at the same time.
+   * @throws Error if another `advance` is running, or if timers keep scheduling timers without time passing.
    */
   advance(ms: number): Promise<void>;
   /**
-   * Changes the wall clock by `ms`, like setting the system time; negative sets it back. Monotonic time and timers do
-   * not change.
+   * Shifts the wall clock by `ms`, like setting the system time. Negative values move it back. Monotonic time and
+   * timers are unaffected.
    */
   jumpWall(ms: number): void;
   /**
@@ -22,7 +22,7 @@ export interface ManualClock extends Clock {
    * next {@link ManualClock.advance}, even `advance(0)`.
    */
   freeze(ms: number): void;
-  /** How many timers are set. */
+  /** The number of pending timers. */
   readonly pendingTimers: number;
 }
 
@@ -31,10 +31,10 @@ const MAX_TIMER_MS = 2_147_483_647;
 const MAX_TIMERS_AT_ONE_MOMENT = 10_000;
 
 /**
- * Creates a clock for tests: time passes only in `advance` and `freeze`.
+ * Creates a test clock whose time passes only in `advance` and `freeze`.
  *
- * @param startWallMs initial wall clock time in milliseconds since the Unix epoch. Default: 1 January 2026.
- * @param seed a whole number that makes `randomBytes` reproducible. Default: the platform's secure random bytes.
+ * @param startWallMs Initial wall clock time, in milliseconds since the Unix epoch. Default: 1 January 2026.
+ * @param seed An integer that makes `randomBytes` reproducible. Default: the platform's secure random bytes.
  * @example
  * const clock = manualClock();
  * const locks = createLocks({ store, clock });
@@ -62,7 +62,7 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
     now: () => time.nowMs,
     wall: () => time.nowMs + wallOffset,
     setTimeout(fn, ms) {
-      // Real platforms fire such a timer at once, which would hide the mistake.
+      // Real platforms fire these timers immediately, which would hide the bug.
       if (Number.isNaN(ms) || ms > MAX_TIMER_MS) throw new RangeError(`a timer cannot wait ${ms} ms`);
       return time.at(time.nowMs + Math.max(ms, 0), fn);
     },
@@ -99,8 +99,8 @@ function assertDuration(ms: number): void {
 }
 
 /**
- * Resolves in a later task of the event loop, after all promises that can settle have settled. Uses a message because
- * it is the fastest task on all runtimes: `setTimeout` takes a millisecond, and a test may have replaced it.
+ * Resolves in a later event loop task, after pending microtasks finish. A message is the fastest option on all
+ * runtimes: `setTimeout` takes a millisecond, and tests may have mocked it.
  */
 function nextTask(): Promise<void> {
   return new Promise((resolve) => {

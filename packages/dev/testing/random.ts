@@ -2,25 +2,25 @@ import { uniformFloat64 } from "pure-rand/distribution/uniformFloat64";
 import { uniformInt } from "pure-rand/distribution/uniformInt";
 import { xoroshiro128plus } from "pure-rand/generator/xoroshiro128plus";
 
-/** Random numbers that are the same for the same seed. */
+/** A seeded, deterministic random number generator. */
 export interface Random {
-  /** True with this probability. */
+  /** Returns true with the given probability. */
   chance(probability: number): boolean;
-  /** A number from `from` up to but not including `to`; may be fractional. */
+  /** Returns a float from `from` (inclusive) to `to` (exclusive). */
   between(from: number, to: number): number;
-  /** The same on a logarithmic scale: 1 to 10 is as likely as 10 to 100. `from` must be greater than 0. */
+  /** Like `between`, but logarithmic: 1 to 10 is as likely as 10 to 100. `from` must be positive. */
   magnitude(from: number, to: number): number;
-  /** An integer, both ends included. */
+  /** Returns an integer in the inclusive range. */
   whole(from: number, to: number): number;
-  /** Returns one element of the list. */
+  /** Returns a random element. */
   pick<T>(list: readonly T[]): T;
-  /** Returns this many random bytes. */
+  /** Returns `length` random bytes. */
   bytes(length: number): Uint8Array;
 }
 
 /**
- * xoroshiro128+ (Blackman and Vigna, 2018). Each `label` is an independent source for one seed, so that random choices
- * in one part of a simulation do not change those in another.
+ * Creates a xoroshiro128+ generator (Blackman and Vigna, 2018). Each `label` gives an independent sequence for the same
+ * seed, so random choices in one part of a simulation don't affect another.
  */
 export function createRandom(seed: number, label: string): Random {
   const generator = xoroshiro128plus(fnv1a(`${seed}/${label}`));

@@ -1,24 +1,24 @@
 import TinyQueue from "tinyqueue";
 
-/** An event that will happen at a simulated time. */
+/** An event scheduled at a simulated time. */
 export interface Planned {
-  /** Keeps the event from happening. */
+  /** Cancels the event. */
   cancel(): void;
 }
 
-/** Events in the order of their times. */
+/** A time-ordered event queue. */
 export interface Timeline {
   /** Milliseconds since the start of the simulation; may be fractional. */
   readonly nowMs: number;
-  /** How many events have happened. */
+  /** The number of events fired. */
   readonly events: number;
-  /** Calls `happen` at that time, or at once if it has passed. For the same time, the order of the calls counts. */
+  /** Schedules `happen` for `atMs`, or for now if that's in the past. Ties fire in scheduling order. */
   at(atMs: number, happen: () => void): Planned;
-  /** How many events are planned. */
+  /** The number of scheduled events. */
   readonly pending: number;
-  /** Lets the next event happen, unless it is planned for later than `untilMs`. Returns whether there was one. */
+  /** Fires the next event unless it's scheduled after `untilMs`. Returns whether one fired. */
   next(untilMs?: number): boolean;
-  /** Lets time pass without events. What is overdue then happens next. */
+  /** Advances time without firing events. Overdue events fire next. */
   skip(ms: number): void;
 }
 
@@ -31,7 +31,7 @@ interface Event {
 export function createTimeline(): Timeline {
   const planned = new TinyQueue<Event>([], (a, b) => a.atMs - b.atMs || a.order - b.order);
   let [nowMs, events, order, pending] = [0, 0, 0, 0];
-  /** Returns what was planned, once. */
+  /** Removes and returns the event's callback. */
   const take = (event: Event) => {
     const { happen } = event;
     event.happen = undefined;

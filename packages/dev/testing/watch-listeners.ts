@@ -1,6 +1,6 @@
 /**
- * Returns the listeners that are added to a signal from now on and not removed. For tests that check for leaks. A
- * `once` listener stays in the set until it is removed explicitly.
+ * Returns a live set of the listeners subsequently added to a signal and not removed, for detecting leaks in tests. A
+ * `once` listener stays in the set until it's explicitly removed.
  *
  * @example
  * const { signal } = new AbortController();

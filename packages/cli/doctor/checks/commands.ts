@@ -12,8 +12,8 @@ import {
 } from "../finding.ts";
 
 /**
- * Calls each command that the scripts of locks use, in the same way. If it can neither delete keys nor set a TTL, it
- * writes nothing. Returns a line for each failure: the command and the error.
+ * Calls each command the way the lock scripts do. Writes nothing if it can neither delete keys nor set a TTL. Returns
+ * the command name and error for each failure.
  */
 const SCRIPT = `
 local text, hash, set = KEYS[1], KEYS[2], KEYS[3]
@@ -54,7 +54,7 @@ export const COMMANDS: readonly string[] = [
   ...new Set([...SCRIPT.matchAll(/try\('([A-Z]+)'/g)].map(([, name = ""]) => name)),
 ];
 
-/** Whether scripts may use the needed commands on the keys of the namespace. */
+/** Checks that scripts can run the required commands on the namespace's keys. */
 export const commands: Check = {
   id: "commands",
   async run(context) {
@@ -94,10 +94,10 @@ function summary(names: readonly string[], errors: readonly string[]): string {
 }
 
 const RIGHTS = "Allow it +eval and +evalsha, or use a token with full access: a read-only one cannot lock.";
-/** A digest without a script. */
+/** A digest that matches no script. */
 const NOBODYS = "0".repeat(40);
 
-/** Each change of a lock is one script. It is sent by its digest, and as source if the server does not have it. */
+/** Every lock change is one script, sent by digest, or as source if the server hasn't cached it. */
 export const scripts: Check = {
   id: "scripts",
   async run(context) {
@@ -121,7 +121,7 @@ export const scripts: Check = {
 /** The SHA-1 of "abc" (FIPS 180, appendix A). */
 const DIGEST_OF_ABC = "a9993e364706816aba3e25717850c26c9cd0d89d";
 
-/** Scripts hash the secret ids of holders, and the value of an update. Servers with a Lua of their own may lack it. */
+/** Scripts hash secret holder IDs and update values. Custom Lua implementations may lack `redis.sha1hex`. */
 export const hashing: Check = {
   id: "sha1hex",
   optional: true,
@@ -140,7 +140,7 @@ export const hashing: Check = {
   },
 };
 
-/** On Upstash, a script locks the whole database unless it begins with this flag. */
+/** On Upstash, a script locks the whole database unless it starts with `allow-key-locking`. */
 export const keyLocking: Check = {
   id: "key-locking",
   optional: true,
@@ -162,7 +162,7 @@ export const keyLocking: Check = {
   },
 };
 
-/** Only `locks.list()`, `holdfast ls` and the dashboard need it. */
+/** Only `locks.list()`, `holdfast ls`, and the dashboard need SCAN. */
 export const listing: Check = {
   id: "list",
   optional: true,

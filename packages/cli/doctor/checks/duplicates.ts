@@ -7,7 +7,7 @@ import { type Check, type Context, type Finding, problem, success } from "../fin
 /** Short, so that the keys expire soon if they cannot be deleted. */
 const TIMES = { keepForMs: 60_000, lockAtMostForMs: 10_000 };
 
-/** Delivers the same work at each call, with a new client, as another server would. */
+/** Each call delivers the same work through a new client, as another server would. */
 type Deliver = (context: Context, store: Store, work: () => void) => Promise<unknown>;
 
 export const onceDuplicate = checkDuplicate(
@@ -31,7 +31,7 @@ export const firstDuplicate = checkDuplicate("is-first", "isFirst", async (conte
   if (await isFirst(name("first"), { forMs: TIMES.keepForMs, store, namespace, signal })) work();
 });
 
-/** Whether two deliveries run the work once. Locks can work on a server on which that fails. */
+/** Checks that two deliveries run the work only once. This can fail even where locks work. */
 function checkDuplicate(id: string, feature: string, deliver: Deliver): Check {
   return {
     id,
@@ -59,8 +59,8 @@ function checkDuplicate(id: string, feature: string, deliver: Deliver): Check {
 }
 
 /**
- * Returns a store that gives each key a prefix within the namespace. A job adds itself to the list of all jobs, and the
- * clean-up deletes each key that was used. That must not be the application's list.
+ * Returns a store that prefixes every key within the namespace. Jobs register in a shared job list, and cleanup deletes
+ * every key used, so without the prefix it would delete the application's job list.
  */
 async function newSeparateStore({ namespace, name, newStore }: Context): Promise<Store> {
   const store = await newStore();

@@ -4,17 +4,17 @@ import { KEY_LOCKING, type Reply, type Script, type Store } from "@holdfast/sdk/
 import { type Check, type Context, success } from "../finding.ts";
 
 const ROUNDS = 3;
-/** With a database far away, one round has to do. */
+/** Time budget for the rounds. A distant database may only get one. */
 const ENOUGH_MS = 2000;
 
-/** Acquires locks like an application: a free one, and one that another client holds. */
+/** Measures acquiring a free lock and a contended one. */
 export const handOver: Check = {
   id: "hand-over",
   alone: true,
   async run(context) {
     const two = await contenders(context, "turn", countingRequests);
     const began = performance.now();
-    // The first round loads the scripts, and opens the waiting client's stream.
+    // Warm up: load the scripts and open the waiter's stream.
     await two.free();
     await two.handOver();
 
@@ -38,17 +38,17 @@ export const handOver: Check = {
   },
 };
 
-/** The price at Upstash: pay as you go, one region. */
+/** Upstash's single-region, pay-as-you-go price. */
 const USD_PER_COMMAND = 0.2 / 100_000;
 
-/** The cost of a thousand locks, where commands are billed. */
+/** Estimates the cost of 1,000 locks under per-command billing. */
 export const cost: Check = {
   id: "cost",
   alone: true,
   optional: true,
   async run(context) {
     const two = await contenders(context, "cost", billed);
-    // Run it once before, since the first wait needs more commands.
+    // Warm up, because the first wait needs extra commands.
     await two.handOver();
     const { count: freeCommands } = await two.free();
     const handOverCommands = (await two.handOver()).count - freeCommands;
@@ -71,7 +71,7 @@ interface Measured {
   readonly count: number;
 }
 
-/** Two clients that compete for a name, like two machines, with stores that report what they count. */
+/** Creates two clients with metered stores that compete for a lock. */
 async function contenders(
   { namespace, name, keep, newStore, signal }: Context,
   part: string,
@@ -87,13 +87,13 @@ async function contenders(
   const [holder, waiter] = [await client(), await client()];
   const options = { ttlMs: TTL_MS, waitMs: WAIT_MS, signal };
   return {
-    /** One client acquires the free name and releases it. Returns the duration of both. */
+    /** Times acquiring and releasing a free lock. */
     async free(): Promise<Measured> {
       const [began, before] = [performance.now(), counted];
       await (await holder.acquire(name(`${part}-free`), options)).release();
       return { ms: performance.now() - began, count: counted - before };
     },
-    /** One client holds the name, and the other waits for it. Returns the time from the release to the next grant. */
+    /** Times the handover, from the holder's release until the waiter acquires the lock. */
     async handOver(): Promise<Measured> {
       const before = counted;
       const lease = await holder.acquire(name(part), options);
@@ -129,8 +129,8 @@ function countingRequests({ run, ...store }: Store, onCount: (requests: number) 
 }
 
 /**
- * Wraps a script so that it counts its calls. It returns their number and its normal reply. This works without a meter
- * on the server, and other clients do not affect it.
+ * Wraps a script to return its Redis call count along with its reply. This needs no server-side meter and isn't
+ * affected by other clients.
  */
 function counting(script: Script): Script {
   const source = `local calls, real = 0, redis
@@ -150,7 +150,7 @@ function sha1(text: string): string {
   return createHash("sha1").update(text).digest("hex");
 }
 
-/** A store that counts the billed commands of its scripts: one per script, and one per call in it. */
+/** Wraps a store to count billed commands: one per script, plus one per call inside it. */
 export function billed({ run, ...store }: Store, onBilled: (commands: number) => void): Store {
   return {
     ...store,

@@ -3,15 +3,15 @@ import { type Check, type Context, type Finding, problem, refused, success } fro
 
 interface Payload {
   readonly what: string;
-  /** The DUMP, as the text of a Lua string. */
+  /** The DUMP payload, escaped for a Lua string literal. */
   readonly dump: string;
-  /** The command that reads its placeholder, the placeholder, and the right reply. */
+  /** How to read the payload's placeholder, and the expected reply. */
   readonly read: readonly [command: string, placeholder: string, reply: string];
 }
 
 const QUEUE_ENTRY = "- - 0 0 - 0 0 1 - - -";
 
-/** Each payload that the scripts of locks, jobs and `once` restore. */
+/** The payloads that the lock, job, and `once` scripts restore. */
 export const PAYLOADS: readonly Payload[] = [
   {
     what: "a hash",
@@ -30,7 +30,10 @@ export const PAYLOADS: readonly Payload[] = [
   },
 ];
 
-/** Reads the placeholder, since the documented ACL does not allow TYPE. Returns 1, 0 for a wrong key, or an error's text. */
+/**
+ * Reads the placeholder because the documented ACL doesn't allow TYPE. Returns 1 on success, 0 if the restored key is
+ * incorrect, or an error message.
+ */
 const restoreAndRead = (dump: string) => `
 local made = redis.pcall('RESTORE', KEYS[1], '10000', '${dump}')
 if type(made) == 'table' and made.err then return made.err end
@@ -40,8 +43,8 @@ return found == ARGV[3] and 1 or 0
 `;
 
 /**
- * Only RESTORE creates a hash or sorted set together with its TTL, and a server may stop a script between two commands.
- * Scripts do without it if it is refused, but rely on the key if it is accepted.
+ * A server may stop a script between commands, and only RESTORE creates a hash or sorted set atomically with its TTL.
+ * Scripts can work without RESTORE, but they trust the key if it succeeds.
  */
 export const lifetimes: Check = {
   id: "lifetimes",

@@ -11,12 +11,12 @@ import {
   success,
 } from "../finding.ts";
 
-/** The second size is more than the largest request of locks, for a hundred renewals or names. */
+/** The second size exceeds the largest lock request (100 renewals or locks). */
 const SIZES = [64_000, 1_000_000];
 const UPLOAD_MS = 4000;
 const TOO_LARGE = /\bsize\b|too (?:large|big|long)|HTTP 413/i;
 
-/** The largest possible request. */
+/** Probes the request size limit. */
 export const requestSize: Check = {
   id: "request-size",
   optional: true,
@@ -56,26 +56,26 @@ function inWords(bytes: number): string {
   return bytes < 1_000_000 ? `${bytes / 1000} kB` : `${bytes / 1_000_000} MB`;
 }
 
-/** Counts, without using any keys. */
+/** A busy loop that uses no keys. */
 const BUSY = "local n = 0 for i = 1, tonumber(ARGV[1]) do n = n + 1 end return n";
-/** Some hosts stop a script after 250 ms. The check does not try longer ones than this. */
+/** The longest script to try. Some hosts stop scripts after 250 ms. */
 const MAX_SCRIPT_MS = 350;
-/** Takes less than a few milliseconds on any server. */
+/** Takes at most a few milliseconds on any server. */
 const FIRST_COUNT = 100_000;
-/** The total time of all scripts. */
+/** Time budget for all scripts combined. */
 const TOTAL_MS = 4000;
 const IDLE_SAMPLES = 8;
-/** Shorter times may only be a slow round trip. */
+/** Shorter durations may just be a slow round trip. */
 const MEASURABLE_MS = 30;
-/** From this duration on, the steps are small. */
+/** Beyond this duration, scripts grow in smaller steps. */
 const SMALL_STEPS_MS = 60;
-/** Other clients' commands per second. With more, the check does not run. */
+/** The check is skipped if other clients send more commands per second than this. */
 const BUSY_SERVER = 100;
-/** The scripts of locks take about one millisecond. */
+/** Lock scripts take about one millisecond. */
 const ENOUGH_MS = 100;
 
 /**
- * How long a script may run. Each test blocks all clients of the database, so this runs only on request, and not while
+ * Probes the script time limit. Each probe blocks all database clients, so this check is opt-in and is skipped while
  * the database is busy.
  */
 export const scriptLimit: Check = {
@@ -107,7 +107,7 @@ async function findLimit(context: Context): Promise<Finding> {
   let idleMs = Number.POSITIVE_INFINITY;
   for (let i = 0; i < IDLE_SAMPLES; i++) idleMs = Math.min(idleMs, (await count(1)).ms);
 
-  // Scripts cannot read a running clock, so each one counts only slightly further than the last.
+  // Scripts can't time themselves, so increase the iteration count gradually.
   let perMs = 0;
   let ranMs = 0;
   let most = 0;
@@ -117,7 +117,7 @@ async function findLimit(context: Context): Promise<Finding> {
     const { ms, answer } = await count(n);
     const tookMs = ms - idleMs;
     if ("error" in answer) return stopped(context, ranMs, Math.round(tookMs), answer.error);
-    // A slow run was probably delayed in the network. The fastest speed determines the script's own time.
+    // Slow runs probably include network delay, so estimate script time from the fastest rate.
     perMs = Math.max(perMs, n / Math.max(tookMs, MEASURABLE_MS));
     most = Math.max(most, n);
     ranMs = Math.round(most / perMs);

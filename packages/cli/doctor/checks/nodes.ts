@@ -1,12 +1,12 @@
 import { type Answer, evaluate, readInfo } from "../database.ts";
 import { type Check, type Context, type Finding, problem, refused, success } from "../finding.ts";
 
-/** More than any server has, so that it waits for all replicas until the time limit. */
+/** More replicas than any server has, so WAIT waits for all of them until it times out. */
 const ALL = "100";
 const WAIT_MS = 300;
 const CONNECTIONS_ASKED = 6;
 
-/** Whether `acks` can be used, so that grants are acknowledged by replicas. */
+/** Checks whether `acks` (replica acknowledgment of lock acquisitions) can be used. */
 export const replicas: Check = {
   id: "replicas",
   optional: true,
@@ -44,7 +44,7 @@ function judge(context: Context, written: Answer | undefined, waited: Answer | u
   return success(`${count} acknowledged a write; acks can require up to ${count}`, { replicas: count });
 }
 
-/** Some proxies do that. It does not matter on Upstash, where WAIT covers the writes of all connections. */
+/** Some proxies pool connections. That's harmless on Upstash, where WAIT covers writes from all connections. */
 async function usesPool({ database }: Context): Promise<boolean> {
   if (database.host === "Upstash") return false;
   const answers = await database.askPipelined?.(
@@ -54,11 +54,11 @@ async function usesPool({ database }: Context): Promise<boolean> {
   return new Set(ids).size > 1;
 }
 
-/** Enough names to cover all servers of a cluster, except with a probability of one in millions. */
+/** The odds that this many names miss a cluster node are one in millions. */
 const NAMES = 16;
 
 /**
- * Whether a script can use the keys of several names. Then `acquireAll` and the renewal of several leases need one
+ * Checks whether one script can access multiple locks' keys. If so, `acquireAll` and batched renewals take a single
  * request.
  */
 export const slots: Check = {

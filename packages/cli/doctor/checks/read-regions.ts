@@ -1,8 +1,8 @@
 import { type Check, success } from "../finding.ts";
 
 /**
- * Locks are safe with replicas, but the application's own reads under a lock may be stale. Neither the
- * replicas of a database nor the application's client can be seen from here, so the report always says what to do.
+ * Locks are safe with replicas, but the application's own reads under a lock may be stale. This check can't see the
+ * replicas or the application's client, so it always gives advice.
  */
 export const readRegions: Check = {
   id: "read-regions",

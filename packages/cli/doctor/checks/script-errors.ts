@@ -1,7 +1,7 @@
 import { evaluate, readResult } from "../database.ts";
 import { type Check, problem, success } from "../finding.ts";
 
-/** Lets a command fail that writes nothing. Returns "error" for an error as Redis has it, or else the reply's type. */
+/** Runs a failing command that writes nothing. Returns "error" for a standard Redis error, or else the reply's type. */
 const SCRIPT = `
 local reply = redis.pcall('SET', KEYS[1], '', 'PX', 'no number')
 if type(reply) == 'table' and reply.err then return 'error' end
@@ -9,8 +9,8 @@ return type(reply)
 `;
 
 /**
- * Scripts ask for the reply of success where there is only one. But GET and the commands of a transaction may succeed
- * with any text or with nothing, so an error in such a form would pass for a value, or for a missing key.
+ * Scripts check for a command's success reply when it has only one. But GET and transaction commands can succeed with
+ * any string or nil, so an error in either form would look like a value or a missing key.
  */
 export const scriptErrors: Check = {
   id: "script-errors",

@@ -1,7 +1,7 @@
 import { evaluate } from "../database.ts";
 import { type Check, problem, refused, success } from "../finding.ts";
 
-/** Allocates ARGV[1] different strings of 1 kB, and keeps them all. */
+/** Allocates and retains ARGV[1] distinct 1 kB strings. */
 const ALLOCATE = `
 local padding, kept = string.rep('x', 996), {}
 for i = 1, tonumber(ARGV[1]) do kept[i] = padding .. (1000 + i) end
@@ -9,8 +9,8 @@ return #kept
 `;
 
 /**
- * What scripts allocate on an interpreter that frees nothing while they run: ten times a free lock, `acquireAll` of 100
- * names, and a transaction of 1,000 writes. The advice is for a server that allows less.
+ * Memory needed if the interpreter frees nothing during a script. The entries are 10 times what a free lock needs,
+ * `acquireAll` with 100 locks, and a 1,000-write transaction. `cure` applies if the server allows less.
  */
 const NEEDS = [
   { kB: 100, severity: "error", cure: "Raise the server's memory limit for scripts: any lock may fail." },
@@ -22,13 +22,13 @@ const NEEDS = [
   { kB: 2500, severity: "warning", cure: "Keep transactions well below 1,000 writes." },
 ] as const;
 
-/** Upstash limits the memory of a script, and documents neither the limit nor its error. */
+/** Upstash limits script memory but doesn't document the limit or its error. */
 export const scriptMemory: Check = {
   id: "script-memory",
   optional: true,
   async run(context) {
     const allocate = (kB: number) => evaluate(context, ALLOCATE, [], [String(kB)]);
-    // An error of this one is not about memory.
+    // Rule out errors unrelated to memory.
     const control = await allocate(0);
     if ("error" in control) return refused(context.namespace, "warning", control.error);
     let bytes = 0;

@@ -6,7 +6,7 @@ const SAMPLES = 4;
 /** Within a region, a round trip takes a few milliseconds, and more on a busy machine. */
 const NEAR_MS = 50;
 
-/** Whether the server answers, its version, and the round-trip time. */
+/** Checks that the server responds, and reports its version and round-trip time. */
 export const connection: Check = {
   id: "connection",
   async run(context) {
@@ -23,7 +23,7 @@ export const connection: Check = {
           cure: `Check the URL, and whether this machine can reach it.${proxyHint()}`,
         };
       times.push(performance.now() - sent);
-      // A missing right for TIME still proves that the server answers. Another check reports it.
+      // A permission error still proves the server responds. Another check reports it.
       if ("error" in answer && !answer.error.startsWith("NOPERM"))
         return refused(context.namespace, "error", answer.error, {
           "not-allowed": "Check the token or password: copy it again from where the database is managed.",
@@ -35,7 +35,7 @@ export const connection: Check = {
     const server = info?.get("valkey_version")
       ? `Valkey ${info.get("valkey_version")}`
       : info?.get("redis_version") && `Redis ${info.get("redis_version")}`;
-    // The first request also opened the connection.
+    // The first sample includes connection setup.
     const roundTripMs = Math.min(...times.slice(1));
     const finding = success(`${server ?? "a Redis server"}, ${roundTripMs.toFixed(1)} ms away`, {
       roundTripMs: Number(roundTripMs.toFixed(2)),
@@ -55,10 +55,10 @@ function awaitAnswer(asked: Promise<Answer>): Promise<Answer | NoAnswer> {
 }
 
 const CLOCK_SAMPLES = 3;
-/** The default of `skewMs` for jobs: with a larger difference, a job may get the wrong occurrence. */
+/** Matches the default `skewMs` for jobs. With more skew, a job may get the wrong occurrence. */
 const MAX_SKEW_MS = 5000;
 
-/** Leases are timed by the server's clock. Jobs also use this machine's. */
+/** Leases use the server's clock. Jobs also use the local clock. */
 export const clock: Check = {
   id: "clock",
   optional: true,
@@ -96,7 +96,7 @@ export const clock: Check = {
   },
 };
 
-/** Locks have a TTL, so a server that is short of memory may delete them, and then grant them twice. */
+/** Locks have a TTL, so a server low on memory may evict one and grant it twice. */
 export const eviction: Check = {
   id: "eviction",
   optional: true,

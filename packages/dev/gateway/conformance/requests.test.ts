@@ -6,7 +6,7 @@ const hex = (bytes: Uint8Array | string): string => Buffer.from(bytes).toString(
 const SET = ["SET", "key", "value"];
 
 onEveryEngine("REST requests", (server) => {
-  /** The stored bytes, not decoded. */
+  /** Returns the stored bytes as hex. */
   const stored = async (key: string): Promise<string> => {
     const { json } = await server.wire.run64("GET", key);
     return Buffer.from((json as { result: string }).result, "base64").toString("hex");

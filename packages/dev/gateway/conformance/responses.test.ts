@@ -6,7 +6,7 @@ const BASE64 = { "Upstash-Encoding": "base64" };
 const NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
 const SET = ["SET", "key", "value"];
 
-/** A result with each string in base64, at any depth. */
+/** Recursively base64-encodes every string. */
 const encoded = (result: unknown): unknown =>
   Array.isArray(result)
     ? result.map(encoded)
@@ -129,7 +129,7 @@ onEveryEngine(
     });
 
     it("do not fail the next request if they are sent before the body was read", async () => {
-      // After a failed connection, a client sends everything again, up to five times.
+      // After a connection failure, clients resend everything up to five times.
       const large = { body: ["ECHO", "x".repeat(2 ** 21)] };
       for (let i = 0; i < 10; i++) {
         expect((await server.wire.ask("/", large)).json).toEqual({

@@ -41,7 +41,7 @@ onEveryEngine("faults in scripts", (server) => {
     }
     expect(written).toEqual([[], ["1"], ["1", "2"], ["1", "2", "3"], ["1", "2", "3"]]);
 
-    // By its digest, too. A stopped script stays in the cache.
+    // Scripts called by digest are stopped too, and stay cached.
     await server.gateway.command("SCRIPT", "FLUSH");
     stop();
     expect(await byDigest()).toEqual({ error: "NOSCRIPT No matching script. Please use EVAL." });
@@ -147,7 +147,7 @@ onEveryEngine("faults in scripts", (server) => {
   it("refuse-publish fails in the next script that publishes, and its writes remain", async () => {
     const before = server.gateway.faults.injected;
     refusePublish();
-    // It counts as a call.
+    // The rejected PUBLISH counts as a call.
     stop({ afterCalls: Number.POSITIVE_INFINITY, when: ({ commands }) => commands[0]?.[1] === PUBLISHES });
     expect((await run("return redis.call('GET', KEYS[1])")).json).toEqual({ result: null });
     expect((await run(PUBLISHES)).json).toEqual({ error: REFUSED });
@@ -171,7 +171,7 @@ onEveryEngine("an ACL user without channels", (server) => {
     await server.gateway.command("ACL", "SETUSER", "default", "resetchannels");
     try {
       const { json } = await server.wire.run("EVAL", PUBLISHES, "1", "key");
-      // Redis 7.0 and later engines word it differently.
+      // The wording differs between Redis 7.0 and later engines.
       expect(json).toEqual({
         error: expect.stringMatching(/^ERR (The user executing the script|ACL failure)/),
       });

@@ -2,7 +2,7 @@ import type { Redis } from "@upstash/redis";
 import { afterEach, describe, expect, it } from "vitest";
 import { onEveryEngine, redisClient } from "./engines.ts";
 
-/** All client settings that affect how commands are sent and answers decoded. */
+/** All client settings that affect sending commands and decoding responses. */
 const settings = [true, false].flatMap((enableAutoPipelining) =>
   (["base64", false] as const).map((responseEncoding) => ({ enableAutoPipelining, responseEncoding })),
 );
@@ -77,7 +77,7 @@ onEveryEngine("the Subscriber of @upstash/redis", (server) => {
     for (const subscriber of open.splice(0)) await subscriber.unsubscribe();
   });
 
-  /** Returns the events of a subscriber after its confirmation, in order. */
+  /** Waits for the subscription confirmation, then collects later events in order. */
   const listen = async (subscriber: Subscriber, ...events: Parameters<Subscriber["on"]>[0][]) => {
     open.push(subscriber);
     const seen: [string, unknown][] = [];

@@ -6,13 +6,13 @@ import type { Argument } from "./connection.ts";
 export interface CommandInfo {
   name: string;
   flags: ReadonlySet<string>;
-  /** How to find its keys, as {@link keySpec} encodes it. */
+  /** Key specifications, encoded by {@link keySpec}. */
   keys: readonly string[];
   /** True if the command has subcommands, each with its own description. */
   container: boolean;
 }
 
-/** Commands by lower-case name; subcommands as `container|sub`. */
+/** Commands by lowercase name. Subcommands use `container|sub`. */
 export type CommandTable = ReadonlyMap<string, CommandInfo>;
 
 const text = (reply: Reply | undefined): string =>
@@ -28,9 +28,9 @@ const fields = (reply: Reply | undefined): Map<string, Reply> => {
 };
 
 /**
- * Encodes the parts of a key specification that are needed to check scripts, as seven values for `undeclared` in
- * `prologue.ts`: where the keys start (at an argument, or after a keyword), and which arguments are keys (a range, or a
- * number that an argument contains). Returns nothing for other specifications.
+ * Encodes a key specification as seven values for `undeclared` in `prologue.ts`. They describe where the keys start (at
+ * an index or after a keyword) and which arguments are keys (a range, or a count given in an argument). Returns an
+ * empty array for other kinds of specifications.
  */
 const keySpec = (reply: Reply): string[] => {
   const spec = fields(reply);
@@ -52,7 +52,7 @@ const keySpec = (reply: Reply): string[] => {
   return search in starts && selection in keys ? [`${starts[search]},${keys[selection]}`] : [];
 };
 
-/** Reads the reply of `COMMAND`, in which the engine says which commands write or block, and where their keys are. */
+/** Parses the `COMMAND` reply, which describes each command's flags and key positions. */
 export const readCommandTable = (reply: Reply): CommandTable => {
   const table = new Map<string, CommandInfo>();
   const add = (entry: Reply) => {
@@ -70,12 +70,12 @@ export const readCommandTable = (reply: Reply): CommandTable => {
 };
 
 export interface Command {
-  /** In lower case, for comparisons. `args[0]` has the original spelling. */
+  /** Lowercased for comparisons. `args[0]` has the original spelling. */
   name: string;
   args: readonly Argument[];
 }
 
-/** Returns an argument in lower case, for keywords and subcommands. */
+/** Lowercases an argument for matching keywords and subcommands. */
 export const word = (argument: Argument | undefined): string | undefined =>
   argument?.toString().toLowerCase();
 
@@ -83,7 +83,7 @@ export const command = (args: readonly Argument[]): Command => ({ name: word(arg
 
 // biome-ignore format: lists of words
 const NOT_AVAILABLE = new Set([
-  // These change a connection, which HTTP requests share.
+  // These change the state of the shared connection.
   "asking", "auth", "client", "discard", "exec", "failover", "hello", "monitor", "multi", "psubscribe", "psync",
   "punsubscribe", "quit", "readonly", "readwrite", "replconf", "reset", "select", "ssubscribe", "subscribe",
   "sunsubscribe", "sync", "unsubscribe", "unwatch", "watch",
@@ -91,26 +91,26 @@ const NOT_AVAILABLE = new Set([
   "cluster", "debug", "migrate", "module", "replicaof", "shutdown", "slaveof",
 ]);
 
-/** These have the engine's flag "blocking", but return by themselves, since they wait for replicas. */
+/** Flagged as "blocking", but these only wait for replicas and return on their own. */
 const BOUNDED_WAITS = new Set(["wait", "waitaof"]);
 
-/** Harmless commands without the flag "readonly", which the engine gives only to commands that read keys. */
+/** Harmless commands that lack the "readonly" flag because they don't read keys. */
 const OPEN_TO_READERS = new Set(["command", "echo", "info", "ping", "script|exists", "time"]);
 
 /** Commands that read the whole database. Upstash does not allow them with read-only tokens. */
 const CLOSED_TO_READERS = new Set(["keys", "scan", "randomkey"]);
 
-/** Whether a command blocks. For XREAD, that is an option. */
+/** For XREAD, blocking depends on the BLOCK option. */
 const blocks = (command: Command, flags: ReadonlySet<string> | undefined): boolean => {
   if (!flags?.has("blocking") || BOUNDED_WAITS.has(command.name)) return false;
   if (command.name !== "xread" && command.name !== "xreadgroup") return true;
-  // After STREAMS, there are only keys and ids, and a key can be named "block".
+  // Only keys and IDs follow STREAMS, and a key can be named "block".
   const words = command.args.map(word);
   const streams = words.indexOf("streams");
   return words.slice(1, streams === -1 ? undefined : streams).includes("block");
 };
 
-/** Returns the error for a command that is not allowed with this token, with Upstash's text. */
+/** Returns Upstash's error if the command isn't allowed with this token. */
 export const refusal = (command: Command, access: TokenAccess, table: CommandTable): Error | undefined => {
   const { name, args } = command;
   if (name === "") return new Error("ERR empty command");

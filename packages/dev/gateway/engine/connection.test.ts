@@ -10,7 +10,7 @@ afterEach(() => {
   for (const close of closing.splice(0)) close();
 });
 
-/** A server that gives these answers, one for each chunk that it receives. */
+/** Starts a server that sends one canned reply per chunk received. */
 async function server(...answers: string[]): Promise<{ url: string; received: string[] }> {
   const received: string[] = [];
   const sockets = new Set<Socket>();

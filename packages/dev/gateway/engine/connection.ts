@@ -5,12 +5,12 @@ import { type Argument, ErrorReply, encodeCommands, ReplyReader } from "./resp.t
 
 export { type Argument, ErrorReply };
 
-/** What runs commands. An error reply is a value, not a rejection. */
+/** Runs commands. Error replies resolve instead of rejecting. */
 export interface CommandRunner {
   send(args: readonly Argument[]): Promise<Reply>;
 }
 
-/** The engine did not answer, so the command may or may not have run. The message contains no URL or command. */
+/** The engine didn't respond, so the command may or may not have run. The message omits the URL and command. */
 export class EngineUnavailableError extends Error {
   override readonly name = "EngineUnavailableError";
 }
@@ -28,7 +28,7 @@ interface Pending {
   readonly reject: (error: Error) => void;
 }
 
-/** The commands that a connection sends first: the login, and the choice of a database. */
+/** Returns a connection's initial AUTH and SELECT commands. */
 export const greeting = (url: string): readonly (readonly string[])[] => {
   const { username, password, pathname } = new URL(url);
   const database = decodeURIComponent(pathname.slice(1));
@@ -39,7 +39,7 @@ export const greeting = (url: string): readonly (readonly string[])[] => {
   ];
 };
 
-/** A connection to the engine that never reconnects, so that the outcome of each command is known. */
+/** An engine connection that never reconnects, so each command's outcome is known. */
 export class Connection implements CommandRunner {
   readonly #socket: Socket;
   readonly #options: ConnectionOptions | undefined;
@@ -77,7 +77,7 @@ export class Connection implements CommandRunner {
       throw refused;
     } catch (cause) {
       const { message, code } = cause as NodeJS.ErrnoException;
-      // The error for several addresses of one host has only a code.
+      // If the host has multiple addresses, the error has only a code.
       throw new EngineUnavailableError(`the engine cannot be reached: ${message || code}`);
     }
   }
@@ -87,8 +87,9 @@ export class Connection implements CommandRunner {
   }
 
   /**
-   * Sends one command. Calls in the same tick are sent in one write. An error reply is a value, not a rejection.
-   * @throws EngineUnavailableError if the connection ends before the reply.
+   * Sends a command. Calls in the same tick are batched into one write. Error replies resolve instead of rejecting.
+   *
+   * @throws EngineUnavailableError if the connection closes before the reply.
    */
   send(args: readonly Argument[]): Promise<Reply> {
     return new Promise((resolve, reject) => {
@@ -103,8 +104,10 @@ export class Connection implements CommandRunner {
   }
 
   /**
-   * Sends a command after which the engine sends more than one reply, such as SUBSCRIBE. Passes on all of them until
-   * the connection is closed, and resolves after the first one. @throws ErrorReply if the command is refused.
+   * Sends a streaming command, such as SUBSCRIBE, and resolves after the first reply. Forwards replies to `onReply`
+   * until the connection closes.
+   *
+   * @throws ErrorReply if the command is rejected.
    */
   async follow(command: readonly string[], onReply: (reply: Reply) => void): Promise<void> {
     this.#onReply = onReply;
@@ -117,7 +120,7 @@ export class Connection implements CommandRunner {
     else this.#socket.once("close", listener);
   }
 
-  /** Closes the connection at once. Pending commands are rejected. */
+  /** Closes the connection immediately, rejecting pending commands. */
   close(): void {
     clearTimeout(this.#silence);
     this.#socket.destroy();
@@ -138,7 +141,7 @@ export class Connection implements CommandRunner {
     socket.write(encodeCommands([args]));
   }
 
-  /** Limits the time until the next reply, if one is due. */
+  /** Restarts the reply timeout if commands are pending. */
   #listen(): void {
     clearTimeout(this.#silence);
     if (this.#pending.length === 0 || !this.#options) return;
@@ -160,7 +163,7 @@ const openSocket = ({ protocol, hostname, port }: URL): Promise<Socket> =>
     );
     socket.setNoDelay(true);
     socket.setKeepAlive(true, CONNECT_TIMEOUT_MS);
-    // Callers get failures from their pending commands. Without a listener, they would end the process.
+    // Pending commands report failures to callers. Without this listener, socket errors would crash the process.
     socket.on("error", reject);
     socket.once(protocol === "rediss:" ? "secureConnect" : "connect", () => {
       clearTimeout(deadline);

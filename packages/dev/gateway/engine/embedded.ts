@@ -1,7 +1,7 @@
 import { Connection, EngineUnavailableError } from "./connection.ts";
 import { type LocalServer, startLocalServer } from "./local-server.ts";
 
-/** A database server that belongs to the gateway. If it ends, the next request starts a new, empty one. */
+/** A database server owned by the gateway. If it exits, the next request starts an empty one. */
 export class EmbeddedValkey {
   readonly #program: string | undefined;
   readonly #onStart: () => void;
@@ -11,7 +11,7 @@ export class EmbeddedValkey {
 
   /**
    * @param program - See {@link startLocalServer}.
-   * @param onStart - Called for each new server, which has then counted one command.
+   * @param onStart - Called after each server starts, when its command count is 1.
    */
   constructor(program: string | undefined, onStart: () => void) {
     this.#program = program;
@@ -22,7 +22,7 @@ export class EmbeddedValkey {
     return this.#server?.name ?? "not running";
   }
 
-  /** Returns the URL of the running server, after its start if necessary. */
+  /** Returns the server's URL, starting the server if necessary. */
   url(): Promise<string> {
     if (this.#server?.running === false) this.#url = undefined;
     this.#url ??= this.#start();
@@ -49,7 +49,7 @@ export class EmbeddedValkey {
       this.#server = await startLocalServer(this.#program);
       const { url } = this.#server;
       const connection = await Connection.open(url);
-      // The commands of the start, such as those that read the configuration, must not count as a client's.
+      // Don't attribute startup commands, such as configuration reads, to clients.
       await connection.send(["CONFIG", "RESETSTAT"]);
       connection.close();
       this.#onStart();
@@ -61,7 +61,7 @@ export class EmbeddedValkey {
   }
 
   async #stop(): Promise<void> {
-    // A server that is just starting has to be stopped, too.
+    // Also stop a server that's still starting.
     await this.#url?.catch(() => {});
     this.#url = undefined;
     await this.#server?.stop();

@@ -19,7 +19,7 @@ afterEach(async () => {
   for (const gateway of open.splice(0)) await gateway.close();
 });
 
-/** Process ids of the engines that `parent` has started. */
+/** Returns the PIDs of engines started by `parent`. */
 const enginesOf = (parent: number): number[] =>
   execFileSync("ps", ["-A", "-o", "pid=,ppid=,args="], { encoding: "utf8" })
     .split("\n")
@@ -70,7 +70,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
     expect(await gateway.command("GET", "k")).toBe("v");
   });
 
-  /** Another process with a gateway. */
+  /** Starts a gateway in another process. */
   const startParent = async (env: Record<string, string>) => {
     const parent: ChildProcess = fork(fileURLToPath(new URL("./test-orphan-parent.ts", import.meta.url)), {
       execArgv: ["--no-warnings"],
@@ -86,7 +86,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
 
   test("is not ended by Ctrl-C, since open requests may still need it", async () => {
     const { parent, engines } = await startParent({ CATCHES_CTRL_C: "1" });
-    // The terminal sends it to the whole process group.
+    // Terminals send SIGINT to the whole process group.
     process.kill(-(parent.pid as number), "SIGINT");
     expect(await once(parent, "message")).toEqual(["interrupted", undefined]);
     expect(engines.filter(isAlive)).toHaveLength(1);

@@ -11,9 +11,9 @@ import {
 } from "./connection.ts";
 import { EmbeddedValkey } from "./embedded.ts";
 
-/** The number of idle connections to keep for requests that need their own. */
+/** Maximum idle connections kept for requests that need a dedicated one. */
 const IDLE_CONNECTIONS = 4;
-/** An active engine answers a PING within this time, even on a busy machine. */
+/** A healthy engine responds to PING within this time, even on a busy machine. */
 const PROBE_MS = 1_000;
 const CONNECT_ATTEMPTS = 20;
 const CONNECT_PAUSE_MS = 25;
@@ -23,13 +23,13 @@ type EngineOptions = Pick<GatewayOptions, "redisUrl" | "redisServer"> & { engine
 export interface CommandEngine {
   /** The connection for all normal commands. */
   shared(): Promise<CommandRunner>;
-  /** Runs `use` with a connection that no other request uses at the same time. */
+  /** Runs `use` with exclusive access to a connection. */
   isolated<T>(use: (connection: CommandRunner) => Promise<T>): Promise<T>;
-  /** Runs a command of the gateway itself, which the meter does not count. */
+  /** Runs an internal command, which isn't metered. */
   own(connection: CommandRunner, args: readonly Argument[]): Promise<Reply>;
 }
 
-/** The Redis or Valkey behind the gateway and the connections to it. */
+/** Manages the backing Redis or Valkey server and its connections. */
 export class Engine implements CommandEngine {
   readonly kind: "embedded" | "redis";
   readonly #options: EngineOptions;
@@ -38,7 +38,7 @@ export class Engine implements CommandEngine {
   #idle: Connection[] = [];
   #all = new Set<Connection>();
   #closed = false;
-  /** The number of commands that the current engine has run for the gateway itself. */
+  /** The number of internal commands the current engine has run. */
   ownCalls = 0;
 
   constructor(options: EngineOptions) {
@@ -50,12 +50,12 @@ export class Engine implements CommandEngine {
     });
   }
 
-  /** Where the engine comes from, for people. */
+  /** The engine's origin, in human-readable form. */
   get origin(): string {
     return this.#embedded?.name ?? `at ${new URL(this.#options.redisUrl as string).host}`;
   }
 
-  /** It is opened again if it was lost. */
+  /** Reconnects if the connection was lost. */
   shared(): Promise<Connection> {
     if (this.#shared === undefined) {
       const opening = this.open();
@@ -76,7 +76,7 @@ export class Engine implements CommandEngine {
       else connection.close();
       return result;
     } catch (error) {
-      // The state of the connection is unknown, for example within a MULTI.
+      // The connection's state is unknown. For example, it could be inside a MULTI.
       connection.close();
       throw error;
     }
@@ -103,7 +103,7 @@ export class Engine implements CommandEngine {
     return connection.send(args);
   }
 
-  /** Embedded: stops the engine and starts an empty one. With a URL: closes all connections and connects again. */
+  /** Replaces an embedded engine with an empty one. With `redisUrl`, closes all connections and reconnects. */
   async restart(): Promise<void> {
     this.#drop();
     await this.#embedded?.restart();
@@ -122,7 +122,7 @@ export class Engine implements CommandEngine {
       this.ownCalls += greeting(url).length;
       return Connection.open(url, options);
     }
-    // After a crash, the connection is refused before the end of the process is reported.
+    // After a crash, connections are refused before the process exit is reported, so retry.
     for (let attempt = 1; ; attempt++) {
       const url = await this.#embedded.url();
       try {
@@ -141,10 +141,10 @@ export class Engine implements CommandEngine {
     this.#all.clear();
   }
 
-  /** A command got no reply in time. It may block by itself (WAIT), or the engine may be stuck. */
+  /** Handles a reply timeout. Either the command blocks (WAIT) or the engine is stuck. */
   async #silent(connection: Connection): Promise<void> {
     connection.close();
-    // A script in an endless loop blocks the engine. Only the gateway's own one can be killed.
+    // A script in an infinite loop blocks the engine. Only an embedded engine can be killed.
     if (!this.#embedded || this.#closed || (await this.#answers())) return;
     if (!this.#closed) await this.restart().catch(() => {});
   }

@@ -18,7 +18,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** A program in `folder` with this name and shell script. */
+/** Writes an executable shell script to `folder`. */
 function program(name: string, script: string): string {
   const path = join(folder, name);
   writeFileSync(path, `#!/bin/sh\n${script}\n`);
@@ -84,7 +84,7 @@ describe("the gateway's own database", () => {
       expect(gateway.database).toMatch(/^(Redis|Valkey) \d+\.\d+\.\d+ \(/);
       expect(gateway.database).toContain(`(${path})`);
       await gateway.command("SET", "k", "v");
-      // Saves to the server's own folder, which ends with it.
+      // Saves to the server's temporary directory, which is deleted on exit.
       await gateway.command("SAVE");
       const [, dir] = (await gateway.command("CONFIG", "GET", "dir")) as string[];
       expect(await gateway.command("CONFIG", "GET", "bind")).toEqual(["bind", "127.0.0.1"]);

@@ -1,9 +1,9 @@
 import type { Reply } from "../reply.ts";
 
-/** A command name or an argument. Text is sent as UTF-8, bytes unchanged. */
+/** A command name or argument. Strings are sent as UTF-8, and buffers unchanged. */
 export type Argument = string | Buffer;
 
-/** An error reply of the engine, with its text without the "-". */
+/** An error reply from the engine. The message omits the leading "-". */
 export class ErrorReply extends Error {
   override readonly name = "ErrorReply";
 }
@@ -11,14 +11,14 @@ export class ErrorReply extends Error {
 const CR = 13;
 const [ARRAY, BULK, ERROR, INTEGER, STATUS] = Buffer.from("*$-:+") as unknown as number[];
 
-/** Parses the RESP2 replies of one connection. Each byte is read once, however the network splits them. */
+/** Parses a connection's RESP2 replies. Each byte is read once, regardless of chunk boundaries. */
 export class ReplyReader {
   readonly #onReply: (reply: Reply) => void;
   #chunks: Buffer[] = [];
   #length = 0;
-  /** The number of bytes that the next part of a reply needs. */
+  /** Bytes needed to parse the next part of a reply. */
   #needed = 0;
-  /** Arrays that lack elements, from the outside in. */
+  /** Incomplete arrays, outermost first. */
   readonly #open: { readonly items: Reply[]; readonly length: number }[] = [];
 
   constructor(onReply: (reply: Reply) => void) {
@@ -94,7 +94,7 @@ export class ReplyReader {
   }
 }
 
-/** Encodes commands to be sent at once. */
+/** Encodes commands for a single write. */
 export const encodeCommands = (commands: readonly (readonly Argument[])[]): Buffer => {
   const chunks: Buffer[] = [];
   let text = "";
@@ -111,6 +111,6 @@ export const encodeCommands = (commands: readonly (readonly Argument[])[]): Buff
     }
   }
   chunks.push(Buffer.from(text));
-  // Almost all commands are text only.
+  // Most commands contain only strings.
   return chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks);
 };

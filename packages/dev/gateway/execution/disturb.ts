@@ -1,20 +1,20 @@
 import type { Fault } from "./faults.ts";
 
-/** What faults do to a request, in the terms of one kind of server or client. `A` is its answer. */
+/** Transport-specific operations for simulating faults. `A` is the response type. */
 export interface Wire<A> {
   flushScripts(): Promise<unknown>;
   pause(ms: number): Promise<void>;
-  /** Breaks the connection without an answer. */
+  /** Drops the connection without responding. */
   cut(): A;
   /** Sends nothing, and keeps the connection open. */
   hang(): Promise<A>;
   fail(status: number, error: string, headers: Readonly<Record<string, string>>): A;
 }
 
-/** What a fault does, whichever requests it affects. */
+/** A fault without its request selection options. */
 type Effect = Omit<Fault, "action" | "times" | "when"> & { action: string };
 
-/** Applies the faults of a request. `execute` runs its commands, and `answer` creates the response. */
+/** Applies faults to a request. `execute` runs its commands, and `answer` builds the response. */
 export const disturb = async <T, A>(
   faults: readonly Effect[],
   wire: Wire<A>,

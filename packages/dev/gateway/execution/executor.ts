@@ -6,10 +6,10 @@ import type { Reply } from "../reply.ts";
 import { type FindScriptFault, ScriptDisturber } from "../scripts/disturber.ts";
 import { KeyLocking, type KeyLockingOptions, type Prepared } from "../scripts/key-locking.ts";
 
-/** Valkey omits the second sentence, but clients compare the whole text. */
+/** Valkey omits the second sentence, but clients compare the whole message. */
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
-/** The client's reply for that of the engine. */
+/** Converts the engine's reply for the client. */
 const finish = (prepared: Prepared | undefined, answer: Reply): Reply => {
   const reply = prepared?.reply ? prepared.reply(answer) : answer;
   return reply instanceof Error && reply.message.startsWith("NOSCRIPT") ? NO_SCRIPT : reply;
@@ -18,11 +18,11 @@ const finish = (prepared: Prepared | undefined, answer: Reply): Reply => {
 const waitsForReplicas = (command: Command): boolean => command.name === "wait" || command.name === "waitaof";
 
 interface ExecutorOptions extends KeyLockingOptions {
-  /** Whether faults can occur in scripts. The gateway then remembers their sources. */
+  /** Enables script faults, which requires caching script sources. */
   faults: boolean;
 }
 
-/** Runs clients' commands: checks whether they are allowed, selects the connection, and returns the replies. */
+/** Authorizes client commands and runs them on the appropriate connection. */
 export class Executor {
   readonly #engine: CommandEngine;
   readonly #facts: ServerFacts;
@@ -36,7 +36,7 @@ export class Executor {
     if (options.faults) this.#disturber = new ScriptDisturber(engine, facts.valkey);
   }
 
-  /** Runs commands in order, but not atomically. An error does not stop the following ones. */
+  /** Runs commands in order, but not atomically. An error doesn't stop later commands. */
   async run(
     commands: readonly Command[],
     access: TokenAccess,
@@ -50,13 +50,13 @@ export class Executor {
         return finish(prepared, await connection.send(prepared.args));
       };
       if (!findFault) return Promise.all(commands.map(send));
-      // One by one, since the engine is asked whether it has a script before a fault is added to it.
+      // Run sequentially, because injecting a fault first asks the engine whether it has the script.
       const replies: Reply[] = [];
       for (const command of commands) replies.push(await send(command));
       return replies;
     };
     if (!commands.some(waitsForReplicas)) return sendAll(await this.#engine.shared());
-    // Use a separate connection, since WAIT would block the others. WAIT covers only writes that its connection has
+    // Use a dedicated connection, because WAIT would block other requests. WAIT only covers writes its connection has
     // seen, so send a PING first.
     return this.#engine.isolated(async (connection) => {
       void this.#engine.own(connection, ["PING"]).catch(() => {});
@@ -64,7 +64,7 @@ export class Executor {
     });
   }
 
-  /** Runs commands as one transaction. An error means that none has run. */
+  /** Runs commands as one transaction. An error means none of them ran. */
   async transaction(
     commands: readonly Command[],
     access: TokenAccess,
@@ -79,7 +79,7 @@ export class Executor {
       const prepared = await Promise.all(
         commands.map((command) => this.#prepare(connection, command, findFault)),
       );
-      // These count as the client's commands, since clients pay for MULTI and EXEC.
+      // Meter MULTI and EXEC, because clients are billed for them.
       const opened = connection.send(["MULTI"]);
       const queued = prepared.map(({ args }) => connection.send(args));
       const executed = connection.send(["EXEC"]);
@@ -88,7 +88,7 @@ export class Executor {
       if (Array.isArray(replies)) {
         return replies.map((reply, i) => finish(prepared[i], reply));
       }
-      // EXECABORT does not contain the reason. The refused command's error does.
+      // EXECABORT doesn't include the reason, but the rejected command's error does.
       const cause = answers.find((answer) => answer instanceof Error);
       const refused = cause instanceof Error ? cause : new Error("EXECABORT Transaction discarded.");
       for (const { reply } of prepared) reply?.(refused);
@@ -107,7 +107,6 @@ export class Executor {
   }
 }
 
-/** What the gateway needs to know about the engine. */
 interface ServerFacts {
   commands: CommandTable;
   /** The engine and its version, such as "Redis 7.0.15". */
@@ -116,7 +115,7 @@ interface ServerFacts {
   valkey: boolean;
 }
 
-/** Reads the engine's properties. Fails if the engine cannot be reached or refuses the login. */
+/** Reads the engine's properties. Throws if the engine is unreachable or authentication fails. */
 export const readServerFacts = async (engine: CommandEngine): Promise<ServerFacts> => {
   const connection = await engine.shared();
   const [commands, server] = await Promise.all([

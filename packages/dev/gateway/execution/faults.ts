@@ -18,53 +18,53 @@ const ACTIONS = [
 /** The kinds of faults. */
 export type FaultAction = (typeof ACTIONS)[number];
 
-/** What a fault can use to select requests. */
+/** Request details that a fault can match on. */
 export interface FaultRequest {
   /** Path without the query, such as "/pipeline". */
   path: string;
-  /** Each command with its arguments as text; an event stream shows as its SUBSCRIBE, PSUBSCRIBE or MONITOR. */
+  /** Each command and its arguments as strings. Event streams appear as SUBSCRIBE, PSUBSCRIBE, or MONITOR. */
   commands: string[][];
 }
 
 /** A fault for the next `times` matching requests. */
 export interface Fault {
   /**
-   * What goes wrong.
+   * The failure to simulate.
    *
    * - `drop-request` closes the connection without running the commands, and `drop-reply` after running them.
-   * - `hang` keeps the connection open without an answer.
-   * - `delay-request` waits for `delayMs` before running the commands, and `delay-reply` after.
-   * - `duplicate` runs the commands twice, and returns the first replies.
-   * - `status` answers with `status`, `error` and `headers`.
-   * - `flush-scripts` empties the script cache first.
-   * - `cut-stream` breaks the open event streams, or else the next one after `delayMs`.
-   * - `stop-script` ends a script after `afterCalls` calls, and keeps what it wrote.
-   * - `refuse-publish` makes `PUBLISH` fail inside a script, and keeps what it wrote.
+   * - `hang` keeps the connection open without responding.
+   * - `delay-request` waits `delayMs` before running the commands, and `delay-reply` after.
+   * - `duplicate` runs the commands twice and returns the first replies.
+   * - `status` responds with `status`, `error`, and `headers`.
+   * - `flush-scripts` clears the script cache first.
+   * - `cut-stream` drops open event streams, or else the next one after `delayMs`.
+   * - `stop-script` stops a script after `afterCalls` calls, keeping its writes.
+   * - `refuse-publish` makes `PUBLISH` fail inside a script, keeping the script's writes.
    */
   action: FaultAction;
   /**
-   * How many requests it affects. Default 1; `Infinity` is allowed. For "stop-script" the number of scripts, for
-   * "refuse-publish" of those that publish.
+   * Number of requests to affect. Default: 1. Can be `Infinity`. "stop-script" counts scripts instead, and
+   * "refuse-publish" counts scripts that publish.
    */
   times?: number;
-  /** For the delays and "cut-stream", in milliseconds. Default 0. */
+  /** Delay in milliseconds for the delay actions and "cut-stream". Default: 0. */
   delayMs?: number;
-  /** For "status": 200 to 599. Default 503. */
+  /** HTTP status for "status", from 200 to 599. Default: 503. */
   status?: number;
-  /** For "status": the error in the answer, such as "ERR max requests limit exceeded". Default "ERR injected fault". */
+  /** Error message for "status", such as "ERR max requests limit exceeded". Default: "ERR injected fault". */
   error?: string;
-  /** For "status", for instance `{ "retry-after": "1" }`. */
+  /** Response headers for "status", such as `{ "retry-after": "1" }`. */
   headers?: Record<string, string>;
   /** For "hang" and "status": run the commands first. Default false. */
   afterExecuting?: boolean;
   /**
-   * For "stop-script": how many times the script can use `redis.call` or `redis.pcall`. With fewer calls it runs to its
-   * end; `Infinity` only counts them. Default 0.
+   * Number of `redis.call` or `redis.pcall` calls that "stop-script" allows. A script that makes fewer calls finishes
+   * normally. `Infinity` only counts the calls. Default: 0.
    */
   afterCalls?: number;
   /**
-   * Selects the requests. Default: all. "stop-script" and "refuse-publish" check each script separately, as the only
-   * command.
+   * Selects the requests to affect. Default: all. "stop-script" and "refuse-publish" match each script separately, as a
+   * single-command request.
    */
   when?: (request: FaultRequest) => boolean;
 }
@@ -73,11 +73,11 @@ export interface Fault {
 export interface FaultControl {
   /** Adds a fault. @throws Error unless the gateway was started with `faults: true`. */
   inject(fault: Fault): void;
-  /** Delays every request and every response (also lines of streams), in milliseconds. @throws Error like `inject`. */
+  /** Delays every request, response, and stream line, in milliseconds. @throws Error if faults are disabled. */
   latency(ms: { requestMs: number; replyMs: number }): void;
   /** Removes all faults and the latency. */
   clear(): void;
-  /** The number of times that a fault has occurred. */
+  /** The number of faults triggered so far. */
   readonly injected: number;
   /** The latest script with a "stop-script" fault, and how far it ran. */
   readonly lastScript: ScriptRun | undefined;
@@ -85,16 +85,16 @@ export interface FaultControl {
 
 interface Armed {
   readonly fault: Fault;
-  /** The number of requests or scripts that it can still affect. */
+  /** Remaining requests or scripts to affect. */
   left: number;
-  /** The number of those whose outcome is pending. */
+  /** Matched requests or scripts whose outcome is pending. */
   running: number;
 }
 
 /** These faults select scripts instead of requests. */
 const IN_SCRIPTS: ReadonlySet<FaultAction> = new Set(["stop-script", "refuse-publish"]);
 
-/** Whether a timer can wait for so long. Over HTTP, it may be anything. */
+/** Checks for a valid timer delay. HTTP input can be any type. */
 const isDelay = (ms: unknown): boolean => typeof ms === "number" && ms >= 0 && ms < 2 ** 31;
 
 interface OpenStream {
@@ -149,7 +149,7 @@ export class Faults implements FaultControl {
     this.replyMs = 0;
   }
 
-  /** Returns the faults for this request in the order they were added, and counts them as used. */
+  /** Consumes and returns this request's faults, in the order they were added. */
   take(request: () => FaultRequest, stream: boolean): readonly Fault[] {
     if (this.#armed.length === 0) return [];
     const seen = request();
@@ -161,7 +161,7 @@ export class Faults implements FaultControl {
     return hits.map(({ fault }) => fault);
   }
 
-  /** Returns a function that finds faults for the scripts of a request, or `undefined` if there are none. */
+  /** Returns a fault lookup for the request's scripts, or `undefined` if there are no script faults. */
   inScripts(path: string): FindScriptFault | undefined {
     if (!this.#armed.some(({ fault, left }) => IN_SCRIPTS.has(fault.action) && left > 0)) return undefined;
     return (script) => {
@@ -192,7 +192,7 @@ export class Faults implements FaultControl {
     return () => this.#streams.delete(stream);
   }
 
-  /** Whether the fault affects this request or script, which then counts until `#end`. */
+  /** Returns whether the fault matches. If so, reserves one use until `#end`. */
   #begin(armed: Armed, request: FaultRequest): boolean {
     if (armed.left <= 0 || !(armed.fault.when?.(request) ?? true)) return false;
     armed.left--;

@@ -2,30 +2,30 @@ import type { Argument } from "../engine/connection.ts";
 import type { Engine } from "../engine/engine.ts";
 import type { Reply } from "../reply.ts";
 
-/** What clients have used since the start of the gateway or the last reset. */
+/** Client usage since the gateway started or the meter was last reset. */
 export interface MeterReading {
-  /** HTTP requests, whatever their result, without /admin/* and preflights. */
+  /** HTTP requests, regardless of outcome, excluding /admin/* and preflights. */
   requests: number;
   /** Commands in those requests. A script counts as one. */
   commands: number;
-  /** Billed commands. A script counts as one, plus one for each call in it; a transaction has 2 more. */
+  /** Billed commands. A script counts as one, plus one per call inside it. A transaction adds 2. */
   billedCommands: number;
-  /** Bytes of request bodies. */
+  /** Request body bytes. */
   bytesIn: number;
-  /** Bytes of response bodies, event streams included. */
+  /** Response body bytes, including event streams. */
   bytesOut: number;
 }
 
 const RUNS_SCRIPT = /^(eval|fcall)/i;
-/** Errors before a command runs. The engine does not count these calls. */
+/** Errors raised before a command runs. The engine doesn't count these calls. */
 const NEVER_RAN = /^(ERR unknown (sub)?command|ERR wrong number of arguments|NOAUTH|NOPERM)/;
 
 const NOTHING: MeterReading = { requests: 0, commands: 0, billedCommands: 0, bytesIn: 0, bytesOut: 0 };
 
-/** Counts what clients use. Billed commands come from the engine's command statistics. */
+/** Meters client usage. Billed commands come from the engine's command statistics. */
 export class Meter {
   readonly #engine: Engine;
-  /** The code that serves requests updates this, except for `billedCommands`, which `look` does. */
+  /** Updated by request handlers, except for `billedCommands`, which `look` updates. */
   readonly used: MeterReading = { ...NOTHING };
   #seen: CommandStats = NO_STATS;
   #ownSeen = 0;
@@ -45,20 +45,20 @@ export class Meter {
     Object.assign(this.used, NOTHING);
   }
 
-  /** Adds the commands since the last reading. Readings do not overlap, so no call counts twice. */
+  /** Adds the commands since the last reading. Readings are serialized to avoid double counting. */
   look(): Promise<void> {
     this.#looking = this.#looking.catch(() => {}).then(() => this.#look());
     return this.#looking;
   }
 
-  /** Runs a command for the gateway itself, and does not count it or the calls of its script. */
+  /** Runs an internal command without metering it or its script's calls. */
   async apart(args: readonly Argument[]): Promise<Reply> {
     if (!RUNS_SCRIPT.test(String(args[0]))) {
       const reply = await this.#engine.own(await this.#engine.shared(), args);
       if (reply instanceof Error && NEVER_RAN.test(reply.message)) this.#engine.ownCalls--;
       return reply;
     }
-    // Read the statistics before and after within one transaction, so that no other client's calls are included.
+    // Read the statistics before and after in one transaction to exclude other clients' calls.
     return this.#engine.isolated(async (connection) => {
       const opened = this.#engine.own(connection, ["MULTI"]);
       const queued = [STATS_COMMAND, args, STATS_COMMAND].map((command) => connection.send(command));
@@ -67,7 +67,7 @@ export class Meter {
       const replies = answers.at(-1);
       if (!Array.isArray(replies)) return answers.find((answer) => answer instanceof Error) ?? null;
       const [before, reply, after] = replies as [Reply, Reply, Reply];
-      // The first reading is included in the second one, which does not include itself.
+      // The difference includes the first INFO call. Add 1 for the second.
       this.#engine.ownCalls += growth(readStats(String(before)), readStats(String(after))) + 1;
       return reply;
     });
@@ -75,7 +75,7 @@ export class Meter {
 
   async #look(): Promise<void> {
     const connection = await this.#engine.shared();
-    // The engine counts a command only after it has run, so this INFO is in the next reading.
+    // The engine counts a command after it runs, so this INFO appears in the next reading.
     const own = this.#engine.ownCalls;
     const reply = await this.#engine.own(connection, STATS_COMMAND);
     if (reply instanceof Error) throw new Error(`the engine refused INFO: ${reply.message}`);
@@ -87,7 +87,6 @@ export class Meter {
   }
 }
 
-/** The number of calls per command, and the id of the engine's run. */
 interface CommandStats {
   runId: string;
   /** True for Valkey 9 and newer, whose Lua module runs a CONFIG GET whenever it is reset. */
@@ -95,7 +94,7 @@ interface CommandStats {
   calls: ReadonlyMap<string, number>;
 }
 
-/** The command that returns the statistics. Before version 7, Redis takes one section only, or all. */
+/** Before version 7, INFO accepts only one section or "all". */
 const STATS_COMMAND: readonly string[] = ["INFO", "all"];
 
 const NO_STATS: CommandStats = { runId: "", luaReadsConfig: false, calls: new Map() };
@@ -112,7 +111,7 @@ const readStats = (info: string): CommandStats => ({
 
 const EMPTY_LUA = ["script|flush", "function|flush"];
 
-/** Returns the number of calls between two readings. After a restart or CONFIG RESETSTAT, it counts from zero. */
+/** Counts the calls between two readings, starting from zero after a restart or CONFIG RESETSTAT. */
 const growth = (before: CommandStats, now: CommandStats): number => {
   const of = (name: string): number => {
     const calls = now.calls.get(name) ?? 0;

@@ -33,8 +33,8 @@ const send = ({ outgoing }: Call, { status, body, headers }: Answer, more: Answe
 };
 
 /**
- * The HTTP server, with Node's own request and response objects: converting them to those of the web platform took a
- * third of a request's time. All responses are JSON, except for streams and RESP2.
+ * Creates the HTTP handler. It uses Node's native request and response objects, because converting to the web
+ * equivalents took a third of each request's time. All responses are JSON, except streams and RESP2.
  */
 export const createApp = (parts: Parts): RequestListener => {
   const { closing, faults, meter } = parts;
@@ -45,13 +45,13 @@ export const createApp = (parts: Parts): RequestListener => {
   };
   const serveClient = async (call: Call): Promise<void> => {
     const answer = await routed(call).catch((error: unknown) => {
-      // After the start of a response, or while the gateway closes, cut the connection. Otherwise it would look like an
-      // error of the engine.
+      // Drop the connection if the response has started or the gateway is closing. Otherwise, this would look like an
+      // engine error.
       if (closing.aborted || call.outgoing.headersSent) throw error;
       return failure(error);
     });
     if (!answer) return;
-    // Lets waiting subscribers get a message before its publisher gets the response. The message arrives on another
+    // Yield so subscribers get a message before its publisher gets the response. The message arrives on another
     // connection right after the reply.
     for (let turns = 2; turns > 0 && faults.streams > 0; turns--) await nextTurn();
     meter.used.bytesOut += Buffer.byteLength(answer.body);
@@ -72,10 +72,10 @@ export const createApp = (parts: Parts): RequestListener => {
 
 const LARGEST_BODY = 65_536;
 
-/** A fault as JSON, with `command` instead of the function `when`. */
+/** A fault in JSON form, with `command` replacing the `when` function. */
 interface FaultBody extends Omit<Fault, "when" | "times"> {
   times?: number | "Infinity";
-  /** Selects requests that contain this command, in upper or lower case. */
+  /** Selects requests containing this command (case-insensitive). */
   command?: string;
 }
 
@@ -90,7 +90,7 @@ const readFault = ({ command, times, ...rest }: FaultBody): Fault => {
   };
 };
 
-/** The routes for the meter and faults, with a separate token. Without that token, all of them return 404. */
+/** Handles the meter and fault routes. They all return 404 unless an admin token is configured. */
 const answerAdmin = async ({ checkAdminToken, faults, meter }: Parts, call: Call): Promise<Answer> => {
   if (!checkAdminToken)
     throw new RequestProblem("ERR /admin is off: start the gateway with an admin token", 404);
@@ -129,7 +129,7 @@ const replyForm = ({ incoming: { headers } }: AdmittedCall): ReplyForm => {
   return { resp2: format === "resp2", encoding: base64 ? "base64" : "utf8" };
 };
 
-/** Answers commands in a body or path, pipelines and transactions, with the faults for the request. */
+/** Serves single commands, pipelines, and transactions, applying any matching faults. */
 const serveCommands = async (parts: Parts, call: AdmittedCall): Promise<Answer | undefined> => {
   const { executor, faults, meter, maxRequestBytes } = parts;
   const { access, incoming, target } = call;

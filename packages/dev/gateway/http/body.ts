@@ -5,7 +5,7 @@ import type { Argument } from "../engine/connection.ts";
 import type { RequestKind } from "../reply.ts";
 import { RequestProblem } from "./request-problem.ts";
 
-/** Returns an argument with the client's spelling. 12345678901234567890 and 1.10 would change as numbers. */
+/** Returns an argument as the client wrote it. Parsing 12345678901234567890 or 1.10 as a number would change it. */
 const argument = (value: unknown): string => {
   switch (typeof value) {
     case "string":
@@ -20,7 +20,7 @@ const argument = (value: unknown): string => {
   }
 };
 
-/** Parses JSON and keeps the spelling of numbers. The slower parser is used only if there are numbers. */
+/** Parses JSON, preserving number formatting. Uses the slower parser only if there are numbers. */
 const readJson = (text: string): unknown => {
   try {
     const value: unknown = JSON.parse(text);
@@ -49,14 +49,14 @@ const commandsFromBody = (body: Argument): Command[] => {
   return rows.map(readCommand);
 };
 
-/** How much of a body that is too large is read before the connection is cut. */
+/** Maximum bytes of an oversized body to read before dropping the connection. */
 const LARGEST_DISCARDED_BYTES = 64 * 1_048_576;
 
 /**
- * Reads a request's body. A body over the limit is read to its end and discarded. Clients read a response only after
- * sending everything; otherwise they would report a broken connection and retry.
+ * Reads a request body. An oversized body is drained and discarded, because clients only read the response after
+ * sending everything. Otherwise, they would report a broken connection and retry.
  *
- * @throws RequestProblem 400 with the limit in its text.
+ * @throws RequestProblem 400 with the limit in its message.
  */
 export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<Buffer> =>
   new Promise((resolve, reject) => {
@@ -84,7 +84,7 @@ export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<B
 /** A name and its value, or a single word (`?NX`). */
 type QueryPair = readonly [name: string, value?: string];
 
-/** The request target, unchanged. `URL` would remove empty segments and dots, which are data here. */
+/** The raw request target. `URL` would remove empty and dot segments, which are data here. */
 export interface Target {
   /** Percent-encoded segments after the first "/"; `/` has none. */
   segments: readonly string[];
@@ -110,7 +110,7 @@ export const readTarget = (raw: string): Target => {
   };
 };
 
-/** Returns text if the bytes are valid UTF-8, otherwise the bytes. @throws RequestProblem for a wrong encoding. */
+/** Returns a string for valid UTF-8, or else raw bytes. @throws RequestProblem for invalid percent-encoding. */
 export const decodeSegment = (segment: string): Argument => {
   try {
     return decodeURIComponent(segment);
@@ -123,7 +123,7 @@ export const decodeSegment = (segment: string): Argument => {
   }
 };
 
-/** Reads a command like `/SET/key?EX=10`: the segments, the raw body, then the words of the query. */
+/** Parses a command like `/SET/key?EX=10`: path segments, then the raw body, then query parameters. */
 const commandFromTarget = (target: Target, body: Argument = ""): Command => {
   const args: Argument[] = target.segments.map(decodeSegment);
   if (body.length > 0) args.push(body);
@@ -131,7 +131,7 @@ const commandFromTarget = (target: Target, body: Argument = ""): Command => {
   return command(args);
 };
 
-/** Returns the commands of a request. The body of a GET is ignored. @throws RequestProblem if it has none. */
+/** Returns a request's commands. GET bodies are ignored. @throws RequestProblem if there are no commands. */
 export const readCommands = (
   target: Target,
   body: Argument | undefined,

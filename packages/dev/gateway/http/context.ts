@@ -30,12 +30,12 @@ export interface Call {
   target: Target;
 }
 
-/** An authenticated request, with the access that its token gives. */
+/** An authenticated request and its token's access level. */
 export interface AdmittedCall extends Call {
   access: TokenAccess;
 }
 
-/** Pages of all origins can read the responses. That is safe, since browsers do not add the token by themselves. */
+/** Any origin can read responses. This is safe because browsers don't send the token automatically. */
 export const READABLE: Readonly<Record<string, string>> = {
   "access-control-allow-origin": "*",
   "access-control-expose-headers": "upstash-sync-token",
@@ -58,7 +58,7 @@ export const preflight = (call: Call): void => {
 
 const METHODS = new Set(["GET", "HEAD", "POST", "PUT"]);
 
-/** Applies the network delay, and checks method and token before the rest of the request. */
+/** Applies the network delay, then validates the method and token before anything else. */
 export const admit = async (
   { faults, meter, checkToken, closing }: Parts,
   call: Call,
@@ -75,7 +75,9 @@ const digest = (token: string): Buffer => createHash("sha256").update(token).dig
 
 const BEARER = /^Bearer +(.+)$/i;
 
-/** Returns the access of the token in the header, or else in the query. `undefined` for a wrong or missing token. */
+/**
+ * Returns the access level of the header token, or else the query token. Invalid or missing tokens return `undefined`.
+ */
 export type CheckToken = (authorization: string | undefined, queryToken?: string) => TokenAccess | undefined;
 
 /** Compares tokens in constant time. */
@@ -89,13 +91,13 @@ export const tokenCheck = (tokens: readonly Pick<GatewayToken, "token" | "access
   };
 };
 
-/** Cuts the connection without a response, like a network failure. */
+/** Drops the connection without responding, like a network failure. */
 export const destroy = ({ incoming }: Call): undefined => {
   incoming.socket.destroy();
   return undefined;
 };
 
-/** A call without an answer has been answered otherwise, or its connection was cut. */
+/** An `undefined` answer means the response was sent another way or the connection was dropped. */
 export const httpWire = (call: Call, { closing, engine }: Parts): Wire<Answer | undefined> => ({
   flushScripts: async () => engine.own(await engine.shared(), ["SCRIPT", "FLUSH"]),
   async pause(ms) {
@@ -103,7 +105,7 @@ export const httpWire = (call: Call, { closing, engine }: Parts): Wire<Answer | 
   },
   cut: () => destroy(call),
   async hang() {
-    // Until the client disconnects or the gateway closes.
+    // Wait until the client disconnects or the gateway closes.
     if (!call.outgoing.closed) await once(call.outgoing, "close", { signal: closing }).catch(() => {});
     return destroy(call);
   },

@@ -1,4 +1,4 @@
-/** An error before a command runs. The text is the `error` of the JSON response. */
+/** An error raised before a command runs. Its message becomes the JSON response's `error`. */
 export class RequestProblem extends Error {
   override readonly name = "RequestProblem";
   readonly status: number;

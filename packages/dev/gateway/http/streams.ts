@@ -12,15 +12,15 @@ const EVENT_STREAM = {
   ...READABLE,
   "content-type": "text/event-stream",
   "cache-control": "no-cache",
-  // prevents buffering in proxies
+  // Prevents proxy buffering.
   "x-accel-buffering": "no",
 };
 
-/** Without a choice of the user, curl and fetch accept everything. */
+/** By default, curl and fetch accept any content type. */
 const acceptsEvents = (accept: string | undefined): boolean =>
   accept === undefined || /text\/event-stream|text\/\*|\*\/\*/i.test(accept);
 
-/** The rest of the path is the channel's name, slashes included, since clients do not encode it. */
+/** The rest of the path is the channel name, including slashes, because clients don't encode it. */
 const parseChannel = (segments: readonly string[]): string => {
   const channel = segments.map(decodeSegment).join("/");
   if (channel === "") throw new RequestProblem("ERR the channel is missing: /subscribe/<channel>");
@@ -35,7 +35,7 @@ export const streamCommand = ({ incoming, target }: AdmittedCall): string[] | un
   return kind === "monitor" && rest.length === 0 ? ["MONITOR"] : undefined;
 };
 
-/** Answers with the engine's messages as server-sent events. */
+/** Streams the engine's messages as server-sent events. */
 export const serveStream = async (
   parts: Parts,
   call: AdmittedCall,
@@ -67,7 +67,7 @@ export const serveStream = async (
       if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closing });
       outgoing.writeHead(200, EVENT_STREAM);
       events.pipe(outgoing);
-      // A stream to be cut must first be open, so the client has received its headers.
+      // Open the stream before cutting it, so the client receives the headers.
       if (cut) setTimeout(breakOff, cut.delayMs ?? 0).unref();
       return undefined;
     },
@@ -75,18 +75,18 @@ export const serveStream = async (
 };
 
 /**
- * Formats one event. Upstash's client reads only the first line of a payload. Further lines have no space after the
- * colon, so that this client ignores them instead of reading them as separate messages. Clients that follow the
- * standard get the whole payload.
+ * Formats one event. Upstash's client reads only a payload's first line. Later lines omit the space after the colon so
+ * that client ignores them instead of treating them as separate messages. Standards-compliant clients get the whole
+ * payload.
  */
 const event = (data: string): string => {
   const [first, ...others] = data.split("\n");
-  // The standard removes one space, so a line that begins with a space needs another one.
+  // SSE parsers strip one leading space, so add one to lines that start with a space.
   const rest = others.map((line) => `data:${line.startsWith(" ") ? " " : ""}${line}\n`);
   return `data: ${first}\n${rest.join("")}\n`;
 };
 
-/** The text for a reply, such as `message,<channel>,<message>`, or a line of MONITOR. */
+/** Formats a reply, such as `message,<channel>,<message>` or a MONITOR line. */
 const readText = (reply: Reply): string => {
   if (Array.isArray(reply)) return reply.map(String).join(",");
   const line = String(reply);
@@ -94,16 +94,15 @@ const readText = (reply: Reply): string => {
   return line === "OK" ? '"OK"' : line.replace(/^(\S+ \[\d+) \]/, "$1 0.0.0.0:0]");
 };
 
-/** A client with more unread data is disconnected, as in Redis, to limit the gateway's memory. */
+/** To limit memory use, disconnect clients whose unread data reaches this size, as Redis does. */
 const LARGEST_BACKLOG_BYTES = 32 * 1_048_576;
 
 /**
- * Opens a separate connection to the engine and converts its messages to server-sent events. Resolves after the
- * engine's confirmation, so that no message after the response's headers is missed.
+ * Opens a dedicated engine connection and converts its messages to server-sent events. Resolves after the engine
+ * confirms, so no message published after the response headers is missed.
  *
- * @param breakOff - Cuts the client's connection. A client that reads too slowly must not see a normal end, which would
- * hide the missing messages.
- * @returns the events. They end with the connection to the engine, and destroying them closes it.
+ * @param breakOff - Drops the client's connection. Ending a slow client's stream normally would hide the lost messages.
+ * @returns The event stream. It ends when the engine connection closes, and destroying it closes that connection.
  * @throws EngineUnavailableError
  */
 const openEventStream = async (
@@ -143,7 +142,7 @@ const openEventStream = async (
     return events;
   } catch (error) {
     connection.close();
-    // The engine's user may have no access to the channel.
+    // The Redis user may lack permission for the channel.
     throw error instanceof ErrorReply ? new RequestProblem(error.message) : error;
   }
 };

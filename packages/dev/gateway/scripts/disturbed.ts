@@ -3,14 +3,14 @@ import { oneLine, rewritten, SEALED } from "./prologue.ts";
 
 /** How far a script ran. */
 export interface ScriptRun {
-  /** The number of calls of `redis.call` and `redis.pcall`. */
+  /** The number of `redis.call` and `redis.pcall` calls. */
   calls: number;
-  /** Whether it was stopped before its end. */
+  /** Whether the script was stopped early. */
   stopped: boolean;
 }
 
 export interface Disturbance {
-  /** The script ends after this many calls; `Infinity` for never. */
+  /** Stop the script after this many calls. `Infinity` never stops it. */
   afterCalls: number;
   /** Whether PUBLISH fails. */
   refusesPublish: boolean;
@@ -18,21 +18,21 @@ export interface Disturbance {
 
 /** The outcome of a script with faults. */
 export interface ScriptOutcome extends ScriptRun {
-  /** Whether a PUBLISH was refused. */
+  /** Whether a PUBLISH was rejected. */
   refused: boolean;
 }
 
 const TIMED_OUT = "ERR Error running script: execution timed out";
-/** The error of Redis 7 for a user without access to channels. */
+/** Redis 7's error for a user without channel permissions. */
 const NO_CHANNEL = "ERR The user executing the script can't publish to the channel mentioned in the command";
 
 const SHEBANG = /^#!.*\n/;
 
 /**
- * Adds faults to a script. Its writes before a stop are kept, and neither Lua's `pcall` nor `redis.pcall` catches the
- * stop. Parse the reply with {@link readOutcome}, since the engine cannot report calls in another way.
+ * Injects faults into a script. Writes made before a stop are kept, and neither `pcall` nor `redis.pcall` can catch the
+ * stop. The call count can only be returned in the reply, so parse it with {@link readOutcome}.
  *
- * @param server - Whether the engine also offers the API as `server`, as Valkey does.
+ * @param server - Whether the engine also exposes the API as `server`, as Valkey does.
  */
 export const disturbed = (source: Argument, disturbance: Disturbance, server: boolean): Argument => {
   const names = `redis, ${server ? "server, " : ""}_G, pcall, xpcall`;
@@ -43,12 +43,12 @@ export const disturbed = (source: Argument, disturbance: Disturbance, server: bo
   });
 };
 
-/** Parses the reply of a {@link disturbed} script. `undefined` if the engine refused to run it. */
+/** Parses a {@link disturbed} script's reply. Returns `undefined` if the engine rejected the script. */
 export const readOutcome = <R>(
   reply: R | readonly R[] | null,
 ): { outcome: ScriptOutcome; reply: R | null } | undefined => {
   if (!Array.isArray(reply)) return undefined;
-  // Redis omits a nil at the end of a Lua table.
+  // Redis omits a trailing nil from Lua tables.
   const [calls, stopped, refused, result = null] = reply;
   return {
     outcome: { calls: Number(calls), stopped: Number(stopped) === 1, refused: Number(refused) === 1 },
@@ -56,8 +56,8 @@ export const readOutcome = <R>(
   };
 };
 
-// Redis' `pcall` converts the error table of a failed command to text, but `xpcall` does not. Without a table, the
-// engine would add "ERR" before the text.
+// In Redis, `pcall` converts a failed command's error table to a string, but `xpcall` doesn't. The engine would prefix
+// a string error with "ERR".
 const prologue = ({ afterCalls, refusesPublish }: Disturbance, server: boolean): string => `
 return (function()
   local engine, globals, catch, xcatch = redis, _G, pcall, xpcall

@@ -4,23 +4,22 @@ import type { CommandEngine } from "../engine/engine.ts";
 import { type Disturbance, disturbed, readOutcome, type ScriptOutcome } from "./disturbed.ts";
 import { type Prepared, remember, sha1 } from "./key-locking.ts";
 
-/** The faults for one script. */
 interface ScriptFault extends Disturbance {
-  /** Called with the outcome; without one if the engine did not run the script, as for an unknown digest. */
+  /** Receives the outcome, or `undefined` if the script didn't run (for example, its digest is unknown). */
   ended(outcome: ScriptOutcome | undefined): void;
 }
 
 /** Returns the faults for a script, given its command. */
 export type FindScriptFault = (script: readonly string[]) => ScriptFault | undefined;
 
-/** The number of sources to remember. A script that is no longer known and called by its digest gets no fault. */
+/** Maximum number of cached sources. Evicted scripts get no faults when called by digest. */
 const REMEMBERED = 1_000;
 
-/** Applies faults in scripts. Engines have no such faults, so they are added to the script's source. */
+/** Injects script faults by rewriting the source, because engines don't support them natively. */
 export class ScriptDisturber {
   readonly #engine: CommandEngine;
   readonly #server: boolean;
-  /** The sources by digest, since a client that sends only the digest provides no source. */
+  /** Sources by digest, for clients that send only the digest. */
   readonly #sources = new Map<string, Argument>();
 
   constructor(engine: CommandEngine, valkey: boolean) {
@@ -32,7 +31,7 @@ export class ScriptDisturber {
     if (source !== undefined) remember(this.#sources, sha1(source), source, REMEMBERED);
   }
 
-  /** Adds the faults to the script of a command. If the engine would refuse the command, it is unchanged. */
+  /** Injects faults into a command's script. Commands that the engine would reject are left unchanged. */
   async prepare(
     connection: CommandRunner,
     { name, args: asked }: Command,
@@ -57,7 +56,7 @@ export class ScriptDisturber {
     };
   }
 
-  /** Returns the source if the engine has the script. A stopped script is loaded, so that its digest works. */
+  /** Returns the source if the engine has the script. Loads the original so its digest works even after a stop. */
   async #known(connection: CommandRunner, { args, source }: Prepared): Promise<Argument | undefined> {
     if (source !== undefined) {
       const loaded = await this.#engine.own(connection, ["SCRIPT", "LOAD", source]);

@@ -4,9 +4,8 @@ import type { Argument } from "../engine/connection.ts";
 import type { Reply } from "../reply.ts";
 import { type KeyCheck, keyCheck, rewritten } from "./prologue.ts";
 
-/** The number of digests to remember. For others, the client gets NOSCRIPT and sends the source again. */
+/** Maximum number of cached digests. After eviction, the client gets NOSCRIPT and resends the source. */
 const REMEMBERED = 10_000;
-/** The first line of a script, with its words. */
 const SHEBANG = /^#!lua(?:[ \t]+([^\r\n]*))?\r?\n/;
 
 export const sha1 = (text: Argument): string => createHash("sha1").update(text).digest("hex");
@@ -14,22 +13,22 @@ export const sha1 = (text: Argument): string => createHash("sha1").update(text).
 /** A command for the engine, and how to convert its reply. */
 export interface Prepared {
   args: readonly Argument[];
-  /** The script in it, if there is one. */
+  /** The command's script, if any. */
   source?: Argument | undefined;
   reply?: (reply: Reply) => Reply;
 }
 
-/** Which scripts are held to their keys, and to which. */
+/** Controls which keys scripts can access. */
 export interface KeyLockingOptions {
-  /** Whether scripts without the flag are limited to their keys, too, like Upstash's setting for a database. */
+  /** Also restricts unflagged scripts to their keys, like Upstash's database setting. */
   strictKeyLocking: boolean;
-  /** Whether a key that shares the hash tag of one in KEYS is refused, too. Default true. */
+  /** Rejects undeclared keys even if they share a hash tag with a key in KEYS. Default: true. */
   declaredKeysOnly?: boolean;
 }
 
 /**
- * Supports Upstash's `#!lua flags=allow-key-locking` on engines without it. The flag is replaced by the checks that it
- * stands for. Clients still use the digest of their own source.
+ * Emulates Upstash's `#!lua flags=allow-key-locking` by replacing the flag with equivalent checks. Clients still use
+ * the original source's digest.
  */
 export class KeyLocking {
   readonly #prologue: KeyCheck;
@@ -77,9 +76,9 @@ export class KeyLocking {
     );
   }
 
-  /** Returns the script with checks instead of the flag, or the same one if the engine can run it unchanged. */
+  /** Replaces the flag with key checks, or returns the original source if no change is needed. */
   #checked(source: Argument): Argument {
-    // Most scripts have no first line like this. Checking one byte avoids any cost for them.
+    // Fast path: most scripts have no shebang, so check the first byte.
     const marked = source[0] === "#" || source[0] === 0x23;
     if (!marked && !this.#strict) return source;
     return rewritten(source, (text) => (marked ? this.#underShebang(text) : this.#held(text)));
@@ -92,7 +91,7 @@ export class KeyLocking {
     const words = given.split(/[ \t]+/).filter(Boolean);
     const flags = new Set(words.flatMap((word) => /^flags=(.*)/.exec(word)?.[1]?.split(",") ?? []));
     const flagged = flags.delete("allow-key-locking");
-    // Upstash accepts a name for EVAL, engines only for functions. They check the words that the gateway does not know.
+    // Upstash accepts `name=` in EVAL, but engines only allow it for functions. The engine validates unknown options.
     const kept = words.filter((word) => !/^(flags|name)=/.test(word));
     if (flags.size > 0) kept.push(`flags=${[...flags].join(",")}`);
     const shebang = ["#!lua", ...kept].join(" ");
@@ -108,7 +107,7 @@ export class KeyLocking {
   }
 }
 
-/** Adds an entry to a map, and removes the oldest one if there are too many. */
+/** Adds a map entry, evicting the oldest if the size exceeds `most`. */
 export const remember = <V>(map: Map<string, V>, key: string, value: V, most: number): void => {
   map.delete(key);
   map.set(key, value);

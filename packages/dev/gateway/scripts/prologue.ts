@@ -1,10 +1,10 @@
 import type { CommandTable } from "../engine/commands.ts";
 import type { Argument } from "../engine/connection.ts";
 
-/** Puts Lua code without comments on one line, so that the script behind it keeps its line numbers. */
+/** Collapses comment-free Lua onto one line, so the script that follows keeps its line numbers. */
 export const oneLine = (lua: string): string => lua.replace(/\s*\n\s*/g, " ").trim();
 
-/** `sealed(own, under)` returns a read-only table with the fields of `own`, then those of `under`. */
+/** `sealed(own, under)` returns a read-only table that looks up fields in `own`, then `under`. */
 export const SEALED = `
   local function sealed(own, under)
     return setmetatable({}, {
@@ -18,7 +18,7 @@ export const SEALED = `
     })
   end`;
 
-/** Changes a script's text. Bytes that are not UTF-8 are kept. Returns the same source if nothing changed. */
+/** Rewrites a script's source, preserving non-UTF-8 bytes. Returns the original if nothing changed. */
 export const rewritten = (source: Argument, rewrite: (text: string) => string): Argument => {
   const text = source.toString(typeof source === "string" ? undefined : "latin1");
   const changed = rewrite(text);
@@ -27,12 +27,11 @@ export const rewritten = (source: Argument, rewrite: (text: string) => string): 
 };
 
 /**
- * Commands that use keys without naming them, so these keys cannot be in KEYS. SORT's BY and GET patterns name keys,
- * too, which is not in its key specification.
+ * Commands that access keys implicitly, so the keys can't be declared in KEYS. SORT's BY and GET patterns also access
+ * keys that its key specification omits.
  */
 const WHOLE_DATABASE = ["flushall", "flushdb", "keys", "randomkey", "scan", "swapdb"];
 
-/** Returns the encoded specifications by command name. */
 const listSpecs = (table: CommandTable): ReadonlyMap<string, string> => {
   const specs = new Map(WHOLE_DATABASE.map((name) => [name, "*"]));
   for (const { name, keys, flags } of table.values()) {
@@ -48,15 +47,15 @@ const listSpecs = (table: CommandTable): ReadonlyMap<string, string> => {
 const FIRST_ARGUMENT = "i,1,,r,0,1,0";
 
 /**
- * Returns the commands whose names appear in the script, as fields of a Lua table: a specification, 1 for
- * `FIRST_ARGUMENT`, or false without keys. This avoids a search in the whole list, which would take longer than most
- * scripts. Names that are built at run time are still found in the list.
+ * Returns Lua table fields for the commands named in the script. Each value is a key specification, 1 for
+ * `FIRST_ARGUMENT`, or false if there are no keys. This avoids searching the full list, which takes longer than most
+ * scripts. Names built at runtime fall back to that list.
  */
 const namedIn = (source: string, table: CommandTable, specs: ReadonlyMap<string, string>): string => {
   const fields: string[] = [];
   for (const name of new Set(source.toLowerCase().match(/[a-z][a-z0-9_.-]*/g))) {
     const spec = specs.get(name);
-    // The list has the specifications of subcommands.
+    // Subcommands are looked up in the full list.
     if (table.get(name)?.container) continue;
     if (spec !== undefined) fields.push(`['${name}']=${spec === FIRST_ARGUMENT ? "1" : `'${spec}'`}`);
     else if (table.has(name)) fields.push(`['${name}']=false`);
@@ -67,13 +66,12 @@ const namedIn = (source: string, table: CommandTable, specs: ReadonlyMap<string,
 export type KeyCheck = (source: string) => string;
 
 /**
- * Creates Lua code for scripts with `allow-key-locking`. It is put before the script on the same line, so that line
- * numbers stay the same. It replaces `redis` by a copy whose `call` and `pcall` check the keys first. Each key must be
- * in KEYS, unless a shared hash tag is enough. Keys are found by the engine's own specifications. The code does not
- * call the engine, so the billed commands stay the same.
+ * Generates the Lua prologue for `allow-key-locking` scripts. It shares the script's first line to preserve line
+ * numbers, and replaces `redis` with a copy whose `call` and `pcall` check keys first. Keys are located using the
+ * engine's key specifications. The prologue makes no Redis calls, so billing is unaffected.
  *
- * @param server - Whether the engine also offers the API as `server`, as Valkey does.
- * @param declaredKeysOnly - Whether a shared hash tag is not enough.
+ * @param server - Whether the engine also exposes the API as `server`, as Valkey does.
+ * @param declaredKeysOnly - Whether every key must be in KEYS. If false, sharing a hash tag with one is enough.
  */
 export const keyCheck = (table: CommandTable, server: boolean, declaredKeysOnly: boolean): KeyCheck => {
   const specs = listSpecs(table);

@@ -5,32 +5,32 @@ import { afterAll, expect, it, vi } from "vitest";
 
 /** A store to test. */
 export interface StoreContract {
-  /** Name in the title of the test suite. */
+  /** The name shown in the test suite's title. */
   readonly name: string;
   /** Creates a store as another process would, with its own connection and script cache on the same server. */
   readonly makeStore: () => Store | Promise<Store>;
   /** Closes a store that {@link StoreContract.makeStore} created. Called once per store, after the tests. */
   readonly closeStore?: (store: Store) => void | Promise<void>;
   /**
-   * `false` for a store that implements the commands itself, such as `memoryStore()` or a wrapper of it. The tests that
-   * send their own Lua are then left out. Default: `true`.
+   * Set to `false` to skip tests that send custom Lua, for stores that implement the commands natively, such as
+   * `memoryStore()` or a wrapper around it. Default: `true`.
    */
   readonly runsLua?: boolean;
 }
 
-/** Shared functions for the parts of the contract. */
+/** Helpers shared by the contract tests. */
 export interface ContractClients {
   store(): Promise<Store>;
   /** Creates a client with its own store. */
   locks(options?: Partial<LocksOptions>): Promise<Locks>;
   /** Returns an unused lock name or key. */
   name(): string;
-  /** Starts the waits one by one, each after the server lists the previous one. */
+  /** Starts each wait only after the server has queued the previous one. */
   enqueue<T>(name: string, ...waits: (() => Promise<T>)[]): Promise<Promise<T>[]>;
   untilWaiting(name: string, count: number): Promise<void>;
 }
 
-/** Timeout for conditions. Long, since the server may be far away. */
+/** Generous, because the server may be far away. */
 const CONDITION_TIMEOUT = { timeout: 10_000, interval: 10 };
 
 export function contractClients({ makeStore, closeStore }: StoreContract): ContractClients {
@@ -79,8 +79,8 @@ export function enqueueBy(untilWaiting: ContractClients["untilWaiting"]): Contra
 }
 
 /**
- * The same store, which stops answering after `die()`, like that of a killed process. `die()` resolves when the requests
- * that were on their way have arrived, since a last poll could still claim a lock.
+ * Wraps a store so it stops responding after `die()`, as if its process were killed. `die()` waits for in-flight
+ * requests, because a final poll could still claim a lock.
  */
 export function killable(store: Store): { readonly store: Store; die(): Promise<void> } {
   let dead = false;
@@ -113,7 +113,7 @@ export function killable(store: Store): { readonly store: Store; die(): Promise<
   };
 }
 
-/** The same store without notifications, so that its waiters poll. */
+/** Wraps a store to disable notifications, forcing waiters to poll. */
 export function withoutWakeUps(store: Store): Store {
   const { subscribe: _, ...others } = store;
   return others;
@@ -173,7 +173,7 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
   });
 }
 
-/** Creates a script for a test, with the digests that `EVALSHA` needs. */
+/** Creates a test script with the digests that `EVALSHA` needs. */
 export async function createScript(source: string): Promise<Script> {
   const [digest, keyLockingDigest] = await Promise.all([sha1(source), sha1(KEY_LOCKING + source)]);
   return { name: "contract", source, digest, keyLockingDigest };

@@ -104,7 +104,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
     const { ours, theirs, lock } = await two();
     const lease = await ours.acquire(lock, { ttlMs: 800, lockDelayMs: 500 });
     const next = await theirs.acquire(lock);
-    // A fencing token is the server's time of the grant in microseconds.
+    // A fencing token is the server's acquisition time in microseconds.
     expect((next.fence - lease.fence) / 1000).toBeGreaterThanOrEqual(1299);
   });
 }

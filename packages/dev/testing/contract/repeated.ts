@@ -2,7 +2,7 @@ import type { Lease, Locks, Reply, Store } from "@holdfast/sdk";
 import { expect, it } from "vitest";
 import { type ContractClients, createScript } from "./clients.ts";
 
-/** A network that executes every request twice and returns the second answer. */
+/** Executes every request twice and returns the second reply. */
 function repeating(store: Store): Store {
   return {
     ...store,
@@ -35,7 +35,7 @@ export function repeatedContract({ enqueue, locks, name, store }: ContractClient
     expect(await first.release()).toBe("released");
     expect(await watch.inspect(lock)).toMatchObject(unused);
 
-    // A reader would not have to wait for another one.
+    // Hold a write lock, because readers don't block each other.
     const held = await (acquires[kind === "reader" ? "writer" : kind] as Acquire)(await locks(), lock);
     const [waiting] = await enqueue(lock, () => acquire(mine, lock));
     await held.release();
@@ -47,7 +47,7 @@ export function repeatedContract({ enqueue, locks, name, store }: ContractClient
   });
 }
 
-/** Texts that a client library or a proxy might convert. */
+/** Strings that a client library or proxy might alter. */
 const TEXTS = [
   "",
   " ",
@@ -86,7 +86,7 @@ export function repliesContract({ store, name }: ContractClients): void {
   it.each([
     ["return 0", 0],
     ["return -1", -1],
-    // Some clients read the last 48 integers before 2^53 wrongly. As microseconds, these are in the year 2255.
+    // Some clients misparse the last 48 integers below 2^53. As microsecond timestamps, those fall in 2255.
     ["return 9007199254740900", 9007199254740900],
     ["return nil", null],
     ["return false", null],

@@ -64,7 +64,6 @@ async function twice<T>(lock: string, of: (lock: string) => Promise<T>): Promise
   return [await of(lock), await of(lock), await of(lock)];
 }
 
-/** A clock whose wall time is wrong by `byMs`. */
 function wrongClock(byMs: number): Clock {
   return { ...systemClock, wall: () => systemClock.wall() + byMs };
 }
