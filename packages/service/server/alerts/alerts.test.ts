@@ -131,7 +131,7 @@ test("a reading that is older than the one behind an alert does not end it", () 
   const { reported = NOTHING } = findChanges(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)] }), options);
   const older = findChanges(reported, seen({ startedAt: now - 500, now: now + 500 }), options);
   expect(older).toMatchObject({ resolved: [], isPostponed: true });
-  // The clock of the instance that has sent the alert was an hour ahead.
+  // The instance that sent the alert had a clock that was an hour fast.
   expect(findChanges(reported, seen({ startedAt: now - 3_600_000 }), options).resolved).toHaveLength(1);
 });
 
@@ -166,7 +166,7 @@ test("a loss is sent once, with a signature, and again if sending failed", async
   await checkAll(context, alerts, true);
   expect(received).toHaveLength(2);
   const [first, second] = received;
-  // The same id, in case the receiver has got the first one.
+  // The ID is reused in case the first delivery arrived.
   expect(second?.headers["webhook-id"]).toBe(first?.headers["webhook-id"]);
   const { headers, body } = second as Received;
   const signed = `${headers["webhook-id"]}.${headers["webhook-timestamp"]}.${body}`;

@@ -5,22 +5,22 @@ import { legacySince } from "./legacy.ts";
 import { type Finding, lossProblem, type Rule } from "./problems.ts";
 import { type Check, findProblems, findStates } from "./state.ts";
 
-/** What a webhook was sent, as it is stored. Later versions may add fields. */
+/** The stored record of what a webhook was sent. Later versions may add fields. */
 export interface Reported {
   readonly open: readonly OpenAlert[];
-  /** Until when further problems of a kind are collected, after many of them were reported together. */
+  /** After a grouped alert, new problems for that rule are held back until this time. */
   readonly quiet: Partial<Record<Rule, number>>;
-  /** The id of the latest reported loss. */
+  /** ID of the last reported loss. */
   readonly loss: string;
-  /** When the check began that has stored this. */
+  /** Start time of the check that stored this record. */
   readonly checkedAt: number;
 }
 
-/** An alert that is not over, with the problems that belong to it. */
+/** An unresolved alert and the problems it covers. */
 interface OpenAlert {
   readonly alert: Alert;
   readonly keys: readonly string[];
-  /** When each problem began, by its key. */
+  /** Start time of each problem, by key. */
   readonly since?: Readonly<Record<string, number>>;
 }
 
@@ -28,34 +28,34 @@ export const NOTHING: Reported = { open: [], quiet: {}, loss: "0-0", checkedAt: 
 
 export interface Changes {
   readonly alerts: readonly Alert[];
-  /** An alert about several problems ends with the last of them. */
+  /** A grouped alert resolves when its last problem ends. */
   readonly resolved: readonly Alert[];
-  /** To store once the webhook has them. `undefined` if what is stored can stay. */
+  /** The record to store after delivery, or `undefined` if no update is needed. */
   readonly reported: Reported | undefined;
-  /** Whether something is left for a later check to send. */
+  /** Whether anything remains for a later check to send. */
   readonly isPostponed: boolean;
 }
 
-/** Up to this many problems of a kind are reported one by one. Jobs matter most. */
+/** Up to this many problems per rule are reported individually. Jobs matter most. */
 const MAX_SINGLE: Readonly<Record<Rule, number>> = { failed: 20, overdue: 20, held: 3, waited: 3, loss: 3 };
 const COLLECTED_MS = 900_000;
 /** Older losses are not reported. */
 const RECENT_MS = 2 * COLLECTED_MS;
 const MAX_PROBLEMS = 1000;
-/** Open alerts are stored again this often. If they expired, they would be sent again. */
+/** How often open alerts are rewritten. If they expired, they'd be sent again. */
 const RENEW_MS = 86_400_000;
-/** No check takes this long. A stored time that is further ahead comes from a wrong clock, and must not stop alerts. */
+/** No check takes this long. A stored time further in the future comes from a bad clock and must not block alerts. */
 const MAX_CHECK_MS = 60_000;
 
-/** Returns what a webhook does not know yet: new problems, and reported ones that are over. */
+/** Returns the new and resolved alerts that a webhook hasn't received yet. */
 export function findChanges(before: Reported, check: Check, options: AlertsOptions): Changes {
   const ageMs = check.startedAt - before.checkedAt;
-  // Another instance has read later and sent sooner. This older reading would undo that.
+  // Another instance already reported newer data, which this stale check would undo.
   if (ageMs < 0 && ageMs > -MAX_CHECK_MS)
     return { alerts: [], resolved: [], reported: undefined, isPostponed: true };
   const { lasting, resolved, hasEnded } = endAlerts(before.open, check, options);
   const { opened, quiet, loss, isPostponed } = openAlerts(before, check, options);
-  // A loss is over when it is reported.
+  // Losses are one-time events, so they never stay open.
   const open = [...lasting, ...opened.filter(({ alert }) => alert.rule !== "loss")];
   const mustStore = hasEnded || opened.length > 0 || (open.length > 0 && Math.abs(ageMs) >= RENEW_MS);
   return {
@@ -74,7 +74,7 @@ function endAlerts(open: readonly OpenAlert[], check: Check, options: AlertsOpti
   const lasting: OpenAlert[] = [];
   const resolved: Alert[] = [];
   for (const one of open) {
-    // A problem that is over leaves its alert, so that it is reported if it comes again.
+    // Remove ended problems from the alert so they're reported again if they recur.
     const keys = one.keys.filter((key) => states.get(key) === "open");
     const how = one.keys.every((key) => states.get(key) === "resolved") ? "Resolved" : "No longer watched";
     if (keys.length > 0) lasting.push({ ...one, keys });

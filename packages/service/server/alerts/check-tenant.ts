@@ -14,7 +14,7 @@ import { latestFailure, type Plan } from "./schedule.ts";
 import { reportTrouble } from "./send.ts";
 import { type Check, HELD_MS, WAITED_MS } from "./state.ts";
 
-/** The longest time between two checks of a tenant with locks in use. Without any, it is twice that. */
+/** Maximum interval between checks of a tenant with locks in use. Doubled if it has none. */
 const MAX_PAUSE_MS = 300_000;
 
 interface Task {
@@ -24,7 +24,9 @@ interface Task {
   readonly readsAllJobs: boolean;
 }
 
-/** Reads a tenant's locks, jobs and losses, and plans its next check. If one cannot be read, the others still count. */
+/**
+ * Reads a tenant's locks, jobs, and losses, and schedules its next check. If one read fails, the others are still used.
+ */
 export async function checkTenant(
   context: TenantContext,
   alerts: AlertsOptions,
@@ -58,7 +60,7 @@ export async function checkTenant(
     locks ? nextCheckOfLocks(locks, alerts) : 0,
     jobs ? nextCheckOfJobs(jobs) : 0,
     scan.complete ? Infinity : scan.nextAt,
-    // The losses could not all be read, whatever has happened since.
+    // Some losses couldn't be read, so check again regardless of later activity.
     historyAt === 0 ? 0 : Infinity,
   );
   const nextAt = Math.min(inventoryAt, historyAt ?? Infinity);
@@ -79,7 +81,7 @@ async function readLosses(
   context: TenantContext,
 ): Promise<{ losses: LockEventBody[]; nextAt: number | undefined }> {
   if (!context.service.options.hasHistory) return { losses: [], nextAt: undefined };
-  // Losses that are already recorded still count if this fails, and the next check tries again.
+  // If this fails, use the losses already recorded. The next check retries.
   const isBehind = await processHistory(context).catch((error) => {
     reportTrouble(context, databaseProblem(error).logMessage);
     return true;
@@ -91,7 +93,7 @@ async function readLosses(
   return { losses, nextAt: isBehind ? 0 : expiresAt };
 }
 
-/** Returns when a hold or a wait becomes too long. One that begins after this check needs the same time to get there. */
+/** Returns when a hold or wait could next exceed its threshold, including one that starts after this check. */
 function nextCheckOfLocks(
   { locks, readAt }: AllLocks,
   { heldMs = HELD_MS, waitedMs = WAITED_MS }: AlertsOptions,
@@ -110,7 +112,7 @@ function nextCheckOfLocks(
 }
 
 function nextCheckOfJobs({ jobs, readAt }: AllJobs): number {
-  // Without jobs, the checks of locks are frequent enough.
+  // Without jobs, the lock checks are frequent enough.
   const allAt = jobs.length > 0 ? readAt + JOBS_PACE.alerts() : Infinity;
   return earliest(
     jobs.flatMap(({ checkAt }) => checkAt ?? []),

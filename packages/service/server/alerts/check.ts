@@ -10,24 +10,27 @@ import { checkTenant } from "./check-tenant.ts";
 import { isDue, type Plan, readSignals, storePlans, wasActive } from "./schedule.ts";
 import { reportTrouble, SEND_REQUESTS, sendChanges } from "./send.ts";
 
-/** How often an instance checks, triggered by a request. Slightly less than the minute at which monitors call. */
+/** Minimum interval between an instance's checks. Just under a minute, which is how often monitors call. */
 const EVERY_MS = 55_000;
-/** A request that has done much itself leaves the check to the next one. */
+/** A request with less database request budget left than this skips the check. */
 const MIN_REQUESTS = 34;
 
 const lastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));
 
-/** Checks for problems once a minute, in the background of a request. A monitor's requests to /healthz are enough. */
+/**
+ * Checks for problems once a minute, in the background of a request. A monitor polling /healthz is enough to trigger
+ * it.
+ */
 export function checkSometimes(context: TenantContext, alerts: AlertsOptions): void {
   const last = lastCheck(context.service);
   if (Date.now() - last.at < EVERY_MS || !context.db.hasRequests(MIN_REQUESTS)) return;
-  // A process may have been started with other settings. Isolates of a Worker start too often for that.
+  // Settings may have changed, so check everything on startup. Worker isolates start too often for that.
   const isStart = last.at === 0 && getRuntimeKey() !== "workerd";
   last.at = Date.now();
   context.waitUntil(checkAll(context, alerts, isStart));
 }
 
-/** @param everything - Whether to read all tenants and jobs, also those that are not due. */
+/** @param everything - Whether to read all tenants and jobs, even those that aren't due. */
 export async function checkAll(
   context: TenantContext,
   alerts: AlertsOptions,
@@ -46,7 +49,7 @@ async function checkDueTenants(
 ): Promise<void> {
   const signals = await readSignals(own);
   const known = new Map(signals.plans.map((plan) => [plan.tenant, plan]));
-  // The operator's own names are checked after the activity of any tenant, so their plan stands for all in that.
+  // Any tenant's activity triggers a check of the operator's locks, so only the operator's plan is tested for activity.
   const mayBeDue = (plan: Plan) =>
     isDue(own, plan, plan.tenant === undefined ? signals.activeAt : 0, signals);
   if (!everything && known.size > 0 && !signals.plans.some(mayBeDue)) return;
@@ -55,7 +58,7 @@ async function checkDueTenants(
   const scan = await advanceScan(own, SCAN_PACE.monitor, READ_REQUESTS);
   const tenants = await readTenants(own, scan);
   const all = new Map([[undefined, signals.activeAt], ...tenants.activeAt]);
-  // A tenant of which nothing is left gets a last check, which resolves its alerts.
+  // A tenant that no longer exists gets one final check to resolve its alerts.
   const gone = [...known.keys()].filter((tenant) => !all.has(tenant));
   const due = [
     ...[...all].filter(

@@ -1,6 +1,6 @@
-// Only for open alerts that earlier builds have stored.
+// Only for open alerts stored by earlier builds.
 
 import type { Alert } from "./alert.ts";
 
-/** Those builds stored no beginning for each problem, so the beginning of the alert stands for it. */
+/** Those builds didn't store per-problem start times, so use the alert's. */
 export const legacySince = (alert: Alert): Alert["since"] => alert.since;

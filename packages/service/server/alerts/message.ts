@@ -9,7 +9,7 @@ interface Sent {
   readonly url: string;
 }
 
-/** @param id - The same for the same alerts, so that receivers can detect repetitions. */
+/** @param id - Identical for identical alerts, so receivers can detect duplicates. */
 export async function messageFor(
   { kind = "signed", secret = "" }: AlertWebhook,
   { alerts, resolved }: { readonly alerts: readonly Sent[]; readonly resolved: readonly Sent[] },
@@ -32,12 +32,12 @@ export async function messageFor(
   return { headers: { ...JSON_TYPE, ...headers }, body };
 }
 
-/** Slack refuses a message with more than 50 blocks. An alert with its link has two; the others share blocks. */
+/** Slack rejects messages with more than 50 blocks. A linked alert takes two; the remaining alerts share blocks. */
 const MAX_BLOCKS = 50;
 const MAX_LINKED = 15;
 const MAX_SECTION_LENGTH = 3000;
 
-/** Lock names come from users. They are placed where Slack ignores markup, or their special characters are escaped. */
+/** Lock names are user input, so they're either escaped or placed where Slack ignores markup. */
 function forSlack(alerts: readonly Sent[]): object {
   const escaped = (text: string) =>
     text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");

@@ -3,19 +3,18 @@ import { nameInMetadata } from "../../protocol/plain.ts";
 import type { SeenJob } from "../inventory/jobs.ts";
 import { liveWaiters, type SeenLock } from "../inventory/seen-lock.ts";
 
-// How each problem is identified and worded. state.ts decides when there is one.
+// Keys and message text for problems. state.ts decides what counts as a problem.
 
 export type Rule = "failed" | "overdue" | "held" | "waited" | "loss";
 
-/** Something to report. */
 export interface Finding {
-  /** The same as long as the problem lasts: with the fencing token for a hold, the name for a queue or a job. */
+  /** Stable while the problem lasts. Based on the fencing token for a hold, and on the name for a queue or job. */
   readonly key: string;
-  /** Distinguishes it from a later problem with the same key. Unlike `since`, it is the same at every check. */
+  /** Distinguishes this problem from a later one with the same key. Unlike `since`, it's stable across checks. */
   readonly occurrence?: number | undefined;
   readonly rule: Rule;
   readonly name: string;
-  /** In ms since the epoch. */
+  /** Milliseconds since the epoch. */
   readonly since: number;
   readonly text: string;
 }
@@ -24,7 +23,7 @@ export function jobKey({ job }: SeenJob): string {
   return `job ${job}`;
 }
 
-/** The holders of a shared lock have one alert together. */
+/** All holders of a shared lock share one alert. */
 export function heldKey({ name, kind, holder }: SeenLock): string {
   return kind === "mutex" ? `held ${name} ${holder?.fence ?? holder?.hash}` : `held ${name}`;
 }

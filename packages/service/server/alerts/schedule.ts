@@ -6,47 +6,47 @@ import { forTenant, sharedKeys, type TenantContext } from "../instance/tenant.ts
 import { NOTE_EVERY_MS } from "../inventory/lock-index.ts";
 
 /**
- * Decides which tenants need a check, with one command. A check stores when the next one is due. Before that time, only
- * activity through the service or a failed job causes one. So all instances together do the work once.
+ * Decides which tenants need a check, using one command. Each check stores when the next is due. Until then, only
+ * service activity or a failed job triggers a check, so instances don't duplicate each other's work.
  */
 
-/** What a tenant's latest check has stored. Later versions may add fields. */
+/** Stored by a tenant's latest check. Later versions may add fields. */
 export interface Plan {
-  /** Missing for the operator's own names. */
+  /** Undefined for the operator's own locks. */
   readonly tenant?: string | undefined;
   readonly checkedAt: number;
   readonly nextAt: number;
-  /** When the history may have a new loss without further activity. */
+  /** When a new loss could appear in the history even without activity. */
   readonly historyAt?: number | undefined;
-  /** `nextAt` for the locks and jobs alone. Legacy plans lack it. */
+  /** Like `nextAt`, but only for locks and jobs. Legacy plans lack it. */
   readonly inventoryAt?: number | undefined;
-  /** The latest noted failure of a job. */
+  /** The most recently recorded job failure. */
   readonly failure: string;
 }
 
 export interface Signals {
   readonly readAt: number;
   readonly plans: readonly Plan[];
-  /** The time of the latest activity through the service. */
+  /** Time of the latest service activity. */
   readonly activeAt: number;
-  /** The tenants with a failure that their latest check did not know. */
+  /** Tenants with a new job failure since their last check. */
   readonly failed: ReadonlySet<string | undefined>;
 }
 
 const TTL_MS = 86_400_000;
 const REUSED_MS = 1000;
-/** Activity is noted only once a minute, and clocks differ a little. */
+/** Allows for activity being recorded only once a minute, and for clock skew. */
 const ACTIVE_MS = NOTE_EVERY_MS + 10_000;
 
 const latest = /* @__PURE__ */ perService((): { signals?: Signals } => ({}));
 
-/** `/healthz` calls this as its probe, so the check that follows it needs no command of its own. */
+/** `/healthz` uses this as its probe, so the alert check that follows needs no extra command. */
 export async function readSignals(context: TenantContext): Promise<Signals> {
   const known = latest(context.service);
   if (known.signals && Math.abs(Date.now() - known.signals.readAt) < REUSED_MS) return known.signals;
   const expected = new Set([undefined, ...(known.signals?.plans ?? []).map(({ tenant }) => tenant)]);
   const signals = await readForTenants(context, [...expected]);
-  // An instance that did not know a tenant has not read its failures, and an isolate may not live to see the next minute.
+  // Read newly discovered tenants' failures now, because an isolate may not survive until the next check.
   const tenants = signals.plans.map(({ tenant }) => tenant);
   known.signals = tenants.every((tenant) => expected.has(tenant))
     ? signals
@@ -91,7 +91,7 @@ export function isDue(
 ): boolean {
   if (plan === undefined || failed.has(plan.tenant) || wasActive(plan, activeAt)) return true;
   const { tenant, checkedAt, nextAt, inventoryAt = nextAt } = plan;
-  // A lease that is being renewed is always about to end. The instance that renews it knows better.
+  // A lease under renewal always looks about to expire, but the instance renewing it knows it's still held.
   return (isQuiet(forTenant(own, tenant), checkedAt) ? inventoryAt : nextAt) <= Date.now();
 }
 

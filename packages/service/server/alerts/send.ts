@@ -9,18 +9,18 @@ import { type Changes, findChanges, NOTHING, type Reported } from "./changes.ts"
 import { messageFor } from "./message.ts";
 import type { Check } from "./state.ts";
 
-/** The requests to the database for sending, and for storing the plans. */
+/** Database requests needed to send alerts and store the plans. */
 export const SEND_REQUESTS = 4;
-/** How long an instance may take to send. If it crashes, another one sends the same afterwards. */
+/** How long an instance has to send. If it crashes, another instance sends the alerts after this time. */
 const CLAIMED_MS = 30_000;
 const REPORTED_MS = 30 * 86_400_000;
 const TIMEOUT_MS = 10_000;
-/** Once a message has this many alerts, further tenants wait for the next one. */
+/** Once a message has this many alerts, the remaining tenants wait for the next message. */
 const FULL_MESSAGE = 100;
 
 type Sent = Pick<Changes, "alerts" | "resolved">;
 
-/** A tenant's check, and the key with what one webhook knows about that tenant. */
+/** A tenant's check, and the key that stores what one webhook was sent about that tenant. */
 interface Subject {
   readonly check: Check;
   readonly key: string;
@@ -30,7 +30,7 @@ export function reportTrouble({ onEvent, tenant }: TenantContext, reason: string
   notify(onEvent, { type: "trouble", at: Date.now(), during: "alerting", reason, tenant });
 }
 
-/** Sends each webhook one message with what it does not know yet. Returns the tenants with changes that are left. */
+/** Sends each webhook one message with its new changes. Returns the tenants that still have unsent changes. */
 export async function sendChanges(
   own: TenantContext,
   alerts: AlertsOptions,
@@ -50,7 +50,7 @@ export async function sendChanges(
   return new Set((await Promise.all(left)).flat().map(({ check }) => check.tenant));
 }
 
-/** The first instance that claims a subject sends it. Returns the subjects with something left to send. */
+/** The first instance to claim a subject sends it. Returns the subjects that still have unsent changes. */
 async function sendTo(
   own: TenantContext,
   alerts: AlertsOptions,
@@ -77,7 +77,7 @@ async function sendTo(
       .set(`${subject.key}:claim`, "1", { nx: true, px: CLAIMED_MS })
       .get(subject.key);
     const [claim, text] = await awaitReply(claiming.exec<[string | null, string | null]>());
-    // Another instance may have sent in the meantime.
+    // Compare again, since another instance may have just sent these.
     return claim === null ? [] : [{ subject, ...compare(subject, text) }];
   });
   const claimed = (await Promise.all(claims)).flat();
@@ -94,7 +94,7 @@ async function sendTo(
           (error: Error) =>
             `did not answer (${error.name}): ${describeFetchError(error, webhook.url, webhook.secret)}`,
         );
-  // Its URL is secret.
+  // Webhook URLs are secret, so report the index.
   if (failure !== undefined)
     reportTrouble(own, `Webhook ${alerts.webhooks.indexOf(webhook) + 1} ${failure}.`);
   const sent = failure === undefined ? claimed : [];
@@ -111,7 +111,7 @@ function countChanges({ alerts, resolved }: Sent): number {
   return alerts.length + resolved.length;
 }
 
-/** Returns why the webhook has not accepted the message, if so. */
+/** Returns the reason if the webhook didn't accept the message. */
 async function post({ allowInside = false, resolve }: AlertsOptions, webhook: AlertWebhook, changes: Sent) {
   const { hostname } = new URL(webhook.url);
   if (!allowInside && resolve && (await resolve(hostname)).some(isInside))

@@ -4,7 +4,7 @@ import { isInside } from "../options/addresses.ts";
 import { type AlertsOptions, checkAlerts } from "../options/alerts.ts";
 import { signatures } from "./signatures.ts";
 
-/** Names and addresses. No request is sent to them. */
+/** No requests are sent to these hosts. */
 
 const INSIDE = [
   [
@@ -79,7 +79,7 @@ test("invalid settings are refused, and the error contains no URL", () => {
   }
 });
 
-/** As the library of Standard Webhooks verifies: it decodes every secret, and accepts any of the signatures. */
+/** Mimics the Standard Webhooks library, which always decodes the secret and accepts any matching signature. */
 function verifies(secret: string, text: string, header: string): boolean {
   const key = Buffer.from(secret.replace(/^whsec_/, ""), "base64");
   const expected = `v1,${createHmac("sha256", key).update(text).digest("base64")}`;

@@ -1,6 +1,6 @@
 import { signingKeys } from "../options/alerts.ts";
 
-/** Returns the value of `webhook-signature`: HMAC-SHA256 with each key, of which the receiver accepts any. */
+/** Returns the `webhook-signature` header: one HMAC-SHA256 signature per key. The receiver accepts any of them. */
 export async function signatures(secret: string, text: string): Promise<string> {
   const signed = signingKeys(secret).map(async (bytes) => {
     const hmac = { name: "HMAC", hash: "SHA-256" };

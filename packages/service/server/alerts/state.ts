@@ -14,16 +14,16 @@ import {
 } from "./problems.ts";
 
 /**
- * The only place that decides when an alert opens and ends. Both need evidence; without any, an alert stays as it is.
+ * The only place that decides when alerts open and resolve. Both require evidence; otherwise an alert is unchanged.
  *
- *          opens                                   is resolved
- * a job    it is overdue, or has failed or         it has succeeded since, and has no problem now
- *          crashed since its last success
- * a hold   the oldest holder has held for heldMs   that holder is gone, and no other has held for so long
- * a wait   a live waiter has waited for waitedMs   none has waited for half of that, so a slow queue is one alert
+ *       opens when                                 resolves when
+ * job   it's overdue, or has failed or             it has since succeeded and has no current problem
+ *       crashed since its last success
+ * hold  the oldest holder has held for heldMs      that holder is gone and no other has held that long
+ * wait  a live waiter has waited for waitedMs      none has waited half that long, so a slow queue alerts once
  */
 
-/** What a check has read of a tenant. */
+/** The data that one check read for a tenant. */
 export interface Check {
   readonly startedAt: number;
   readonly now: number;
@@ -31,22 +31,21 @@ export interface Check {
   readonly jobs: readonly SeenJob[];
   readonly tenant: string | undefined;
   readonly losses: readonly LockEventBody[];
-  /** Whether all locks and all jobs were read. Otherwise one that was not found may still be there. */
+  /** Whether all locks and all jobs were read. If not, a missing one may still exist. */
   readonly complete: { readonly locks: boolean; readonly jobs: boolean };
 }
 
-/** A problem that was reported. */
 export type OpenProblem = Pick<Finding, "key" | "rule" | "since">;
 
-/** `unwatched`: it has not recovered, but its job is gone or its rule is off. */
+/** `unwatched` means the problem wasn't resolved, but its job is gone or its rule is disabled. */
 export type State = "open" | "resolved" | "unwatched";
 
 export const HELD_MS = 3_600_000;
 export const WAITED_MS = 300_000;
-/** Two readings of the same holder's `since` differ by the latency of the database. */
+/** Tolerance for database latency, which makes a holder's `since` vary between reads. */
 const SAME_HOLDER_MS = 1000;
 
-/** Returns the problems that open an alert, unless they have one. */
+/** Returns all problems that warrant an alert, including those already reported. */
 export function findProblems({ now, locks, jobs }: Check, options: AlertsOptions): Finding[] {
   const { heldMs = HELD_MS, waitedMs = WAITED_MS } = options;
   const found: Finding[] = [];
@@ -69,7 +68,6 @@ function findBrokenRule(job: SeenJob, { failed = true, overdue = true }: AlertsO
   return failed && hasFailed(job) ? "failed" : undefined;
 }
 
-/** Returns the state of each reported problem, by its key. */
 export function findStates(
   open: readonly OpenProblem[],
   check: Check,

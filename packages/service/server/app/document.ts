@@ -38,13 +38,13 @@ export function mountDocument(app: ServiceApp): void {
       document = app.getOpenAPI31Document({ openapi: "3.1.0", info: INFO });
       describeDefaults(document);
     }
-    // The app may be mounted at a path of another app.
+    // The app may be mounted under another app's path.
     const base = c.req.path.slice(0, -PATH.length);
     return c.json({ ...document, servers: [{ url: base || "/" }] });
   });
 }
 
-/** Client generators treat fields with a `default` as required, so the defaults move to the descriptions. */
+/** Moves defaults into descriptions, because client generators treat fields with a `default` as required. */
 function describeDefaults(schema: unknown): void {
   if (typeof schema !== "object" || schema === null) return;
   for (const [key, value] of Object.entries(schema)) {

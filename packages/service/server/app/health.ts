@@ -6,25 +6,25 @@ import { perService } from "../instance/service.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { stopping } from "../locks/delivery.ts";
 
-/** Health checks need no credentials, so one reply of the store is reused for this long. Each command is billed. */
+/** How long a successful probe is cached. Health checks are unauthenticated, and every command is billed. */
 const GOOD_FOR_MS = 1000;
-/** With alerts, the probe is the one command that their check needs anyway, and a script only this often. */
+/** With alerts enabled, the probe reuses the alert check's command and only runs a script this often. */
 const PROVEN_MS = 3_600_000;
 
-/** Health checks have short time limits, so the probe has one, too. */
+/** The probe's timeout is short because health checks time out quickly. */
 const getProbe = /* @__PURE__ */ perService(({ options: { redis, namespace } }) => ({
   locks: createLocks({ store: restStore({ ...redis, timeoutMs: 1500, retry: { retries: 1 } }), namespace }),
   answeredAt: Number.NEGATIVE_INFINITY,
-  /** When a script last succeeded; never, after a failure. Isolates of a Worker start too often to begin with one. */
+  /** When a script last succeeded; reset on failure. Worker isolates start too often to run a script on startup. */
   provenAt: getRuntimeKey() === "workerd" ? Date.now() : Number.NEGATIVE_INFINITY,
 }));
 
-/** `GET /healthz`: 200 if the store answers and the service is not about to stop. */
+/** `GET /healthz`: returns 200 if the store responds and the service isn't shutting down. */
 export async function health(c: ServiceContext): Promise<Response> {
   if (c.get("options").stopping?.aborted) throw stopping();
   const probe = getProbe(c.get("service"));
-  // Pages of origins that are not allowed can detect that the service runs. The client uses that to report the refused
-  // origin.
+  // Let pages on disallowed origins detect that the service is up, so the client can report that its origin was
+  // rejected.
   c.header("cross-origin-resource-policy", "cross-origin");
   const startedAt = performance.now();
   if (Math.abs(Date.now() - probe.answeredAt) <= GOOD_FOR_MS) return c.json({ status: "ok" });

@@ -14,17 +14,18 @@ import { mountDocument } from "./document.ts";
 import { answerUnknown, mountRoutes, refuseUnknown } from "./mount.ts";
 import { observed } from "./observe.ts";
 
-/** The paths of the service. Other paths belong to the app that it is mounted in. */
+/** Paths the service handles. All others belong to the parent app. */
 const PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];
 const SIGNED_PATHS = ["/v1/*", "/metrics"];
 
 /**
- * Creates the lock service as a Hono app, with all routes of the API. Serve it alone, or mount it:
- * `app.route("/", lockService(options))`.
+ * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it: `app.route("/",
+ * lockService(options))`.
  *
- * @param options - The options, or a function that returns them for a request's context. Workers need that, since their
- * bindings come with each request. Requests with equal options share what is created from them.
- * @throws Problem `misconfigured` for invalid options. With a function, each request returns that error as a 503.
+ * @param options - The options, or a function that returns them from the request context. Workers need the function
+ * because their bindings arrive with each request. Requests with equal options share service state.
+ * @throws Problem `misconfigured` if the options are invalid. If `options` is a function, each request returns this
+ * error as a 503 instead.
  */
 export function lockService<E extends Env = Env>(
   options: LockServiceOptions | ((c: Context<E>) => LockServiceOptions),
@@ -36,11 +37,11 @@ export function lockService<E extends Env = Env>(
   app.onError((error, c) => {
     const problem = toProblem(error);
     if (problem.code === "internal" && c.req.raw.signal.aborted) {
-      // The client has disconnected while it sent its body, which is no failure of the service.
+      // The client disconnected while sending its body, which isn't a service failure.
       c.error = undefined;
       return clientGone();
     }
-    // Otherwise the event has the reason.
+    // If `onEvent` is set, the event reports the reason instead.
     if (problem.code === "internal" && !c.get("options")?.onEvent)
       console.error(`${new Date().toISOString()} ${unexpected(error)}`);
     return problem.toResponse();
@@ -80,7 +81,7 @@ const uncached: MiddlewareHandler = async (c, next) => {
   c.res.headers.set("cache-control", "no-store");
 };
 
-/** Refuses paths that are not UTF-8. Decoding them would map several URLs to the same name. */
+/** Rejects paths that aren't valid UTF-8. Decoding them would map multiple URLs to the same name. */
 const wellFormedPath: MiddlewareHandler = async (c, next) => {
   try {
     if (c.req.url.includes("%")) decodeURIComponent(new URL(c.req.url).pathname);
@@ -92,7 +93,7 @@ const wellFormedPath: MiddlewareHandler = async (c, next) => {
 
 const YEAR_S = 31_536_000;
 
-/** API responses are data. If a browser displays one, it must not load, run or embed anything. */
+/** If a browser displays an API response, it must not load, run, or embed anything. */
 const always = {
   contentSecurityPolicy: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] },
   xFrameOptions: "DENY",
@@ -100,13 +101,13 @@ const always = {
 };
 
 function securityHeaders(): MiddlewareHandler {
-  // Applies to this host only, without subdomains.
+  // Subdomains are excluded.
   const https = secureHeaders({ ...always, strictTransportSecurity: `max-age=${YEAR_S}` });
   const http = secureHeaders({ ...always, strictTransportSecurity: false });
   return (c, next) => (c.req.url.startsWith("https:") ? https : http)(c, next);
 }
 
-/** Adds a 405 response for all other methods, to every path that the app has so far. */
+/** Returns 405 for unsupported methods on every path registered so far. */
 function offerMethods(app: ServiceApp): void {
   const methods = new Map<string, Set<string>>();
   for (const { method, path } of app.routes) {
@@ -131,14 +132,14 @@ function allowListedOrigins(): MiddlewareHandler<ServiceEnv> {
     if (listed.length === 0) return next();
     const isListed = (origin: string) =>
       listed.includes(origin) || listed.includes(`${origin.replace(/:\d+$/, "")}:*`);
-    // A page may then see whether it has HTTP/2, over which its tabs need not ration their streams.
+    // Lets a page detect HTTP/2, where its tabs don't need to limit their streams.
     const origin = c.req.header("origin");
     if (origin !== undefined && isListed(origin)) c.res.headers.set("timing-allow-origin", origin);
-    // Any header may be sent. Tracing adds headers with many names, and none of them gives rights.
+    // Allow all request headers. Tracing adds many different ones, and none grants permissions.
     return cors({
       origin: (origin) => (isListed(origin) ? origin : undefined),
       allowMethods: ["GET", "HEAD", "POST", "DELETE"],
-      // The pauses before a retry, and the reason for a refused key. Everything else is in the bodies.
+      // Retry delays and the reason a key was rejected. Everything else is in the body.
       exposeHeaders: ["Retry-After", "WWW-Authenticate", "RateLimit", "RateLimit-Policy"],
       maxAge: DAY_S,
     })(c, next);

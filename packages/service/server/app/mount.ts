@@ -53,10 +53,10 @@ export function mountRoutes(app: ServiceApp): void {
 type Params = Readonly<Record<string, string>>;
 type Answer = (c: ServiceContext, params: Params) => Promise<Response>;
 
-/** The handlers by method and path, for names that proxies have decoded. */
+/** Handlers by method and path, used when a proxy has decoded the name. */
 const answers = /* @__PURE__ */ new Map<string, Answer>();
 
-/** Checks the caller's rights first, then the lock's name if the path has one, and then the body. */
+/** Checks the caller's permissions, then the lock name if the path has one, then the body. */
 function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
   const { params, query, body } = route.request ?? {};
   const schema = body?.content["application/json"]?.schema;
@@ -76,11 +76,13 @@ function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
     return handler(c, { ...input, body: schema && (await readBody(c.req.raw, schema)) } as never);
   };
   answers.set(`${route.method} ${route.path}`, answer);
-  // With a pattern for any parameter, Hono could not use its fast router for all routes.
+  // A pattern on any parameter would prevent Hono from using its fast router for all routes.
   app.on(route.method, route.path.replace(/\{(\w+)\}/, ":$1"), (c) => answer(c, c.req.param()));
 }
 
-/** A name can also be in the query, with `-` in its place in the path, since proxies may change a path, but no query. */
+/**
+ * Proxies may rewrite paths but not queries, so the name can go in the query, with `-` as a placeholder in the path.
+ */
 function givenNames(url: string, inPath: Params): { readonly given: Params; readonly url: string } {
   const [parameter] = Object.keys(inPath);
   if (parameter === undefined || inPath[parameter] !== "-") return { given: inPath, url };
@@ -92,8 +94,8 @@ function givenNames(url: string, inPath: Params): { readonly given: Params; read
 }
 
 /**
- * A proxy has decoded the slashes of a name, or the name is empty, which is reported as invalid. The method and the end
- * of the path leave no doubt about the route.
+ * Handles names whose slashes a proxy decoded, and empty names, which are reported as invalid. The method and path
+ * suffix identify the route unambiguously.
  */
 export async function answerUnknown(c: ServiceContext): Promise<Response> {
   const method = c.req.method === "HEAD" ? "get" : c.req.method.toLowerCase();

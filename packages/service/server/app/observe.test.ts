@@ -9,7 +9,7 @@ import { parseTraceparent } from "./observe.ts";
 const service = testService();
 afterEach(() => vi.restoreAllMocks());
 
-/** A service and its events. Each request waits for its background work. */
+/** Creates a service that collects its events. Each request awaits its background work. */
 function reported() {
   const events: ServiceEvent[] = [];
   const app: Hono = lockService({ ...service.options(), onEvent: (event) => void events.push(event) });
@@ -94,7 +94,7 @@ test("a grant by wake-up is in the history after its holder's first request, wit
   const again = { ...inQueue, waitedMs: 500 };
   const { status, json } = await post("/v1/locks/w/acquire", { ...claim, inQueue });
   expect([status, json]).toMatchObject([202, { queued: { position: 1, freeInMs: expect.any(Number) } }]);
-  // Only the first request begins the wait.
+  // Only the first request starts the wait.
   expect((await post("/v1/locks/w/acquire", { ...claim, inQueue: again })).status).toBe(202);
   const { owner, attemptId } = lease;
   await post("/v1/locks/w/release", { owner, attemptId, fence: lease.fence });

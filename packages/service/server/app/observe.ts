@@ -14,7 +14,7 @@ const MAX_NAME_LENGTH = 512;
 export const observed: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   await next();
   if (c.get("service") !== undefined) auditRefusal(c);
-  // An instance that stops leaves this to the others, since it waits for its background work.
+  // Shutdown waits for background work, so leave new work to other instances.
   const isStopping = c.get("options")?.stopping?.aborted === true;
   const { alerts } = c.get("options") ?? {};
   if (c.get("service") !== undefined && alerts && !isStopping) checkSometimes(tenantContext(c), alerts);
@@ -47,7 +47,7 @@ export const observed: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   });
   if (code === "unauthorized" || code === "forbidden" || code === "rate-limited")
     notify(onEvent, { type: "refused", ...requestInfo, ...answer, code, reason });
-  // Each waiter is refused when an instance stops, as intended.
+  // Rejecting waiters during shutdown is expected.
   if (code !== undefined && code !== "stopping" && PROBLEMS[code].status >= 500)
     notify(onEvent, { type: "trouble", during: "request", ...requestInfo, ...answer, code, reason });
 };
@@ -61,7 +61,7 @@ function describeFailure(error: Error | undefined): {
   return { code, message: code === "internal" ? unexpected(error) : logMessage };
 }
 
-/** Returns the route's pattern as in the API's description. It ends with `*` if no route matched. */
+/** Returns the OpenAPI route pattern. It ends with `*` if no route matched. */
 function findRoute(c: ServiceContext): string {
   const paths = matchedEntries(c).map(([, { path }]) => path);
   const exact = paths.find((candidate) => !candidate.endsWith("*"));
@@ -69,10 +69,10 @@ function findRoute(c: ServiceContext): string {
   return path.replace(/:(\w+)(?:\{[^}]*\})?/g, "{$1}");
 }
 
-/** Version, trace id, span id and flags, optionally with fields of later versions. Ids of zeros are invalid. */
+/** Version, trace ID, span ID, and flags, plus optional fields from later versions. All-zero IDs are invalid. */
 const TRACEPARENT = /^(?!ff)([\da-f]{2})-(?!0{32})[\da-f]{32}-(?!0{16})[\da-f]{16}-[\da-f]{2}(?=(-.*)?$)/;
 
-/** Reduced to the fields of version 00 (W3C Trace Context, "Versioning of traceparent"); undefined if malformed. */
+/** Returns only the version 00 fields (W3C Trace Context, "Versioning of traceparent"), or undefined if malformed. */
 export function parseTraceparent(header = ""): string | undefined {
   const [known, version, more] = TRACEPARENT.exec(header) ?? [];
   return version === "00" && more !== undefined ? undefined : known;

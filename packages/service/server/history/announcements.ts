@@ -1,8 +1,8 @@
-// With each write to the history, a message on its channel names the locks that have changed.
+// Each history write publishes a message listing the locks that changed.
 
-/** Says that any lock may have changed. Earlier versions send only this. */
+/** Means that any lock may have changed. Earlier versions send only this. */
 const ANY = "1";
-/** Subscribers refuse messages that are much longer. */
+/** Subscribers reject messages much longer than this. */
 const MAX_LENGTH = 16_000;
 
 export function announcement(names: readonly string[]): string {

@@ -5,21 +5,21 @@ import { announcement } from "./announcements.ts";
 import { increments } from "./counters.ts";
 import { EVENT_FIELD } from "./entries.ts";
 
-// Setting the TTLs with each write would cost two commands more. So an instance renews them on a schedule, and learns
-// from the replies when a key is missing, as after the database was emptied. Pipelines are billed one command less than
-// scripts.
+// Setting TTLs on every write would cost two extra commands. Instead, each instance refreshes them periodically and
+// detects missing keys (after a database flush, for example) from the replies. A pipeline is billed one less command
+// than a script.
 
 type Event = Omit<LockEventBody, "id">;
 type Pipeline = ReturnType<TenantContext["db"]["redis"]["pipeline"]>;
 
-/** How often the TTL of a history is renewed, unless it is shorter. */
+/** How often a history's TTL is refreshed. Short TTLs are refreshed more often. */
 const RENEWED_MS = 3_600_000;
 const LOSSES: ReadonlySet<Event["type"]> = new Set(["expired", "lost", "broken"]);
 const MAX_LOSSES = 200;
 
 const renewals = /* @__PURE__ */ mapPerService<number>(1000);
 
-/** Adds events to the history of a tenant, counts them, and announces them. */
+/** Appends events to a tenant's history, updates the counters, and notifies subscribers. */
 export async function appendEvents(context: TenantContext, events: readonly Event[]): Promise<void> {
   const { service, db, keys } = context;
   const { keepMs } = service.options.history;
@@ -41,7 +41,9 @@ export async function appendEvents(context: TenantContext, events: readonly Even
   else if (mayBeNewHash) await db.redis.pexpire(keys.counters, keepMs);
 }
 
-/** @param renews - Whether to set the TTLs. Only such a write may create the stream; another gets `null` for each event. */
+/**
+ * @param renews - Whether to set the TTLs. If false, a missing stream isn't created, and each event's reply is `null`.
+ */
 function addToStream(
   { service, keys }: TenantContext,
   pipeline: Pipeline,
@@ -51,7 +53,7 @@ function addToStream(
   const { events: max, keepMs } = service.options.history;
   for (const event of events)
     pipeline.xadd(keys.events, "*", toFields(event), { ...atMost(max), nomkStream: !renews });
-  // Only a notification. Followers read the stream, so that no event is missed or repeated.
+  // Only a notification. Followers read the stream itself, so they never miss or duplicate events.
   pipeline.publish(keys.events, announcement(events.map(({ name }) => name)));
   if (!renews) return pipeline;
   pipeline.xtrim(keys.events, { strategy: "MINID", exactness: "~", threshold: Date.now() - keepMs });
@@ -59,7 +61,7 @@ function addToStream(
   return pipeline;
 }
 
-/** After a failure it is unknown which keys have a TTL, so the next write sets them. */
+/** After a failure, we don't know which keys have a TTL, so the next write sets them. */
 async function send(
   { service, keys }: TenantContext,
   pipeline: Pipeline,

@@ -2,8 +2,8 @@ import { type LockEventBody, lockEvent } from "../../protocol/index.ts";
 import { family, type Labels, sample } from "../prometheus.ts";
 
 /**
- * In a Redis hash, since isolates share only the database. An event with a duration increments a bucket of its type's
- * histogram and adds to the sum, others increment a counter. So an event costs one command or two.
+ * Counters live in a Redis hash because isolates share only the database. An event with a duration updates a histogram
+ * bucket and sum for its type (two commands). Other events increment a counter (one command).
  */
 
 type EventType = LockEventBody["type"];
@@ -39,7 +39,7 @@ export function increments(
 
 interface Counted {
   readonly total: number;
-  /** The number of events up to each bound, and of all events with a duration. */
+  /** Cumulative event count for each bound. `timed` counts all events with a duration. */
   readonly atMost: readonly number[];
   readonly timed: number;
   readonly sumMs: number;
@@ -56,7 +56,7 @@ function counted(fields: ReadonlyMap<string, number>, type: EventType): Counted 
   return { total: timed + read(field.count(type)), atMost, timed, sumMs: read(field.sum(type)) };
 }
 
-/** The counters of a tenant. `tenant` is empty for the operator's own names. */
+/** `tenant` is empty for the operator's own locks. */
 export interface TenantCounters {
   readonly tenant: string;
   readonly fields: ReadonlyMap<string, number>;

@@ -4,7 +4,7 @@ import { attemptHash } from "../digest.ts";
 import { fenceAt, type LockApp, lockApp, SOON, testService } from "../test-service.ts";
 import type { Recorded } from "./record.ts";
 
-/** Holders that never report their end. */
+/** Tests for holders that never release their leases. */
 
 const service = testService();
 const history = async (app: LockApp, name: string): Promise<LockEventBody[]> =>
@@ -14,7 +14,7 @@ const expiredCount = async (app: LockApp) =>
   Number(
     /events_total\{tenant="",type="expired"\} (\d+)/.exec(await app.call<string>("GET", "/metrics"))?.[1],
   );
-/** A lease that was granted ten seconds ago and expired after half of that. */
+/** A lease that was granted ten seconds ago and expired five seconds later. */
 const over = (name: string, attempt: string, more: Partial<Recorded> = {}): Recorded => {
   const now = Date.now();
   const fence = fenceAt(now - 10_000);
@@ -65,7 +65,7 @@ test("the expiry of a crashed holder's lease is in history, overview, counters a
 test("an extended lease is not reported as expired", async () => {
   const app = lockApp(service.options());
   await app.acquire("long", { ttlMs: 600_000, attemptId: "of-the-long-one" });
-  // Its first expiry was a moment later.
+  // Simulate an original expiration time that has already passed.
   await recording(app)(over("long", "of-the-long-one"));
   expect(await types(app, "long")).toEqual(["acquired", "acquired"]);
   expect(await expiredCount(app)).toBe(0);
@@ -92,7 +92,7 @@ test("released and broken leases have not expired, and concurrent checks find ea
     over("broken", "b"),
     { type: "broken", name: "broken" },
     over("crashed", "c"),
-    // Its release may still be on its way. The clock stands still, however slow the machine is.
+    // Its release may still be in flight. The clock is frozen, so machine speed doesn't matter.
     over("just now", "d", { expiresAt: Date.now() - 1000 }),
   );
   await Promise.all(Array.from({ length: 5 }, () => types(app, "crashed")));
@@ -108,7 +108,7 @@ test("a lease whose release is recorded is no loss, however late and in whatever
   const record = recording(app);
   const released = (attempt: string): Recorded => ({ type: "released", name: `n-${attempt}`, attempt });
   const many = Array.from({ length: 1500 }, (_, i) => `${i}`);
-  // More than one step reads, with all releases at the end.
+  // More events than one step reads, with all the releases last.
   await record(...many.map((attempt) => over(`n-${attempt}`, attempt)), ...many.map(released));
   expect(await expiredCount(app)).toBe(0);
   // Another instance records the release first, and its event is read first.
@@ -117,7 +117,7 @@ test("a lease whose release is recorded is no loss, however late and in whatever
   await record(over("n-earlier", "earlier"), released("both"), over("n-both", "both"));
   await record(over("n-early", "early"));
   expect(await expiredCount(app)).toBe(0);
-  // The same attempt gets another lease, and that one is lost.
+  // The same attempt acquires another lease, which is then lost.
   await record(over("n-early", "early", { fence: fenceAt(Date.now()), expiresAt: Date.now() - 4000 }));
   await vi.waitFor(async () => expect(await expiredCount(app)).toBe(1), SOON);
 }, 60_000);
@@ -128,7 +128,7 @@ test("an expiry that is found later is listed between its own grant and the next
   const now = Date.now();
   await record(over("late", "a", { expiresAt: now + 600_000 }));
   expect(await types(app, "late")).toEqual(["acquired"]);
-  // Another holder has the lock, so the first lease had ended by then.
+  // Another holder acquired the lock, so the first lease must have ended by then.
   await record(over("late", "b", { fence: fenceAt(now - 7000), expiresAt: now + 600_000 }));
   await record(over("late", "a"));
   const events = await history(app, "late");

@@ -7,17 +7,17 @@ import type { Principal } from "../options/options.ts";
 export const PAGE = 1000;
 export const EVENT_FIELD = "e";
 
-/** A service, or the batch of a request. */
+/** A service or a request's batch. */
 type Database = Pick<Service, "redis">;
 
 export type Entries = readonly (readonly [id: string, fields: readonly string[]])[];
 
-/** Reads entries as the database returns them. The client does not convert them, although its types say so. */
+/** Returns raw entries. Despite its types, the client doesn't convert them. */
 async function readEntries(asked: Promise<unknown>): Promise<Entries> {
   return (await awaitReply(asked)) as Entries;
 }
 
-/** Returns the events after an id, oldest first. `full`: there may be more. */
+/** Returns the events after an ID, oldest first. `full` means there may be more. */
 export async function eventsAfter(
   { redis }: Database,
   key: string,
@@ -37,7 +37,7 @@ export async function latestId({ redis }: Database, key: string): Promise<string
   return latest?.[0] ?? "0-0";
 }
 
-/** Whether entries after this id may have been dropped. */
+/** Whether entries after this ID may have been trimmed. */
 export async function isForgotten({ redis }: Database, key: string, id: string): Promise<boolean> {
   const [oldest] = await readEntries(redis.xrange(key, "-", "+", 1));
   return oldest !== undefined && isAfter(oldest[0], id);
@@ -89,7 +89,7 @@ export function eventsIn(entries: Entries): LockEventBody[] {
   return entries.flatMap(decode);
 }
 
-/** Returns nothing for an entry that is no lock event, or that only a newer version can read. */
+/** Skips entries that aren't lock events or that only a newer version can read. */
 function decode([id, fields]: Entries[number]): LockEventBody[] {
   const event = readStored<LockEventBody>(findField(fields, EVENT_FIELD));
   if (typeof event?.type !== "string" || typeof event.name !== "string") return [];

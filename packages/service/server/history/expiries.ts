@@ -7,12 +7,15 @@ import type { Hold, Holds } from "./holds.ts";
 import { withServedRenewals, withStoredRenewal } from "./renewals.ts";
 import type { NewEvent } from "./writing.ts";
 
-/** How many names one step checks for expired leases. The next step continues. */
+/** Maximum number of locks checked for expired leases per step. */
 export const MAX_DUE = 50;
-/** A release just before the expiry is recorded after its response, and later if the database is slow. */
+/** A last-moment release is recorded after its response is sent, and even later if the database is slow. */
 export const GRACE_MS = 3000;
 
-/** Leases of crashed holders, whose end nobody reports. One that is still held was extended, which the history lacks. */
+/**
+ * Finds the expired leases of crashed holders, which nobody reports. The history doesn't record extensions, so an
+ * overdue lease may still be held.
+ */
 export async function findExpired(
   context: TenantContext,
   open: ReadonlyMap<string, Holds>,
@@ -25,7 +28,7 @@ export async function findExpired(
   await Promise.all(
     overdue.slice(0, MAX_DUE).map(async ([name, before]) => {
       const ends = await currentEnds(context, name).catch(noLock);
-      // Nothing is known about the leases of a name that cannot be read, and it must not stop the others.
+      // An unreadable lock's leases are unknown. Don't let it block the other locks.
       if (ends === undefined) return void holds.set(name, new Map());
       const after = new Map<string, Hold>();
       const isGone = (hash: string, hold: Hold) => !ends.has(hash) && isOver(hold) && ends.size < MAX_HOLDERS;

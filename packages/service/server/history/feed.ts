@@ -5,28 +5,29 @@ import { eventsAfter, isAfter, latestId } from "./entries.ts";
 
 const BATCH = 500;
 const MAX_COUNT = 2000;
-/** How often a subscriber confirms that it is active, */
+/** Subscriber heartbeat interval. */
 const BEAT_MS = 1000;
-/** and after how long without that it counts as gone. The same limit applies to a read. */
+/** A subscriber is presumed dead after this long without a heartbeat. Reads have the same limit. */
 const GONE_MS = 5000;
 
 /**
- * The latest events of a history, for all followers in this instance: one subscribes to the database, one reads. They
- * share only data, since edge runtimes do not allow requests to share I/O, so each also checks by its own timer.
+ * Buffers recent history events for all followers in this instance. One follower subscribes to the database, and one
+ * reads from it. Edge runtimes don't let requests share I/O, so followers share only data, and each also polls on its
+ * own timer.
  */
 export class Feed {
   readonly #service: Service;
   readonly #key: string;
   #entries: Entry[] = [];
-  /** The feed has all events after this id, up to `last`. */
+  /** The feed has every event after this ID, up to `last`. */
   #from = "";
   last: string | undefined;
   #hasUnread = false;
   #readAt = Date.now();
-  /** When each subscriber was last active. With late timers, one can be replaced before it leaves. */
+  /** Each subscriber's last heartbeat. A subscriber with delayed timers can be replaced before it leaves. */
   readonly #listeners = new Map<AbortSignal, number>();
   #readingSince = 0;
-  /** Wakes each follower. */
+  /** Each follower's wake-up callback. */
   readonly followers: Set<() => void> = new Set();
 
   constructor(service: Service, key: string) {
@@ -38,7 +39,10 @@ export class Feed {
     return [...this.#listeners.values()].some((at) => Date.now() - at < GONE_MS);
   }
 
-  /** Subscribes for all followers. If the database ends the subscription, `end` must abort `ending`. */
+  /**
+   * Subscribes on behalf of all followers. `end` is called if the database closes the subscription, and must abort
+   * `ending`.
+   */
   async listen(wake: () => void, ending: AbortSignal, end: () => void): Promise<void> {
     const isSubscribed = this.#listeners.has(ending);
     const beat = () => this.#listeners.set(ending, Date.now());
@@ -56,12 +60,15 @@ export class Feed {
     };
     const { closed } = await this.#service.store.subscribe(this.#key, hear, ending);
     void closed.then(end);
-    // Events may have been missed without a subscriber.
+    // Events may have been missed while there was no subscriber.
     if (this.last !== undefined) this.#hasUnread = true;
     else this.#from = this.last = await latestId(this.#service, this.#key);
   }
 
-  /** Whether this follower should read for all: there are unread events or the last read is old, and no read is under way. */
+  /**
+   * Whether this follower should do the shared read: none is in progress, and there are unread events or the last read
+   * is old.
+   */
   isDue(last: string, keepAliveMs: number): boolean {
     const now = Date.now();
     const isRead = now - this.#readingSince < GONE_MS;
@@ -74,7 +81,7 @@ export class Feed {
     this.#hasUnread = false;
     try {
       const found = await eventsAfter(this.#service, this.#key, begin, BATCH);
-      // This read was too slow, and another follower has taken over.
+      // This read was too slow, and another follower took over.
       if (this.last !== begin) return;
       this.last = found.last;
       this.#entries.push(...found.events.map(toEntry));
@@ -95,19 +102,20 @@ export class Feed {
     return this.last !== undefined && isAfter(this.last, id);
   }
 
-  /** Whether the feed has all events after this one, as far as they were read. */
+  /** Whether the feed still has every event read since this ID. */
   covers(id: string): boolean {
     return this.last !== undefined && !isAfter(this.#from, id);
   }
 
-  /** Returns the events after this id, and the id up to which they were read. */
+  /** Returns the events after this ID, and the last ID read. */
   async after(id: string): Promise<{ readonly entries: readonly Entry[]; readonly last: string }> {
     const { last: reached = id } = this;
     if (this.covers(id)) {
       const older = this.#entries.findLastIndex((entry) => !isAfter(entry.id, id));
       return { entries: this.#entries.slice(older + 1), last: this.#hasAfter(id) ? reached : id };
     }
-    // The feed does not have them any more. At their end, the follower has also passed all that the feed had read before.
+    // The feed no longer has these events. A partial page means the follower has caught up with the feed's earlier
+    // position.
     const { events, last, full } = await eventsAfter(this.#service, this.#key, id, BATCH);
     return { entries: events.map(toEntry), last: full || isAfter(last, reached) ? last : reached };
   }
@@ -126,7 +134,7 @@ function toEntry(event: LockEventBody): Entry {
 
 const feeds = /* @__PURE__ */ perService((): Map<string, Feed> => new Map());
 
-/** Returns the feed of a history. It exists while it has followers. */
+/** Returns a history's feed, which exists as long as it has followers. */
 export function joinFeed(service: Service, key: string, wake: () => void, ending: AbortSignal): Feed {
   const all = feeds(service);
   const feed = all.get(key) ?? new Feed(service, key);

@@ -36,7 +36,7 @@ interface Search extends EventQuery {
   readonly events: number;
 }
 
-/** Latest first. For a name, also those that the history has dropped for busier ones. */
+/** Returns events newest first. A search by name includes events that busier locks pushed out of the history. */
 async function findEvents(
   context: TenantContext,
   principal: Principal,
@@ -53,7 +53,7 @@ async function findEvents(
   return [...found, ...kept].sort((a, b) => (isAfter(a.id, b.id) ? -1 : 1)).slice(0, limit);
 }
 
-/** How many of the latest events are searched before the index is used, which may lack them. */
+/** How many recent events to search before using the index, which may not have them yet. */
 const MAX_UNINDEXED_EVENTS = 2000;
 
 async function searchHistory(
@@ -91,7 +91,7 @@ async function searchHistory(
 
 const MAX_SEARCHED = 20_000;
 
-/** Returns the latest events of a holder's attempts, latest first: what did build-3 hold? */
+/** Returns recent events for a holder's attempts, newest first. */
 async function eventsOfHolder(
   { db, keys }: TenantContext,
   principal: Principal,
@@ -107,7 +107,7 @@ async function eventsOfHolder(
     for (const event of page.events.filter(isWanted)) {
       events.push(event);
       const { holder: hash, holderName, type, actor, actorLabel } = event;
-      // A lock is broken by somebody else.
+      // A force release's actor isn't the holder.
       const by = type === "broken" ? [] : [actor, actorLabel];
       if (hash !== undefined && isHolder(hash, [holderName, ...by])) attempts.add(hash);
     }
@@ -117,7 +117,7 @@ async function eventsOfHolder(
   return events.filter((event) => attempts.has(event.holder)).slice(0, search.limit);
 }
 
-/** Whole words match: `build-3` finds `build-3.example.com`, and not `build-30`. So does the beginning of the hash. */
+/** Matches a hash prefix or whole words: `build-3` matches `build-3.example.com`, but not `build-30`. */
 export function holderFilter(
   text: string,
 ): (hash: string | undefined, names: readonly (string | undefined)[]) => boolean {
@@ -130,7 +130,10 @@ export function holderFilter(
     names.some((name) => name !== undefined && word.test(name.toLowerCase()));
 }
 
-/** Oldest first. A crashed holder's expiry is detected later; it belongs between its lease's grant and the next one. */
+/**
+ * Sorts oldest first. A crashed holder's expiration is detected late, so it's moved between that lease's grant and the
+ * next.
+ */
 function inOrder(latestFirst: readonly LockEventBody[]): LockEventBody[] {
   const ordered = latestFirst.filter(({ type }) => type !== "expired").reverse();
   for (const event of latestFirst.filter(({ type }) => type === "expired").reverse())
@@ -142,7 +145,7 @@ function findPosition(expired: LockEventBody, events: readonly LockEventBody[]):
   const { name, holder, at, fence = Number.POSITIVE_INFINITY } = expired;
   const isGrant = (event: LockEventBody) => event.type === "acquired" && event.name === name;
   const begun = events.findIndex((event) => isGrant(event) && event.holder === holder);
-  /** The next exclusive grant, found by its fencing token: the database's clock may have gone back. */
+  /** Finds the next exclusive grant by fencing token, because the database clock may have moved backward. */
   const isNext = (event: LockEventBody) =>
     isGrant(event) && event.mode !== "shared" && (event.fence ?? 0) > fence;
   const later = events.findIndex((event, i) => i > begun && (event.at > at || isNext(event)));

@@ -198,7 +198,7 @@ test("a lock that is used rarely keeps its latest events, however busy the other
   await app.call("GET", "/v1/history?limit=1");
   for (let i = 0; i < 8; i++) {
     await app.record(Array.from({ length: 50 }, (_, n) => used(`item-${n}`, `${i}-${n}`)).flat());
-    // The service also reads it every 15 s.
+    // The service also processes the history every 15 s.
     await app.call("GET", "/v1/history?limit=1");
   }
   const all = await app.call<HistoryBody>("GET", "/v1/history?limit=1000");

@@ -6,7 +6,7 @@ import type { TenantContext } from "../instance/tenant.ts";
 import { legacyHoldFields } from "./legacy.ts";
 
 export interface Hold {
-  /** When the lease ends unless it is extended, by the service's clock. */
+  /** When the lease expires unless extended, by the service's clock. */
   readonly expiresAt: number;
   /** See legacy.ts. */
   readonly ttlMs?: number;
@@ -16,19 +16,19 @@ export interface Hold {
   readonly fence?: number | undefined;
   readonly kind?: LockEventBody["kind"];
   readonly mode?: LockEventBody["mode"];
-  /** Set when another holder got the whole lock: the lease had ended by then. */
+  /** When another holder acquired the lock exclusively. The lease must have ended by then. */
   readonly overAt?: number | undefined;
 }
 
-/** Leases by the hash of their attempt. */
+/** Leases by attempt hash. */
 export type Holds = ReadonlyMap<string, Hold>;
 
-/** An end of a lease. Another request or instance may record the grant later. */
+/** The end of a lease. Another request or instance may record its grant later. */
 export interface Ended {
   readonly holder: string;
   readonly at: number;
   readonly fence?: number | undefined;
-  /** Whether its grant was known. */
+  /** Whether the grant had already been seen. */
   readonly wasOpen?: boolean;
 }
 
@@ -38,9 +38,9 @@ const ENDS = /* @__PURE__ */ EVENT_TYPES.filter(
 );
 
 /**
- * Returns the open leases of a name after these events.
+ * Returns a lock's open leases after applying these events.
  *
- * @param ended - The latest ends by holder. Those of these events are added.
+ * @param ended - The latest lease end for each holder. Updated from these events.
  */
 export function heldAfter(
   before: Holds,
@@ -48,7 +48,7 @@ export function heldAfter(
   ended: Map<string, Ended>,
 ): Map<string, Hold> {
   const held = new Map(before);
-  /** When the whole lock was granted. */
+  /** Exclusive grants. */
   const taken: { fence: number; at: number }[] = [];
   for (const event of events) {
     const { type, holder, fence, expiresAt, at, actor, actorLabel, holderName, kind, mode } = event;
@@ -69,23 +69,25 @@ export function heldAfter(
   return held;
 }
 
-/** Whether the end belongs to this grant. The same attempt can get another lease later. */
+/** The end must match this grant, because the same attempt can acquire another lease later. */
 function hasEnded({ at, fence }: LockEventBody, end: Ended | undefined): boolean {
   if (end === undefined) return false;
   return fence !== undefined && end.fence !== undefined ? fence <= end.fence : at <= end.at;
 }
 
-/** How long the grant of an ended lease may be on its way. */
+/** How late a grant can be recorded after its lease ends. */
 const LATE_MS = 60_000;
 const MAX_EARLY = 500;
 
-/** Returns the ends whose grants may still follow. */
+/** Returns the lease ends whose grants may still arrive. */
 export function earlyEnds(ended: ReadonlyMap<string, Ended>): Ended[] {
   const now = Date.now();
   return [...ended.values()].filter(({ at, wasOpen }) => !wasOpen && now - at < LATE_MS).slice(-MAX_EARLY);
 }
 
-/** Open leases: a hash with those of each name as JSON, and a sorted set of the names by the earliest expiry. */
+/**
+ * Open leases are stored as JSON in a hash keyed by lock name. A sorted set orders the names by earliest expiration.
+ */
 
 export async function readHolds(
   { db: { redis }, keys }: TenantContext,
@@ -131,10 +133,10 @@ function decode(text: string | null | undefined): Holds {
 /** Returns who acquired a lease: the key's label, the JWT's subject, or `operator`. */
 export type FindActor = (name: string, hash: string) => string | undefined;
 
-/** Reads who holds these locks, as far as the history knows. Very short leases may not have been recorded. */
+/** Looks up these locks' holders in the history. Very short leases may not have been recorded. */
 export async function readActors(context: TenantContext, names: readonly string[]): Promise<FindActor> {
   if (names.length === 0 || !context.service.options.hasHistory) return () => undefined;
-  // Without the history, holders are still shown with their hashes.
+  // If the read fails, holders are still shown by hash.
   const holds = await readHolds(context, [...new Set(names)]).catch(() => new Map<string, Holds>());
   return (name, hash) => {
     const hold = holds.get(name)?.get(hash);

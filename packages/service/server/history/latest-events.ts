@@ -5,8 +5,8 @@ import { grouped, inParts } from "../lists.ts";
 import { isAfter } from "./entries.ts";
 
 /**
- * The latest events of each name. The history holds the latest events of all names together, so busy locks would push out
- * those of a lock that is used once a day. A hash has the events as JSON, a sorted set the names by their last use.
+ * Keeps each lock's latest events. All locks share one history, so busy locks would otherwise push out a rarely used
+ * lock's events. A hash stores the events as JSON, and a sorted set orders lock names by last use.
  */
 
 const MAX_EVENTS = 10;

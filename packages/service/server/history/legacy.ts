@@ -1,6 +1,6 @@
-// Only for services of earlier builds that share the database.
+// Only for earlier builds of the service that share the database.
 
-/** The field of a stored lease that only those services read: how long the lease was at first. */
+/** The lease's original duration, which only those builds read. */
 export function legacyHoldFields(grantedAt: number, expiresAt: number): { readonly ttlMs: number } {
   return { ttlMs: expiresAt - grantedAt };
 }

@@ -19,7 +19,7 @@ import { follow } from "./live.ts";
 
 const service = testService();
 
-/** A client that has received all events so far. */
+/** A client that collects every event it receives. */
 function listener(body: ReadableStream<Uint8Array>) {
   const messages: EventSourceMessage[] = [];
   const comments: string[] = [];
@@ -55,7 +55,7 @@ async function listen({ app }: LockApp, query = "", headers: Record<string, stri
 
 const queued = (name: string) => ({ type: "queued" as const, name });
 
-/** The streams that the gateway has open for this service. */
+/** Counts the gateway's open streams for this service. */
 const subscribers = async ({ namespace }: TestOptions) =>
   ((await service.gateway.command("PUBSUB", "NUMSUB", `${namespace}:svc:events`)) as unknown[])[1];
 
@@ -86,7 +86,7 @@ test("continues after Last-Event-ID without gaps or repetitions, while new event
     SOON,
   );
   headers = { "last-event-id": "0-1" };
-  // Each connection breaks after a few events.
+  // Each connection drops after a few events.
   for (let connections = 0; seen.length < 60 && connections < 100; connections++) {
     const client = await listen(app, "", headers);
     await vi.waitFor(() => expect(client.names().length).toBeGreaterThan(0), { timeout: 5000 });
@@ -140,7 +140,6 @@ test("ends when the database's stream ends, and returns 503 without one", async 
   service.gateway.faults.clear();
 });
 
-/** A stream with its own timing. */
 function followed(
   options: TestOptions,
   timing: Parameters<typeof follow>[0]["timing"],
@@ -163,7 +162,7 @@ test("ends after its last read with the id to resume from, also if no event was 
   const timing = { keepAliveMs: 1, paceMs: 1 };
   const body = await follow({ service: getService(options), key, wanted: () => false, maxReads: 5, timing });
   expect(await new Response(body).text()).toMatch(new RegExp(`\nid: ${id}\n\n$`));
-  // It also subscribes, and reads the latest id.
+  // Two extra requests subscribe and read the latest ID.
   expect((await service.gateway.meter.read()).requests).toBeLessThanOrEqual(5 + 2);
 });
 
@@ -208,7 +207,7 @@ test("buffers at most one batch for a client that does not read, and disconnects
   await service.gateway.meter.reset();
   for (let i = 0; i < 20; i++) await app.record(Array.from({ length: 100 }, (_, n) => queued(`${i}-${n}`)));
   await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
-  // The records, and at most two reads: one in the stream's queue and one in progress.
+  // The writes, plus at most two reads: one queued in the stream and one in progress.
   expect((await service.gateway.meter.read()).requests).toBeLessThanOrEqual(22);
 
   const client = listener(body);

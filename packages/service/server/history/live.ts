@@ -12,7 +12,7 @@ import { pause } from "../timing.ts";
 import { createFilter, isForgotten } from "./entries.ts";
 import { joinFeed } from "./feed.ts";
 
-/** A free Worker may send 50 requests, and would fail at the next. Its stream ends before, and the client resumes it. */
+/** Free-plan Workers fail after 50 requests. The stream ends before that, and the client resumes it. */
 const MAX_WORKER_READS = 36;
 
 export const events: Handler<"events"> = async (c, { query }) => {
@@ -41,7 +41,7 @@ export const events: Handler<"events"> = async (c, { query }) => {
   });
   return c.body(stream, 200, {
     "content-type": "text/event-stream",
-    // Otherwise nginx collects events until its buffer is full.
+    // Otherwise nginx holds events until its buffer is full.
     "x-accel-buffering": "no",
   });
 };
@@ -50,24 +50,24 @@ export interface Following {
   readonly service: Service;
   readonly key: string;
   readonly wanted: (event: LockEventBody) => boolean;
-  /** The id of the last event that the client has. Without it, the stream contains new events only. */
+  /** The last event ID the client received. If omitted, only new events are sent. */
   readonly after?: string | undefined;
-  /** Its signal aborts when the client has disconnected. */
+  /** Its signal aborts when the client disconnects. */
   readonly request?: Pick<Request, "signal"> | undefined;
-  /** The stream ends after this many reads of the database. Default: no limit. */
+  /** The stream ends after this many database reads. Default: unlimited. */
   readonly maxReads?: number | undefined;
   readonly onTrouble?: ((error: unknown) => void) | undefined;
   readonly timing?: Partial<Timing>;
 }
 
 interface Timing {
-  /** How often something is sent, so that proxies keep the connection open. */
+  /** Interval between keep-alives, which stop proxies from closing the connection. */
   readonly keepAliveMs: number;
-  /** The minimum time between two reads of the database. */
+  /** Minimum time between database reads. */
   readonly paceMs: number;
   /** How long the client may leave sent data unread. */
   readonly unreadMs: number;
-  /** The maximum duration of the stream, so that revoked keys lose access. Clients continue with a new one. */
+  /** Maximum stream duration, so that revoked keys lose access. Clients then reconnect. */
   readonly lifetimeMs: number;
 }
 
@@ -77,11 +77,11 @@ const POLL_MS = 1000;
 const SOON_MS = 25;
 
 /**
- * Subscribes first and then reads, from the last id on, so that no event is missed or repeated. The history is also
- * read at regular intervals, since a notification can be lost.
+ * Streams history events. Subscribes before reading from the last ID, so no event is missed or duplicated. Also polls
+ * the history, because notifications can be lost.
  *
- * New events are read only after the client has taken the previous ones, so a slow client needs no memory. A client
- * that takes nothing for a long time is disconnected.
+ * New events are only read once the client has consumed the previous ones, so slow clients don't use extra memory. A
+ * client that stops reading is eventually disconnected.
  */
 export async function follow(following: Following): Promise<ReadableStream<Uint8Array>> {
   const { service, key, wanted, after, request, maxReads = Number.POSITIVE_INFINITY, onTrouble } = following;
@@ -105,7 +105,7 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
     return new ReadableStream({
       async pull(controller) {
         clearTimeout(patience);
-        // After a failure of the database the stream ends normally, since clients reconnect.
+        // Close the stream normally on a database failure, since clients reconnect.
         const { value } = await chunks.next().catch((error: unknown) => {
           onTrouble?.(error);
           return { value: undefined };
@@ -152,12 +152,12 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
       if (isBehind) continue;
       if (hasNew) await pause(Math.max(0, checkedAt + paceMs - performance.now()), ending);
       else {
-        // A signal that was sent meanwhile ends the pause at once.
+        // A wake-up that already arrived ends the pause immediately.
         await pause(Math.min(POLL_MS, keepAliveMs), AbortSignal.any([ending, wakeUp.signal]));
         wakeUp = new AbortController();
       }
     }
-    // A client whose filter has matched nothing has no id, and would miss the events until it has connected again.
+    // Without an ID, a client whose filter matched nothing would miss events while reconnecting.
     if (!ending.aborted) yield `id: ${last}\n\n`;
   }
 }

@@ -8,17 +8,17 @@ export const MINUTE_MS = 60_000;
 
 type Minute = OverviewBody["minutes"][number];
 
-/** The statistics of a minute, in a form that can be added up. */
+/** One minute's statistics, in a form that can be summed. */
 export interface MinuteStats {
   readonly grants: number;
   readonly contended: number;
   readonly losses: number;
-  /** Waiting times in ascending order, with the number of grants for each. */
+  /** Wait times in ascending order, each with its grant count. */
   readonly waits: readonly (readonly [ms: number, times: number])[];
 }
 
 const NOTHING: MinuteStats = { grants: 0, contended: 0, losses: 0, waits: [] };
-/** With more different waiting times, the two closest ones are merged. */
+/** Beyond this many distinct wait times, the two closest are merged. */
 const MAX_WAITS = 32;
 
 export function statsByMinute(events: readonly LockEventBody[]): Map<number, MinuteStats> {
@@ -73,7 +73,7 @@ export function summary(at: number, { waits, ...counts }: MinuteStats = NOTHING)
   };
 }
 
-/** Returns the nearest rank, which is a waiting time that really occurred. */
+/** Uses the nearest-rank method, so the result is an observed wait time. */
 function rank(waits: MinuteStats["waits"], place: number): number {
   let passed = 0;
   for (const [ms, times] of waits) {
@@ -83,10 +83,10 @@ function rank(waits: MinuteStats["waits"], place: number): number {
   return 0;
 }
 
-/** Stores statistics per minute in a hash per day, so that the overview need not read a hundred thousand events. */
+/** Per-minute statistics are stored in one hash per day, so the overview doesn't have to read 100,000 events. */
 
 export const DAY_MS = 86_400_000;
-/** An overview covers 24 hours, and therefore two days. */
+/** A 24-hour overview spans two days. */
 const KEPT_MS = 2 * DAY_MS;
 
 export async function minutesAt(

@@ -5,16 +5,16 @@ import { awaitReply } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 
 /**
- * An index that finds the events of a name among a hundred thousand. It consists of sorted sets with "name id", each
- * for a part of the history. When a new set begins, the oldest one is deleted, as the history drops its oldest events.
+ * An index for finding one lock's events among 100,000. Each sorted set holds "name id" members for one segment of the
+ * history. Starting a new set deletes the oldest, just as the history drops its oldest events.
  */
 
 const SETS = 10;
 const MIN_EVENTS = 1000;
-/** The greatest character. Names with a prefix are sorted between the prefix and the prefix followed by this. */
+/** The highest code point. Names with a given prefix sort between `prefix` and `prefix + LAST`. */
 const LAST = "\u{10ffff}";
 
-/** @param read - The number of events that were read before these. */
+/** @param read - The number of events read before these. */
 export function indexCommands(
   { keys }: TenantContext,
   events: readonly LockEventBody[],
@@ -40,7 +40,7 @@ export interface IndexQuery {
   readonly prefixes: readonly string[];
 }
 
-/** Latest first. */
+/** Returns IDs newest first. */
 export async function indexedIds(
   { db: { redis }, keys }: TenantContext,
   { names, prefixes }: IndexQuery,
@@ -48,7 +48,7 @@ export async function indexedIds(
   { read, events: max }: { readonly read: number; readonly events: number },
   limit: number,
 ): Promise<string[]> {
-  // Entries of one name are sorted by id. Those of several are sorted by name first.
+  // Entries sort by name, then by ID.
   const ranges = [
     ...names.map(encodeName).map((name) => [`[${name} `, `(${name} ${sortable(end)}`, limit] as const),
     ...prefixes.map(encodeName).map((prefix) => [`[${prefix}`, `(${prefix}${LAST}`, MAX_OF_PREFIX] as const),
@@ -60,7 +60,7 @@ export async function indexedIds(
     for (const [from, to, count] of ranges)
       pipeline.zrange(`${keys.index}:${set}`, to, from, { byLex: true, rev: true, offset: 0, count });
   const found = (await awaitReply(pipeline.exec<string[][]>())).flat();
-  // Ranges overlap if one prefix begins with another.
+  // Ranges overlap if one prefix starts with another.
   const ids = new Set(found.map((member) => member.slice(member.lastIndexOf(" ") + 1)));
   const before = [...ids].filter((id) => id < sortable(end));
   return before.sort().reverse().slice(0, limit).map(plain);
@@ -68,7 +68,7 @@ export async function indexedIds(
 
 const MAX_OF_PREFIX = 5000;
 
-/** Pads an id to a fixed length, so that text order is the order of the stream. */
+/** Pads an ID to a fixed length so that string order matches stream order. */
 function sortable(id: string): string {
   const [ms = "", nth = "0"] = id.split("-");
   return `${ms.padStart(15, "0")}-${nth.padStart(10, "0")}`;

@@ -4,12 +4,12 @@ import type { TenantContext } from "../instance/tenant.ts";
 import { inParts } from "../lists.ts";
 import type { Ended } from "./holds.ts";
 
-/** Stores the position in the history with the results of that step, in one script, so that every event counts once. */
+/** One script atomically stores a step's results and the new history position, so each event is counted once. */
 
 /**
- * KEYS 1 the position, 2.. keys of the commands
+ * KEYS 1 the position, 2.. the commands' keys
  * ARGV 1 the position at the start of the step 2 the commands, as JSON
- * reply 1: stored | 0: another instance was faster
+ * reply 1: stored | 0: another instance got there first
  */
 const STORE = `
 if (redis.call('HGET', KEYS[1], 'at') or '0-0') ~= ARGV[1] then return 0 end
@@ -21,9 +21,9 @@ export interface Position {
   /** Events before this time were dropped unprocessed; 0 if there were none. */
   readonly since: number;
   readonly read: number;
-  /** The time of the first event, while the history is processed for the first time; otherwise 0. */
+  /** The first event's time during the initial pass over the history; otherwise 0. */
   readonly firstAt: number;
-  /** Ends of leases whose grants have not been read. */
+  /** Lease ends whose grants haven't been read yet. */
   readonly early: readonly Ended[];
 }
 
@@ -44,7 +44,7 @@ function positionIn(answer: unknown): Position {
   };
 }
 
-/** Returns the position, the names with leases that should have expired by then, and the first end of the others. */
+/** Returns the position, the locks with leases due to expire by `over`, and the earliest expiration among the rest. */
 export async function positionAndDue({ db: { redis }, keys }: TenantContext, over: number, max: number) {
   const pipeline = redis.pipeline();
   pipeline.hmget(keys.reader, ...FIELDS);
@@ -58,7 +58,7 @@ export async function positionAndDue({ db: { redis }, keys }: TenantContext, ove
   };
 }
 
-/** Stores the results of a step. Returns false if another instance was faster; discard the results then. */
+/** Stores a step's results. Returns false if another instance got there first; the caller must then discard them. */
 export async function storeStep(
   { db: { redis }, keys }: TenantContext,
   from: Position,
@@ -78,7 +78,7 @@ export async function storeStep(
   return Number(await awaitReply(redis.eval(STORE, named, args))) === 1;
 }
 
-/** Returns when the first open lease ends, unless it is extended. */
+/** Returns the earliest expiration time of any open lease. */
 export async function readNextExpiry({ db, keys }: TenantContext): Promise<number | undefined> {
   const [, at] = await awaitReply(db.redis.zrange<string[]>(keys.due, 0, 0, { withScores: true }));
   return at === undefined ? undefined : Number(at);

@@ -15,14 +15,14 @@ import { type Position, positionAndDue, storeStep } from "./position.ts";
 import { isQuiet, keepReading, noteActivity } from "./quiet.ts";
 import { type NewEvent, writeEvents } from "./writing.ts";
 
-/** How many steps a request for the history waits for. The rest is processed afterwards. */
+/** How many steps a history request waits for. The rest run in the background. */
 const STEPS_WAITED_FOR = 2;
 const MAX_MS = 5000;
-/** The requests of a step, and of what follows the last one. */
+/** Database requests needed for one step plus the work after the last step. */
 const STEP_REQUESTS = 19;
 const EVERY_MS = 15_000;
 
-/** Returns whether there is more to process. After a failure, the next call continues. */
+/** Returns whether more events remain. After a failure, the next call resumes processing. */
 async function processSteps(context: TenantContext, steps: number): Promise<boolean> {
   if (!context.service.options.hasHistory) return false;
   const until = Date.now() + MAX_MS;
@@ -41,15 +41,15 @@ async function processSteps(context: TenantContext, steps: number): Promise<bool
   return more;
 }
 
-/** Processes as many new events as the request allows. Returns whether there are more. */
+/** Processes as many new events as the request budget allows. Returns whether more remain. */
 export async function processHistory(context: TenantContext): Promise<boolean> {
   const more = await processSteps(context, Number.POSITIVE_INFINITY);
-  // The next request continues, so that a busy history is not left behind.
+  // Let the next request continue, so processing doesn't fall behind a busy history.
   if (more) lastChecks(context.service).set(context.tenant ?? "", 0);
   return more;
 }
 
-/** Processes new events before the history is shown, without a long delay. It can be shown without them. */
+/** Briefly processes new events before the history is shown. Failures are ignored. */
 export async function catchUp(context: TenantContext): Promise<void> {
   const more = await processSteps(context, STEPS_WAITED_FOR).catch(() => false);
   if (more) context.waitUntil(processHistory(context));
@@ -67,7 +67,7 @@ export function processSometimes(c: ServiceContext): void {
   const now = Date.now();
   if (last !== undefined && now - last < EVERY_MS) return;
   known.set(tenant, now);
-  // The first request of an instance only starts the timer, so that short-lived instances do no extra work.
+  // An instance's first request only starts the timer, so short-lived instances do no extra work.
   if (last !== undefined) inBackground(c)(processHistory(context));
 }
 
@@ -81,7 +81,7 @@ interface Step {
 
 const NOTHING: Step = { events: [], expired: [], more: false };
 
-/** The caller must record the events for expired leases. `more`: there are further events to process. */
+/** The caller must record the returned `expired` events. */
 async function processStep(context: TenantContext): Promise<Step> {
   const { service, db, keys } = context;
   const bounds = service.options.history;
@@ -99,7 +99,7 @@ async function processStep(context: TenantContext): Promise<Step> {
   const after = [...before].map(
     ([name, holds]) => [name, heldAfter(holds, byName.get(name) ?? [], ended)] as const,
   );
-  // The end of a lease may be among the events that are still to be read.
+  // A lease's end may be among the unread events.
   const endings = await findExpired(context, new Map(after), full ? 0 : expiredBefore);
   const to = {
     at: last,
@@ -116,7 +116,7 @@ async function processStep(context: TenantContext): Promise<Step> {
   return { events, expired: endings.expired, more: full || endings.more || due.length === MAX_DUE };
 }
 
-/** The statistics are complete since this time. Earlier events were dropped before they could be processed. */
+/** Computes the time from which statistics are complete. Earlier events were dropped unprocessed. */
 async function completeness(
   { db, keys }: TenantContext,
   { at, since, read, firstAt }: Position,

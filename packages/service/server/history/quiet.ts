@@ -4,27 +4,27 @@ import { GRACE_MS } from "./expiries.ts";
 import type { Holds } from "./holds.ts";
 import { withServedRenewals } from "./renewals.ts";
 
-// While an editor's lease is renewed for hours, nothing happens in the history. An instance that serves those renewals
-// knows that without a command: from its latest reading, until another request comes or a lease reaches its end.
+// An editor's lease can be renewed for hours without adding history events. The instance serving those renewals can
+// skip the database and trust its last read until another kind of request arrives or a lease expires.
 
-/** What a step has found in a history without new events. */
+/** What a step found when the history had no new events. */
 export interface Reading {
   readonly at: number;
-  /** The leases of the names that were due. */
+  /** Leases on the locks that were due. */
   readonly due: ReadonlyMap<string, Holds>;
-  /** The first end of the other names. */
+  /** Earliest expiration among the other locks. */
   readonly nextDueAt: number;
 }
 
-/** Other instances process their own events, unless they are gone. Then those wait for this long. */
+/** Other instances process their own events. If an instance is gone, its events wait this long. */
 const TRUSTED_MS = 300_000;
-/** A stored end may be this far behind. Storing it again also renews the TTL of its keys. */
+/** How stale a stored expiration can be. Rewriting it also refreshes its keys' TTL. */
 const MAX_BEHIND_MS = 1_800_000;
 
 const readings = /* @__PURE__ */ mapPerService<Reading>(1000);
 const activeAt = /* @__PURE__ */ mapPerService<number>(1000);
 
-/** Returns whether the reading leaves nothing to do, and keeps it for `isQuiet`. */
+/** Saves the reading for `isQuiet` and returns whether there's nothing to process. */
 export function keepReading(context: TenantContext, reading: Reading): boolean {
   readings(context.service).set(context.tenant ?? "", reading);
   return areAllRenewed(context, reading);
@@ -38,7 +38,7 @@ export function noteActivity({ service, tenant = "" }: TenantContext): void {
 /**
  * Whether this instance knows that the history has nothing to process.
  *
- * @param since - An earlier reading does not count.
+ * @param since - Readings before this time are ignored.
  */
 export function isQuiet(context: TenantContext, since = 0): boolean {
   const { service, tenant = "" } = context;

@@ -6,16 +6,16 @@ import { tenantContext } from "../instance/tenant.ts";
 import { type NewEvent, writeEvents } from "./writing.ts";
 
 export interface Recorded extends Omit<NewEvent, "at" | "actor" | "actorLabel" | "heldMs"> {
-  /** The attempt's id. Only its hash is recorded, the same as for holders. */
+  /** The attempt ID. As with holders, only its hash is recorded. */
   readonly attempt?: string | undefined;
 }
 
-/** The assumed accuracy of the clocks, which is good enough to distinguish new grants from old ones. */
+/** Assumed maximum clock skew, small enough to distinguish new grants from old ones. */
 const CLOCKS_AGREE_MS = 1000;
-/** A longer hold means that a caller sent an invented fencing token. */
+/** A longer hold means the caller sent a made-up fencing token. */
 const MAX_HOLD_MS = 30 * 86_400_000;
 
-/** Neither throws nor delays the response. A repeated acquire returns its first lease again, which is no new grant. */
+/** Never throws or delays the response. Skips retried acquires, which return their original lease. */
 export function record(c: ServiceContext, recorded: Recorded | readonly Recorded[]): void {
   const { options, service } = c.var;
   if (options.onEvent === undefined && !service.options.hasHistory) return;
@@ -50,7 +50,7 @@ async function complete(
   const { type, fence, expiresAt, holder } = event;
   return {
     ...event,
-    // A grant by wake-up is recorded later than it happened.
+    // A grant delivered by wake-up is recorded late.
     at: type === "acquired" && fence !== undefined ? Math.min(now, grantedAt(fence)) : now,
     ...actor,
     holder: attempt === undefined ? holder : await attemptHash(attempt),

@@ -4,24 +4,24 @@ import type { TenantContext } from "../instance/tenant.ts";
 import type { Hold, Holds } from "./holds.ts";
 import { DAY_MS } from "./minutes.ts";
 
-// A renewal is no event, so the history learns elsewhere how long a lease lasts. An instance remembers the renewals that
-// it has served, which spares it a look at those locks. It also stores one now and then, so that another instance can
-// tell when the lease of a crashed holder has ended.
+// Renewals aren't history events, so they're tracked separately. Each instance remembers the renewals it served, to
+// avoid inspecting those locks. It also stores one periodically, so other instances can tell when a crashed holder's
+// lease expired.
 
-/** Times are by the service's clock. */
+/** Times use the service's clock. */
 interface Renewal {
   readonly at: number;
   readonly expiresAt: number;
 }
 
 const STORE_EVERY_MS = 30_000;
-/** How long after the end of its lease a stored renewal is kept, unless the history is kept for less. */
+/** How long a stored renewal outlives its lease, capped at the history's retention. */
 const KEPT_MS = DAY_MS;
 
-/** By the key under which each is stored. */
+/** Indexed by database key. */
 const served = /* @__PURE__ */ mapPerService<Renewal & { readonly storedAt: number }>(10_000);
 
-/** Remembers a renewal. Returns whether this instance has renewed that lease before. */
+/** Returns whether this instance has renewed the lease before. */
 export function rememberRenewal(
   context: TenantContext,
   name: string,
@@ -33,7 +33,7 @@ export function rememberRenewal(
   const at = Date.now();
   const renewal: Renewal = { at, expiresAt: Math.floor(at + remainingMs) };
   const before = served(service).get(key);
-  // The first renewal only starts the timer, so that short leases and short-lived instances cost nothing more.
+  // The first renewal only starts the timer, so short leases and short-lived instances cost nothing extra.
   const { storedAt = at } = before ?? {};
   const stores = at - storedAt >= STORE_EVERY_MS;
   served(service).set(key, { ...renewal, storedAt: stores ? at : storedAt });
@@ -42,7 +42,7 @@ export function rememberRenewal(
   return before !== undefined;
 }
 
-/** Returns the leases of a name with the ends that this instance has given them. */
+/** Returns a lock's leases, updated with the renewals this instance served. */
 export function withServedRenewals(context: TenantContext, name: string, holds: Holds): Holds {
   const known = served(context.service);
   return new Map(
@@ -50,7 +50,7 @@ export function withServedRenewals(context: TenantContext, name: string, holds: 
   );
 }
 
-/** Returns a lease with the latest end that any instance has stored. */
+/** Returns the lease with the latest expiration stored by any instance. */
 export async function withStoredRenewal(
   context: TenantContext,
   name: string,
@@ -62,7 +62,7 @@ export async function withStoredRenewal(
 }
 
 function renewed(hold: Hold, { at = 0, expiresAt = 0 }: Partial<Renewal> = {}): Hold {
-  // The same attempt may have had another lease before. A fencing token is the time of its grant, in microseconds.
+  // The renewal may belong to the attempt's earlier lease. A fencing token is the grant time in microseconds.
   const isOfThisLease = at * 1000 >= (hold.fence ?? 0);
   return isOfThisLease && expiresAt > hold.expiresAt ? { ...hold, expiresAt } : hold;
 }

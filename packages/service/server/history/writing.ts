@@ -7,13 +7,13 @@ import { noteUsage } from "../inventory/lock-index.ts";
 import { inParts } from "../lists.ts";
 import { appendEvents } from "./append.ts";
 
-/** An event before it is written. The database assigns its id. */
+/** An unwritten event. The database assigns its ID. */
 export type NewEvent = Omit<LockEventBody, "id">;
 
-/** How long repeated reports of the same loss are ignored. */
+/** How long duplicate reports of a loss are ignored. */
 const LOSS_KNOWN_MS = 86_400_000;
 
-/** @param together - Whether they can be combined with events of other requests, and be written after this resolves. */
+/** @param together - Whether the events can be batched with other requests' events and written after this resolves. */
 export async function writeEvents(
   context: TenantContext,
   happened: readonly NewEvent[],
@@ -40,7 +40,7 @@ async function write(context: TenantContext, events: readonly NewEvent[]): Promi
   }
 }
 
-/** An expiry can be reported twice: by a check of the history, and by its holder, if that was only frozen. */
+/** An expiration can be reported twice: by history processing, and by a holder that was only paused. */
 async function withoutKnownLosses(
   context: TenantContext,
   events: readonly NewEvent[],
@@ -54,7 +54,7 @@ async function withoutKnownLosses(
   const pipeline = context.db.redis.pipeline();
   for (const { holder, name } of losses)
     pipeline.set(`${prefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_KNOWN_MS });
-  // If the database does not answer, `onEvent` still gets the event.
+  // If the database doesn't respond, `onEvent` still gets the event.
   const answers = await pipeline.exec<(string | null)[]>().catch(() => losses.map(() => "OK"));
   const known = new Set(losses.filter((_, i) => answers[i] === null));
   return events.filter((event) => !known.has(event));
@@ -62,25 +62,25 @@ async function withoutKnownLosses(
 
 interface Unwritten {
   events: NewEvent[];
-  /** When the current writer began its latest write; 0 without a writer. */
+  /** When the current writer started its latest write, or 0 if there's no writer. */
   writingSince: number;
 }
 
 const PAUSE_MS = 50;
 const MAX_AT_ONCE = 200;
-/** The most events to keep while the database is unavailable. The oldest are dropped first. */
+/** Maximum events buffered while the database is unavailable. The oldest are dropped first. */
 const MAX_KEPT = 10_000;
-/** How many times one request writes for the others. Edge runtimes limit its requests and its time. */
+/** Maximum writes one request makes on behalf of others. Edge runtimes limit its subrequests and duration. */
 const WRITES_PER_TURN = 20;
 const TURN_MS = 5000;
-/** A writer that takes longer was ended by its runtime. */
+/** A writer that takes longer is presumed terminated by its runtime. */
 const MAX_WRITE_MS = 15_000;
 
 const unwrittenEvents = /* @__PURE__ */ mapPerService<Unwritten>(1000);
 
 /**
- * The first event is written at once; those that arrive meanwhile follow in the next write. So a busy service sends
- * some writes per second. Requests share only the events, not the I/O, which edge runtimes do not allow: one writes for all.
+ * Writes the first event immediately and batches those that arrive meanwhile, so a busy service sends only a few writes
+ * per second. Edge runtimes don't let requests share I/O, so one request writes everyone's events.
  */
 async function writeTogether(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
   const { service, tenant = "" } = context;
@@ -99,6 +99,6 @@ async function writeTogether(context: TenantContext, events: readonly NewEvent[]
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
   unwritten.writingSince = 0;
-  // Otherwise these events would wait for the next request, which may be a long time away.
+  // Otherwise these events would wait for the next request, which may not come soon.
   await Promise.all(inParts(unwritten.events.splice(0), MAX_AT_ONCE).map((rest) => write(context, rest)));
 }

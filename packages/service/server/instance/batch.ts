@@ -6,21 +6,21 @@ import { type CommandReply, RedisClient } from "./client.ts";
 import { type Command, DatabaseUnavailable } from "./database.ts";
 import type { Service } from "./service.ts";
 
-/** A Worker on the free plan may send 50 requests. The others are left for authentication and the lock itself. */
+/** Free-plan Workers can send 50 requests. The rest are reserved for authentication and the lock itself. */
 const MAX_REQUESTS = 40;
-/** Limits the size of a request and of its reply. */
+/** Limits request and reply size. */
 const MAX_ARGUMENTS = 20_000;
-/** Commands wait no longer than this for the reply to earlier ones. */
+/** Maximum time that commands wait for the previous batch's reply. */
 const MAX_WAIT_MS = 1000;
 
 /**
- * The databases as one HTTP request uses them for lists, metrics, the history and alerts. Commands that are issued
- * together share a request, so reading a thousand tenants takes about as many requests as reading one.
+ * One HTTP request's database access for lists, metrics, history, and alerts. Commands issued together share a database
+ * request, so reading 1,000 tenants takes about as many requests as reading one.
  */
 export class Batch {
   readonly redis: RedisClient;
   readonly store: Store;
-  /** The databases with locks: the nodes, or else the one database. */
+  /** The databases that store locks: the quorum nodes, or the single database. */
   readonly lockStores: readonly Store[];
   #requests = 0;
 
@@ -33,17 +33,17 @@ export class Batch {
     ];
   }
 
-  /** Work that can be continued later asks this before each step. */
+  /** Resumable work checks this before each step. */
   hasRequests(count: number): boolean {
     return this.#requests + count <= MAX_REQUESTS;
   }
 
-  /** Counts requests that are sent in another way. */
+  /** Counts requests sent outside this batch. */
   reserve(count: number): void {
     this.#requests += count;
   }
 
-  /** Collects commands until the next turn of the event loop, and while earlier ones are on their way. */
+  /** Collects commands until the next event loop turn, and while earlier commands are in flight. */
   #combine(client: RedisClient): Send {
     let waiting: Waiting[] = [];
     let previous: Promise<unknown> = Promise.resolve();
@@ -106,7 +106,7 @@ function createRequester(send: Send): Requester {
 }
 
 function createBatchedStore({ address }: RedisClient, send: Send): Store {
-  // The client's own errors contain the commands, so only our own description is passed on.
+  // The client's errors include the commands, so only pass on our own description.
   const failed = (error: unknown): SendOutcome[] => [
     {
       retry: "network",

@@ -1,4 +1,4 @@
-/** A map that removes its oldest entries, so that callers cannot make it grow without limit. */
+/** A map that evicts its oldest entries, so callers can't grow it indefinitely. */
 export class BoundedMap<K, V> extends Map<K, V> {
   readonly #max: number;
 

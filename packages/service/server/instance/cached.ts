@@ -4,10 +4,10 @@ import type { TenantContext } from "./tenant.ts";
 const MAX_TENANTS = 16;
 
 /**
- * Reuses a tenant's value in this instance. Requests share only results, never a pending read, since edge runtimes do
- * not allow requests to share I/O.
+ * Caches a value per tenant in this instance. Only results are shared, never pending reads, because edge runtimes don't
+ * let requests share I/O.
  *
- * @param freshMs - How long a value is reused.
+ * @param freshMs - How long to cache a value.
  */
 export function cached<T>(
   read: (context: TenantContext) => Promise<T>,

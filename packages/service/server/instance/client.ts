@@ -10,11 +10,11 @@ export interface Address {
   readonly token: string | undefined;
 }
 
-/** A client for everything but locks. It returns replies as text, as Redis sent them. */
+/** The client for everything except locks. It returns replies as raw strings. */
 export class RedisClient extends Redis {
   readonly address: Address;
 
-  /** @param requester - Replaces the client's own requests. */
+  /** @param requester - Replaces the client's transport. */
   constructor({ url, token }: Address, requester?: Requester) {
     super({
       url,
@@ -38,14 +38,14 @@ export class RedisClient extends Redis {
   }
 }
 
-/** Converts a failed request to a problem here, where we still know what was sent and must be masked. */
+/** Converts request failures to problems here, where we still know what was sent and needs redacting. */
 function explainFailures(client: Requester, { url = "", token }: Address): void {
   const send = client.request.bind(client);
   client.request = <Result>(request: UpstashRequest) =>
     send<Result>(request).catch((error: Error) => {
       // The server's own error, which `databaseProblem` classifies.
       if (error.name === "UpstashError") throw error;
-      // These quote the response body.
+      // These errors quote the response body.
       if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError")
         throw new DatabaseUnavailable(describeErrorPage(error.message));
       throw new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(request.body)));

@@ -8,16 +8,16 @@ import type { Service } from "./service.ts";
 export interface ServiceEnv {
   Variables: {
     service: Service;
-    /** The options of this request. Functions among them may belong to the request. */
+    /** This request's options. Their callbacks may be specific to the request. */
     options: LockServiceOptions;
     principal: Principal;
-    /** By `performance.now()`, since the wall clock can be set. */
+    /** From `performance.now()`, because the wall clock can jump. */
     arrivedAt: number;
     name?: string;
-    /** Whether the request has only renewed leases that this instance had renewed before. */
+    /** Whether the request only renewed leases that this instance had renewed before. */
     onlyRenews?: boolean;
     batch?: Batch;
-    /** The path of the protocol's route, if the path does not match it. */
+    /** The API route's path pattern, if the request path didn't match it directly. */
     route?: string;
   };
 }

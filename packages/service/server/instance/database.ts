@@ -4,8 +4,8 @@ import { OPTION_NAMES } from "../options/options.ts";
 import { misconfigured, Problem } from "../problem.ts";
 
 /**
- * Newer versions may add fields, which are ignored and kept. If this version must not read the object, its `version` is
- * greater than 1. Without one, it is 1.
+ * Parses a stored object. Fields added by newer versions are ignored but preserved. A `version` above 1 means this
+ * build must not read the object; a missing `version` means 1.
  */
 export function parseStored(text: unknown): Readonly<Record<string, unknown>> | "newer" | undefined {
   if (typeof text !== "string") return undefined;
@@ -19,19 +19,19 @@ export function parseStored(text: unknown): Readonly<Record<string, unknown>> | 
   }
 }
 
-/** The same for objects that can be missing. Those of a newer format are treated like that. */
+/** Like `parseStored`, but treats objects in a newer format as missing. */
 export function readStored<T extends object>(text: unknown): Partial<T> | undefined {
   const stored = parseStored(text);
   return stored === "newer" ? undefined : (stored as Partial<T> | undefined);
 }
 
-/** Returns a field of a stream entry. The database returns names and values alternately. */
+/** Stream entries are flat lists of alternating field names and values. */
 export function findField(fields: readonly string[], name: string): string | undefined {
   const at = fields.findIndex((field, i) => i % 2 === 0 && field === name);
   return at < 0 ? undefined : fields[at + 1];
 }
 
-/** Returns a 503. The request may succeed with another instance that is up to date. */
+/** Returns a 503, because the request may succeed on an up-to-date instance. */
 export function newerFormat(what: string): Problem {
   return new Problem(
     "newer-format",
@@ -41,7 +41,7 @@ export function newerFormat(what: string): Problem {
 
 const TIMEOUT_MS = 3000;
 
-/** The client's own errors contain the whole command, which may contain secrets, so they are not passed on. */
+/** Replaces the client's errors, which include the whole command and could leak secrets. */
 export async function awaitReply<T>(asked: Promise<T>): Promise<T> {
   const reply = asked.then((value) => ({ value }));
   const inTime = await atMost(systemClock, TIMEOUT_MS, reply, undefined).catch((error) => {
@@ -57,7 +57,7 @@ export function databaseProblem(error: unknown): Problem {
   if (name !== "UpstashError") return new DatabaseUnavailable();
   if (/^(?:WRONGPASS|NOAUTH|Unauthorized)/i.test(message))
     return misconfigured(`the database does not accept ${OPTION_NAMES.token}.`);
-  // Only the words before any value, such as "ERR max requests limit exceeded".
+  // Keep only the words before any value, such as "ERR max requests limit exceeded".
   const [why = ""] = /^[A-Z]+ [A-Za-z ,-]*[A-Za-z](?=[^\w]|$)/.exec(message) ?? [];
   return new Problem("refused", `The database refused a command of this service${why && `: ${why}`}.`, {
     members: { reason: findRefusalReason(message) },
@@ -74,5 +74,4 @@ export class DatabaseUnavailable extends Problem {
   }
 }
 
-/** A command with its arguments. */
 export type Command = readonly (string | number)[];

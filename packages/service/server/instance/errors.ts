@@ -14,7 +14,7 @@ export function toProblem(error: unknown): Problem {
   return new Problem("internal", "Unexpected error. See the log of this service.");
 }
 
-/** @param others - Members that the state does not have. */
+/** @param others - Problem members in addition to those in `state`. */
 export function held(
   code: "held" | "queue-full",
   message: string,
@@ -49,12 +49,12 @@ function fromCode({ code, message, reason }: HoldfastError): Problem {
   }
 }
 
-/** The SDK names the host of an outage. The service's callers, who may be browsers, must not learn where its database is. */
+/** The SDK's outage errors include the database host, which must stay hidden from callers such as browsers. */
 function withoutHost(message: string): string {
   return message.replace(/\. Its host is \S*\w/g, "");
 }
 
-/** Says in one line where the error occurred, without its message, which could repeat a caller's data. */
+/** Formats the error's name and stack on one line. Omits the message, which could contain caller data. */
 export function unexpected(error: unknown): string {
   const { name, stack = "" } = error instanceof Error ? error : new Error("not an Error");
   const frames = stack.split("\n").filter((line) => /^\s+at /.test(line));

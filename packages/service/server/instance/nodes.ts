@@ -9,9 +9,9 @@ export interface Nodes {
   readonly labels: readonly string[];
   readonly clients: readonly RedisClient[];
   /**
-   * Returns the store for one request. Clean-up on slow nodes continues after the response.
+   * Returns the store for one request. Cleanup on slow nodes continues after the response.
    *
-   * @param stores - Replaces the stores of the nodes.
+   * @param stores - Overrides the nodes' stores.
    */
   storeFor(waitUntil: (work: Promise<unknown>) => void, stores?: readonly Store[]): QuorumStore;
 }
@@ -29,11 +29,11 @@ export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes
     const options = checkKnown(quorum ?? {}, KNOWN, "option");
     const labels = nodes.map(({ label }, i) => label ?? `node-${i + 1}`);
     const stores = nodes.map(({ url, token }) => restStore({ url, token }));
-    // All tenants share one membership, so that new tenants need not wait until the nodes vote.
+    // Tenants share one membership, so new tenants don't have to wait before the nodes can vote.
     const shared = { ...options, labels, membership: namespace };
     const storeFor: Nodes["storeFor"] = (waitUntil, given = stores) =>
       quorumStore(given, { ...shared, waitUntil });
-    storeFor(() => {}); // checks the options
+    storeFor(() => {}); // validates the options
     return { labels, clients: nodes.map((node) => new RedisClient(node)), storeFor };
   } catch (error) {
     if (!(error instanceof HoldfastError)) throw error;
@@ -56,9 +56,9 @@ function checkNodes(nodes: readonly LockNode[]): void {
 }
 
 /**
- * In a quorum, each retry of an acquire has its own owner, `<owner>.<retry>`, so that a failed one can be withdrawn
- * without affecting the next. The client's owner token covers all of them. It is also the attempt's id if the client
- * did not choose one.
+ * On a quorum, each acquire retry has its own owner, `<owner>.<retry>`, so a failed retry can be withdrawn without
+ * affecting the next. The client's owner token covers all retries, and doubles as the attempt ID if the client didn't
+ * provide one.
  */
 const RETRY_OWNER = /^(.+)\.[\w-]{8}$/;
 /** Tokens have at most 128 characters. */

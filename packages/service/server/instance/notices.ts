@@ -3,7 +3,7 @@ import { family, sample } from "../prometheus.ts";
 import type { Service } from "./service.ts";
 import { perService } from "./service.ts";
 
-/** Per isolate: each request to a quorum causes as many votes as there are nodes, too many to store in the database. */
+/** Counted per isolate. Every quorum request produces one vote per node, too many to store in the database. */
 const getNotices = /* @__PURE__ */ perService(({ nodes }) => ({
   votes: new Map<string, Map<NodeVote, number>>(nodes?.labels.map((label) => [label, new Map()])),
   underReplicated: 0,

@@ -2,7 +2,10 @@ import { type InspectsLocks, inspectLocks, type LockState } from "@holdfast/sdk/
 import { timeLimits } from "./limits.ts";
 import { batchedLockStore, type TenantContext } from "./tenant.ts";
 
-/** The locks of runs, if they are not beside the records. Without them, a long run on a quorum would seem to have crashed. */
+/**
+ * Inspects run locks on a quorum, where they're stored separately from run records. Otherwise a long run would look
+ * crashed.
+ */
 export function findLocksOfRuns(context: TenantContext): InspectsLocks | undefined {
   const { service } = context;
   if (!service.nodes) return undefined;

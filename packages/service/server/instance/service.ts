@@ -7,25 +7,25 @@ import { RedisClient } from "./client.ts";
 import type { Nodes } from "./nodes.ts";
 import { createNodes } from "./nodes.ts";
 
-/** The shared state for one set of options. It has no connections or timers, so requests can share it. */
+/** State for one set of options. It has no connections or timers, so requests can share it. */
 export interface Service {
   readonly options: CheckedOptions;
   /** The database. Each request opens its own connections. */
   readonly store: Store & Required<Pick<Store, "subscribe">>;
   readonly nodes: Nodes | undefined;
   readonly redis: RedisClient;
-  /** Returns the store for locks. On several nodes, its clean-up continues after the response. */
+  /** Returns the lock store. On a quorum, its cleanup continues after the response. */
   lockStore(waitUntil: (work: Promise<unknown>) => void): Store;
-  /** The namespace of a tenant's locks. Other keys have this prefix and `:svc:`. */
+  /** The namespace for a tenant's locks. Other keys start with this prefix plus `:svc:`. */
   namespaceOf(owner: { readonly tenant?: string | undefined }): string;
 }
 
-/** More services than a program normally has. Older ones are created again when needed. */
+/** More services than an app normally has. Evicted ones are recreated on demand. */
 const MAX_KEPT = 32;
 
-/** By the content of their options. Stores open connections only for a request, since edge runtimes cannot share them. */
+/** Keyed by serialized options. Stores open connections per request, because edge runtimes can't share them. */
 const services = /* @__PURE__ */ new BoundedMap<string, Service>(MAX_KEPT);
-/** The same by the options object, since serializing the options for each request takes time. */
+/** Keyed by options object, to avoid serializing the options on every request. */
 const known = /* @__PURE__ */ new WeakMap<LockServiceOptions, Service>();
 
 export function getService(options: LockServiceOptions): Service {
@@ -38,7 +38,7 @@ export function getService(options: LockServiceOptions): Service {
   return service;
 }
 
-/** Creates state for a part of the service: once per service, when it is first needed. */
+/** Lazily creates state once per service. */
 export function perService<T>(make: (service: Service) => T): (service: Service) => T {
   const valueByService = new WeakMap<Service, T>();
   return (service) => {
@@ -48,7 +48,7 @@ export function perService<T>(make: (service: Service) => T): (service: Service)
   };
 }
 
-/** The same for a map, such as by tenant. */
+/** Like `perService`, for a bounded map. */
 export function mapPerService<V>(max: number): (service: Service) => Map<string, V> {
   return perService(() => new BoundedMap<string, V>(max));
 }
@@ -59,7 +59,7 @@ function createService(given: LockServiceOptions): Service {
   const nodes = createNodes(options);
   try {
     const store = restStore({ ...redis, ...(acks !== undefined && { acks }) }) as Service["store"];
-    createLocks({ store, namespace }); // checks the namespace
+    createLocks({ store, namespace }); // validates the namespace
     return {
       options,
       store,
@@ -69,7 +69,7 @@ function createService(given: LockServiceOptions): Service {
       namespaceOf: ({ tenant }) => (tenant === undefined ? namespace : `${namespace}.${tenant}`),
     };
   } catch (error) {
-    // An error of the SDK for invalid settings is the operator's mistake, not the caller's.
+    // An SDK error about invalid settings is the operator's mistake, not the caller's.
     if (!(error instanceof HoldfastError)) throw error;
     const names = OPTION_NAMES;
     throw misconfigured(

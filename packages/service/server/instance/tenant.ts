@@ -5,10 +5,10 @@ import { Batch } from "./batch.ts";
 import type { ServiceContext } from "./context.ts";
 import type { Service } from "./service.ts";
 
-/** What work on one tenant's data needs. It belongs to one HTTP request. */
+/** Context for accessing one tenant's data, scoped to one HTTP request. */
 export interface TenantContext {
   readonly service: Service;
-  /** Missing for the operator's own names. */
+  /** Undefined for the operator's own locks. */
   readonly tenant: string | undefined;
   readonly keys: ReturnType<typeof tenantKeys>;
   readonly db: Batch;
@@ -16,7 +16,6 @@ export interface TenantContext {
   waitUntil(work: Promise<unknown>): void;
 }
 
-/** Returns the context of the caller's tenant. */
 export function tenantContext(c: ServiceContext): TenantContext {
   const { service, principal, options, batch: db = new Batch(service) } = c.var;
   c.set("batch", db);
@@ -30,12 +29,12 @@ export function forTenant(
   return { ...common, tenant, keys: tenantKeys(common.service, tenant) };
 }
 
-/** Returns the store of locks, for reading many of them. */
+/** Returns a lock store for bulk reads. */
 export function batchedLockStore({ service, db, waitUntil }: TenantContext): Store {
   return service.nodes?.storeFor(waitUntil, db.lockStores) ?? db.store;
 }
 
-/** Returns the keys of a tenant. All have a TTL. */
+/** All of a tenant's keys have a TTL. */
 function tenantKeys(service: Service, tenant: string | undefined) {
   const key = (what: string) => `${service.namespaceOf({ tenant })}:svc:${what}`;
   return {
@@ -43,46 +42,46 @@ function tenantKeys(service: Service, tenant: string | undefined) {
     events: key("events"),
     /** A hash of counters: see counters.ts. */
     counters: key("counters"),
-    /** The position up to which the history has been processed: see processing.ts. */
+    /** How far the history has been processed: see processing.ts. */
     reader: key("reader"),
-    /** The prefix of the keys with statistics per minute. */
+    /** Key prefix for per-minute statistics. */
     minutes: key("minutes"),
-    /** The prefix of the index that finds events by name. */
+    /** Key prefix for the index of events by lock name. */
     index: key("index"),
-    /** Open leases, and the names by expiry: see holds.ts. */
+    /** Open leases, and lock names by expiration: see holds.ts. */
     holds: key("holds"),
     due: key("due"),
-    /** The prefix of the keys with a recent renewal of each lease: see renewals.ts. */
+    /** Key prefix for each lease's recent renewal: see renewals.ts. */
     renewals: key("renewal"),
-    /** The latest events of each name, and the names by last use: see name-index.ts. */
+    /** Each lock's latest events, and lock names by last use: see latest-events.ts. */
     latest: key("latest"),
     names: key("names"),
     /** A stream of the latest losses only. */
     latestLosses: key("losses"),
-    /** The prefix of the keys that mark recorded losses. */
+    /** Key prefix for markers of recorded losses. */
     losses: key("lost"),
-    /** The prefix of the keys that say whose attempt a holder or waiter is: see locks/callers.ts. */
+    /** Key prefix for the caller behind each holder or waiter: see locks/callers.ts. */
     callers: key("caller"),
-    /** The names of locks that may be in use: see lock-index.ts. */
+    /** Names of locks that may be in use: see lock-index.ts. */
     locks: key("locks"),
-    /** The state of all jobs, as it was last read: see inventory/jobs.ts. */
+    /** Cached state of all jobs: see inventory/jobs.ts. */
     jobs: key("jobs"),
-    /** The prefix of the keys with what each webhook was sent. */
+    /** Key prefix for what each webhook was sent. */
     alerts: key("alerts"),
   } as const;
 }
 
-/** Returns the keys that all tenants share. All have a TTL. */
+/** Returns the keys shared by all tenants. All have a TTL. */
 export function sharedKeys({ options }: Service) {
   const key = (what: string) => `${options.namespace}:svc:${what}`;
   return {
-    /** A sorted set of the tenants, by the time of their latest activity. */
+    /** A sorted set of tenants by last activity. */
     tenants: key("tenants"),
-    /** The time of the latest activity of any tenant, or of the operator. */
+    /** Time of the latest activity by any tenant or the operator. */
     activity: key("activity"),
-    /** The progress of the scan: see scan.ts. */
+    /** Scan progress: see scan.ts. */
     scan: key("scan"),
-    /** When the alerts of each tenant are checked next: see alerts/schedule.ts. */
+    /** When each tenant's next alert check is due: see alerts/schedule.ts. */
     checks: key("checks"),
   } as const;
 }

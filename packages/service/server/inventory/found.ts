@@ -9,19 +9,19 @@ import { forTenant, type TenantContext } from "../instance/tenant.ts";
 import { inParts } from "../lists.ts";
 import { addFoundNames, addTenants } from "./lock-index.ts";
 
-/** The names that a scan has found, by tenant. The operator's own are under `undefined`. */
+/** Lock and job names found by a scan, by tenant. The operator's are under `undefined`. */
 export type Found = ReadonlyMap<
   string | undefined,
   { readonly locks: Set<string>; readonly jobs: Set<string> }
 >;
 
-/** A key after the service's namespace: a lock's record, or a job's. */
+/** Matches a lock or job record's key, without the service namespace. */
 const KEY = /^(?:\.(?<tenant>[^:]+))?:\{(?:(?<lock>[^{}]+)\}|cron:(?<job>[^{}]+)\}:job)$/;
-/** A tenant that only the scan has found counts as active this long ago, which is not recent. */
+/** Tenants found only by the scan are backdated by this much so they don't look recently active. */
 const FOUND_AGO_MS = 3_600_000;
 const JOBS_PER_COMMAND = 100;
 
-/** Ignores other keys that look like ours. */
+/** Ignores unrelated keys that resemble ours. */
 export function sortKeys({ options }: Service, keys: readonly string[]): Found {
   const found = new Map<string | undefined, { locks: Set<string>; jobs: Set<string> }>();
   for (const key of keys) {
@@ -36,7 +36,7 @@ export function sortKeys({ options }: Service, keys: readonly string[]): Found {
   return found;
 }
 
-/** Adds the names to the index of locks and the list of jobs of each tenant. */
+/** Adds the names to each tenant's lock index and job list. */
 export async function storeFound(context: TenantContext, found: Found): Promise<void> {
   const tenants = [...found.keys()].filter((tenant) => tenant !== undefined);
   const ofTenants = [...found].flatMap(([tenant, { locks, jobs }]) => {
@@ -52,7 +52,7 @@ export async function addFoundTenants(context: TenantContext, tenants: readonly 
   await awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
 }
 
-/** Jobs list themselves, except those that only the first release has run. */
+/** Jobs register themselves, unless they've only ever run on the first release. */
 async function listJobs(context: TenantContext, jobs: readonly string[]): Promise<void> {
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const parts = inParts(jobs, JOBS_PER_COMMAND);

@@ -6,10 +6,12 @@ import { chooseSharedLocks, withOldestHolder } from "./oldest-holders.ts";
 import { chooseQueues, withLiveWaiters } from "./queues.ts";
 import type { SeenLock } from "./seen-lock.ts";
 
-/** The holder that stands for a shared lock. The oldest costs an inspection, so only alerts and metrics ask for it. */
+/**
+ * Which holder represents a shared lock. Finding the oldest costs an inspection, so only alerts and metrics request it.
+ */
 export type ShownHolder = "ending first" | "oldest";
 
-/** Adds what a record does not show, with one inspection for a lock. If that fails, the lock stays as it is. */
+/** Inspects locks for details missing from their records. A failed inspection leaves that lock unchanged. */
 export async function addInspections(
   context: TenantContext,
   locks: readonly SeenLock[],

@@ -18,26 +18,26 @@ import { addFoundTenants } from "./found.ts";
 import type { Scan } from "./scan.ts";
 
 /**
- * The state of a tenant's jobs. Reading a job costs three commands, so the result is stored for all instances. Between
- * two readings of all jobs, only those are read that have noted a failure, or that run rarely and are due.
+ * The state of a tenant's jobs. Reading a job costs three commands, so the result is cached for all instances. Between
+ * full reads, only jobs that recorded a failure and infrequent jobs that are due are reread.
  */
 
-/** What is stored. Later versions may add fields. */
+/** The stored format. Later versions may add fields. */
 export interface AllJobs {
   readonly jobs: readonly SeenJob[];
   /** When all jobs were last read. */
   readonly readAt: number;
   readonly complete: boolean;
-  /** The noted failures that `jobs` includes. */
+  /** The recorded failures already reflected in `jobs`. */
   readonly failures: string;
 }
 
 export type SeenJob = StuckBody["jobs"]["worst"][number] & {
-  /** When to read it again, since it is overdue by then unless it has run. Only for jobs that run rarely. */
+  /** For infrequent jobs only: when to reread the job, because it will be overdue by then unless it has run. */
   readonly checkAt?: number | undefined;
 };
 
-/** After how long all jobs are read again, by their number. */
+/** Interval between full reads, given the number of jobs. */
 export const JOBS_PACE = {
   viewer: (count: number) => Math.min(1000 + count * 3000, 300_000),
   metrics: (count: number) => (count === 0 ? 60_000 : 300_000),
@@ -47,9 +47,9 @@ export const JOBS_PACE = {
 
 const MAX_JOBS = 10_000;
 const JOBS_PER_REQUEST = 1000;
-/** Running jobs need further reads. */
+/** Running jobs need additional reads. */
 const REQUESTS_PER_PART = 4;
-/** Skipped deliveries do not show the job's state, so more than one run is read. */
+/** Read multiple runs, because skipped deliveries don't reveal the job's state. */
 const RUNS = 12;
 const RARE_MS = 7_200_000;
 const TTL_MS = 86_400_000;
@@ -71,7 +71,7 @@ export async function readJobs(
   const all = isFresh
     ? await readChanged(context, stored, failures)
     : await readAll(context, scan, stored, failures);
-  // Without it, the next request reads the jobs again.
+  // If this write fails, the next request rereads the jobs.
   if (all !== stored)
     await awaitReply(db.redis.set(keys.jobs, JSON.stringify(all), { px: TTL_MS })).catch(() => {});
   return all;
@@ -86,7 +86,7 @@ async function readAll(
   const readAt = Date.now();
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const listed = await list.names(MAX_JOBS, timeLimits());
-  // The list lacks a job if adding it has failed, or if its name has half of a character.
+  // A job is missing from the list if adding it failed or its name contains a lone surrogate.
   const seen = (stored?.jobs ?? []).map(({ job }) => job);
   const failed = findNewFailures(stored?.failures ?? "", failures);
   const scanned = scan.exact?.get(context.tenant)?.jobs ?? [];
@@ -105,7 +105,8 @@ async function readAll(
     gone.push(...part.filter((name) => !there.has(name)));
   }
   const { service, tenant } = context;
-  // On a quorum the scan covers only the nodes, so it cannot find a quiet tenant by its jobs. The next reading tries again.
+  // On a quorum, the scan covers only the nodes, so it can't find an idle tenant by its jobs. If adding the tenant
+  // fails, the next read retries.
   const keepsTenant = service.nodes && tenant !== undefined && jobs.length > 0;
   await Promise.all([
     list.remove(gone.slice(0, JOBS_PER_REQUEST), "0", timeLimits()),
@@ -134,7 +135,7 @@ function summarize(found: FoundJob): SeenJob {
   const latest = found.runs.find((run) => run.state !== "skipped") ?? found.runs[0];
   const isRare = nextAt !== null && nextAt.getTime() - (latest?.startedAt ?? 0) > RARE_MS;
   const overdueMs = allowedDelayMs(found) + 1000;
-  // The time that has just passed may not count as overdue yet.
+  // A scheduled time that just passed may not be overdue yet.
   const dueAt = jobStatus({ ...found, now: found.now - overdueMs }).nextAt?.getTime();
   return {
     job,
@@ -151,7 +152,7 @@ function summarize(found: FoundJob): SeenJob {
   };
 }
 
-/** A job has failed until it succeeds, whatever its latest run is doing. `jobStatus` decides that. */
+/** `jobStatus` treats a job as failed until it succeeds, regardless of its latest run's state. */
 export function hasFailed({ error }: SeenJob): boolean {
   return error !== null;
 }

@@ -5,27 +5,27 @@ import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
 import { inParts } from "../lists.ts";
 
 /**
- * The names of a tenant's locks that may be in use, so that listing them needs no scan. It is a sorted set, by the time
- * at which each name was last known to be in use. Requests and the scan add names; readers remove them.
+ * An index of a tenant's locks that may be in use, so listing them doesn't require a scan. It's a sorted set of names
+ * scored by last known use. Requests and the scan add names; readers remove them.
  */
 
 export const MAX_LOCKS = 50_000;
-/** An instance notes the same name, and the activity of the same tenant, at most this often. */
+/** Minimum interval between an instance's writes for the same lock name or tenant activity. */
 export const NOTE_EVERY_MS = 60_000;
-/** A name stays for this long after it was noted, since it may be acquired again without a new note. */
+/** How long a name stays indexed after a write, since the lock may be reacquired without another write. */
 const KEEP_NOTED_MS = 2 * NOTE_EVERY_MS;
 const TTL_MS = 31 * 86_400_000;
 const NAMES_PER_COMMAND = 5000;
-/** No lock has this name. It keeps the set from being emptied, which would remove its TTL. */
+/** Not a valid lock name. It prevents the set from becoming empty, which would remove its TTL. */
 const PLACEHOLDER = { member: "", score: Number.MAX_SAFE_INTEGER };
 
 /**
- * Only limits how often the notes are written. If the database loses them, the scan still finds the locks and tenants, and
- * does so at once in a database that has just been emptied.
+ * Only throttles writes. If the database loses the entries, the scan still finds the locks and tenants, and does so
+ * immediately after a flush.
  */
 const notedAt = /* @__PURE__ */ mapPerService<number>(10_000);
 
-/** Notes that the tenant is active, and that these locks are in use, unless that was done within `everyMs`. */
+/** Records that the tenant is active and these locks are in use, at most once per `everyMs`. */
 export async function noteUsage(
   context: TenantContext,
   names: readonly string[],
@@ -56,12 +56,11 @@ export async function noteUsage(
   });
 }
 
-/** Adds names that the scan has found. */
 export async function addFoundNames(context: TenantContext, names: readonly string[]): Promise<void> {
   if (names.length > 0) await awaitReply(addNames(context, names, true));
 }
 
-/** @param at - The time of their activity, unless a later one is known. */
+/** @param at - The tenants' activity time. Ignored if a later one is stored. */
 export function addTenants({ service, db }: TenantContext, tenants: readonly string[], at: number) {
   const { tenants: key } = sharedKeys(service);
   const members = tenants.map((member) => ({ score: at, member })) as [Member];
@@ -75,14 +74,14 @@ export function addTenants({ service, db }: TenantContext, tenants: readonly str
 
 type Member = typeof PLACEHOLDER;
 
-/** Limits the index while nobody reads it. */
+/** Caps the index size even when nobody reads it. */
 async function dropOldest({ db, keys }: TenantContext): Promise<void> {
   const rank = -MAX_LOCKS - 2;
   const [, at] = await db.redis.zrange<string[]>(keys.locks, rank, rank, { withScores: true });
   if (at !== undefined) await db.redis.zremrangebyscore(keys.locks, 0, Number(at));
 }
 
-/** @param renews - Whether to set the TTL of the index in any case. Otherwise it is set only for a new index. */
+/** @param renews - Whether to always set the index's TTL. If false, it's only set on a new index. */
 async function addNames(
   { db, keys }: TenantContext,
   names: readonly string[],
@@ -92,13 +91,13 @@ async function addNames(
   const setTtl = () => db.redis.pexpire(keys.locks, TTL_MS);
   const adding = inParts(members, NAMES_PER_COMMAND).map(async (part) => {
     const added = await db.redis.zadd(keys.locks, PLACEHOLDER, ...part);
-    // The placeholder was new too, so this command has created the index.
+    // The placeholder was also added, so this command created the index.
     if (!renews && Number(added) > part.length) await setTtl();
   });
   await Promise.all([...adding, renews && setTtl()]);
 }
 
-/** Returns the names, each with the time at which it was noted. */
+/** Returns each lock name with its last recorded use. */
 export async function readIndex({ db, keys }: TenantContext): Promise<Map<string, number>> {
   const flat = await awaitReply(
     db.redis.zrange<string[]>(keys.locks, -MAX_LOCKS - 1, -1, { withScores: true }),
@@ -110,8 +109,8 @@ export async function readIndex({ db, keys }: TenantContext): Promise<Map<string
 }
 
 /**
- * Removes the names that are no longer in use. It removes them by their time, not by name, so that a name that was
- * acquired and noted meanwhile stays.
+ * Removes locks that are no longer in use. Deletes by timestamp rather than by name, so a lock that was acquired and
+ * indexed in the meantime is kept.
  */
 export async function pruneIndex(
   context: TenantContext,

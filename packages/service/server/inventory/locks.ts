@@ -10,7 +10,7 @@ import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
 import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
 import type { SeenLock } from "./seen-lock.ts";
 
-/** All locks of a tenant, since the longest queue is not on the first page that the database returns. */
+/** All of a tenant's locks, because the longest queue may not be on the database's first page. */
 export interface AllLocks {
   readonly locks: readonly SeenLock[];
   readonly readAt: number;
@@ -18,22 +18,22 @@ export interface AllLocks {
   readonly scannedAt: number | undefined;
   /** Whether all known names were read. */
   readonly allRead: boolean;
-  /** Whether the scan is complete as well. */
+  /** Whether the scan is also complete. */
   readonly complete: boolean;
 }
 
-/** The requests for reading locks and jobs after the scan. */
+/** Database requests needed to read locks and jobs after the scan. */
 export const READ_REQUESTS = 16;
 const NAMES_PER_REQUEST = 10_000;
 /** An MGET is billed as one command, but blocks the server while it runs. */
 const NAMES_PER_MGET = 1000;
-/** A script reads the locks of a node, and scripts must be short. */
+/** Quorum nodes are read with a script, and scripts must finish quickly. */
 const NAMES_PER_SCRIPT = 50;
-/** Results for many locks are reused for longer. With few locks, a new one appears at once. */
+/** Larger results are cached longer. Small ones aren't cached, so new locks appear immediately. */
 const FRESH_PER_LOCK_MS = 0.5;
 const FEW_LOCKS = 200;
 
-/** The locks for somebody who looks at them, with the scan that was used. */
+/** Returns the locks to display, along with the scan used. */
 export const viewLocks = /* @__PURE__ */ cached(
   async (context) => {
     const scan = await advanceScan(context, SCAN_PACE.viewer, READ_REQUESTS);
@@ -42,7 +42,7 @@ export const viewLocks = /* @__PURE__ */ cached(
   ({ locks }) => (locks.length > FEW_LOCKS ? locks.length * FRESH_PER_LOCK_MS : 0),
 );
 
-/** Reads the locks in use among the names that are known. */
+/** Reads all known locks that are in use. */
 export async function readLocks(context: TenantContext, scan: Scan, shown: ShownHolder): Promise<AllLocks> {
   const readAt = Date.now();
   const index = scan.exact ? undefined : await readIndex(context);
@@ -58,14 +58,14 @@ export async function readLocks(context: TenantContext, scan: Scan, shown: Shown
   const isPrunable = index !== undefined && readCount === names.length;
   const [locks] = await Promise.all([
     addInspections(context, inUse, shown),
-    // A record stays for a minute after its lock was released. The next reader can prune as well.
+    // Records remain for a minute after release. If pruning fails, the next reader can do it.
     isPrunable && pruneIndex(context, index, new Set(known.map(({ name }) => name))).catch(() => {}),
   ]);
   const allRead = readCount === names.length && names.length < MAX_LOCKS;
   return { locks, readAt, scannedAt: scan.scannedAt, allRead, complete: allRead && scan.complete };
 }
 
-/** Reads these locks. Unknown names are left out. */
+/** Omits unknown names. */
 export function readNamedLocks(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
   return (context.service.nodes ? surveyNodes : readRecords)(context, names);
 }
@@ -85,7 +85,7 @@ async function readRecords(context: TenantContext, names: readonly string[]): Pr
       const lock = readRecord(namespace, keys[i] ?? "", text ?? "", serverNow);
       return lock ? [toLocalTime(lock, ahead)] : [];
     } catch {
-      return []; // It only looks like a record, and must not hide the others.
+      return []; // The value only resembles a record. Don't let it hide the others.
     }
   });
 }
@@ -106,7 +106,7 @@ function toLocalTime({ holder, waitingSince, ...lock }: RecordedLock, ahead: num
   };
 }
 
-/** On several nodes, a lock has no single record. */
+/** On a quorum, a lock has no single record. */
 async function surveyNodes(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);

@@ -2,7 +2,7 @@ import type { InspectReply } from "@holdfast/sdk/commands";
 import { SHOWN } from "@holdfast/sdk/internal";
 import { mayHideOlderHolder, type SeenLock } from "./seen-lock.ts";
 
-/** How many shared locks are inspected, beginning with those that have most holders. Each costs some commands. */
+/** Maximum shared locks to inspect, starting with those with the most holders. Each costs a few commands. */
 const MAX_INSPECTED = 50;
 
 export function chooseSharedLocks(locks: readonly SeenLock[]): SeenLock[] {
@@ -11,8 +11,8 @@ export function chooseSharedLocks(locks: readonly SeenLock[]): SeenLock[] {
 }
 
 /**
- * Replaces the holder of a shared lock with the one that has held it longest. Lists show the holder whose lease ends
- * first, behind which a stuck one would stay hidden from alerts and metrics.
+ * Replaces a shared lock's displayed holder with its oldest one. Lists show the holder whose lease expires first, which
+ * would hide a stuck holder from alerts and metrics.
  */
 export function withOldestHolder(lock: SeenLock, { holders, used, serverNow }: InspectReply): SeenLock {
   if (!mayHideOlderHolder(lock)) return lock;

@@ -1,19 +1,19 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
 import type { SeenLock } from "./seen-lock.ts";
 
-/** How many of the longest queues are inspected. Each costs some commands. */
+/** How many of the longest queues to inspect. Each costs a few commands. */
 const MAX_LONGEST = 50;
-/** Other queues are inspected once their first waiter has waited this long, which is the earliest time for an alert. */
+/** Other queues are inspected once their first waiter has waited this long, the minimum alert threshold. */
 const OLD_MS = 60_000;
 const MAX_OLD = 500;
 
 /**
- * Counts the waiters that are gone. A process that was killed stays in the queue until its turn, and only an inspection
- * of the lock finds that out.
+ * Counts dead waiters. A killed process stays queued until it reaches the front, and only inspecting the lock reveals
+ * that it's dead.
  */
 export function withLiveWaiters(lock: SeenLock, { waiters, waiting, serverNow }: InspectReply): SeenLock {
   const alive = waiters.filter(({ gone }) => !gone);
-  // Waiters behind the inspected ones count as alive. They have waited at most as long as the last of those.
+  // Uninspected waiters are assumed alive. They've waited no longer than the last inspected one.
   const first = alive[0] ?? (waiting > waiters.length ? waiters.at(-1) : undefined);
   const waitingSince = first && first.since + Date.now() - serverNow;
   return { ...lock, waiting, waitingSince, joinedAt: first?.since, gone: waiters.length - alive.length };
@@ -29,7 +29,7 @@ export function chooseQueues(locks: readonly SeenLock[]): SeenLock[] {
   return [...queues.slice(0, MAX_LONGEST), ...old.slice(0, MAX_OLD)];
 }
 
-/** Counts the queues that were not inspected, so that all their waiters count as alive. */
+/** Counts uninspected queues, whose waiters are all assumed alive. */
 export function countUncheckedQueues(locks: readonly SeenLock[]): number {
   return locks.filter(({ waiting, gone }) => waiting > 0 && gone === undefined).length;
 }

@@ -6,22 +6,22 @@ import { Problem } from "../problem.ts";
 import { type Found, sortKeys, storeFound } from "./found.ts";
 
 /**
- * Finds the locks that SDKs take directly, which the service learns of in no other way. One scan serves all tenants and
- * instances: its progress is in the database, and what it finds goes into each tenant's index. A pass over the database
- * takes a step for each 10,000 keys, and the next pass waits until those steps are paid for at the caller's pace.
+ * Finds locks that SDKs acquire directly, which the service can't otherwise discover. All tenants and instances share
+ * one scan: progress is stored in the database, and results go into each tenant's index. A pass takes one step per
+ * 10,000 keys. To limit cost, the next pass can't start until one pace interval per step has elapsed.
  */
 
-/** The time that pays for one step, which is one billed command. */
+/** Time budgeted per step. Each step is one billed command. */
 export const SCAN_PACE = { viewer: 15_000, monitor: 120_000 } as const;
 type Pace = (typeof SCAN_PACE)[keyof typeof SCAN_PACE];
 
 const KEYS_PER_STEP = 10_000;
-/** A pass may take this many steps before they are paid for. */
+/** How many steps a pass can run ahead of its pace. */
 const BURST_STEPS = 100;
 const MAX_MS = 3000;
-/** What each further node of a quorum adds to the requests for reading locks and jobs. */
+/** Extra requests needed to read locks and jobs, per additional quorum node. */
 const REQUESTS_PER_NODE = 3;
-/** If a request fails after its claim, another one takes the same steps after this time. */
+/** If a request fails after claiming steps, another can claim them after this long. */
 const CLAIMED_MS = 10_000;
 const TTL_MS = 31 * 86_400_000;
 const NODE_LIMITS = { budgetMs: 1000, retryWhile: () => false };
@@ -33,14 +33,14 @@ interface Pass {
 }
 
 interface CurrentPass extends Pass {
-  /** The index of the node that it has reached. */
+  /** Index of the node being scanned. */
   readonly node: number;
   readonly cursor: string;
-  /** How many nodes it has skipped. */
+  /** Number of nodes skipped. */
   readonly silent: number;
 }
 
-/** What is stored. Later versions may add fields. */
+/** The stored format. Later versions may add fields. */
 interface Progress {
   readonly current?: CurrentPass | undefined;
   /** The latest complete pass. */
@@ -50,18 +50,18 @@ interface Progress {
 export interface Scan {
   /** All keys by tenant, if one step covers the database. Otherwise the indexes have the names. */
   readonly exact?: Found;
-  /** When the latest complete pass began. Locks that SDKs have taken directly since then may be unknown. */
+  /** When the latest complete pass started. Locks that SDKs acquired directly since then may be missing. */
   readonly scannedAt: number | undefined;
-  /** False if there is no such pass, or if it is much older than the pace allows. */
+  /** False if no pass has completed, or the last one is much older than the pace allows. */
   readonly complete: boolean;
   /** When the scan can take its next step. */
   readonly nextAt: number;
 }
 
 /**
- * Takes the steps that are due.
+ * Runs the scan steps that are due.
  *
- * @param reserve - How many requests the caller needs afterwards.
+ * @param reserve - How many requests the caller needs afterward.
  */
 export async function advanceScan(context: TenantContext, pace: Pace, reserve: number): Promise<Scan> {
   const { service, db } = context;
@@ -69,13 +69,13 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
   const stored = readStored<Progress>(await awaitReply(db.redis.get(key)));
   let progress: Progress = stored ?? {};
   const isDue = () => nextStepAt(progress, pace) <= Date.now();
-  // Without progress the database may be small, and then each caller needs the keys that it finds.
+  // No stored progress may mean a small database, where each caller needs to scan for itself.
   if (stored && !(isDue() && db.hasRequests(reserve + 1) && (await claimSteps(context, stored))))
     return describe(stored, pace);
   const keys: string[][] = [];
   const until = Date.now() + MAX_MS;
   const nodeCount = db.lockStores.length;
-  // The first steps leave nothing for the nodes, since a large quorum would then never be scanned.
+  // The first steps don't reserve requests for the nodes, or a large quorum would never be scanned.
   const leftForNodes = () => (keys.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
   while (isDue() && Date.now() < until && db.hasRequests(reserve + leftForNodes())) {
     const step = await takeStep(context, progress);
@@ -92,19 +92,19 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
     return { ...describe(progress, pace), exact: found };
   }
   try {
-    // The names come first: a step must not count before they are stored.
+    // Store the names first, so progress never gets ahead of them.
     await storeFound(context, found);
     await awaitReply(db.redis.set(key, JSON.stringify(progress), { px: TTL_MS }));
     return describe(progress, pace);
   } catch {
-    // A database that is full or read-only still has the names of the earlier pass, and the caller shows its age.
+    // A full or read-only database still has the previous pass's names, and the caller shows their age.
     return describe(stored ?? {}, pace);
   }
 }
 
 /**
- * Returns whether this request takes the next steps. The claim names the position, so it needs no release. A database
- * that refuses it could not store the result either.
+ * Returns whether this request should run the next steps. The claim key includes the position, so it never needs
+ * releasing. A database that rejects the claim couldn't store the results either.
  */
 async function claimSteps({ service, db }: TenantContext, { current, last }: Progress): Promise<boolean> {
   const { startedAt, steps } = current ?? last ?? {};
@@ -129,7 +129,7 @@ async function takeStep(context: TenantContext, { current, last }: Progress) {
   const { lockStores } = context.db;
   const before = current ?? { startedAt: Date.now(), steps: 0, node: 0, cursor: "0", silent: 0 };
   const page = await scanNode(context, before.node, before.cursor);
-  // A lock is on a majority, so a minority of nodes can be skipped.
+  // Every lock is on a majority of nodes, so a minority can be skipped.
   const silent = before.silent + (page ? 0 : 1);
   if (silent > lockStores.length / 2) throw new Problem("unavailable", "Most nodes do not answer.");
   const [cursor = "0", ...keys] = page ?? [];
@@ -140,13 +140,13 @@ async function takeStep(context: TenantContext, { current, last }: Progress) {
   return { keys, progress };
 }
 
-/** Returns the next cursor and the keys, or `undefined` if a node of a quorum fails. */
+/** Returns the next cursor and the keys, or `undefined` if a quorum node fails. */
 function scanNode(
   { service, db }: TenantContext,
   node: number,
   cursor: string,
 ): Promise<string[] | undefined> {
-  // The records of locks end with "}", those of jobs with "}:job".
+  // Lock record keys end with "}", and job record keys with "}:job".
   const pattern = `${service.options.namespace}[.:]*[}b]`;
   const store = db.lockStores[node] ?? db.store;
   if (!service.nodes) return scanKeys(store, cursor, pattern, KEYS_PER_STEP, timeLimits());

@@ -1,25 +1,24 @@
 import type { RecordedLock } from "@holdfast/sdk/commands";
 
-/** A lock, with times by this service's clock. `waitingSince` is that of the first waiter that is not gone. */
+/** A lock, with times on this service's clock. `waitingSince` refers to the first live waiter. */
 export type SeenLock = Omit<RecordedLock, "holder"> & {
   readonly gone?: number;
-  /** `waitingSince` by the database's clock, on which every reading agrees. */
+  /** `waitingSince` on the database's clock, which is stable across reads. */
   readonly joinedAt?: number | undefined;
-  /** Whether `holder` was chosen from all holders as the oldest. */
+  /** Whether `holder` is the oldest of all holders. */
   readonly hasOldestHolder?: boolean;
   readonly holder:
     | (Omit<NonNullable<RecordedLock["holder"]>, "attempt" | "fence"> & {
-        /** The id of the attempt, until its hash is needed. Ten thousand hashes would take a while. */
+        /** The attempt ID, hashed only when needed because computing 10,000 hashes would be slow. */
         readonly attempt: string | undefined;
         readonly hash: string | undefined;
-        /** Not known on several nodes. */
+        /** Unknown on a quorum. */
         readonly fence?: number;
         readonly since: number;
       })
     | undefined;
 };
 
-/** The number of waiters, without those that are gone. */
 export function liveWaiters({ waiting, gone = 0 }: SeenLock): number {
   return Math.max(0, waiting - gone);
 }
@@ -29,12 +28,12 @@ export function mayHideOlderHolder({ holders, holder, hasOldestHolder }: SeenLoc
   return holders > (holder ? 1 : 0) && !hasOldestHolder;
 }
 
-/** Whether the attempt is a candidacy in an election. */
+/** Whether the attempt is a leader election candidate. */
 export function isElection(attempt: string | undefined): boolean {
   return /^(hf\.[\w-]{16}\.election-|election:)/.test(attempt ?? "");
 }
 
-/** Whether the lock belongs to an election, whose leader holds it for as long as it lives, while candidates wait. */
+/** Whether this is an election lock, which the leader holds for its whole lifetime while candidates wait. */
 export function isLeadership({ holder }: SeenLock): boolean {
   return isElection(holder?.attempt);
 }

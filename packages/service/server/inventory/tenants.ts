@@ -2,19 +2,19 @@ import { awaitReply } from "../instance/database.ts";
 import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
 import type { Scan } from "./scan.ts";
 
-/** The most tenants in the metrics and alerts, since Prometheus cannot handle unlimited series. */
+/** Maximum tenants in metrics and alerts, since Prometheus can't handle unlimited series. */
 export const MAX_TENANTS = 1000;
-/** The scan finds a tenant again for as long as it has locks or jobs. */
+/** The scan rediscovers a tenant as long as it has locks or jobs. */
 const MIN_KNOWN_MS = 7 * 86_400_000;
 
 export interface Tenants {
-  /** The time of each tenant's latest activity, or 0. The latest come first. */
+  /** Each tenant's last activity time, or 0. Most recent first. */
   readonly activeAt: ReadonlyMap<string, number>;
   /** False if there are more tenants. */
   readonly complete: boolean;
 }
 
-/** Returns the tenants that have used the service lately, or whose locks or jobs the scan has found. */
+/** Returns tenants that used the service recently or whose locks or jobs the scan found. */
 export async function readTenants({ service, db }: TenantContext, { exact }: Scan): Promise<Tenants> {
   const since = Date.now() - Math.max(MIN_KNOWN_MS, service.options.history.keepMs);
   const range = { byScore: true, rev: true, withScores: true, offset: 0, count: MAX_TENANTS + 1 } as const;

@@ -7,9 +7,9 @@ import type { Principal } from "../options/options.ts";
 type Look = CronCommands["look"];
 
 /**
- * Reads the records of one job or one key of `once`. This is the only way from `locks:read` to a result, so here a
- * customer's stored response is replaced by its outline. Details include that outline, so that the dashboard can say
- * what a retry gets without loading the response.
+ * Reads the records for one job or `once` key. This is the only way to reach a result with `locks:read`, so it's where
+ * a customer's stored response is replaced with an outline. Details include the outline so the dashboard can show what
+ * a retry gets without loading the response.
  */
 export async function lookAs(
   principal: Principal,
@@ -21,7 +21,7 @@ export async function lookAs(
   if (key === undefined || !getsOutline) return commands.look(ask, timeLimits());
 
   const found = await commands.look({ ...ask, results: true }, timeLimits());
-  // In every state, since a record may still have the result of an earlier attempt.
+  // Applies in every state, because a record may still hold an earlier attempt's result.
   const records = found.records.map((record) => {
     if (!record) return record;
     const outline = outlineOf(key, record.result);

@@ -62,7 +62,7 @@ test("a job's state, its error and the times without a delivery are the same in 
   await run(1, () => {
     throw new Error("no space left");
   });
-  // As if the job had this schedule for a day.
+  // Pretend the job has had this schedule for a day.
   await service.gateway.command("HSET", `${options.namespace}:{cron:backup}:job`, "since", "0");
 
   const history = await app.call<JobHistoryBody>("GET", "/v1/jobs/backup");

@@ -13,7 +13,7 @@ import { noteInUse } from "../locks/usage.ts";
 import { unprocessable } from "../problem.ts";
 import { lookAs } from "./look.ts";
 
-/** A key can use a task if its prefixes allow the name of the task's lock (`cron:<job>…`, `once:<key>`). */
+/** A key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
 export const jobHandlers = {
   beginTask: async (c, { body }) => {
     checkName(c, taskLock(body.task));
@@ -24,7 +24,7 @@ export const jobHandlers = {
   },
   finishTask: async (c, { body }) => {
     checkName(c, taskLock(body.task));
-    // Metrics and alerts cover the tenants that are known.
+    // Metrics and alerts only cover known tenants.
     if ("job" in body.task && c.var.principal.tenant !== undefined) noteInUse(c, []);
     return c.json(
       await cronCommands(c).finish(body as Parameters<CronCommands["finish"]>[0], timeLimits()),
@@ -46,7 +46,7 @@ export const jobHandlers = {
   },
   lookAtTasks: async (c, { body: { tasks, results, details = false } }) => {
     for (const task of tasks) checkName(c, taskLock(task));
-    // Each key of `once` counts as a job of its own.
+    // Each `once` key is treated as a separate job.
     const jobs = tasks.map((task) => JSON.stringify("once" in task ? [task.once] : task.job));
     if (new Set(jobs).size > 1)
       throw unprocessable([{ field: "tasks", detail: "must all belong to one job." }]);
@@ -56,7 +56,7 @@ export const jobHandlers = {
     checkName(c, jobPrefix(job));
     const history = await cronCommands(c).history({ job, limit }, timeLimits());
     const runs = history.runs.slice(0, limit);
-    // The runs between these and the older ones that the status needs were not read.
+    // There's an unread gap between these runs and the older ones read for the status.
     const listedSince = runs.at(-1)?.scheduledAt ?? runs.at(-1)?.startedAt ?? 0;
     const missed = missedTimes(history)
       .map(Number)
@@ -82,7 +82,8 @@ export const jobHandlers = {
     checkName(c, jobPrefix(job));
     const removed = (await cronCommands(c).removeJob?.({ job }, timeLimits())) ?? false;
     if (removed) audit(c, { action: "job-removed", target: jobPrefix(job) });
-    // Alerts and metrics would show the job until they next read all jobs. If this fails, they still do that.
+    // Clear the cache, or alerts and metrics will show the job until their next full read. Failure only delays that
+    // update.
     const { db, keys } = tenantContext(c);
     await awaitReply(db.redis.del(keys.jobs)).catch(() => {});
     return c.json({ removed }, 200);
@@ -109,7 +110,7 @@ function describeStatus(history: Parameters<typeof jobStatus>[0]) {
   return { nextAt: nextAt?.getTime() ?? null, overdue, state, error };
 }
 
-/** Returns the prefix of the names of all the job's locks. */
+/** Returns the name prefix shared by all of the job's locks. */
 function jobPrefix(job: string): string {
   return taskLock({ job, occurrence: "" });
 }

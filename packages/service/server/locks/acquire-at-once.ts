@@ -17,10 +17,10 @@ import { acquireFields, type LockRequest } from "./lock-request.ts";
 import { getOutage } from "./outage.ts";
 
 /**
- * Sends one command to the store.
+ * Tries to acquire the locks with a single store command.
  *
- * @param noted - Resolves when the caller has been noted, if that has begun.
- * @returns the grant; a response with the queue entry; or nothing if a single command cannot acquire all names.
+ * @param noted - Resolves once the caller is recorded, if recording has started.
+ * @returns the grant, a response with the queue entry, or undefined if one command can't acquire all the locks.
  */
 export async function acquireAtOnce(
   c: ServiceContext,
@@ -36,7 +36,7 @@ export async function acquireAtOnce(
   const stolenFrom = steals ? await readOtherHolders(c, name, attempt) : [];
 
   let tries = 0;
-  // A request without a reply may still be executed later. It is cancelled after the response.
+  // A request that got no reply may still execute later, so cancel it after responding.
   const cancelLater = () =>
     createCleanUp({ clock: systemClock, background: inBackground(c) }).add(
       Math.min(ttlMs, MAX_CANCEL_MS),
@@ -50,9 +50,9 @@ export async function acquireAtOnce(
       if (tries > 0) void cancelLater();
       throw error;
     });
-  // On several nodes, a client with inQueue repeats its request with the same attempt, so the attempt must not end.
+  // On a quorum, an inQueue client retries with the same attempt, so the attempt must stay alive.
   const keepsAttempt = ["granted", "queued"].includes(reply.status) || (reply.status === "held" && inQueue);
-  // A client that knows the attempt's id may retry with it.
+  // A client that knows the attempt ID may retry with it.
   const leftVotes = reply.status === "held" && reply.unsettled === true && !isNamed(c, body);
   if (!keepsAttempt && (tries > 1 || leftVotes)) void cancelLater();
 
@@ -78,7 +78,7 @@ export async function acquireAtOnce(
   };
 }
 
-/** The store does not return whose leases a steal has ended, so this is the state just before. */
+/** The store doesn't report whose leases a steal revoked, so read the holders just beforehand. */
 async function readOtherHolders(c: ServiceContext, name: string, attempt: string) {
   const own = await attemptHash(attempt);
   return (await readHolders(c, name))

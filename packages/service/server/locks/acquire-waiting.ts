@@ -16,8 +16,8 @@ import type { LockRequest } from "./lock-request.ts";
 /**
  * Waits for the locks while the client's request is open.
  *
- * @param noted - Resolves when the caller has been noted, if that has begun.
- * @returns the grant, or an empty response if the client has disconnected.
+ * @param noted - Resolves once the caller is recorded, if recording has started.
+ * @returns the grant, or an empty response if the client disconnected.
  */
 export async function acquireWaiting(
   c: ServiceContext,
@@ -28,7 +28,7 @@ export async function acquireWaiting(
   const { body, targets } = request;
   const { ttlMs, waitMs, metadata, lockDelayMs, claimMs } = body;
   const named = isNamed(c, body);
-  // If the client knows the attempt's id, it may retry after a broken connection, so the wait continues.
+  // A client that knows the attempt ID may retry after a disconnect, so keep waiting.
   const client = named ? undefined : c.req.raw.signal;
   const leaving = new AbortController();
   let contended = false;
@@ -55,12 +55,12 @@ export async function acquireWaiting(
     signal: client ? AbortSignal.any([client, leaving.signal]) : leaving.signal,
     renew: false,
   });
-  // After a disconnect the runtime may end the request, but the clean-up must finish.
+  // The runtime may end the request after a disconnect, but cleanup must finish.
   inBackground(c)(acquiring);
   try {
     const lease = (await unlessStopping(c, acquiring)) as HeldLease;
     const remainingMs = lease.remainingMs();
-    // The caller of the service holds it from here on.
+    // The service's caller owns the lease from here on.
     lease.leaseState.finish();
     return {
       rows: listFences(request, lease),

@@ -16,7 +16,7 @@ const service = testApp({ history: false });
 const { post } = service;
 const look = (path: string): Promise<Answer> => service.call("GET", path);
 
-/** The request of a client that waits without an open request. */
+/** A request body for a client that waits without keeping a request open. */
 const own = (more: object = {}) => ({
   attemptId: newToken(),
   owner: newToken(),
@@ -61,7 +61,7 @@ test("a repeated request that may wait gets the whole lease again, which the ser
   const body = { attemptId: newToken(), waitMs: 1000, ttlMs: 1500 };
   const first = (await post(`${path}/acquire`, body)).json.lease;
   await sleep(300);
-  // Waits for all background work of the request.
+  // Waits for all of the request's background work.
   const { lease } = (await complete(service.app, "POST", `${path}/acquire`, { body })).json;
   expect(lease).toMatchObject({ owner: first.owner, fence: first.fence });
   expect(lease.remainingMs).toBeGreaterThan(1250);
@@ -77,7 +77,7 @@ test("wake-ups fail with a problem if the database is down or the latch is not a
   expectProblem(await post("/v1/wake-ups", { channel: "latch:_zzzz" }), 422, "invalid-argument");
 });
 
-/** The channel's subscribers in the database, and the response to a request for its messages. */
+/** Opens a channel's message stream. Returns the body and a function that counts the channel's subscribers. */
 async function listen(channel: string, signal?: AbortSignal) {
   const headers = { ...AS_OPERATOR.headers, "content-type": "application/json" };
   const request = { method: "POST", headers, body: JSON.stringify({ channel }), ...(signal && { signal }) };
@@ -140,7 +140,7 @@ test("a wait that is shorter than the store's response time ends as held, not as
 });
 
 test("a lease that expired before the response is not reported as an ended attempt", async () => {
-  // Load the scripts first, since the first request of a script is sent twice.
+  // Load the scripts first, since a script's first request is sent twice.
   await post(`${newLock().path}/acquire`, { waitMs: 0 });
   await post("/v1/leases/acquire", { names: [newLock().name, newLock().name], waitMs: 0 });
   for (const several of [false, true]) {

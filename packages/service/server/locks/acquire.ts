@@ -26,7 +26,7 @@ export const acquire: Handler<"acquire"> = async (c, { params: { name }, body })
   checkTimes(c, body);
   if (body.steal) needScope(c, "locks:take-over");
   const claim = await (body.inQueue ? completeClaim(c, body) : newClaim(c, body));
-  // A steal needs no wait, and a client with a queue entry waits without an open request.
+  // A steal doesn't wait, and an inQueue client waits without keeping a request open.
   const waits = body.waitMs > 0 && !body.steal && !body.inQueue;
   return grant(c, oneLock(name, body), claim, waits);
 };
@@ -48,17 +48,17 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
   const named = isNamed(c, body);
   const isNoted = c.var.principal.via === "jwt" || request.steals;
   const noted = isNoted ? noteCaller(c, claim.attempt, request) : undefined;
-  // A single command cannot acquire names in different slots, so the SDK acquires them one after the other.
+  // One command can't acquire locks in different slots, so the SDK acquires them sequentially.
   const atOnce = waits ? undefined : await acquireAtOnce(c, request, claim, noted);
   const granted = atOnce ?? (await acquireWaiting(c, request, claim, noted));
   if (granted instanceof Response) return granted;
-  // Watchers that learn of the grant, and a server that checks a save, must find its user.
+  // Record the user first, so watchers and servers verifying a save can look up the holder.
   await noted;
 
   const { ttlMs } = body;
   const { rows, claim: owned, remainingMs, contendedMs: waitedMs, before = [] } = granted;
   if (remainingMs <= 0) throw ended(name, named);
-  // The database may have lost the note during a wait, and a repeated request may return a lease that was extended.
+  // The database may have lost the caller record during a wait, and a retry may return an extended lease.
   if ((!atOnce && waitedMs > 0) || remainingMs > ttlMs) await keepCaller(c, claim.attempt, remainingMs);
   if (before.length > 0) audit(c, { action: "lock-stolen", target: name });
 
@@ -74,8 +74,7 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
     rows.map((row) => row.name),
     ttlMs,
   );
-  // If the client knows the attempt's id, it can retry after a broken connection and get its lease. Otherwise nobody
-  // can.
+  // After a disconnect, only a client that knows the attempt ID can retry and recover its lease.
   if (named) return c.json({ lease }, 200);
   return deliver(c, lease, async () => {
     record(c, events("withdrawn"));

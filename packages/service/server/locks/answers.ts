@@ -7,18 +7,18 @@ import type { Problem } from "../problem.ts";
 import type { LockRequest, NotFree } from "./lock-request.ts";
 
 export interface Grant {
-  /** In the order of the request. */
+  /** In request order. */
   readonly rows: readonly { readonly name: string; readonly fence: number }[];
   readonly claim: Claim;
   readonly remainingMs: number;
-  /** How long the service worked on the request before the store answered. */
+  /** How long the service spent on the request before the store replied. */
   readonly waitedMs?: number;
   readonly storeTime?: number | undefined;
 }
 
 /** A new lease, before it is sent to the client. */
 export interface Granted extends Grant {
-  /** How long the request waited for its names; 0 if they were free. */
+  /** How long the request waited for its locks; 0 if they were free. */
   readonly contendedMs: number;
   /** Events for other leases that the grant ended. */
   readonly before?: readonly Recorded[];
@@ -42,10 +42,7 @@ export function leaseBody(grant: Grant & Pick<LeaseBody, "mode" | "ttlMs">): Lea
   };
 }
 
-/**
- * The response if the lock is not free and the request does not wait. On several nodes it contains the time of the next
- * retry.
- */
+/** The response when the lock is held and the request doesn't wait. On a quorum, it includes when to retry. */
 export function busy(request: LockRequest, reply: NotFree & { readonly blocked: number }): Problem {
   const { status, freeInMs, heldForMs, place, serverNow: storeTime, retryInMs, blocked } = reply;
   const { name } = request.targets[blocked] ?? request.targets[0];
@@ -69,12 +66,14 @@ export function tooLong(
   return held(turnedAway ? "queue-full" : "held", error.message, error, others);
 }
 
-/** The index of the name that was not free, from 0. */
+/** Zero-based index of the unavailable lock. */
 function blockedBy({ body }: LockRequest, name: string) {
   return "names" in body && { blocked: Math.max(0, body.names.indexOf(name)) };
 }
 
-/** If the client did not name the attempt, the service has repeated the request: the lease ended before the response. */
+/**
+ * If the client sent no attempt ID, the retry was the service's own, so the lease ended before the response arrived.
+ */
 export function ended(name: string, named: boolean): HoldfastError {
   const lock = JSON.stringify(name);
   if (!named)

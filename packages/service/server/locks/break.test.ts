@@ -21,7 +21,7 @@ test("with the fencing token that was shown, the next holder keeps the lock", as
   expect(await release(next.fence, call)).toEqual({ broken: true });
   expect(await release(next.fence)).toEqual({ broken: false, changed: false });
 
-  // A repetition after a lost response says the same, and is no second event.
+  // A retry after a lost response returns the same result and records no second event.
   const innocent = await app.acquire("a", {});
   expect(await release(next.fence, call)).toEqual({ broken: true });
   expect((await app.call<InspectionBody>("GET", "/v1/locks/a")).lastFence).toBe(innocent.fence);
@@ -54,7 +54,7 @@ test("one holder of a semaphore can be released, or all, and each event names it
   expect(first).toMatchObject({ ...one, holderName: "build-2" });
   expect(others.map(({ holderName }) => holderName).sort()).toEqual(["build-1", "build-3"]);
 
-  // Without metadata, it is the one who acquired the lock.
+  // Without metadata, the holder name is whoever acquired the lock.
   await app.acquire("plain", {});
   await app.call("DELETE", "/v1/locks/plain");
   expect(await broken("plain")).toMatchObject([{ holderName: "operator" }]);

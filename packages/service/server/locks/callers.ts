@@ -9,29 +9,31 @@ import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { isOwnAttempt } from "./claim.ts";
 import type { LockRequest } from "./lock-request.ts";
 
-// Whose attempt a holder or waiter is. A lock knows only the attempt, and metadata is whatever its caller sends. So the
-// service notes the caller in a key of its own: for each attempt of a user, and for each attempt of an API key that
-// waits or steals. Each request of the attempt writes or extends the note, since the database may have lost it.
+// Tracks the caller behind each holder or waiter. Locks only store the attempt, and metadata is caller-controlled. The
+// service therefore records the caller in a separate key, for all user attempts and for API key attempts that wait or
+// steal. Every request in the attempt writes or extends this record, in case the database lost it.
 
 export interface Caller {
   /** The key's label, or `<issuer's name>|<sub>`. */
   readonly actor: string;
-  /** The claim `sub` of a JWT. */
+  /** The JWT's `sub` claim. */
   readonly user?: string | undefined;
-  /** Whether the attempt was made with `steal`. */
+  /** Whether the attempt used `steal`. */
   readonly tookOver?: true | undefined;
 }
 
-/** A note outlasts its lease by this long, which is more than the longest pause between two requests of a waiter. */
+/** How long a caller record outlives its lease. Exceeds the longest gap between a waiter's requests. */
 const SPARE_MS = 600_000;
 
-/** Notes the caller of an attempt. A failure does not fail the request, and the attempt's next request tries again. */
+/** Records an attempt's caller. Failures don't fail the request; the attempt's next request retries. */
 export function noteCaller(c: ServiceContext, attempt: string, { body, steals }: LockRequest): Promise<void> {
   if (c.var.principal.via === "operator") return Promise.resolve();
   return withNote(c, attempt, (key) => write(c, key, body.waitMs + body.ttlMs + SPARE_MS, steals));
 }
 
-/** Keeps the note of a user's lease, or writes it again. Another principal that has adopted the lease does not become its user. */
+/**
+ * Extends or recreates the caller record for a user's lease. A principal that adopts the lease doesn't become its user.
+ */
 export function keepCaller(c: ServiceContext, attempt: string, remainingMs: number): Promise<void> {
   const { principal } = c.var;
   if (principal.via !== "jwt") return Promise.resolve();
@@ -42,7 +44,7 @@ export function keepCaller(c: ServiceContext, attempt: string, remainingMs: numb
   });
 }
 
-/** Waits one round trip for the change, which then goes on in the background. Never rejects. */
+/** Waits up to one round trip for the change, then lets it finish in the background. Never rejects. */
 async function withNote(
   c: ServiceContext,
   attempt: string,
@@ -59,7 +61,7 @@ async function write(c: ServiceContext, key: string, px: number, tookOver?: bool
   await awaitReply(tenantContext(c).db.redis.set(key, JSON.stringify(caller), { px }));
 }
 
-/** Returns the callers that are known, by the hash of their attempt. */
+/** Returns the known callers by attempt hash. */
 export async function readCallers(
   context: TenantContext,
   hashes: readonly string[],

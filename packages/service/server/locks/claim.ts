@@ -10,7 +10,7 @@ import type { Principal } from "../options/options.ts";
 import { unprocessable } from "../problem.ts";
 import { check } from "../validate.ts";
 
-/** A claim has the owner token, which is secret, and the attempt's id, which is bound to the principal. */
+/** A claim consists of the secret owner token and the attempt ID, which is bound to the principal. */
 
 interface Given {
   readonly owner?: string | undefined;
@@ -23,7 +23,7 @@ export async function newClaim(c: ServiceContext, given: Given): Promise<Claim> 
   return { attempt: await boundAttempt(c.get("principal"), attemptId), owner };
 }
 
-/** For clients that repeat and cancel requests. They must send both values. */
+/** For clients that retry and cancel requests, which must send both values. */
 export async function completeClaim(c: ServiceContext, given: Given): Promise<Claim> {
   const missing = [
     ...(isNamed(c, given) ? [] : ["attemptId"]),
@@ -33,18 +33,18 @@ export async function completeClaim(c: ServiceContext, given: Given): Promise<Cl
   return newClaim(c, given);
 }
 
-/** The claim of a lease that the caller says it holds. The store verifies it. */
+/** Builds the claim for a lease the caller says it holds. The store verifies it. */
 export async function heldClaim(
   c: ServiceContext,
   { owner, attemptId }: { readonly owner: string; readonly attemptId?: string | undefined },
 ): Promise<Claim> {
   const { principal, service } = c.var;
   const attempt = attemptId ?? (service.nodes ? clientOwner(owner) : owner);
-  // The id and the owner token together give access to the lease, even if another principal acquired it.
+  // The ID and owner token together grant access to the lease, even if another principal acquired it.
   return { attempt: BOUND.test(attempt) ? attempt : await boundAttempt(principal, attempt), owner };
 }
 
-/** Returns the id of a call without a lease. Repeating the call with the same id has no further effect. */
+/** Returns the ID for a call that has no lease. Retries with the same ID are idempotent. */
 export async function callName(c: ServiceContext, attemptId: string | undefined): Promise<string> {
   return attemptId === undefined ? randomToken() : boundAttempt(c.get("principal"), attemptId);
 }
@@ -54,7 +54,7 @@ export function isNamed(c: ServiceContext, { attemptId }: Given): boolean {
   return attemptId !== undefined || c.req.header("idempotency-key") !== undefined;
 }
 
-/** A quoted string (draft-ietf-httpapi-idempotency-key-header), but many clients send it without quotes. */
+/** The spec (draft-ietf-httpapi-idempotency-key-header) requires quotes, but many clients omit them. */
 function idempotencyKey(c: ServiceContext): string | undefined {
   const header = c.req.header("idempotency-key");
   if (header === undefined) return undefined;
@@ -68,10 +68,10 @@ function agree(inBody: string | undefined, inHeader: string | undefined): string
 }
 
 /**
- * Attempt ids in the store are bound to the principal that chose them. A repeated acquire returns the lease of its
- * attempt, owner token included, and ids such as `order-42` can be guessed. With bound ids, nobody gets another
- * principal's lease. Responses contain the bound id, `hf.<principal>.<attempt>`, which is not secret. Only the
- * operator's ids are stored unchanged.
+ * Stored attempt IDs are bound to the principal that chose them. A retried acquire returns its attempt's lease,
+ * including the owner token, and IDs such as `order-42` are guessable. Binding prevents anyone from getting another
+ * principal's lease. Responses contain the bound ID, `hf.<principal>.<attempt>`, which isn't secret. Only the
+ * operator's IDs are stored unchanged.
  */
 const BOUND = /^hf\.[\w-]{16}\.[\w-]{22}$/;
 
@@ -87,7 +87,7 @@ async function boundAttempt(principal: Principal, attemptId: string): Promise<st
   throw unprocessable([{ field: "attemptId", detail: "names an attempt of another key." }]);
 }
 
-/** Whether a user or an API key made the attempt, as opposed to the operator or an SDK. */
+/** Whether a user or API key made the attempt, rather than the operator or an SDK. */
 export function isBound(attempt: string): boolean {
   return BOUND.test(attempt);
 }
@@ -97,7 +97,7 @@ export async function isOwnAttempt(principal: Principal, attempt: string): Promi
 }
 
 async function startOfAttempts({ via, tenant, id }: Principal): Promise<string> {
-  // JSON keeps the parts apart.
+  // JSON delimits the parts unambiguously.
   return `hf.${await short(JSON.stringify([via, tenant ?? null, id]), 16)}.`;
 }
 

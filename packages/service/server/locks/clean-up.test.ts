@@ -2,12 +2,13 @@ import type { FaultRequest } from "@holdfast/dev/gateway";
 import { afterEach, describe, expect, test } from "vitest";
 import { complete, expectProblem, newLock, newToken, testApp } from "../test-service.ts";
 
-// The database executes an acquire, but its reply is lost. The caller gets an error, so nobody would release the lease.
+// The database executes an acquire, but the reply is lost. The caller gets an error, so it would never release the
+// lease.
 
 const service = testApp({ history: false });
 afterEach(() => service.gateway.faults.clear());
 
-/** Loses the replies to the first script about this name, and to its repetitions. */
+/** Drops replies to the first script that uses this lock, and to its retries. */
 function loseReplies(name: string): void {
   let script: string | undefined;
   const when = ({ commands: [command = []] }: FaultRequest) => {
@@ -18,7 +19,7 @@ function loseReplies(name: string): void {
   service.gateway.faults.inject({ action: "drop-reply", times: 100, when });
 }
 
-/** Returns after the clean-up, which follows the response. */
+/** Also waits for the cleanup that follows the response. */
 const post = (path: string, body: object) => complete(service.app, "POST", path, { body });
 const inspect = async (path: string) => (await service.call("GET", path)).json;
 const ttlMs = 600_000;
@@ -26,7 +27,7 @@ const ttlMs = 600_000;
 describe.each([0, 500])("with waitMs %i", (waitMs) => {
   test("a lease that was granted is released", async () => {
     const { name, path } = newLock();
-    await post(`${newLock().path}/acquire`, { waitMs }); // The server learns the script.
+    await post(`${newLock().path}/acquire`, { waitMs }); // Loads the script.
     loseReplies(name);
     expectProblem(await post(`${path}/acquire`, { waitMs, ttlMs }), 503, "unavailable");
     expect(await inspect(path)).toMatchObject({

@@ -20,7 +20,7 @@ import { countNotice } from "../instance/notices.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { getOutage } from "./outage.ts";
 
-/** Edge runtimes do not allow requests to share I/O, so streams and timers belong to one request. Stores are shared. */
+/** Stores are shared, but streams and timers are per request, because edge runtimes don't let requests share I/O. */
 
 function getLockStore(c: ServiceContext): Store {
   return c.get("service").lockStore(inBackground(c));
@@ -53,13 +53,13 @@ export function createRequestLocks(c: ServiceContext): Locks {
 
 export interface WaitingLocks {
   readonly locks: Locks;
-  /** The store's current time, if it has answered. It includes the reply's travel time, so it is never too early. */
+  /** The store's current time, once it has replied. Includes network latency, so it's never too early. */
   storeTime(): number | undefined;
 }
 
 /**
- * Returns the SDK for one wait on behalf of a caller. `waitMs` limits only the time in the queue, so that a short wait
- * does not fail because the store's reply takes longer.
+ * Returns an SDK client for one wait on a caller's behalf. `waitMs` limits only the time in the queue, so a slow store
+ * reply doesn't fail a short wait.
  */
 export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: EventListener): WaitingLocks {
   const { commands, subscribe } = connect(c);
@@ -68,7 +68,7 @@ export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: Ev
     run: RunOptions,
     command: (run: RunOptions) => Promise<T>,
   ): Promise<T> {
-    // Background work, such as a check of alerts, gets only the requests that the wait leaves.
+    // Background work, such as alert checks, only gets the request budget left over from the wait.
     tenantContext(c).db.reserve(1);
     const sentAt = performance.now();
     const reply = await command(withUsualLimit(run));
@@ -88,7 +88,7 @@ export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: Ev
   };
 }
 
-/** Extends a time limit to the usual minimum. The SDK would limit a request to the remaining wait. */
+/** Raises timeouts to the usual minimums. The SDK would otherwise cap a request at the remaining wait time. */
 function withUsualLimit({ budgetMs = MAX_REQUEST_MS, attemptMs = budgetMs, ...run }: RunOptions): RunOptions {
   return {
     ...run,

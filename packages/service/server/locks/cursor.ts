@@ -3,8 +3,8 @@ import { base64url } from "jose";
 import { type Problem, unprocessable } from "../problem.ts";
 
 /**
- * Cursors of sorted lists. In the order of names, a cursor has the last name of its page, so that the next page skips
- * nothing if earlier locks have ended. In other orders the locks themselves move, and it is their number on earlier pages.
+ * Cursors for sorted lists. When sorting by name, the cursor is the page's last name, so the next page skips nothing if
+ * earlier locks disappear. In other sort orders, locks change position anyway, so the cursor is an offset.
  */
 
 const AFTER = "after-";
@@ -17,7 +17,7 @@ export function isAfterName(cursor: string): boolean {
   return cursor.startsWith(AFTER);
 }
 
-/** Returns the index at which the page begins. */
+/** Returns the index where the page starts. */
 export function findStart(sorted: readonly { readonly name: string }[], cursor: string): number {
   if (/^\d{1,15}$/.test(cursor)) return Number(cursor);
   const last = readName(cursor);
