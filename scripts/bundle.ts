@@ -5,10 +5,10 @@ import { type InputOptions, type OutputOptions, type Plugin, rolldown } from "ro
 const ENTRY = "\0entry";
 
 /**
- * Bundles a program that exists only as text.
+ * Bundles source code from a string.
  *
- * @param from - The file from which its imports are resolved.
- * @param options - `plugins` come before the one that provides the program.
+ * @param from - The file that imports are resolved from.
+ * @param options - `plugins` run before the plugin that supplies the source.
  */
 export async function bundled(
   program: string,
@@ -33,7 +33,7 @@ export async function bundled(
   }
 }
 
-/** What a program adds to an app, minified and gzipped, in bytes. */
+/** Bytes that `program` adds to an app, minified and gzipped. */
 export async function bundledSize(
   program: string,
   from: string,
@@ -41,11 +41,11 @@ export async function bundledSize(
 ): Promise<number> {
   const options = {
     external,
-    // Only the root finds the package by its name.
+    // The package only resolves by name from the repository root.
     cwd: dirname(import.meta.dirname),
-    // The paths of tsconfig.json would lead to the package's sources instead of its build.
+    // The paths in tsconfig.json would resolve the package to its sources instead of its build.
     tsconfig: false,
-    // The bundler leaves out an import that it cannot find, which would then seem to cost nothing.
+    // The bundler omits unresolved imports, which would make them look free.
     logLevel: "warn",
     onLog: (_, log, report) => log.code === "UNRESOLVED_IMPORT" && report("error", log),
   } satisfies InputOptions;

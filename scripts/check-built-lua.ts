@@ -2,8 +2,8 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { generate } from "./lua/generate.ts";
 
-// Fails unless the built package has the Lua that is on the disk. It may be from an earlier build, or from one that turbo
-// has cached although a script was saved meanwhile.
+// Fails unless the built package matches the Lua on disk. The build may be stale, or Turbo may have cached it even
+// though a script was saved mid-build.
 
 const DIST = join(import.meta.dirname, "../dist");
 

@@ -7,16 +7,16 @@ import { parseSync } from "rolldown/utils";
 import { bundled } from "./bundle.ts";
 import { ENTRIES, FOR_NODE, FOR_NODE_SERVERS } from "./package/entries.ts";
 
-// What runs at the edge must load where Node's modules and globals do not exist. It must also do nothing on import:
-// Workers limit that work, and bundlers drop unused code only if it has no effects.
+// Edge code must load without Node's modules and globals. It must also do nothing on import, because Workers limit
+// startup work and bundlers only drop unused code that has no side effects.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const PROTOCOL = join(ROOT, "packages/service/protocol/");
 
-/** The calls that create schemas, which the lock service does on import. */
+/** Schema constructors, which the lock service calls on import. */
 const SCHEMA_MAKERS = ["z", "keyInfo"];
 
-/** Globals that only Node has, and `eval`, which Workers forbid. `core/platform.ts` asks whether `process` exists. */
+/** Node-only globals, plus `eval`, which Workers forbid. `core/platform.ts` checks whether `process` exists. */
 const FORBIDDEN_GLOBALS = [
   "process",
   "Buffer",
@@ -41,7 +41,7 @@ interface Manifest {
 }
 
 /**
- * The problems of a package as it is installed: what it imports and what is installed with it.
+ * Checks a built package's imports and dependencies.
  *
  * @param entries - The subpaths to check. Default: all.
  */
@@ -70,12 +70,12 @@ export async function packageProblems(folder: string = ROOT, entries?: readonly 
   ];
 }
 
-/** The problems of our own code. Libraries are left out: they may look for Node's globals, and use them if they exist. */
+/** Checks only our own code. Libraries are allowed to detect and use Node's globals. */
 export async function codeProblems(files: string[]): Promise<string[]> {
   return [...(await globalProblems(files)), ...(await importWork(files))];
 }
 
-/** Imports of Node's modules and of undeclared packages. */
+/** Finds imports of Node built-ins and undeclared packages. */
 async function importProblems(files: string[], declared: ReadonlySet<string>): Promise<string[]> {
   const imports = new Set<string>();
   await bundle(exported(files), { treeshake: false }, (id) => imports.add(id));
@@ -102,11 +102,11 @@ async function globalProblems(files: string[]): Promise<string[]> {
   return FORBIDDEN_GLOBALS.filter((name) => code.includes(marked(name))).map((name) => `uses ${name}`);
 }
 
-/** The code that remains if nothing of the package is used. */
+/** Reports code that survives tree shaking when no export is used. */
 async function importWork(files: string[]): Promise<string[]> {
   const program = files.map((file) => `import ${JSON.stringify(file)};`).join("\n");
   const code = await bundle(program, {
-    // Analyses each module instead of trusting `sideEffects` in package.json.
+    // Analyze each module instead of trusting `sideEffects` in package.json.
     treeshake: {
       moduleSideEffects: (_id, isExternal) => !isExternal,
       manualPureFunctions: SCHEMA_MAKERS,
@@ -114,7 +114,7 @@ async function importWork(files: string[]): Promise<string[]> {
       propertyReadSideEffects: false,
     },
   });
-  // What is only declared does nothing. Other packages are checked themselves.
+  // Declarations have no side effects. Other packages are checked separately.
   const work = parseSync("code.js", code).program.body.filter(
     ({ type }) => !/^(Import|Export|Class|Function)\w*Declaration$/.test(type),
   );
@@ -132,8 +132,8 @@ const exported = (files: readonly string[]) =>
   files.map((file, i) => `export * as _${i} from ${JSON.stringify(file)};`).join("\n");
 
 /**
- * Leaves out every other package, and reports its name. It also leaves out the protocol, which consists of schemas: they
- * are created on import.
+ * Externalizes other packages and reports their names. Also externalizes the protocol, which creates its schemas on
+ * import.
  */
 function bundle(
   program: string,
@@ -165,7 +165,7 @@ if (process.argv[1] === import.meta.filename) {
   const entries = Object.entries(ENTRIES).filter(
     ([entry]) => !FOR_NODE.has(entry) && !FOR_NODE_SERVERS.has(entry),
   );
-  // The entries share most of their code. So they are checked together, and one by one only to say which has failed.
+  // Entry points share most of their code, so check them together, and individually only to locate a failure.
   const isSafe = (await entryProblems(entries)).length === 0;
   if (!isSafe) process.exitCode = 1;
   for (const [entry, source] of entries) {

@@ -5,15 +5,15 @@ import { fileURLToPath } from "node:url";
 import { parseSync } from "rolldown/utils";
 import { ENTRIES, fileOf } from "./package/entries.ts";
 
-// The public names of the package are in a text file, so a diff shows every change of them.
-// `npm run check:exports -- --update` updates the file.
+// The package's exports are listed in a text file so every change shows up in a diff. `npm run check:exports --
+// --update` updates the file.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const REVIEWED = join(ROOT, "test/public-surface/holdfast.txt");
 
 /**
- * The public names of the built package as text, by entry. Values are what Node really exports; types are the other
- * names in the declarations.
+ * Lists the built package's exports by entry point. Values are what Node sees at runtime; the remaining declared names
+ * are types.
  */
 function currentSurface(): string {
   const lines: string[] = [];
@@ -29,7 +29,7 @@ function currentSurface(): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** What a user of the package can import, resolved through its `exports`. */
+/** What users can import through the package's `exports`. */
 function importedNames(entry: string): string[] {
   const code = `console.log(JSON.stringify(Object.keys(await import(${JSON.stringify(entry)}))))`;
   const output = execFileSync(process.execPath, ["--input-type=module", "-e", code], {
@@ -56,7 +56,7 @@ function declaredNames(file: string): string[] {
     .sort();
 }
 
-/** Each name with its entry, since several entries can export the same name. */
+/** Prefixes each name with its entry point, because multiple entry points can export the same name. */
 function namesIn(surface: string): string[] {
   return surface.split(/^(?=\S)/m).flatMap((section) => {
     const [entry, ...names] = section.trim().split("\n  ");

@@ -4,10 +4,10 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { listLuaFiles, readFile, SDK } from "./lua/sources.ts";
 
-// `npm run check:lua`: the Lua files are formatted by StyLua, and pass luacheck. `--write` formats them.
+// `npm run check:lua` checks the Lua files with StyLua and luacheck. `--write` formats them.
 
 const MAX_COLUMNS = 110;
-/** What Redis gives a script. */
+/** Globals that Redis provides. */
 const GLOBALS = ["redis", "KEYS", "ARGV", "cjson"];
 
 const stylua = createRequire(new URL("../tools/", import.meta.url))("@johnnymorganz/stylua");

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 
-// `npm run check:package`: packs the package, and checks the file that people install.
+// `npm run check:package` packs the package and checks the tarball.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-/** What the code and the types of `npm install holdfast` may take on the disk. */
+/** Maximum installed size of the code and types. */
 const MAX_BYTES = 5_500_000;
-/** The same for the manual and its examples. */
+/** Maximum installed size of the manual and examples. */
 const MAX_MANUAL_BYTES = 1_100_000;
 
 interface PackedFile {

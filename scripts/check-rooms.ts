@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { HOUSE } from "./rooms/house.ts";
 import { FOR_TESTS, findWrongImports, PLACES, placeOf } from "./rooms/wrong-imports.ts";
 
-// Part of `pnpm lint`: imports go one way, as `rooms/house.ts` says.
+// Part of `pnpm lint`. Enforces the import layering in `rooms/house.ts`.
 
 const PACKAGES = new URL("../packages/", import.meta.url);
 

@@ -4,9 +4,9 @@ import { gzipSync } from "node:zlib";
 import { buildSync } from "esbuild";
 import { bundledSize } from "./bundle.ts";
 
-// `npm run check:size`: what imports of the package add to an app, minified and gzipped.
+// `npm run check:size` measures what each import adds to an app, minified and gzipped.
 
-/** Ceilings, which do not follow what an import takes. A change that would pass one takes something else out. */
+/** Fixed limits that don't track actual sizes. A change that would exceed one must remove something else. */
 const CEILINGS = {
   '{ isFirst } from "holdfast/first"': 16_000,
   '{ createLocks } from "holdfast"': 62_000,
@@ -20,7 +20,7 @@ const CEILINGS = {
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 const PAGE = "docs/concepts/costs.md";
-/** The page states this tolerance. It spares a small change an edit of the page. */
+/** The page states this tolerance, so small changes don't require editing it. */
 const PAGE_TOLERANCE = 0.05;
 
 function check(what: string, size: number, max: number): void {
@@ -51,7 +51,6 @@ function checkStated(what: string, statedKb: string | undefined, bytes: number):
   if (!isTrue) process.exitCode = 1;
 }
 
-/** Compares the manual's table of sizes with the measured sizes. */
 async function checkPage(): Promise<void> {
   const page = readFileSync(new URL(`../${PAGE}`, import.meta.url), "utf8");
   const imports = [...page.matchAll(/^\| `(\w+)` \| `([\w/-]+)` \| (\d+) kB \| (\d+) kB \|$/gm)].map(

@@ -4,15 +4,15 @@ import { build } from "vite";
 import { watchScripts } from "./lua/watch.ts";
 import { ENTRIES, PACKAGES } from "./package/entries.ts";
 
-// `pnpm dev`: the Worker's own `dev.mjs`, with the sources in place of the built package. Wrangler then follows each change
-// by itself, and the database keeps running.
+// `pnpm dev` runs the Worker's `dev.mjs` against the sources instead of the built package. Wrangler reloads
+// automatically on changes while the database keeps running.
 
-// In the Worker's folder, and not in `dist`, which other tasks empty.
+// Use the Worker's folder, because other tasks empty `dist`.
 const DASHBOARD = ".wrangler/dashboard";
 const TSCONFIG = ".wrangler/tsconfig.json";
 
 watchScripts();
-// Wrangler needs the pages at its start, and a build that watches does not wait for them.
+// Wrangler needs the pages at startup, and a watch build doesn't wait for them.
 for (const watch of [null, {}])
   await build({
     configFile: join(PACKAGES, "service/dashboard/vite.config.ts"),
@@ -20,7 +20,7 @@ for (const watch of [null, {}])
     build: { outDir: resolve(DASHBOARD), emptyOutDir: watch === null, watch },
   });
 
-// As the paths of a tsconfig.json, since `wrangler dev` ignores its flag `--alias`.
+// Use tsconfig paths, because `wrangler dev` ignores `--alias`.
 const paths = Object.fromEntries(
   Object.entries(ENTRIES).map(([subpath, source]) => [
     `holdfast${subpath.slice(1)}`,

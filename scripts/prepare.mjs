@@ -1,8 +1,8 @@
-// The script `prepare`. It builds the package after `pnpm install`, before `npm pack`, and when a project installs it from
-// git, where there may be only Node 20 and npm.
+// The `prepare` script. Builds the package after `pnpm install`, before `npm pack`, and on installs from Git, where
+// only Node 20 and npm may be available.
 import { install } from "./workspace.mjs";
 
-// Our own installs leave the build to the task that needs it.
+// Our own installs defer the build until a task needs it.
 if (process.env.HOLDFAST_BUILD !== "later") {
   install("build");
   const { register } = await import("tsx/esm/api");

@@ -1,6 +1,6 @@
-// `node scripts/publish.mjs v1.2.0 https://github.com/OWNER/NAME` publishes the package from a tagged commit; further
-// arguments, such as `--dry-run` or `--otp=123456`, go to `npm publish`. The release workflow runs it, and the tests do with
-// a registry on this machine. JavaScript, since it runs before anything is built.
+// `node scripts/publish.mjs v1.2.0 https://github.com/OWNER/NAME` publishes the package from a tagged commit.
+// Additional arguments, such as `--dry-run` or `--otp=123456`, go to `npm publish`. The release workflow runs it, as do
+// tests with a local registry. It's JavaScript because it runs before anything is built.
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,33 +13,33 @@ const manifest = JSON.parse(read("package.json"));
 const USAGE = `Run: node scripts/publish.mjs v${manifest.version} https://github.com/OWNER/NAME`;
 const [tag = "", address = "", ...forNpm] = argv.slice(2);
 
-// The script `prepublishOnly`. A version cannot be published again, so one with dead links would stay on npm.
+// The `prepublishOnly` script. Versions can't be republished, so broken links would stay on npm.
 if (tag === "--check") {
   if (!manifest.repository) refuse("npm needs the address of the repository for the links in the README.");
   exit();
 }
 
-// People copy the address from the browser or from `git remote -v`.
+// The URL may be copied from a browser or `git remote -v`.
 const repository = address.replace(/(\.git)?\/*$/, "");
 if (tag !== `v${manifest.version}`)
   refuse(`The tag is ${tag || "missing"}, but package.json has version ${manifest.version}.`);
 if (!/^https:\/\/[\w.-]+\/[\w.-]+\/[\w.-]+$/.test(repository))
   refuse("The second argument must be the https address of the repository, for the links on npm.");
 
-// Whoever publishes a fork publishes its own links.
+// A published fork links to its own repository.
 const links = {
   homepage: `${repository}#readme`,
   repository: { type: "git", url: `git+${repository}.git` },
   bugs: { url: `${repository}/issues` },
 };
-/** The files that differ on npm. They are restored afterwards. */
+/** Files that differ on npm. They're restored after publishing. */
 const published = {
   "package.json": `${JSON.stringify({ ...manifest, ...links }, null, 2)}\n`,
   "README.md": withAbsoluteLinks(withInstallFromNpm(read("README.md")), repository, tag),
   "docs/start/install.md": withInstallFromNpm(read("docs/start/install.md")),
 };
 const originals = Object.fromEntries(Object.keys(published).map((file) => [file, read(file)]));
-// Ctrl-C, as at the prompt for a one-time password, ends npm. This process stays to restore the files.
+// Ctrl-C (at the one-time password prompt, for example) stops npm. This process must survive to restore the files.
 process.on("SIGINT", () => {});
 try {
   write(published);
@@ -49,9 +49,9 @@ try {
 }
 
 function publish() {
-  // `npm install holdfast` must not bring a prerelease, so npm refuses one without another tag.
+  // `npm install holdfast` must not install a prerelease, so npm requires a different dist-tag for one.
   const channel = /^[\d.]+-/.test(manifest.version) ? ["--tag", "next"] : [];
-  // A provenance needs the identity of the workflow, which other machines do not have.
+  // Provenance requires the workflow's identity, which other machines don't have.
   const signed = env.ACTIONS_ID_TOKEN_REQUEST_URL ? ["--provenance"] : [];
   // Without scripts, npm would publish the package without building it.
   const args = ["publish", "--access", "public", "--ignore-scripts=false", ...channel, ...signed, ...forNpm];

@@ -1,5 +1,5 @@
-// Runs a TypeScript program of this repository, also in a fresh clone. After `setup.mjs &&`, the shell would remember the
-// machine's `node`, and not take the one that was just installed.
+// Runs one of this repository's TypeScript scripts, even in a fresh clone. With `setup.mjs &&`, the shell would use the
+// cached system `node` instead of the newly installed one.
 import { argv } from "node:process";
 import { run } from "./workspace.mjs";
 import "./setup.mjs";

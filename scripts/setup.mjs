@@ -1,4 +1,4 @@
-// `npm run setup`, with which the other tasks begin: installs the workspace, and links the Lua scripts.
+// `npm run setup` installs the workspace and links the Lua scripts. Other tasks run it first.
 import { execFileSync } from "node:child_process";
 import { fail, install, run } from "./workspace.mjs";
 

@@ -4,15 +4,15 @@ import { type Client, createClient } from "../packages/sdk/client/index.ts";
 import type { Lease } from "../packages/sdk/core/index.ts";
 
 // Checks a deployed lock service: `HOLDFAST_URL=https://locks.example.com HOLDFAST_API_KEY=… node scripts/smoke.ts`.
-// It uses one lock of its own and releases it. The key needs the scope locks:acquire. Exit code: 0 if all checks
-// passed, 1 if one failed, 2 if a variable is missing.
+// Acquires and releases its own lock, so the key needs the locks:acquire scope. Exits with 0 if all checks pass, 1 if
+// any fail, and 2 if an environment variable is missing.
 
-/** State that the checks share. It includes the current lease, so that it can be released after a failure. */
+/** State shared by the checks. Includes the current lease so it can be released after a failure. */
 interface Scene {
   readonly client: Client;
-  /** @throws Error with the answer if its status differs. */
+  /** @throws Error with the response details if the status doesn't match. */
   get(path: string, status?: number, key?: string): Promise<Answer>;
-  /** A name that nobody else uses, with a prefix that the key allows. */
+  /** A unique lock name with a prefix that the key allows. */
   name: string;
   lease: Lease | undefined;
   scopes: readonly string[];
@@ -28,10 +28,9 @@ const PATIENCE_MS = 40_000;
 const TTL_MS = 20_000;
 const HEAD_START_MS = 500;
 
-/** Why a check cannot run with this key. */
+/** Thrown when a check can't run with this key. */
 class Skipped extends Error {}
 
-/** Each throws if it fails. */
 const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
   "the service and its database answer": async ({ get }) => void (await get("/healthz")),
   "the API describes itself": async ({ get }) => {
@@ -69,7 +68,7 @@ const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
   "a waiter gets the lock when it is released": async (scene) => {
     const before = held(scene);
     const waiting = scene.client.acquire(scene.name, { ttlMs: TTL_MS, waitMs: TTL_MS });
-    // If this request is late, the lock is already free and the answer is the same.
+    // If the acquire request arrives late, the lock is already free and the result is the same.
     await sleep(HEAD_START_MS);
     await before.release();
     scene.lease = await waiting;
@@ -128,7 +127,7 @@ async function main(): Promise<number> {
     if (outcome.mark === "FAILED ") failed++;
     const took = `${Math.round(performance.now() - started)} ms`.padStart(9);
     console.log(`${outcome.mark} ${what.padEnd(38)}${took}  ${outcome.remark}`.trimEnd());
-    // Without an answer or a lock, all later checks would fail for the same reason.
+    // Without a response or a lock, all later checks would fail for the same reason.
     if (failed > 0 && scene.lease === undefined && scene.name === "") break;
   }
   await scene.lease?.release().catch(() => {});

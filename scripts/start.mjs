@@ -1,5 +1,5 @@
-// `npm start`, in a fresh clone with Node 20 and npm: installs its libraries, without the workspace's tools, builds the
-// package, and runs the demonstration.
+// `npm start` installs the libraries (but not the workspace tools), builds the package, and runs the demo. It works in
+// a fresh clone with Node 20 and npm.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { execPath, exit } from "node:process";
@@ -12,7 +12,7 @@ register();
 await import("./start.ts");
 
 /**
- * Runs a TypeScript file in a process of its own.
+ * Runs a TypeScript file in a child process.
  *
  * @param {string[]} args
  */

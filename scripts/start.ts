@@ -4,7 +4,7 @@ import { type Client, httpClient, runContest, sdkClient } from "./start/contest.
 import { faultsOf, GRANT_HEADER, grantLine, nextSteps, resultTable, watchForEnd } from "./start/report.ts";
 import { HOST, readOptions, type StartOptions, startService, takenPorts, USAGE } from "./start/service.ts";
 
-// `npm start`: runs the whole service on this machine, and shows clients competing for a lock.
+// `npm start` runs the whole service locally and shows clients competing for a lock.
 
 const TOKEN = "local-token";
 const CLIENTS_EACH_WAY = 10;
@@ -23,21 +23,21 @@ async function main(): Promise<number> {
     if (taken !== undefined) return fail(taken);
     return await start(options, ending);
   } catch (error) {
-    // Any other error during the shutdown is a consequence of the signal.
+    // Any error during shutdown is caused by the signal.
     if (ending.aborted) return 130;
     return fail(error instanceof Error ? error.message : String(error));
   }
 }
 
-/** @returns the exit code, after all started processes have ended. */
+/** @returns the exit code, once all child processes have exited. */
 async function start({ gatewayPort, workerPort, once }: StartOptions, ending: AbortSignal): Promise<number> {
   print("Starting the gateway and the lock service …");
-  // The built one starts its database in any Node.
+  // The built gateway can start its database on any Node version.
   const { startGateway }: typeof Gateway = await import(new URL("../dist/gateway.js", import.meta.url).href);
   const gateway = await startGateway({ host: HOST, port: gatewayPort, tokens: TOKEN });
   await using _gateway = { [Symbol.asyncDispose]: () => gateway.close() };
   ending.throwIfAborted();
-  // It ends with this process. A graceful stop would wait for a database that Ctrl-C has ended already.
+  // The service exits with this process. A graceful shutdown would wait for a database that Ctrl-C already stopped.
   const service = await startService(workerPort, gateway.url, TOKEN);
   const addresses = { gatewayUrl: gateway.url, workerUrl: service.url, token: TOKEN };
   print(`
@@ -60,7 +60,7 @@ ${GRANT_HEADER}`);
     );
   const ended = ending.aborted ? Promise.resolve() : firstEvent(ending, "abort");
   const contest = runContest(clients, gateway.meter, ending, (grant) => print(grantLine(grant)));
-  // Nor is there a reason to wait while the clients try to release their locks.
+  // On shutdown, don't wait for clients to release their locks.
   await Promise.race([contest, ended]);
   ending.throwIfAborted();
   const result = await contest;

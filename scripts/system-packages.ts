@@ -3,23 +3,22 @@ import { findProgram, redisServerPath } from "../packages/dev/testing/node/redis
 import { installOnDebian } from "./programs/debian.ts";
 import { bringRedisServer } from "./programs/redis-server.ts";
 
-// `node scripts/system-packages.ts redis-server chromium` checks for programs that tests need and npm cannot install. A
-// Redis server goes into `node_modules`, never into the system. The others are installed only as root on Debian, as in a
-// container. It prints what will not run. In CI, a missing program is a failure.
+// `node scripts/system-packages.ts redis-server chromium` checks for test dependencies that npm can't install. Redis is
+// installed in `node_modules`, never system-wide. The others are only installed when running as root on Debian, as in a
+// container. Prints which tests will be skipped. In CI, a missing dependency is a failure.
 
-/** A program that tests need and npm cannot install. */
 interface SystemPackage {
-  /** The path of the installed program, or `null`. */
+  /** The installed executable's path, or `null`. */
   path(): string | null;
-  /** Installs it, or throws. */
+  /** Installs the package, or throws. */
   bring(): void;
-  /** What does not run without it. */
+  /** What's skipped without this package. */
   readonly leftOut: string;
-  /** The commands that install it: on Debian, and where the tests run there too, on Fedora and macOS. */
+  /** Install commands for Debian and, where the tests support them, Fedora and macOS. */
   readonly install: readonly string[];
 }
 
-/** By the names of Debian's packages. */
+/** Keyed by Debian package name. */
 const KNOWN: Readonly<Record<string, SystemPackage>> = {
   "redis-server": {
     path: redisServerPath,
@@ -77,12 +76,12 @@ export function firefoxPath(): string | null {
   return FIREFOX.map(findProgram).find((path) => path !== null) ?? null;
 }
 
-/** The absolute path of the WebDriver server of WebKitGTK, or `null`. It comes with its browser. */
+/** The absolute path of WebKitGTK's WebDriver server, which includes a browser, or `null`. */
 export function webKitDriverPath(): string | null {
   return findProgram("WebKitWebDriver");
 }
 
-/** The absolute path of the X server that needs no screen, or `null`. */
+/** The absolute path of the headless X server, or `null`. */
 export function xvfbPath(): string | null {
   return findProgram("Xvfb");
 }

@@ -1,5 +1,5 @@
-// `npm test` runs the quick tests of the current folder, `npm test -- GROUP` a slow group, and `npm test -- PATH` the files
-// with that path or part of one, in whichever group has them. Other arguments go to Vitest.
+// `npm test` runs the current folder's quick tests, `npm test -- GROUP` runs a slow group, and `npm test -- PATH` runs
+// files in any group that match a full or partial path. Other arguments go to Vitest.
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { argv, env } from "node:process";

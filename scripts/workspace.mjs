@@ -1,4 +1,4 @@
-// Lets a clone with only Node 20 and npm install the workspace and use its tools. JavaScript, since Node 20 cannot load
+// Installs the workspace and runs its tools with only Node 20 and npm. It's JavaScript because Node 20 can't load
 // TypeScript.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
@@ -9,10 +9,10 @@ import { fileURLToPath } from "node:url";
 export const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const { packageManager } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
-/** The libraries of the package, and what builds it on any Node from 20: a tenth of the workspace. */
+/** The package's libraries and the tools that build it on Node 20 or later: a tenth of the workspace. */
 const FOR_BUILD = ["--prod", "--filter=./packages/*", "--filter=./scripts", "--config.node-version=20.19.0"];
 
-// The workspace brings its own Node and pnpm, and may have a Redis server there.
+// The workspace installs its own Node, pnpm, and possibly Redis here.
 env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
 
 /**
@@ -23,10 +23,10 @@ env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
 export function install(need) {
   const isWhole = existsSync(join(ROOT, "node_modules/turbo"));
   const isThere = isWhole || (need === "build" && existsSync(join(ROOT, "scripts/node_modules/tsx")));
-  // pnpm brings an installation up to date before it runs a script.
+  // pnpm already updates the installation before running a script.
   if (isThere && env.npm_config_user_agent?.startsWith("pnpm/")) return;
   if (!isThere) console.error(`Installing what the ${need} needs, once`);
-  // Some settings that npm passes to its scripts must not apply here: --global, --dry-run, --omit.
+  // Don't inherit npm settings such as --global, --dry-run, and --omit.
   const inherited = Object.entries(env).filter(([name]) => !/^npm_(?!config_(cache|registry))/i.test(name));
   const pnpm = ["--yes", "--prefer-offline", packageManager, "--reporter=append-only"];
   const part = isWhole || need === "workspace" ? [] : FOR_BUILD;
@@ -35,7 +35,7 @@ export function install(need) {
     [...pnpm, "install", "--frozen-lockfile", "--prefer-offline", ...part],
     {
       cwd: ROOT,
-      // Without CI, pnpm would ask before it turns a part into the whole.
+      // Without `CI`, pnpm would prompt before upgrading a partial install to a full one.
       env: { ...Object.fromEntries(inherited), CI: "true", HOLDFAST_BUILD: "later" },
       encoding: "utf8",
       shell: platform === "win32",
@@ -45,7 +45,7 @@ export function install(need) {
 }
 
 /**
- * Runs a program at the root, and ends this process if it fails.
+ * Runs a command in the repository root and exits if it fails.
  *
  * @param {string} program
  * @param {string[]} args

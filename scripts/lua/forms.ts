@@ -1,8 +1,8 @@
 import luaparse, { type Expression, type Node, type Statement } from "luaparse";
 import { rangeOf } from "./names.ts";
 
-// `Form.decode` and `Form.encode` (lib/form.lua) loop over the fields of a form, and a script would build each form anew in
-// each run. So each form becomes two functions that do the same for its fields, without a loop.
+// `Form.decode` and `Form.encode` (lib/form.lua) loop over a form's fields, and scripts would rebuild every form on
+// each run. To avoid that, each form is compiled into two equivalent functions without loops.
 
 interface Field {
   readonly name: string;
@@ -14,18 +14,18 @@ interface Form {
   readonly fields: readonly Field[];
 }
 
-/** Lua returns at most this many captures of a pattern. */
+/** Lua's limit on captures per pattern. */
 const MAX_FIELDS = 32;
 
 /**
- * Adds these functions to each form at the top of a file, and lets the calls that name the form use them. The linker then
- * drops the form itself. All lines keep their numbers.
+ * Generates these functions for each top-level form and rewrites direct calls to use them. The linker then drops the
+ * form itself. Line numbers are preserved.
  */
 export function expandForms(lua: string): string {
   if (!/\bForm\.(decode|encode)\([A-Z]/.test(lua)) return lua;
   let expanded = lua;
   const names: string[] = [];
-  // From the end, so that the offsets of the earlier statements stay the same.
+  // Iterate backward so earlier offsets stay valid.
   for (const node of luaparse.parse(lua, { luaVersion: "5.1", ranges: true }).body.toReversed()) {
     const [name, form] = formOf(node) ?? [];
     if (!name || !form) continue;
@@ -67,7 +67,7 @@ function formOf(node: Statement): [name: string, form: Form] | undefined {
     const [name, type] = valuesOf(field);
     return { name: textOf(name) ?? "", isNumber: type?.type === "Identifier" && type.name === "tonumber" };
   });
-  // Other separators would have a meaning in the pattern.
+  // Other separators would be special characters in the pattern.
   const isForm = (separator === " " || separator === ",") && fields.length > 0 && fields.length <= MAX_FIELDS;
   return isForm && node.variables[0] ? [node.variables[0].name, { separator, fields }] : undefined;
 }

@@ -13,8 +13,8 @@ const HEADER = "// Made from ../lua/**/*.lua before each build and each run of t
 const IS_LINKED = "VITEST_LUA_IS_LINKED";
 
 /**
- * In a folder without a configuration, Vitest runs nothing that links the Lua, so tests would pass on earlier scripts.
- * The check is marked as pure, so that bundlers drop it. `pnpm check:edge` fails if it stays.
+ * In a folder with no config, Vitest doesn't link the Lua, so tests would run against stale scripts. This check is
+ * marked pure so bundlers drop it; `pnpm check:edge` fails if they don't.
  */
 const REFUSE_STALE_LUA = `
 /* @__PURE__ */ (() => {
@@ -24,7 +24,7 @@ const REFUSE_STALE_LUA = `
 })();
 `;
 
-/** Names the rule, of `commands/acknowledged.ts` in `core` or `runs`, by which replicas must have what was written. */
+/** Names the replica acknowledgment rule, defined in `commands/acknowledged.ts` in `core` or `runs`. */
 const ACKNOWLEDGED = /^--@acknowledged (\w+)$/m;
 /** The script uses keys that are not in KEYS. */
 const PLAIN = /^--@plain$/m;
@@ -37,7 +37,7 @@ interface Linked {
 
 const sha1 = (text: string) => createHash("sha1").update(text).digest("hex");
 
-/** Writes only the files that have changed, so that no watcher starts without a reason. Returns the paths of all. */
+/** Only writes changed files, to avoid triggering watchers. Returns all generated paths. */
 export function writeScripts(): string[] {
   const files = generate();
   for (const [path, text] of files)
@@ -47,8 +47,8 @@ export function writeScripts(): string[] {
 }
 
 /**
- * The generated files by path. Each folder has one with its scripts, and one with the pieces of its Lua modules, so that a
- * bundle contains each of these once.
+ * Returns the generated files by path. Each folder gets one for its scripts and one for its Lua module pieces, so a
+ * bundle includes each piece only once.
  */
 export function generate(read: ReadFile = readFile): Map<string, string> {
   const link = createLinker(read);
@@ -70,7 +70,7 @@ export function generate(read: ReadFile = readFile): Map<string, string> {
   return files;
 }
 
-/** The texts that these scripts take from the modules of a folder, by name. */
+/** The Lua source that these scripts use from a folder's modules, by piece name. */
 function sharedPieces(prefix: string, scripts: readonly Linked[]): Map<string, string> {
   const pieces = scripts.flatMap((script) => script.pieces).filter((piece) => piece.prefix === prefix);
   return new Map(pieces.map(({ name = "", text }) => [name, text]));

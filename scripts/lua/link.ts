@@ -2,37 +2,36 @@ import { type Reference, shortName } from "./names.ts";
 import { parse, type Statement, type Word } from "./parse.ts";
 import { FOLDERS, listModules, listScripts, pathOfModule, type ReadFile } from "./sources.ts";
 
-// Redis has no `require`, and defines a script's functions anew in each run. So a script gets only the definitions that it
-// uses, each right before the first of its statements that needs it: a script that returns early has not paid for the rest.
-// A function that is named in only one place is written there, and costs nothing unless that place is reached. Constant
-// texts and numbers are written wherever they are named.
+// Redis has no `require` and redefines a script's functions on every run. The linker therefore includes only the
+// definitions a script uses, each just before the first statement that needs it, so an early return skips the rest. A
+// function referenced only once is inlined and costs nothing unless reached. String and number constants are always
+// inlined.
 //
-// The other names at the top of the modules become fields of one table, since Lua allows only 200 locals. A field has the
-// same name in every script, so that a bundle contains each definition once.
+// Other top-level module names become fields of one table, because Lua allows only 200 locals. Field names are the same
+// in every script, so a bundle includes each definition only once.
 
 const TABLE = "_";
 
-/** A line of a source file. */
 export interface Origin {
   readonly path: string;
   readonly line: number;
 }
 
-/** A part of a script's source. It ends with a line break. */
+/** A fragment of a script's source, ending in a newline. */
 export interface Part {
   readonly text: string;
-  /** What each line of the text was made from. */
+  /** The source location of each line in `text`. */
   readonly origins: readonly Origin[];
-  /** What it defines, if it is from a module. */
+  /** The name it defines, if it comes from a module. */
   readonly defines?: Reference | undefined;
 }
 
-/** Lua doubles a table as it fills, which is slow. Nine empty fields make it begin with room for 16: a fast path. */
+/** Optimization: Lua slowly doubles a table as it fills, so nine nil fields preallocate 16 slots. */
 const OPENING: Part = { text: `local ${TABLE}={${"a=nil,".repeat(9)}}\n`, origins: [] };
 
 const keyOf = ({ module, name = "", isMember }: Reference) => `${module}${isMember ? "." : ":"}${name}`;
 
-/** Reads all modules and scripts. The result returns the parts of the script with a path. */
+/** Reads all modules and scripts, and returns a function that links the script at a given path. */
 export function createLinker(read: ReadFile): (script: string) => Part[] {
   const definitions = readModules(read);
   const statementsOf = (script: string) => parse(script, read(script)).statements;
@@ -48,11 +47,11 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
       fields.set(keyOf(name), { text: `${TABLE}.${shortName(fields.size)}`, definition });
     }
 
-  /** The text of a reference, and the definition that it needs. */
+  /** Returns a reference's Lua code and the definition it needs. */
   function resolve(reference: Reference, { path, line }: Origin) {
     const field = fields.get(keyOf(reference));
     if (field && reference.name !== undefined) return field;
-    // A module's table has only what its constructor gave it, such as the numbers of limits.lua.
+    // A module's table only contains its constructor's fields, such as the numbers in limits.lua.
     const table = fields.get(keyOf({ module: reference.module, name: undefined, isMember: false }));
     if (table && !isEmptyTable(table.definition))
       return reference.name ? { ...table, text: `${table.text}.${reference.name}` } : table;
@@ -60,11 +59,11 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     throw new Error(`packages/sdk/${path}:${line}: the module ${reference.module} ${problem}.`);
   }
 
-  /** Returns the word, or the value that takes its place. */
+  /** Returns the token or its inlined value. */
   function expand(word: Word): Word[] {
     const value = typeof word.text === "string" ? undefined : inPlace.get(keyOf(word.text));
     if (!value) return [word];
-    // Lua would read a statement that begins with "(" as a part of the previous one.
+    // Lua would parse a statement starting with "(" as part of the previous one.
     const opening = word.beginsCall ? `local ${TABLE}${TABLE}=(` : "(";
     if (value.kind === "constant") return [{ ...word, text: `${opening}${value.words[0]?.text})` }];
     return [{ ...word, text: opening }, ...value.words.flatMap(expand), { ...word, text: ")" }];
@@ -96,7 +95,7 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     for (const statement of statementsOf(script)) {
       const { part, needs } = compile(statement);
       const missing = new Set(needs.filter((need) => !defined.has(need)));
-      // A loop over a set also visits what it adds.
+      // Iterating a Set also visits items added during the loop.
       for (const definition of missing) {
         defined.add(definition);
         for (const need of compile(definition).needs) if (!defined.has(need)) missing.add(need);
@@ -107,7 +106,7 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
   };
 }
 
-/** The values that are written in the place of their names, by name. */
+/** The values to inline, by name. */
 function valuesInPlace(definitions: readonly Statement[], ofScripts: readonly Statement[]) {
   const mentions = new Map<string, number>();
   for (const { text } of [...definitions, ...ofScripts].flatMap(({ words }) => words))
@@ -116,13 +115,13 @@ function valuesInPlace(definitions: readonly Statement[], ofScripts: readonly St
   for (const { defines, value } of definitions) {
     if (!value || !defines[0]) continue;
     const key = keyOf(defines[0]);
-    // The definition is one of the mentions.
+    // The definition itself counts as one mention.
     if (value.kind === "constant" || mentions.get(key) === 2) values.set(key, value);
   }
   return values;
 }
 
-/** The definitions of all modules. Those of a module follow those of the modules that it requires. */
+/** Returns all modules' definitions in dependency order. */
 function readModules(read: ReadFile): Statement[] {
   const modules = new Map<string, readonly Statement[]>();
   function add(module: string, requiredVia: readonly string[]): void {
@@ -142,7 +141,7 @@ function isEmptyTable({ words }: { readonly words: readonly Word[] }): boolean {
   return words[2]?.text === "{" && words[3]?.text === "}";
 }
 
-/** Two words need a space if Lua would read them as one, or as a comment, a long string or a malformed number. */
+/** Adds a space if Lua would otherwise read two tokens as one, or as a comment, long string, or malformed number. */
 function append(line: string, word: string): string {
   const joint = `${line.slice(-1)}${word[0]}`;
   return /\w\w|\d\.|\.[\d.]|--|\[\[/.test(joint) ? `${line} ${word}` : line + word;

@@ -5,8 +5,8 @@ import { FOLDERS, listScripts, readFile } from "./sources.ts";
 const KEY_LOCKING_LINES = countLines(KEY_LOCKING);
 
 /**
- * The source of the line that a server's error names. Key locking puts a line in front of the script, and the error does
- * not show whether it was used, so this answers for both cases.
+ * Maps a line number in a server error to its source. Key locking prepends a line to the script, and the error doesn't
+ * show whether it was used, so both cases are reported.
  */
 export function describeErrorLine(name: string, line: number): string {
   const withKeyLocking = locate(name, line - KEY_LOCKING_LINES);
@@ -19,7 +19,7 @@ export function describeErrorLine(name: string, line: number): string {
   ].join("\n\n");
 }
 
-/** The file and line that became this line of a script, as "path:line: text", or `undefined` if there is none. */
+/** Returns a script line's source as "path:line: text", or `undefined` if there is none. */
 export function locate(name: string, line: number): string | undefined {
   const scripts = Object.values(FOLDERS).flatMap(listScripts);
   const script = scripts.find((path) => path.endsWith(`/${name}.lua`));

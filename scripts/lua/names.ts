@@ -1,8 +1,8 @@
 import type { Chunk, Expression, FunctionDeclaration, Identifier, Node, Statement } from "luaparse";
 
-// Finds out what each name in a Lua file stands for, by Lua's rules of scope.
+// Resolves the names in a Lua file using Lua's scoping rules.
 
-/** A name at the top of a module: `local name`, or the member `Module.name` of the table that it returns. */
+/** A module's top-level name: `local name`, or `Module.name` in the table it returns. */
 export interface Reference {
   readonly module: string;
   /** `undefined` for the module's table itself. */
@@ -10,7 +10,7 @@ export interface Reference {
   readonly isMember: boolean;
 }
 
-/** What takes the place of the source up to the offset `end`: a short name, or a reference for the linker. */
+/** Replaces the source up to offset `end` with a short name or a linker reference. */
 export interface Replacement {
   readonly end: number;
   readonly by: string | Reference;
@@ -20,17 +20,17 @@ type Scope = Map<string, string | Reference>;
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
-/** A letter, then perhaps a number. No keyword and no global of Redis looks like that. */
+/** A letter and an optional number, which can't collide with a keyword or Redis global. */
 export function shortName(index: number): string {
   return `${LETTERS[index % LETTERS.length]}${Math.floor(index / LETTERS.length) || ""}`;
 }
 
-/** The offsets at which a node begins and ends. The types of the parser lack them. */
+/** A node's start and end offsets, which the parser's types omit. */
 export function rangeOf(node: Node): [number, number] {
   return (node as Node & { range: [number, number] }).range;
 }
 
-/** The name of the module, if the node is a call of `require`. */
+/** The module name, if the node is a `require` call. */
 export function requiredBy(node: Node | undefined): string | undefined {
   if (node?.type !== "CallExpression" || node.base.type !== "Identifier") return undefined;
   const [argument] = node.arguments;
@@ -39,10 +39,9 @@ export function requiredBy(node: Node | undefined): string | undefined {
 }
 
 /**
- * Returns the replacements by their offset, the modules that the file requires, and the offsets of the calls that are
- * statements.
+ * Returns the replacements by offset, the required modules, and the offsets of call statements.
  *
- * @param module - The name of the file, if it is a module.
+ * @param module - The module name, if the file is a module.
  */
 export function resolveNames(chunk: Chunk, module: string | undefined) {
   const replacements = new Map<number, Replacement>();
@@ -50,7 +49,7 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
   const calls = new Set<number>();
   const top: Scope = new Map();
   let scope = top;
-  /** Locals that are visible at the same time get different names. */
+  /** Gives distinct names to locals that are in scope together. */
   let localCount = 0;
 
   const last = chunk.body.at(-1);
@@ -149,7 +148,7 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
         block([], node.body);
         break;
       case "RepeatStatement":
-        // The condition sees the locals of the body.
+        // The body's locals are in scope in the condition.
         block([], [...node.body, node.condition]);
         break;
       default:

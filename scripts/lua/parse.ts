@@ -2,38 +2,37 @@ import luaparse, { type Node, type Statement as SyntaxStatement } from "luaparse
 import { expandForms } from "./forms.ts";
 import { type Reference, rangeOf, requiredBy, resolveNames } from "./names.ts";
 
-/** A token without the space around it. A local has its short name already. */
+/** A token without surrounding whitespace. Locals already have their short names. */
 export interface Word {
   readonly text: string | Reference;
   readonly path: string;
-  /** Its line in that file. */
   readonly line: number;
-  /** Whether it is the first word of a call that is a statement of its own. */
+  /** Whether this is the first token of a call statement. */
   readonly beginsCall?: boolean;
 }
 
-/** A statement at the top of a file. */
+/** A top-level statement. */
 export interface Statement {
   readonly path: string;
   readonly words: readonly Word[];
-  /** What it defines, in a module. */
+  /** The names it defines, if it's in a module. */
   readonly defines: readonly Reference[];
-  /** If that is a function, or a constant text or number: an expression that can stand in the place of its name. */
+  /** The expression to inline, if it defines a function or a string or number constant. */
   readonly value?: { readonly kind: "function" | "constant"; readonly words: readonly Word[] } | undefined;
 }
 
 export interface LuaFile {
-  /** Without the lines that require a module, and without a module's `return`. */
+  /** Excludes `require` lines and a module's `return`. */
   readonly statements: readonly Statement[];
   readonly required: readonly string[];
 }
 
 const OPTIONS = { luaVersion: "5.1", comments: false, ranges: true } as const;
 
-/** By path and text, since each mutant builds all scripts again, and changes one file. */
+/** Cached by path and source, because each mutant changes one file but rebuilds every script. */
 const parsed = new Map<string, LuaFile>();
 
-/** @param module - The name of the file, if it is a module. */
+/** @param module - The module name, if the file is a module. */
 export function parse(path: string, lua: string, module?: string): LuaFile {
   const key = `${path}\n${lua}`;
   try {
@@ -76,7 +75,7 @@ function parseAnew(path: string, lua: string, module: string | undefined): LuaFi
       throw new Error(
         `line ${words[0]?.line}: a module may only define its own names at its top. Move this into a function.`,
       );
-    // The linker keeps these names in a table, where a name without a value needs no declaration.
+    // The linker stores these names in a table, so uninitialized names need no declaration.
     if (node.type === "LocalStatement" && node.init.length === 0) return { path, words: [], defines };
     const own = words[0]?.text === "local" ? words.slice(1) : words;
     return { path, words: own, defines, value: findValue(node, defines, own) };
@@ -89,7 +88,7 @@ function parseAnew(path: string, lua: string, module: string | undefined): LuaFi
   return { statements, required };
 }
 
-/** `words`: those of the definition, which begin with `function name` or with `NAME =`. */
+/** `words` holds the definition's tokens, starting with `function name` or `NAME =`. */
 function findValue(
   node: SyntaxStatement,
   defines: readonly Reference[],
@@ -97,7 +96,7 @@ function findValue(
 ): Statement["value"] {
   if (node.type === "FunctionDeclaration") return { kind: "function", words: words.toSpliced(1, 1) };
   if (!("init" in node) || defines.length > 1) return undefined;
-  // Only a name in capitals promises that nothing assigns to it.
+  // By convention, only uppercase names are never reassigned.
   const isConstant = /^[A-Z_]+$/.test(defines[0]?.name ?? "");
   const isLiteral = node.init[0]?.type === "NumericLiteral" || node.init[0]?.type === "StringLiteral";
   return isConstant && isLiteral ? { kind: "constant", words: words.slice(2) } : undefined;

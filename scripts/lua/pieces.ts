@@ -1,10 +1,10 @@
 import type { Part } from "./link.ts";
 
-/** A text of which scripts are put together. One with a `name` is from a module, and is shared. */
+/** A fragment of script source. Named pieces come from modules and are shared. */
 export interface Piece {
   readonly text: string;
   readonly name?: string;
-  /** The first part of its module's name. */
+  /** The first segment of the module name. */
   readonly prefix?: string;
 }
 
@@ -14,8 +14,8 @@ export const camelCase = (name: string) =>
 const prefixOf = (part: Part) => part.defines?.module.split(".")[0];
 
 /**
- * Joins parts that follow each other in every script that has one of them, since a bundle pays for each piece that a script
- * names. The result returns the pieces of one of the scripts.
+ * Merges parts that are adjacent in every script that uses either, because each piece reference adds to the bundle
+ * size. Returns a function that converts a script to pieces.
  */
 export function joinParts(scripts: readonly (readonly Part[])[]): (script: readonly Part[]) => Piece[] {
   const before = new Map<Part, Set<Part | undefined>>();

@@ -6,8 +6,9 @@ import { posix } from "node:path";
 export const SDK = new URL("../../packages/sdk/", import.meta.url);
 
 /**
- * The rooms with a `lua/` folder, by the first part of their modules' names. Each `lua/<name>.lua` is a script, and
- * `require('locks.queue')` is `lua/lib/queue.lua` of `locks`. What is generated from them goes to the room's `commands/`.
+ * Directories that contain `lua/`, keyed by module name prefix. Each `lua/<name>.lua` is a script, and
+ * `require('locks.queue')` resolves to `lua/lib/queue.lua` in the `locks` directory. Generated files go in each
+ * directory's `commands/`.
  */
 export const FOLDERS: Readonly<Record<string, string>> = {
   locks: "core/",
@@ -17,7 +18,7 @@ export const FOLDERS: Readonly<Record<string, string>> = {
   first: "first/",
 };
 
-/** Returns the text of a file. Tests pass their own, to see what a change of a script does. */
+/** Reads a file. Tests supply their own reader to try modified scripts. */
 export type ReadFile = (path: string) => string;
 
 export const readFile: ReadFile = (path) => readFileSync(new URL(path, SDK), "utf8");
@@ -34,7 +35,7 @@ export function listLuaFiles(): string[] {
   return Object.values(FOLDERS).flatMap((folder) => luaFilesIn(`${folder}lua/`));
 }
 
-/** The paths of a folder's scripts, without its modules. */
+/** A folder's script paths, excluding modules. */
 export function listScripts(folder: string): string[] {
   return luaFilesIn(`${folder}lua/`).filter((path) => !isModule(path));
 }
@@ -43,7 +44,7 @@ function isModule(path: string): boolean {
   return path.includes("/lib/");
 }
 
-/** The names of all modules, those of `locks` first. */
+/** All module names, starting with `locks`. */
 export function listModules(): string[] {
   return Object.entries(FOLDERS).flatMap(([prefix, folder]) =>
     luaFilesIn(`${folder}lua/`)

@@ -4,7 +4,7 @@ import { watch } from "chokidar";
 import { writeScripts } from "./generate.ts";
 import { FOLDERS, SDK } from "./sources.ts";
 
-/** Links the Lua again after each change, for as long as this process runs. */
+/** Relinks the Lua on every change until the process exits. */
 export function watchScripts(): void {
   const [scriptsOfLocks = ""] = writeScripts();
   watch(Object.values(FOLDERS), { cwd: fileURLToPath(SDK), ignoreInitial: true }).on("all", (_, path) => {
@@ -13,7 +13,7 @@ export function watchScripts(): void {
       writeScripts();
     } catch (error) {
       console.error(String(error));
-      // This text does not compile, so wrangler holds all requests and does not serve the earlier Lua.
+      // Write invalid code so Wrangler holds requests instead of serving stale Lua.
       writeFileSync(scriptsOfLocks, `The Lua does not link. ${error}\n`);
     }
   });

@@ -5,13 +5,13 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ESM_ONLY, fileOf } from "./entries.ts";
 
-// `npm run aliases -- FOLDER` packs `@holdfast/core`, `@holdfast/cron` and the others into a folder, for programs
-// that import these names of the first versions. Each passes on the exports of `holdfast`.
+// `npm run aliases -- FOLDER` packs `@holdfast/core`, `@holdfast/cron`, and the other aliases for apps that still
+// import the original package names. Each re-exports from `holdfast`.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const { version, license, engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
-/** The packages that a release had or could pack. Each has its import paths, with the entry of `holdfast` that they lead to. */
+/** Packages that past releases included or could pack, with their import paths mapped to `holdfast` entry points. */
 const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   core: {
     ".": ".",
@@ -47,7 +47,7 @@ const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   cli: {},
 };
 
-/** The commands that were packages of their own, and their files. */
+/** Commands that used to be separate packages, and their files. */
 const COMMANDS: Readonly<Record<string, readonly [name: string, file: string]>> = {
   cli: ["holdfast", "cli"],
   gateway: ["holdfast-gateway", "gateway-cli"],
@@ -79,7 +79,7 @@ async function pack(name: string, paths: Readonly<Record<string, string>>): Prom
       ? `./${file}.js`
       : { import: `./${file}.js`, require: `./${file}.cjs` };
   }
-  // Its page showed both `@holdfast/dashboard/site/…` and the folder `dist/site`. Exports cannot lead to another package.
+  // Its docs showed both `@holdfast/dashboard/site/…` and `dist/site`. Exports can't point to another package.
   if (name === "dashboard") {
     cpSync(join(ROOT, "dist/site"), join(folder, "dist/site"), { recursive: true });
     exports["./site/*"] = "./dist/site/*";

@@ -3,10 +3,10 @@ import { decode, encode } from "@jridgewell/sourcemap-codec";
 import type { Plugin } from "rolldown";
 
 /**
- * Carries the compiler's maps through the bundling. With them, an editor in this workspace goes from the Worker or an
- * example to the source. They are not packed.
+ * Preserves declaration maps through bundling, so editors in this workspace can jump from the Worker or an example to
+ * the source. The maps aren't packed.
  *
- * @param declared - The folder of the compiler's declarations.
+ * @param declared - The compiler's declaration output folder.
  */
 export function declarationMaps(declared: string): Plugin {
   return {
@@ -19,7 +19,7 @@ export function declarationMaps(declared: string): Plugin {
       for (const file of Object.values(files)) {
         if (file.type !== "asset" || !file.fileName.endsWith(".map")) continue;
         const map = JSON.parse(String(file.source));
-        // The bundler maps the start of a declaration to the file before it, and TypeScript 7 would open that one.
+        // The bundler maps a declaration's start to the previous file, which TypeScript 7 would open instead.
         const lines = decode(map.mappings).map((line) => line.filter(([column]) => column > 0));
         file.source = JSON.stringify({ ...map, mappings: encode(lines) });
       }

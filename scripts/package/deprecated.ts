@@ -2,15 +2,15 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync } from "rolldown/utils";
 
-// An old name is often a second export of something that is not deprecated itself, so its tag is on the export. The
-// bundler of declarations drops those comments, and an editor would offer the old name like any other.
+// A deprecated name is often an alias for something current, so its tag is on the export. The declaration bundler drops
+// those comments, and editors would then suggest the old name like any other.
 
-/** What the tag `@deprecated` says, by the name of the export. */
+/** `@deprecated` messages by export name. */
 export type Deprecations = ReadonlyMap<string, string>;
 
 const known = new Map<string, Deprecations>();
 
-/** Returns the deprecated exports of a source file, including those that it passes on from other files. */
+/** Returns a source file's deprecated exports, including re-exports. */
 export function deprecatedExports(file: string): Deprecations {
   const found = known.get(file) ?? readDeprecations(file);
   known.set(file, found);
@@ -42,7 +42,7 @@ function readDeprecations(file: string): Deprecations {
       note(nameOf(specifier.exported), adviceAbove(specifier) ?? adviceAbove(node) ?? original);
     }
     const { declaration } = node;
-    // Of a function with overloads, usually only one signature is deprecated.
+    // For overloaded functions, usually only one signature is deprecated.
     if (!declaration || declaration.type === "TSDeclareFunction") continue;
     for (const part of declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration])
       if (part.id?.type === "Identifier") note(part.id.name, adviceAbove(node));
@@ -50,19 +50,19 @@ function readDeprecations(file: string): Deprecations {
   return found;
 }
 
-/** Types and classes. A constant in capitals does not match. */
+/** Matches types and classes, but not uppercase constants. */
 const TYPE_NAME = /^[A-Z].*[a-z]/;
 
 /**
- * Puts the tags into the bundled declarations of an entry. Editors strike a tagged export through, but sort it last only
- * if its declaration has the tag, so each function and constant gets a declaration of its own.
+ * Adds the tags to an entry point's bundled declarations. Editors strike through a tagged export but only sort it last
+ * if its declaration is tagged, so each function and constant gets its own declaration.
  */
 export function markDeprecated(declarations: string, deprecations: Deprecations): string {
   const specifiers = parseSync("entry.d.ts", declarations).program.body.flatMap((node) =>
     node.type === "ExportNamedDeclaration" && !node.source ? node.specifiers : [],
   );
   let marked = declarations;
-  // From the end, so that the positions of the others stay right.
+  // Iterate backward so earlier offsets stay valid.
   for (const { local, exported, start, end } of specifiers.reverse()) {
     const name = nameOf(exported);
     if (!deprecations.has(name)) continue;

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** What the workspace's packages export: the name that imports it, and its source below `packages/`. */
+/** Maps each workspace export's import specifier to its source in `packages/`. */
 export function workspaceExports(packages: string): Record<string, string> {
   const exported = ["sdk", "service", "dev"].flatMap((folder) => {
     const { name, exports } = JSON.parse(readFileSync(join(packages, folder, "package.json"), "utf8"));
@@ -14,7 +14,9 @@ export function workspaceExports(packages: string): Record<string, string> {
   return Object.fromEntries(exported);
 }
 
-/** The entries of the package: subpath, and source below `packages/`. They are all those exports but `./internal`. */
+/**
+ * Maps each entry point's subpath to its source in `packages/`. Includes every workspace export except `./internal`.
+ */
 export function entriesIn(packages: string): Record<string, string> {
   const entries = Object.entries(workspaceExports(packages))
     .map(([name, source]) => [name.replace(/^@holdfast\/\w+/, "."), source])
@@ -25,7 +27,7 @@ export function entriesIn(packages: string): Record<string, string> {
 export const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));
 export const ENTRIES: Readonly<Record<string, string>> = entriesIn(PACKAGES);
 
-/** The entries for Node. All others also run at the edge and in browsers. */
+/** Node-only entry points. All others also run at the edge and in browsers. */
 export const FOR_NODE: ReadonlySet<string> = new Set([
   "./testing/history",
   "./testing/node",
@@ -34,23 +36,23 @@ export const FOR_NODE: ReadonlySet<string> = new Set([
   "./gateway",
 ]);
 
-/** These need Node too, but share their files with the others: stores and errors pass between them. */
+/** These also need Node, but share chunks with the others because stores and errors pass between them. */
 export const FOR_NODE_SERVERS: ReadonlySet<string> = new Set([
   "./idempotency/express",
   "./idempotency/fastify",
 ]);
 
-/** Entries that exist only as ES modules, like libraries that they need. */
+/** Entry points that are ESM-only, like the libraries they need. */
 export const ESM_ONLY: ReadonlySet<string> = new Set([
   "./protocol",
   "./testing/contract",
   "./testing/simulation",
 ]);
 
-/** The source of `dist/standalone/holdfast.js`, which users of Deno copy. It is no entry, and shares no file with them. */
+/** The source of `dist/standalone/holdfast.js`, which Deno users copy. It isn't an entry point and shares no chunks. */
 export const STANDALONE = { "standalone/holdfast": "sdk/standalone/index.ts" };
 
-/** Programs, and the files that they start. */
+/** Executables and the files they launch. */
 export const PROGRAMS: Readonly<Record<string, string>> = {
   cli: "cli/cli.ts",
   serve: "cli/serve/index.ts",
@@ -58,23 +60,23 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
   "embedded-process": "dev/gateway/engine/embedded-process.ts",
 };
 
-/** Libraries that users install themselves, so that they share one copy with the package. All others are bundled. */
+/** Libraries that users install themselves and share with the package. All others are bundled. */
 export const USERS_OWN = ["@opentelemetry/api", "hono", "ioredis", "react", "redis", "vitest", "zod"];
 
-/** The same for the programs: their users have installed nothing else. */
+/** The equivalent for executables, whose users haven't installed anything else. */
 export const USERS_OWN_WITH_PROGRAMS = ["ioredis", "vitest"];
 
-/** The path of an entry's code in `dist`, without its extension. Its types are beside it. */
+/** An entry point's path in `dist`, without the extension. Its types share this path. */
 export function fileOf(subpath: string): string {
   return subpath === "." ? "index" : subpath.slice(2);
 }
 
-/** The sources of entries, by the path of their code in `dist`. */
+/** Entry point sources, keyed by path in `dist`. */
 export function sourcesOf(subpaths: readonly string[]): Record<string, string> {
   return Object.fromEntries(subpaths.map((subpath) => [fileOf(subpath), ENTRIES[subpath] ?? ""]));
 }
 
-/** What package.json must have as `exports`, as JSON. */
+/** The expected `exports` in package.json, as JSON. */
 export function expectedExports(): string {
   const entries = Object.keys(ENTRIES).map((subpath) => {
     const file = `./dist/${fileOf(subpath)}`;

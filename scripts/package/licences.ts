@@ -6,7 +6,7 @@ const INTRODUCTION =
   "Holdfast installs no dependency. Its files contain code of these libraries, whose licences follow the list.";
 const SEPARATOR = `\n\n${"-".repeat(80)}\n`;
 
-/** Collects the licences of bundled libraries, which must accompany copies of them. Every bundler needs the plugin. */
+/** Collects the licenses that must ship with bundled libraries. Every bundler must use the plugin. */
 export function licences(ownSources: string) {
   const folders = new Set<string>();
   const plugin: Plugin = {
@@ -20,7 +20,7 @@ export function licences(ownSources: string) {
           }
     },
   };
-  /** The list of the libraries that are in the output, and then a section for each. */
+  /** Lists the bundled libraries, followed by a section for each. */
   function text(): string {
     const notices = new Map([...folders].map(notice));
     const titles = [...notices.keys()].sort();
@@ -30,11 +30,11 @@ export function licences(ownSources: string) {
   return { plugin, text };
 }
 
-/** The folder of the library that contains a module. */
+/** The root folder of the library that contains a module. */
 function packageOf(id: string): string | undefined {
   for (let folder = dirname(id); folder.includes("node_modules"); folder = dirname(folder)) {
     const manifest = join(folder, "package.json");
-    // Parts of a library can have a manifest with a name of their own, as `preact/hooks` has.
+    // Subfolders such as `preact/hooks` can have their own named manifest.
     const isInstalled = /node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+$/.test(folder);
     if (isInstalled && existsSync(manifest)) return folder;
   }

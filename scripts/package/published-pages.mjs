@@ -1,10 +1,10 @@
-// How the pages of the published package differ from those of the repository.
+// Adapts the repository's docs for the published package.
 
 const UNTIL_PUBLISHED = /<!-- until published -->[\s\S]*?<!-- end -->/g;
 const CODE_OR_LINK = /^(`{3,})[\s\S]*?^\1|(!?)(\[[^\]]*\])\((?!\w+:|#)([^)\s]+)\)/gm;
 
 /**
- * Replaces what a page says about installing from a clone.
+ * Replaces the instructions for installing from a clone.
  *
  * @param {string} page
  */
@@ -13,8 +13,8 @@ export function withInstallFromNpm(page) {
 }
 
 /**
- * A registry shows the README without the files beside it. Its links then lead to the tag, so that they fit the version
- * and survive when pages move.
+ * Registries show the README without the files it links to. Links point to the tag so they match the version and keep
+ * working when pages move.
  *
  * @param {string} readme
  * @param {string} repository

@@ -7,9 +7,9 @@ const TOO_OLD =
   "service on its own with `npx holdfast serve`, which needs no zod.";
 
 /**
- * Makes the entries that use the user's zod say which version they need. The manifest cannot: a range there would stop
- * the install of every project with zod 3, though most never import these entries. The check stands between zod and the
- * bundled libraries, since they use it while they are loaded.
+ * Adds a version check to entry points that use the user's zod. A range in package.json would block installation in
+ * every zod 3 project, though most never import these entry points. The check wraps the zod import because bundled
+ * libraries use zod at load time.
  */
 export const usersZod: Plugin = {
   name: "users-zod",

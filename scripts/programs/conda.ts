@@ -3,17 +3,17 @@ import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { findProgram } from "../../packages/dev/testing/node/redis-process.ts";
 
-/** The program of this machine that installs from conda-forge, if it has one. */
+/** Finds a conda-compatible installer, if any. */
 export function findCondaInstaller(): string | undefined {
   return ["micromamba", "mamba", "conda"].find((name) => findProgram(name) !== null);
 }
 
 /**
- * Installs a server from conda-forge below `home`, unless it is there.
+ * Installs a server from conda-forge under `home`, unless it's already there.
  *
  * @param server - Name and version, such as "valkey-server=9.1.0".
- * @returns the folder of its programs. Each of them has a `redis-server`.
- * @throws Error if there is no installer, or with its output.
+ * @returns its `bin` folder, which always contains a `redis-server`.
+ * @throws Error if there's no installer or it fails. Includes the installer's output.
  */
 export function installFromConda(server: string, home: string): string {
   const folder = join(home, server);
@@ -31,7 +31,7 @@ export function installFromConda(server: string, home: string): string {
   return join(folder, "bin");
 }
 
-/** A package's entry is written after all of its files. */
+/** A package's `conda-meta` entry is written after all its files. */
 function isComplete(folder: string, server: string): boolean {
   try {
     return readdirSync(join(folder, "conda-meta")).some((file) => file.startsWith(server.replace("=", "-")));

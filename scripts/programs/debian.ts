@@ -5,11 +5,11 @@ import { dirname, join } from "node:path";
 import { findProgram } from "../../packages/dev/testing/node/redis-process.ts";
 
 /**
- * Unpacks the Redis of Debian or Ubuntu below `home`, unless it is there, with the libraries that this machine lacks.
- * It needs no rights, and installs nothing into the system.
+ * Unpacks Debian's or Ubuntu's Redis and any missing libraries under `home`, unless it's already there. Doesn't need
+ * root or install anything system-wide.
  *
- * @returns the folder of its `redis-server`.
- * @throws Error if there is no apt-get, or with the output of what failed.
+ * @returns the folder containing `redis-server`.
+ * @throws Error if apt-get is missing or a command fails. Includes the command's output.
  */
 export function unpackFromDebian(home: string): string {
   const folder = join(home, "debian");
@@ -25,12 +25,12 @@ export function unpackFromDebian(home: string): string {
   const libraryPath = [...new Set(libraries)].join(":");
   const command = `LD_LIBRARY_PATH=${quote(libraryPath)} exec ${quote(join(folder, "usr/bin/redis-server"))}`;
   runOrThrow("/bin/sh", ["-c", `${command} --version`]);
-  // Written last, so it shows that all is there. With `exec`, the signals of tests reach the server itself.
+  // Written last to mark the install as complete. `exec` lets signals from tests reach the server.
   writeFileSync(launcher, `#!/bin/sh\n${command} "$@"\n`, { mode: 0o755 });
   return dirname(launcher);
 }
 
-/** With lists of its own, since those of the system may be missing or old, and only root can update them. */
+/** Uses private package lists, because the system's may be missing or stale and only root can update them. */
 function unpackPackages(names: readonly string[], folder: string): void {
   const work = mkdtempSync(join(tmpdir(), "holdfast-apt-"));
   const [lists, archives] = [join(work, "lists"), join(work, "archives")];
@@ -38,7 +38,7 @@ function unpackPackages(names: readonly string[], folder: string): void {
   const apt = ["-qq", ...settings.flatMap((setting) => ["-o", setting])];
   try {
     for (const parent of [lists, archives]) mkdirSync(join(parent, "partial"), { recursive: true });
-    // Without retries: a source of other programs that is out of reach must not delay this.
+    // Don't retry, so an unreachable, unrelated repository doesn't cause delays.
     runOrThrow("apt-get", [...apt, "-o", "Acquire::Retries=0", "update"]);
     const onlyDownload = ["--download-only", "--reinstall", "--no-install-recommends"];
     runOrThrow("apt-get", [...apt, "install", "--yes", ...onlyDownload, ...names]);
@@ -50,9 +50,9 @@ function unpackPackages(names: readonly string[], folder: string): void {
 }
 
 /**
- * Installs a package into the system.
+ * Installs a package system-wide.
  *
- * @throws Error unless this is root on Debian, or with the output of apt-get.
+ * @throws Error if not running as root on Debian, or with apt-get's output if it fails.
  */
 export function installOnDebian(name: string): void {
   if (process.getuid?.() !== 0 || findProgram("apt-get") === null)

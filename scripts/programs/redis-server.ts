@@ -12,9 +12,9 @@ export function serversHome(modules: string = MODULES): string {
 }
 
 /**
- * Makes a server from conda-forge, or else Debian's, the `redis-server` of all programs that npm and pnpm run here.
+ * Installs a server from conda-forge, falling back to Debian, and links it as `redis-server` for npm and pnpm scripts.
  *
- * @throws Error that says why neither could be had.
+ * @throws Error explaining why both sources failed.
  */
 export function bringRedisServer(modules: string = MODULES): void {
   const programs = installFromFirstSource(serversHome(modules));

@@ -1,18 +1,18 @@
 export interface Room {
   /**
-   * The rooms of its own package that it may import from, or single files of them. They stand before it in the house,
-   * so imports between rooms go one way. Other packages it imports by name, as far as its package.json has them.
+   * Modules (rooms) or individual files in the same package that this module can import. They must appear earlier in
+   * `HOUSE`, which prevents cycles. Other packages are imported by name, if listed in package.json.
    */
   readonly uses: readonly string[];
   /**
-   * Its floors, from the ground up. Each names its places, with spaces between them: folders without their subfolders
-   * (`.` is the room's own), and single files that stand apart from their folder. A file may import from its own place
-   * and from lower floors.
+   * The module's layers, lowest first. Each is a space-separated list of folders (excluding subfolders; `.` is the
+   * module root) and files layered separately from their folder. A file can import from its own entry and from lower
+   * layers.
    */
   readonly floors: readonly string[];
 }
 
-/** Every folder below `packages/`, and what it may import. `pnpm lint` enforces it. */
+/** Import rules for every folder in `packages/`, enforced by `pnpm lint`. */
 export const HOUSE: Readonly<Record<string, Room>> = {
   "sdk/core": {
     uses: [],

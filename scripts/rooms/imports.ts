@@ -1,6 +1,6 @@
 import { parseSync, Visitor } from "rolldown/utils";
 
-/** Finds a file's imports and re-exports, also the dynamic ones and those inside a type. */
+/** Finds a file's imports and re-exports, including dynamic imports and import types. */
 export function findImports(file: string, code: string): string[] {
   const found: string[] = [];
   const add = ({

@@ -16,10 +16,10 @@ export const PLACES: readonly Place[] = Object.entries(HOUSE).flatMap(([room, { 
   ),
 );
 
-/** Tests and their helpers may import anything, and only they may import each other. */
+/** Tests and test helpers can import anything, but other code can't import them. */
 export const FOR_TESTS =
   /\.test\.tsx?$|\/vitest\.config\.ts$|\/test-[^/]*\.ts$|\/(?:test-support|conformance)\//;
-/** Files that import no code. */
+/** Files that don't import code. */
 const DATA = /\.(?:css|json|svg)$/;
 
 export function placeOf(file: string): Place | undefined {
@@ -27,7 +27,7 @@ export function placeOf(file: string): Place | undefined {
   return find(file) ?? find(posix.dirname(file));
 }
 
-/** Returns a message for each import of a source file that the house does not allow. */
+/** Returns a message for each import that violates `HOUSE`. */
 export function findWrongImports(file: string, code: string): string[] {
   const place = placeOf(file);
   if (!place) return [`${file}: give the folder ${posix.dirname(file)} a floor.`];

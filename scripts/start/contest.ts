@@ -6,10 +6,10 @@ import { createLocks, type Locks, restStore } from "../../packages/sdk/core/inde
 
 const LOCK = "contest";
 const TURNS_EACH = 2;
-/** A turn lasts this long, or up to twice as long. */
+/** Each turn takes one to two times this long. */
 const WORK_MS = 35;
 
-/** One turn of one client. Durations are in milliseconds. */
+/** One client's turn holding the lock. Durations are in milliseconds. */
 export interface Grant {
   readonly place: number;
   readonly client: string;
@@ -17,13 +17,13 @@ export interface Grant {
   readonly fence: number;
   readonly waitedMs: number;
   readonly heldMs: number;
-  /** From the end of the previous holder's work to the start of this one's; undefined for the first. */
+  /** The gap since the previous holder finished its work, or undefined for the first holder. */
   readonly handOverMs: number | undefined;
 }
 
 export type Result = Awaited<ReturnType<typeof runContest>>;
 
-/** Lets all clients compete for one lock, and reports each grant when its work ends. */
+/** Has all clients compete for one lock, reporting each turn as it finishes. */
 export async function runContest(
   clients: readonly Client[],
   meter: Gateway["meter"],
@@ -35,7 +35,7 @@ export async function runContest(
   // If one client fails, the result is useless, so stop the others.
   const failed = new AbortController();
   const ending = AbortSignal.any([signal, failed.signal]);
-  // Node 20 warns of more than ten listeners.
+  // Node 20 warns about more than ten listeners.
   setMaxListeners(0, ending);
 
   let lastEnd: number | undefined;
@@ -64,7 +64,7 @@ export async function runContest(
 
   return {
     grants,
-    /** The expected number of grants, and the expected value of the counter. */
+    /** The expected number of acquisitions and final counter value. */
     expected: clients.length * TURNS_EACH,
     overlaps: witness.overlaps,
     fencesRise: witness.fencesRise,
@@ -72,15 +72,15 @@ export async function runContest(
     counterWithoutLock: unguarded.counter,
     /** Measured by the gateway. */
     requests,
-    /** How many of them the SDK clients sent. The service sent the others. */
+    /** Requests sent by SDK clients. The service sent the rest. */
     sdkRequests: clients.reduce((sum, client) => sum + client.requests, 0),
     billedCommands,
-    /** Average requests of an SDK client for its first turn, and for each later one. */
+    /** An SDK client's average request count for its first turn and for each later turn. */
     sdkRequestsByTurn: { first: average(sent.first), later: average(sent.later) },
   };
 }
 
-/** All clients take their turns concurrently. */
+/** Runs all clients concurrently. */
 async function together(
   clients: readonly Client[],
   failed: AbortController,
@@ -103,8 +103,8 @@ function workMs(): number {
 }
 
 /**
- * The work that the lock protects, and a check of the result. It reads a counter, waits, and writes the counter plus
- * one. Two clients at once would lose an update.
+ * Performs and verifies the critical section: reads a counter, waits, and writes it back incremented. Concurrent
+ * clients would lose an update.
  */
 class Witness {
   counter = 0;
@@ -133,28 +133,25 @@ class Witness {
   }
 }
 
-/** How long a lease lasts if its holder dies. */
 const TTL_MS = 10_000;
-/** How long a waiter may take to confirm its grant. All clients share one machine, which may be busy. */
+/** How long a waiter has to confirm its reservation. All clients share one machine, which may be busy. */
 const CLAIM_MS = TTL_MS;
 
-/** A client that competes for the lock. */
 export interface Client {
   readonly name: string;
   readonly via: "HTTP" | "SDK";
-  /** Its own requests to the gateway, without those that the service sends for it. */
+  /** Direct requests to the gateway, excluding those the service sends on its behalf. */
   readonly requests: number;
-  /** Acquires the lock, does the work and releases the lock. */
   withLock(lock: string, signal: AbortSignal, work: (fence: number) => Promise<void>): Promise<void>;
 }
 
-/** A client of the lock service, like a browser. */
+/** A lock service client, like a browser. */
 export function httpClient(name: string, url: string, token: string): Client {
   const locks = createClient({ url, token });
   return { name, via: "HTTP", requests: 0, withLock: turnOf(locks) };
 }
 
-/** A client of the SDK with its own connection to the database, like an edge function. */
+/** An SDK client with its own database connection, like an edge function. */
 export function sdkClient(name: string, url: string, token: string): Client {
   let requests = 0;
   const counted: typeof fetch = (input, init) => {

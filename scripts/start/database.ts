@@ -1,8 +1,8 @@
 import { redisServerPath } from "../../packages/dev/testing/node/redis-process.ts";
 import { bringRedisServer } from "../programs/redis-server.ts";
 
-// Installs a database server for `npm start` if this machine has none: into this folder, where `npm test` finds it
-// too. If that is not possible, the gateway runs Valkey as WebAssembly.
+// Installs a database server for `npm start` if there isn't one. It goes in this checkout, where `npm test` also finds
+// it. If that fails, the gateway runs Valkey as WebAssembly.
 
 if (!process.env.HOLDFAST_REDIS_SERVER && redisServerPath() === null) {
   process.stderr.write("Installing a Redis server, once\n");

@@ -1,7 +1,7 @@
 import { styleText } from "node:util";
 import type { Grant, Result } from "./contest.ts";
 
-// `styleText` prints no colours if the output is not a terminal or NO_COLOR is set.
+// `styleText` omits colors if the output isn't a terminal or NO_COLOR is set.
 
 const LABEL_WIDTH = 21;
 const VALUE_WIDTH = 11;
@@ -17,7 +17,6 @@ function grantColumns(place: string, client: string, fence: string, waited: stri
   return `${place.padStart(4)}  ${client.padEnd(9)}${fence.padStart(18)}${waited.padStart(14)}${held.padStart(10)}`;
 }
 
-/** The problems of a result; empty if there are none. */
 export function faultsOf(result: Result): string[] {
   const { grants, expected, overlaps, fencesRise, counter } = result;
   const faults: string[] = [];
@@ -94,7 +93,6 @@ function ms(value: number): string {
   return `${Math.round(value).toLocaleString("en")} ms`;
 }
 
-/** Where the started services listen. */
 interface Addresses {
   readonly gatewayUrl: string;
   readonly workerUrl: string;
@@ -102,8 +100,8 @@ interface Addresses {
 }
 
 /**
- * Commands to paste into another terminal. Nothing is indented, since a here-document must end at the start of a
- * line. The example is JavaScript for Node 20, which may be the installed version.
+ * Commands to paste into another terminal. Nothing is indented, because a heredoc terminator must start its line. The
+ * example is JavaScript because the user may have Node 20.
  */
 export function nextSteps(addresses: Addresses): string {
   return `Try it from another terminal. Take a lock over HTTP, look at it, and take it
@@ -146,14 +144,14 @@ END`;
 }
 
 /**
- * Aborts when this process should end. The signals stay caught until it has ended: under npm one Ctrl-C arrives
- * several times, from the terminal and from each parent process, and must not interrupt the clean-up.
+ * Aborts when the process should exit. The signal handlers stay installed because, under npm, one Ctrl-C arrives
+ * multiple times (from the terminal and each parent process) and must not interrupt cleanup.
  */
 export function watchForEnd(): AbortSignal {
   const ending = new AbortController();
   const stop = () => ending.abort();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, stop);
-  // A closed terminal, or `| head`. Without a listener, the next write would end this process before the clean-up.
+  // Handles a closed terminal or `| head`. Without a listener, the next write would crash the process before cleanup.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", stop);
   return ending.signal;
 }

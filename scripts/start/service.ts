@@ -4,9 +4,9 @@ import type * as Serve from "../../packages/cli/serve/index.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 
 /**
- * Starts the service of the built package's `holdfast serve`.
+ * Starts the built package's `holdfast serve` server.
  *
- * @param token - The token of the gateway, and the API key of the service.
+ * @param token - Used as both the gateway token and the service's API key.
  */
 export async function startService(port: number, gatewayUrl: string, token: string) {
   const built = new URL("../../dist/serve.js", import.meta.url);
@@ -20,7 +20,7 @@ export async function startService(port: number, gatewayUrl: string, token: stri
       UPSTASH_REDIS_REST_TOKEN: token,
       HOLDFAST_API_KEY: token,
       HOLDFAST_ALLOWED_ORIGINS: LOOPBACK_ORIGINS,
-      // A log line per request would hide the demonstration.
+      // Request logs would drown out the demo.
       HOLDFAST_LOGS: "off",
     },
   });
@@ -34,7 +34,6 @@ export interface StartOptions {
   readonly once: boolean;
 }
 
-/** How each port can be set, and its default. */
 const PORTS = {
   gatewayPort: { flag: "port", variable: "HOLDFAST_GATEWAY_PORT", standard: 8079, what: "gateway" },
   workerPort: { flag: "worker-port", variable: "HOLDFAST_WORKER_PORT", standard: 8787, what: "service" },
@@ -54,7 +53,7 @@ stays up for you to try it.
   --help                  this text
 `;
 
-/** @throws TypeError that names the invalid option. */
+/** @throws TypeError naming the invalid option. */
 export function readOptions(args: string[], env: NodeJS.ProcessEnv): StartOptions | "help" {
   const { values } = parseArgs({
     args,
@@ -85,7 +84,9 @@ function checkPort(source: string, text: string): number {
 
 export const HOST = "127.0.0.1";
 
-/** Says which ports are taken, and prints a command with free ones; undefined if both are free. */
+/**
+ * Returns a message listing unavailable ports and suggesting a command with free ones, or undefined if both are free.
+ */
 export async function takenPorts(options: StartOptions): Promise<string | undefined> {
   const lines: string[] = [];
   const flags: string[] = [];
@@ -94,14 +95,14 @@ export async function takenPorts(options: StartOptions): Promise<string | undefi
     const problem = await whyNot(options[key]);
     if (problem !== undefined) lines.push(`Port ${options[key]}, for the ${what}, ${problem}.`);
     const port = problem === undefined ? options[key] : await freePort();
-    // The command repeats all options that differ from their defaults.
+    // Include every option that differs from its default.
     if (port !== standard) flags.push(`--${flag} ${port}`);
   }
   if (lines.length === 0) return undefined;
   return `${lines.join("\n")}\nIs npm start running already? To use other ports:\n\n  npm start -- ${flags.join(" ")}\n`;
 }
 
-/** Why the port cannot be used; undefined if it can. */
+/** Why the port is unusable, or undefined if it's available. */
 function whyNot(port: number): Promise<string | undefined> {
   return new Promise((resolve) => {
     const probe = createServer();

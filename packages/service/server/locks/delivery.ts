@@ -5,16 +5,16 @@ import type { ServiceContext } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
 import { pause } from "../timing.ts";
 
-/** The status for a client that has disconnected, as in nginx. It appears only in logs. */
+/** nginx's status for a disconnected client. It only appears in logs. */
 const CLIENT_GONE = 499;
-/** In younger requests, disconnects are not checked. */
+/** Requests younger than this skip the delayed disconnect check. */
 const YOUNG_MS = 1000;
-/** How long a runtime needs to notice that the client receives nothing. workerd on the same machine: about 10 ms. */
+/** How long a runtime needs to detect a disconnect. Local workerd takes about 10 ms. */
 const NOTICED_MS = 40;
 
 /**
- * For a client that cannot get the lease by a retry. Some runtimes notice a disconnect only while sending, so after a
- * long wait the last byte is sent a little later than the rest. Without it the response is incomplete.
+ * Sends a lease to a client that can't recover it by retrying. Some runtimes only detect a disconnect while sending, so
+ * after a long wait the last byte is briefly delayed. The response is incomplete without that byte.
  */
 export function deliver(c: ServiceContext, lease: LeaseBody, release: () => Promise<unknown>): Response {
   const { signal } = c.req.raw;

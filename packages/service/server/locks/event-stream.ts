@@ -4,19 +4,19 @@ import { endOnDisconnect } from "../disconnect.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { pause } from "../timing.ts";
 
-/** Proxies close streams that are silent for too long. */
+/** Proxies close idle streams. */
 const ALIVE_EVERY_MS = 15_000;
-/** The most events to buffer for a client that does not read. */
+/** Maximum events buffered for a client that isn't reading. */
 const MAX_UNSENT = 2000;
 
-/** Server-sent events for one request. The stream ends with the caller's token at the latest. */
+/** Server-sent events for one request. The stream never outlives the caller's token. */
 export interface EventStream {
-  /** Aborts when the stream has ended, or the client has disconnected. */
+  /** Aborts when the stream ends or the client disconnects. */
   readonly ending: AbortSignal;
   end(): void;
-  /** Events that are sent before `respond` wait for it. Until then the request can still fail with a problem. */
+  /** Events are buffered until `respond` is called, so the request can still fail until then. */
   send(event: string, data: string): void;
-  /** @param work - What the stream is for. The stream ends when that has settled. */
+  /** @param work - The stream ends when this settles. */
   respond(work: () => Promise<unknown>): Response;
 }
 
@@ -32,7 +32,7 @@ export function createEventStream(c: ServiceContext): EventStream {
     end,
     send: (event, data) => send(event, data),
     respond(work) {
-      // Otherwise nginx collects events until its buffer is full.
+      // Otherwise nginx buffers the events.
       c.header("x-accel-buffering", "no");
       return streamSSE(c, async (stream) => {
         stream.onAbort(end);

@@ -44,7 +44,7 @@ export const extend: Handler<"extend"> = async (c, { params: { name }, body }) =
   return c.json({ lease }, 200);
 };
 
-/** Looks up what the caller did not send about its lease. Guessing could return a wrong fencing token. */
+/** Looks up lease details that the caller omitted. Guessing could return the wrong fencing token. */
 async function known(
   c: ServiceContext,
   name: string,
@@ -72,7 +72,7 @@ async function releaseLeases(
 ): Promise<Response> {
   const { expiresAt = Number.POSITIVE_INFINITY, waitedMs } = body;
   const hasExpired = () => expiresAt <= Date.now();
-  // The store cannot distinguish an expired lease from one that an earlier request of this call has released.
+  // The store can't distinguish an expired lease from one released by an earlier request in this call.
   const wasExpired = hasExpired();
   const claim = await heldClaim(c, body);
   const rows = leases.map(({ name, fence = 0 }) => ({ name, fence }));
@@ -90,7 +90,7 @@ async function releaseLeases(
   return c.json({ outcome } satisfies ReleaseAnswer, 200);
 }
 
-/** The event for a lease that was granted by a wake-up, which the service learns of only now. */
+/** The event for a lease granted through a wake-up, which the service only learns about now. */
 function grantedByWakeUp(name: string, { attempt }: Claim, fence: number, waitedMs: number): Recorded {
   return { type: "acquired", name, attempt, fence, waitedMs };
 }
@@ -150,12 +150,12 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
   return c.json({ remainingMs }, 200);
 };
 
-/** Allows for the difference between the clocks of this service and the database. */
+/** Allows for clock skew between the service and the database. */
 const MAX_FENCE_AHEAD_MS = 60_000;
 
 /**
- * Hold times count from the fencing token, so a token in the future would hide the long holds of later holders. The
- * error is no 422, since clients repeat the request without `minFence` after that.
+ * Hold times are measured from the fencing token, so a future token would hide long holds by later holders. The error
+ * isn't a 422, because that would make clients retry without `minFence`.
  */
 async function checkMinFence(
   c: ServiceContext,
@@ -163,7 +163,7 @@ async function checkMinFence(
 ): Promise<void> {
   const highest = Math.max(...leases.map(({ minFence = 0 }) => minFence));
   if (highest <= (Date.now() + MAX_FENCE_AHEAD_MS) * 1000) return;
-  // The database itself gives such tokens if its clock is ahead, or was set back.
+  // The database itself issues such tokens if its clock is ahead or was set back.
   const { commands } = storeConnection(
     batchedLockStore(tenantContext(c)),
     c.var.service.namespaceOf(c.var.principal),
@@ -181,7 +181,7 @@ export const countDown: Handler<"countDown"> = async (
   c,
   { params: { name }, body: { count, n, keepMs, attemptId } },
 ) => {
-  // Without an attempt id, the store only reads the latch.
+  // Without an attempt ID, the store only reads the latch.
   const attempt = n === 0 ? "" : await callName(c, attemptId);
   const remaining = await connect(c).commands.latch(name, { count, keepMs, attempt, n }, timeLimits());
   return c.json({ remaining } satisfies CountDownAnswer, 200);

@@ -9,9 +9,9 @@ import type { CheckedIssuer } from "../options/jwt.ts";
 import { type Caller, readCallers } from "./callers.ts";
 import { createRequestLocks } from "./connection.ts";
 
-/** Reads the state of locks. Times are by this service's clock. */
+/** Reads lock state. Times use this service's clock. */
 
-/** `GET /v1/locks/{name}`. Holders are identified by the hash of their attempt. */
+/** `GET /v1/locks/{name}`. Holders are identified by their attempt hash. */
 export const inspect: Handler<"inspect"> = async (c, { params: { name } }) => {
   const [body] = await toInspectionBodies(tenantContext(c), [await createRequestLocks(c).inspect(name)]);
   return c.json(body, 200);
@@ -40,14 +40,14 @@ export async function toInspectionBodies(
   });
 }
 
-/** The issuers whose users can hold the locks of this tenant. */
+/** The issuers whose users can hold this tenant's locks. */
 function listIssuers({ service, tenant }: TenantContext): CheckedIssuer[] {
   return service.options.jwt.filter((issuer) =>
     (issuer.tenants ?? [issuer.tenant]).some((one) => one === tenant),
   );
 }
 
-/** Without issuers there are no users, and the history knows the holders. */
+/** Without JWT issuers there are no users, so the history is enough to identify holders. */
 function findCallers(context: TenantContext, locks: readonly Inspection[]): Promise<Map<string, Caller>> {
   const hasUsers = context.service.options.jwt.length > 0;
   const people = locks.flatMap(({ holders, waiters }) => [...(hasUsers ? holders : []), ...waiters]);
@@ -55,7 +55,7 @@ function findCallers(context: TenantContext, locks: readonly Inspection[]): Prom
     context,
     people.map(({ hash }) => hash),
   );
-  // Locks on several nodes can be inspected while the service's own database is down.
+  // Quorum locks can still be inspected while the service's own database is down.
   return context.service.nodes ? reading.catch(() => new Map()) : reading;
 }
 

@@ -11,18 +11,18 @@ import { isAfterName, wrongCursor } from "./cursor.ts";
 import { toInspectionBodies } from "./inspecting.ts";
 import { isSorted, sortedLocks } from "./sorted-list.ts";
 
-/** The requests that are kept for one more scan and for reading the locks, for each database. */
+/** Requests reserved per database for one more scan and for reading the locks. */
 const RESERVED_REQUESTS = 4;
 const MAX_SCANNING_MS = 2000;
 const MAX_KEYS_PER_SCAN = 10_000;
-/** How much further each scan looks than the one before, at most. */
+/** Maximum factor by which a scan's size grows. */
 const MAX_GROWTH = 8;
-/** Scripts must be short. */
+/** Keeps each script execution short. */
 const NAMES_PER_SCRIPT = 20;
 
 /**
- * `GET /v1/locks`. Names that the principal may not use are omitted. Without an order it is `list()` of the
- * client, whose callers cannot be told that a lock may be missing, so it scans for itself.
+ * `GET /v1/locks`. Omits locks that the principal can't access. Unsorted requests back the client's `list()`, which
+ * can't report that locks may be missing, so they run their own scan.
  */
 export const list: Handler<"list"> = async (c, { query }) => {
   const { prefix = "", cursor = "0", limit, details } = query;
@@ -39,7 +39,7 @@ export const list: Handler<"list"> = async (c, { query }) => {
   const { service, principal } = c.var;
   const allowed = narrowest([...principal.prefixes, ...(principal.names ?? [])], prefix);
   if (allowed === undefined) return c.json({ locks: [], asOf: Date.now() } satisfies LockPageBody, 200);
-  // Only cursors for several nodes have a dot. A single database must not receive them.
+  // Only multi-node cursors contain a dot. They must not reach a single database.
   if (isAfterName(cursor) || (cursor.includes(".") && !service.nodes)) throw wrongCursor();
   const page = await scanPage(context, allowed, cursor, limit);
   const names = page.names.filter((name) => mayName(principal, name));
@@ -48,14 +48,14 @@ export const list: Handler<"list"> = async (c, { query }) => {
   return c.json({ ...found, asOf: Date.now(), cursor: next } satisfies LockPageBody, 200);
 };
 
-/** Returns the longest prefix of all names that are requested and allowed, or nothing. */
+/** Returns a prefix covering all names that are both requested and allowed, or `undefined` if there are none. */
 function narrowest(allowed: readonly string[], wanted: string): string | undefined {
   if (allowed.some((prefix) => wanted.startsWith(prefix))) return wanted;
   const inside = allowed.filter((prefix) => prefix.startsWith(wanted));
   return inside.length > 1 ? wanted : inside[0];
 }
 
-/** Scans until about `limit` names are found. Where locks are rare among other keys, each scan looks further. */
+/** Scans until it finds about `limit` names, increasing the scan size when locks are sparse. */
 async function scanPage(context: TenantContext, prefix: string, from: string, limit: number) {
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);
@@ -87,7 +87,7 @@ async function readRows(context: TenantContext, names: readonly string[]): Promi
 }
 
 function toRow({ serverNow, holder, ...lock }: ListedLock): LockRow {
-  // Read once, so that a lease that was never renewed has the same `renewedAt` as `since`.
+  // Read the clock once, so `renewedAt` equals `since` for a lease that was never renewed.
   const aheadMs = Date.now() - serverNow;
   const local = (moment: number) => Math.max(0, Math.floor(moment + aheadMs));
   if (!holder) return lock;
@@ -98,10 +98,10 @@ function toRow({ serverNow, holder, ...lock }: ListedLock): LockRow {
   };
 }
 
-/** The rows are derived from the inspections, so that both show the same moment. */
+/** Derives the rows from the inspections so both reflect the same moment. */
 async function readInspections(context: TenantContext, names: readonly string[]) {
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
-  // A script for each name has the time to find all waiters that are gone. They share one request.
+  // One script per lock leaves enough time to find all departed waiters. The scripts share one request.
   const reading = names.map(async (name) => {
     const reply = await commands.inspect(name, SHOWN, timeLimits()).catch(noLock);
     return reply && reply.kind !== "unused" ? [inspection(name, reply, Date.now())] : [];

@@ -16,7 +16,7 @@ import type { Input } from "../instance/context.ts";
 export type AcquireBody = Input<typeof routes.acquire>["body"];
 export type AcquireAllBody = Input<typeof routes.acquireAll>["body"];
 
-/** One lock of any kind, or several mutexes (all or none). The differences are handled here only. */
+/** A request for one lock of any kind or multiple mutexes (all or none). Only this file handles the differences. */
 export interface LockRequest {
   readonly body: AcquireBody | AcquireAllBody;
   readonly targets: readonly [Target, ...Target[]];
@@ -28,7 +28,7 @@ export interface LockRequest {
   wait(locks: Locks, options: AcquireOptions): Promise<Lease>;
 }
 
-/** `blocked` is the index of the name that was not free, from 0. */
+/** `blocked` is the zero-based index of the unavailable lock. */
 type OnceReply =
   | Extract<AcquireAllReply, { status: "granted" | "apart" | "ended" }>
   | (NotFree & { readonly blocked: number });
@@ -86,7 +86,7 @@ function toTarget(name: string, { kind, permits = 1, weight = 1 }: AcquireBody):
     : { ...whole, weight: READ_WRITE_CAPACITY, mode: "exclusive" };
 }
 
-/** Identical in every request of an attempt, since the store finds the queue entry by its text. */
+/** Must be identical across an attempt's requests, because the store finds the queue entry by string match. */
 export function acquireFields(body: AcquireBody | AcquireAllBody): AttemptTerms {
   const { ttlMs, metadata, lockDelayMs, claimMs } = body;
   const { channel, nonce = "-", forMs = 0 } = ("inQueue" in body && body.inQueue) || {};

@@ -40,7 +40,7 @@ test("a lease can be extended and released by its owner token, and each outcome 
   const acquired = async (body: object = {}) =>
     (await post(`${path}/acquire`, { waitMs: 0, ...body })).json.lease;
   const release = async (body: object) => (await post(`${path}/release`, body)).json.outcome;
-  // Metadata can be any JSON, and attempt ids that look like numbers stay as they are.
+  // Metadata can be any JSON, and numeric-looking attempt IDs are preserved.
   const metadata = [null, "1", 7, { a: "b c", ключ: "🔑" }];
   const { owner, fence, attemptId } = await acquired({ metadata, attemptId: "1e100000", ttlMs: 5000 });
   expect((await look(path)).json.holders[0].metadata).toEqual(metadata);
@@ -52,7 +52,7 @@ test("a lease can be extended and released by its owner token, and each outcome 
   const short = await acquired({ ttlMs: 50 });
   expect(short.attemptId).toBe(short.owner);
   await vi.waitFor(async () => expect(await acquired()).toBeDefined(), SOON);
-  // With the fencing token, a repeated release has the same outcome, also if others have the lock.
+  // With the fencing token, a retried release has the same outcome even if someone else holds the lock.
   expect(await release({ owner, attemptId, fence })).toBe("released");
   expect(await release({ owner: short.owner, expiresAt: short.expiresAt })).toBe("expired");
   expect(await release({ owner: short.owner })).toBe("lost");
@@ -116,9 +116,9 @@ test("the list returns the locks in use in pages", async () => {
     expect((await look(`/v1/locks?${query}`)).json).toMatchObject({ status: 422, errors: [{ field }] });
 });
 
-// Responses have the same form for one name or several, with or without a wait.
+// Responses have the same shape for one or multiple locks, with or without waiting.
 
-/** Names in another order than the SDK's. */
+/** Names in the reverse of the SDK's sort order. */
 const newPair = () => ["z", "a"].map((end) => `${newLock().name}-${end}`);
 const ways = () => {
   const [[one], names] = [newPair(), newPair()];

@@ -11,7 +11,7 @@ import { tenantContext } from "../instance/tenant.ts";
 import { callName } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
 
-/** With more holders, one event without a name stands for all of them. */
+/** With this many holders or more, a single anonymous event covers all of them. */
 const MAX_NAMED = 100;
 
 export const breakLock: Handler<"break"> = async (
@@ -23,15 +23,15 @@ export const breakLock: Handler<"break"> = async (
     (holder === undefined || one.hash === holder) && (fence === undefined || one.fence === fence);
   const isOne = holder !== undefined || fence !== undefined;
   const before = await readHolders(c, name);
-  // The store compares it in the same step. The hash is as exact as the fencing token, which the nodes of a quorum may
-  // have recorded differently.
+  // The store compares this atomically. The hash is as precise as the fencing token, which quorum nodes may have
+  // recorded differently.
   const only = isOne ? (before.find(isMeant)?.hash ?? fence?.toString() ?? holder) : undefined;
   const broken = await connect(c).commands.forceRelease(name, attempt, timeLimits(), only);
   const after = await readHolders(c, name).catch(() => []);
   if (!broken)
     return c.json<BreakAnswer>({ broken, changed: fence === undefined ? undefined : after.length > 0 });
 
-  // A repeated request succeeds without ending anything more.
+  // A retry succeeds without revoking any more leases.
   const ended = before.filter((one) => isMeant(one) && after.every(({ hash }) => hash !== one.hash));
   const isNamed = before.length < MAX_NAMED || isOne;
   record(c, isNamed ? await brokenLeases(c, name, ended, reason) : { type: "broken", name, reason });

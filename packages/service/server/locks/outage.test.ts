@@ -4,7 +4,7 @@ import { lockService } from "../index.ts";
 import { type Answer, OPERATOR, send, waitingFor } from "../test-service.ts";
 
 const STORE = "https://away.example.com";
-/** The store is unavailable until this is false. Then every script succeeds. */
+/** While true, the store is unavailable. Otherwise, every script succeeds. */
 let isAway = true;
 let asked: string[] = [];
 
@@ -13,7 +13,7 @@ beforeEach(() => {
   isAway = true;
   asked = [];
   vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
-    // Services of earlier tests in this process may still clean up.
+    // Services from earlier tests may still be cleaning up.
     if (!url.startsWith(STORE)) throw new TypeError("fetch failed");
     const [, digest = ""] = JSON.parse(String(init.body)) as string[];
     asked.push(digest);
@@ -49,7 +49,7 @@ test("clean-up sends one request per second in total while the store is unavaila
   await vi.advanceTimersByTimeAsync(5000);
   expect(new Set((await Promise.all(answers)).map(({ status }) => status))).toEqual(new Set([503]));
 
-  // There are no new calls, so all further requests are clean-up.
+  // With no new calls, all subsequent requests are cleanup.
   expect(working).toBe(200);
   asked = [];
   await vi.advanceTimersByTimeAsync(10_000);

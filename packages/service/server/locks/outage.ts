@@ -3,16 +3,16 @@ import { hasCode } from "@holdfast/sdk/internal";
 import type { Service } from "../instance/service.ts";
 import { perService } from "../instance/service.ts";
 
-/** After this many failures in a row, the store counts as unavailable. */
+/** Consecutive failures before the store is considered unavailable. */
 const FAILURES = 2;
 const PAUSE_MS = 1000;
 
-/** While the store is unavailable, the clean-up of all requests together sends one request a second, not one each. */
+/** During an outage, limits cleanup to one store request per second across all callers. */
 class Outage {
   #failures = 0;
   #nextAt = 0;
 
-  /** @throws HoldfastError `unavailable` without a request, if the store was unavailable within the last second. */
+  /** @throws HoldfastError `unavailable`, without sending a request, if the store was down within the last second. */
   async spare<T>(options: RunOptions, work: (options: RunOptions) => Promise<T>): Promise<T> {
     if (this.#failures < FAILURES) return this.watch(() => work(options));
     const now = performance.now();

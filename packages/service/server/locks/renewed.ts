@@ -11,7 +11,7 @@ interface Extended {
   readonly remainingMs: number;
 }
 
-/** Notes the leases of a request to extend, for the history, lists and alerts. */
+/** Records renewals for the history, lists, and alerts. */
 export async function noteRenewals(c: ServiceContext, leases: readonly Extended[]): Promise<void> {
   const held = leases.filter(({ remainingMs }) => remainingMs > 0);
   const names = held.map(({ name }) => name);
@@ -27,5 +27,5 @@ export async function noteRenewals(c: ServiceContext, leases: readonly Extended[
   noteInUse(c, names, isRoutine ? ROUTINE_NOTE_EVERY_MS : undefined);
 }
 
-/** A note makes the alerts read everything. A lock that stays in use only has to keep its tenant among the active ones. */
+/** Recording usage makes alerts reread everything. A lock that stays in use only needs to keep its tenant active. */
 const ROUTINE_NOTE_EVERY_MS = 3_600_000;

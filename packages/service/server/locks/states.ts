@@ -11,12 +11,12 @@ import type { Principal } from "../options/options.ts";
 import { type Caller, readCallers } from "./callers.ts";
 import { isBound } from "./claim.ts";
 
-// Who holds and who waits for many locks. One command reads the records of all of them. Queues and users cost more, so
-// they are read again only when the record of their lock has changed.
+// Reads the holders and waiters of many locks. One command fetches all the records. Queues and users cost more, so
+// they're only reread when a lock's record changes.
 
-/** The most holders, and the most waiters, in a state. */
+/** Limit per state, applied to holders and waiters separately. */
 const SHOWN = 20;
-/** Some changes leave no trace in the record, such as one waiter in place of another. */
+/** Some changes don't show in the record, such as one waiter replacing another. */
 const REREAD_MS = 600_000;
 
 interface People {
@@ -26,14 +26,14 @@ interface People {
 }
 
 interface Details extends People {
-  /** What the record was like when these were read. */
+  /** The record's version when these details were read. */
   readonly version: string;
   readonly callers: ReadonlyMap<string, Caller>;
 }
 
 const knownDetails = /* @__PURE__ */ mapPerService<Details>(5000);
 
-/** @param changed - Names whose details must be read in any case. */
+/** @param changed - Locks whose details must be reread even if cached. */
 export async function readStates(
   c: ServiceContext,
   names: readonly string[],
@@ -72,7 +72,7 @@ async function findDetails(context: TenantContext, locks: readonly SeenLock[], c
   return found;
 }
 
-/** If the note of a user's lease is missing, the next renewal writes it again. That leaves the version as it is. */
+/** If a lease's user entry is missing, the next renewal rewrites it without changing the version. */
 function mayGetUser(
   { service }: TenantContext,
   { holder }: SeenLock,
@@ -84,12 +84,12 @@ function mayGetUser(
 
 const hashesOf = ({ holders, waiters }: People) => [...holders, ...waiters].map(({ hash }) => hash);
 
-/** Stays the same when a lease is renewed. */
+/** Renewals don't change the version. */
 function versionOf({ lastFence, holders, holder, waiting, joinedAt }: SeenLock): string {
   return [lastFence, holders, holder?.mode, waiting, joinedAt, Math.floor(Date.now() / REREAD_MS)].join();
 }
 
-/** The record is enough for one holder without a queue. Times are by the database's clock, so that they stay the same. */
+/** The record is enough for a single holder with no queue. Times use the database's clock so they stay stable. */
 async function readPeople(context: TenantContext, lock: SeenLock): Promise<People> {
   const { attempt, fence, mode = "exclusive", metadata } = lock.holder ?? {};
   if (lock.holders === 1 && lock.waiting === 0 && attempt !== undefined && fence !== undefined) {
@@ -107,7 +107,7 @@ async function readPeople(context: TenantContext, lock: SeenLock): Promise<Peopl
   };
 }
 
-/** The fencing token is approximately the time of the grant, in microseconds. */
+/** The fencing token is approximately the acquisition time in microseconds. */
 const grantedAt = (fence: number) => Math.floor(fence / 1000);
 
 function toState(name: string, details: Details | undefined, principal: Principal): LockStateBody {

@@ -31,11 +31,11 @@ test("a waiting request gets a 503 at once when the service stops, and keeps its
   service.gateway.faults.inject({ action: "status", status: 500, times: 100 });
   expect((await app.request("/livez")).status).toBe(200);
   service.gateway.faults.clear();
-  // It stops as intended, so it has no failure to log for each of them.
+  // A graceful shutdown shouldn't log the interrupted requests as failures.
   expect(events).toContain("request");
   expect(events).not.toContain("trouble");
 
-  // The client that named its attempt keeps its place.
+  // The client that sent an attempt ID keeps its queue position.
   await vi.waitFor(async () => expect(await waiting()).toBe(1), 10_000);
   const again = acquire(other, named);
   await send(app, "POST", "/v1/locks/a/release", { body: { owner: lease.owner } });

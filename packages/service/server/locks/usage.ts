@@ -3,10 +3,10 @@ import type { ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { noteUsage } from "../inventory/lock-index.ts";
 
-/** Without the history, a short lease costs no further request: it is noted only if it is extended. */
+/** With history disabled, short leases are only recorded if extended, which saves a request. */
 const SHORT_LEASE_MS = 30_000;
 
-/** Notes a grant for lists and alerts. With the history, its event does that. */
+/** Records an acquisition for lists and alerts. With history enabled, the history event does this instead. */
 export function noteGrant(c: ServiceContext, names: readonly string[], ttlMs: number): void {
   if (!c.var.service.options.hasHistory && ttlMs > SHORT_LEASE_MS) noteInUse(c, names);
 }

@@ -5,9 +5,9 @@ import { Problem } from "../problem.ts";
 import { connect } from "./connection.ts";
 import { createEventStream } from "./event-stream.ts";
 
-/** `POST /v1/wake-ups`: forwards the messages of a channel in the store, while both connections last. */
+/** `POST /v1/wake-ups`. Forwards a store channel's messages until either connection closes. */
 export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
-  // The name of a waiter's channel is secret. That of a latch's channel contains the latch's name, which needs a check.
+  // A waiter's channel name is secret. A latch's channel contains the latch name, so it needs a permission check.
   const latch = latchNameOf(channel);
   if (latch !== undefined) checkName(c, latch);
   const { subscribe } = connect(c);
@@ -17,7 +17,7 @@ export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
       "These locks are on several nodes, which have no channels. Repeat the acquire after retryInMs.",
     );
   const stream = createEventStream(c);
-  // The client gets it only after the subscription has succeeded.
+  // The client only receives this once the subscription succeeds.
   stream.send("open", "");
   const { closed } = await subscribe(channel, (message) => stream.send("wake-up", message), stream.ending);
   return stream.respond(() => closed);

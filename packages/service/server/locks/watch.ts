@@ -11,20 +11,22 @@ import { connect } from "./connection.ts";
 import { createEventStream, type EventStream } from "./event-stream.ts";
 import { readStates } from "./states.ts";
 
-/** Nothing announces that a lease has expired, or what an SDK does directly. Each read is billed as two commands. */
+/**
+ * Polling catches lease expirations and direct SDK calls, which aren't announced. Each read is billed as two commands.
+ */
 export const READ_EVERY_MS = 15_000;
-/** The least time between two reads, however often a lock changes. */
+/** Minimum time between reads, however often a lock changes. */
 const PACE_MS = 200;
-/** The stream ends after this time, so that revoked keys lose access. Clients continue with a new one. */
+/** Streams end after this long so revoked keys lose access. Clients then reconnect. */
 export const LIFETIME_MS = 600_000;
-/** Of a free Worker's 50 requests, these must be left for one more read. */
+/** How many of a free Worker's 50 requests must remain for another read. */
 const REQUESTS_PER_READ = 10;
 
 /** `POST /v1/watch/once` */
 export const watchOnce: Handler<"watchOnce"> = async (c, { body: { names } }) =>
   c.json({ states: await readStates(c, allowedNames(c, names)) } satisfies LockStatesBody, 200);
 
-/** `POST /v1/watch`. It subscribes first and then reads, so that no change is missed. */
+/** `POST /v1/watch`. Subscribes before reading so no change is missed. */
 export const watch: Handler<"watch"> = async (c, { body }) => {
   if (body.channel !== undefined) needScope(c, "locks:acquire");
   const stream = createEventStream(c);
@@ -40,12 +42,12 @@ export const watch: Handler<"watch"> = async (c, { body }) => {
   return stream.respond(() => watcher.follow());
 };
 
-/** Other names are left out, so that one of them does not stop a whole list. */
+/** Drops forbidden names instead of failing the whole list. */
 function allowedNames(c: ServiceContext, names: readonly string[]): string[] {
   return [...new Set(names)].filter((name) => mayName(c.var.principal, name));
 }
 
-/** Returns the channel, unless the store has none. Its waiters poll then. */
+/** Returns the channel if subscribed. Otherwise, waiters fall back to polling. */
 async function forwardWakeUps(c: ServiceContext, channel: string | undefined, stream: EventStream) {
   const { subscribe } = connect(c);
   if (channel === undefined || !subscribe) return undefined;
@@ -55,14 +57,14 @@ async function forwardWakeUps(c: ServiceContext, channel: string | undefined, st
   return subscription && channel;
 }
 
-/** Sends the states of some locks to one client, and then those that have changed. */
+/** Sends a client the initial lock states, followed by changes. */
 class Watcher {
   readonly #c: ServiceContext;
   readonly #names: readonly string[];
   readonly #stream: EventStream;
-  /** The JSON that the client has, by name. */
+  /** The last JSON sent, by lock name. */
   readonly #sent = new Map<string, string>();
-  /** The names that were announced since the last read. */
+  /** Locks announced since the last read. */
   #announced = new Set<string>();
   #announcement = new AbortController();
 
@@ -72,7 +74,7 @@ class Watcher {
     this.#stream = stream;
   }
 
-  /** Without a history, or if the database refuses the subscription, only the regular reads find changes. */
+  /** If history is disabled or the database rejects the subscription, only polling detects changes. */
   async listen(): Promise<void> {
     const { service, keys } = tenantContext(this.#c);
     if (!service.options.hasHistory) return;
@@ -97,7 +99,7 @@ class Watcher {
     }
   }
 
-  /** Ends normally after a failure of the database, too, since clients reconnect. */
+  /** Resolves even after a database failure, because clients reconnect. */
   async follow(): Promise<void> {
     const { db, onEvent, tenant } = tenantContext(this.#c);
     const { ending, end } = this.#stream;

@@ -10,29 +10,31 @@ import {
 } from "@opentelemetry/api";
 import type { RequestEvent, ServiceEvent } from "../options/events.ts";
 
-/** The meter and the tracer of a service. Both are optional. */
+/** Options for `openTelemetry`. */
 export interface OpenTelemetryOptions {
-  /** Records the service's metrics. Without it, there are none. */
+  /** Records the service's metrics. Omit to disable metrics. */
   readonly meter?: Meter;
-  /** Records the service's spans. Without it, there are none. */
+  /** Records the service's spans. Omit to disable tracing. */
   readonly tracer?: Tracer;
 }
 
-/** The bucket bounds that the conventions require, in seconds (OpenTelemetry semantic conventions, HTTP). */
+/** Bucket boundaries in seconds, from the OpenTelemetry HTTP semantic conventions. */
 const SECONDS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10, 25];
-/** The methods of the conventions. Clients can invent others, and each would become a series. */
+/** The methods in the conventions. Clients can invent others, and each would create a new series. */
 const METHODS = ["CONNECT", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT", "QUERY", "TRACE"];
-/** The flags `sampled` and `random` (W3C Trace Context level 2). Others are undefined. */
+/** The `sampled` and `random` flags, the only ones defined in W3C Trace Context Level 2. */
 const KNOWN_FLAGS = 0b11;
 const HOLD_SECONDS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600];
 
 /**
- * Converts a service's events to the metrics and spans of the OpenTelemetry conventions for HTTP servers:
- * `http.server.request.duration`, and a server span for each request with the caller's `traceparent`. Also metrics of
- * locks: `holdfast.lock.events`, `holdfast.lock.wait.duration`, `holdfast.lock.hold.duration`, `holdfast.trouble`. Only
- * spans contain lock names, since metrics would get a series for each name.
+ * Converts service events to OpenTelemetry metrics and spans.
  *
- * @returns The function for `onEvent`. It calls the SDK, which batches. On Workers, flush the SDK in `waitUntil`.
+ * Following the HTTP server conventions, it records `http.server.request.duration` and one server span per request,
+ * using the caller's `traceparent`. It also records `holdfast.lock.events`, `holdfast.lock.wait.duration`,
+ * `holdfast.lock.hold.duration`, and `holdfast.trouble`. Only spans include lock names, to avoid a metric series per
+ * lock.
+ *
+ * @returns An `onEvent` handler. The OpenTelemetry SDK batches its data, so on Workers, flush it in `waitUntil`.
  * @example
  * lockService({ redis, operatorKey, onEvent: openTelemetry({ meter: metrics.getMeter("locks"), tracer: trace.getTracer("locks") }) });
  */

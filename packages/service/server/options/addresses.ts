@@ -1,12 +1,12 @@
 import { parseUrl } from "@holdfast/sdk/internal";
 
-/** Detects addresses inside a network, so that wrong settings cannot make the service send requests there. */
+/** Detects private network addresses, so a misconfiguration can't make the service send requests to them. */
 
-/** Names that only a network's own resolver knows. Names without a dot count, too. */
+/** Hostnames that only resolve on a private network. Names without a dot are also treated as private. */
 const INSIDE_NAMES =
   /(?:^|\.)(?:localhost|local|localdomain|internal|intranet|private|corp|home|lan|home\.arpa|test|invalid|example|onion)$/;
 
-/** All ranges that are not on the public internet (RFC 6890 and its registry). */
+/** All non-public ranges (RFC 6890 and its registry). */
 const INSIDE_IPV4: readonly (readonly [from: string, bits: number])[] = [
   ["0.0.0.0", 8],
   ["10.0.0.0", 8],
@@ -25,9 +25,9 @@ const INSIDE_IPV4: readonly (readonly [from: string, bits: number])[] = [
 ];
 
 /**
- * Judges the name or address alone, without a DNS lookup.
+ * Checks only the hostname or IP address, without a DNS lookup.
  *
- * @param host - As in `URL.hostname`, which normalizes addresses: `[::1]`, and `127.0.0.1` for `2130706433`.
+ * @param host - Normalized as in `URL.hostname`: `[::1]`, or `127.0.0.1` for `2130706433`.
  */
 export function isInside(host: string): boolean {
   const name = host.toLowerCase().replace(/\.$/, "");
@@ -53,17 +53,17 @@ function isInsideIpv6(address: string): boolean {
   const parts = splitAddress(url.hostname.slice(1, -1));
   const [a = 0, b = 0, c = 0] = parts;
   const ipv4 = (high = 0, low = 0) => isInsideIpv4(high * 65_536 + low);
-  // Addresses that contain an IPv4 address: mapped, translated, and 6to4.
+  // Embedded IPv4 addresses: mapped, translated, and 6to4.
   if (parts.slice(0, 5).every((part) => part === 0) && parts[5] === 0xffff) return ipv4(parts[6], parts[7]);
   if (a === 0x64 && b === 0xff9b && parts.slice(2, 6).every((part) => part === 0))
     return ipv4(parts[6], parts[7]);
   if (a === 0x2002) return ipv4(b, c);
-  // Among the others, only global unicast is public, except for protocol assignments and documentation.
+  // Otherwise, only global unicast is public, excluding the protocol assignment and documentation ranges.
   const isGlobal = (a & 0xe000) === 0x2000;
   return !isGlobal || (a === 0x2001 && (b < 0x200 || b === 0xdb8)) || (a === 0x3fff && b < 0x1000);
 }
 
-/** @param address - As URLs write it: in hex, and without a zone. */
+/** @param address - In URL form: hexadecimal, with no zone. */
 function splitAddress(address: string): number[] {
   const [head = "", tail = ""] = address.split("::");
   const read = (part: string) => (part === "" ? [] : part.split(":").map((hex) => Number.parseInt(hex, 16)));

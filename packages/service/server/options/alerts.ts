@@ -2,44 +2,42 @@ import { parseUrl } from "@holdfast/sdk/internal";
 import { misconfigured } from "../problem.ts";
 import { isInside } from "./addresses.ts";
 
-/**
- * Which problems are reported, and where to. These settings exist only in the deployment; no request can change them.
- */
+/** Configures which problems trigger alerts and where they're sent. Requests can't change these deployment settings. */
 export interface AlertsOptions {
   /** Where alerts are sent. */
   readonly webhooks: readonly AlertWebhook[];
   /** The dashboard's URL, such as `https://locks.example.com`, for links in alerts. */
   readonly dashboardUrl: string;
-  /** Report a lock that is held for this long, in ms: a minute to 30 days. Default an hour; `false`: never. */
+  /** Alerts when a lock is held this long, in ms. Range: 1 minute to 30 days. Default: 1 hour. `false` disables it. */
   readonly heldMs?: number | false;
-  /** Report a lock whose first waiter has waited for this long. Default 5 minutes; `false`: never. */
+  /** Alerts when a lock's first waiter has waited this long, in ms. Default: 5 minutes. `false` disables it. */
   readonly waitedMs?: number | false;
-  /** Report leases that expired or were lost, and locks that were broken. Default true. */
+  /** Alerts on expired or lost leases and force-released locks. Default: true. */
   readonly losses?: boolean;
-  /** Report overdue jobs. Default true. */
+  /** Alerts on overdue jobs. Default: true. */
   readonly overdue?: boolean;
-  /** Report jobs whose latest run has failed. Default true. */
+  /** Alerts on jobs whose latest run failed. Default: true. */
   readonly failed?: boolean;
-  /** Allows webhooks inside the network, and without TLS. Default false. */
+  /** Allows webhooks on private networks or without TLS. Default: false. */
   readonly allowInside?: boolean;
   /**
-   * Looks up a host's addresses, if the platform can. Hosts with an address inside the network are then refused, too.
-   * Default: only names are checked.
+   * Resolves a host's IP addresses, if the platform supports it, so hosts with private addresses are also rejected. By
+   * default, only hostnames are checked.
    */
   readonly resolve?: (host: string) => Promise<readonly string[]>;
 }
 
-/** An address that receives alerts. */
+/** An endpoint that receives alerts. */
 export interface AlertWebhook {
   readonly url: string;
   /**
-   * `slack`: an incoming webhook of Slack, or a compatible service. `signed`: JSON, signed according to Standard
-   * Webhooks. Default `signed`.
+   * `slack` posts to a Slack-compatible incoming webhook. `signed` posts JSON signed according to Standard Webhooks.
+   * Default: `signed`.
    */
   readonly kind?: "slack" | "signed";
   /**
-   * The secret for `signed`: `whsec_` and the base64 of 24 to 64 random bytes, as Standard Webhooks specifies. Another
-   * text of at least 24 characters works too; receivers that decode each secret then need its base64.
+   * The secret for `signed`: `whsec_` followed by 24 to 64 random bytes in base64, per Standard Webhooks. Any other
+   * string of at least 24 characters also works, but receivers that always decode secrets need it base64-encoded.
    */
   readonly secret?: string;
 }
@@ -59,7 +57,7 @@ const KNOWN = [
   "resolve",
 ];
 
-/** @throws Problem `misconfigured`. It contains no URL, since webhook URLs are secret. */
+/** @throws Problem `misconfigured`. The message omits webhook URLs because they're secret. */
 export function checkAlerts(alerts: AlertsOptions | undefined): void {
   if (alerts === undefined) return;
   const unknown = Object.keys(alerts).find((name) => !KNOWN.includes(name));
@@ -97,7 +95,10 @@ function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowIn
 
 const PREFIX = "whsec_";
 
-/** Standard Webhooks decodes each secret. One without `whsec_` was once taken as it is, so it can have two meanings. */
+/**
+ * Standard Webhooks always decodes secrets. Earlier versions used secrets without `whsec_` verbatim, so those can yield
+ * two keys.
+ */
 export function signingKeys(secret: string): Uint8Array<ArrayBuffer>[] {
   const encoded = secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;
   const decoded = fromBase64(encoded);

@@ -1,39 +1,39 @@
 import type { LockEventBody, ProblemCode } from "../../protocol/index.ts";
 
 /**
- * An event for `onEvent`, from which logs, traces and alerts are made. Times are in milliseconds since the epoch,
- * durations in milliseconds. Events contain no keys, tokens, owners, attempt ids or bodies. `name` is a lock's name,
- * which a caller chose, so treat it as untrusted text.
+ * An event passed to `onEvent` for logs, traces, and alerts. Timestamps are in milliseconds since the epoch, and
+ * durations are in milliseconds. Events never contain keys, tokens, owners, attempt IDs, or bodies. `name` is a
+ * caller-supplied lock name, so treat it as untrusted input.
  */
 export type ServiceEvent = RequestEvent | RefusedEvent | LockHappened | TroubleEvent;
 
 interface RequestInfo {
   readonly at: number;
   readonly method: string;
-  /** The pattern of the route, such as `/v1/locks/{name}/acquire`. */
+  /** The route pattern, such as `/v1/locks/{name}/acquire`. */
   readonly route: string;
-  /** The key's id, the JWT's subject, or `operator`. Missing without valid credentials. */
+  /** The API key ID, the JWT subject, or `operator`. Absent without valid credentials. */
   readonly principal?: string | undefined;
-  /** Missing for the operator's own names. */
+  /** Absent for the operator's own locks. */
   readonly tenant?: string | undefined;
 }
 
-/** A request was answered, or its stream has begun. */
+/** Emitted when a response is sent or starts streaming. */
 export interface RequestEvent extends RequestInfo {
   readonly type: "request";
-  /** `http` or `https`, as the runtime reports it. */
+  /** `http` or `https`, as reported by the runtime. */
   readonly scheme: string;
   readonly status: number;
-  /** The code of the problem, if the response was one. */
+  /** The error code, for problem responses. */
   readonly code?: ProblemCode | undefined;
   readonly durationMs: number;
-  /** The name of the lock or latch, if the path has one. */
+  /** The lock or latch name in the path, if any. */
   readonly name?: string | undefined;
-  /** The header (W3C Trace Context), if it was valid. */
+  /** The W3C Trace Context header, if valid. */
   readonly traceparent?: string | undefined;
 }
 
-/** What both events of a failed request have. */
+/** Fields shared by both failure events. */
 interface Failed {
   /** What went wrong, without secrets. */
   readonly reason?: string | undefined;
@@ -43,14 +43,15 @@ interface Failed {
 }
 
 /**
- * A request was refused: invalid credentials, missing rights, or too many requests. The request also has its own event.
+ * Emitted when a request is rejected for invalid credentials, missing permissions, or rate limiting. A `request` event
+ * is also emitted.
  */
 export interface RefusedEvent extends RequestInfo, Failed {
   readonly type: "refused";
   readonly code: "unauthorized" | "forbidden" | "rate-limited";
 }
 
-/** An event in the history of a lock. */
+/** An event in a lock's history. */
 export interface LockHappened {
   readonly type: "lock";
   readonly at: number;
@@ -59,24 +60,23 @@ export interface LockHappened {
 }
 
 /**
- * The service failed, mostly because its database did. `during` says what was affected: a request, which got a 503 or
- * 500; the history, which is then incomplete; or `alerting`, which is retried.
+ * Emitted when the service fails, usually because of its database. `during` identifies what was affected: a request
+ * (which returned 503 or 500), the history (now incomplete), or `alerting` (which is retried).
  */
 export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, Failed {
   readonly type: "trouble";
   readonly at: number;
   readonly during: "request" | "recording" | "following" | "alerting";
-  /** For a request. */
+  /** The error code, if a request failed. */
   readonly code?: ProblemCode | undefined;
 }
 
-/** Failed requests have a second event with the reason, which then is their only line. */
+/** These failures emit a second event with the reason, and only that one is logged. */
 const isExplained = ({ status, code }: { status: number; code?: string | undefined }) =>
   code !== undefined && (status >= 500 || ["unauthorized", "forbidden", "rate-limited"].includes(code));
 
 /**
- * Writes one line of JSON for each request, lock event and failure, which log services can parse. Failures of the service
- * go to `console.error`.
+ * Logs one line of JSON per request, lock event, and failure. Service failures go to `console.error`.
  *
  * @param write - Writes a line. Default: the console.
  * @example

@@ -45,7 +45,7 @@ const issuer = z
     path: ["secret"],
     message: "exactly one of secret, jwksUrl and jwks must be set",
   })
-  // Public keys and shared secrets cannot be combined, so that a public key is never used as a shared secret.
+  // Don't mix algorithm families, or a public key could be used as a shared secret.
   .refine(
     (it) =>
       it.secret !== undefined
@@ -68,7 +68,7 @@ const issuers = z
   .refine((list) => differ(list.map((it) => it.issuer)), "must have different issuers")
   .refine((list) => differ(list.map((it) => it.name)), "must have different names");
 
-/** @throws Problem `misconfigured`. It names the invalid option, but no value. */
+/** @throws Problem `misconfigured`, naming the invalid option but not its value. */
 export function checkIssuers(given: unknown, option: string, namespace: string): readonly CheckedIssuer[] {
   const max = maxTenantLength(namespace);
   const fits = ({ tenant = "", tenants = [] }: z.output<typeof issuer>) =>
@@ -79,14 +79,14 @@ export function checkIssuers(given: unknown, option: string, namespace: string):
   return checkOption(fitting, given, option) as readonly CheckedIssuer[];
 }
 
-/** Keys must come over a secure connection, or anybody could replace them. */
+/** Keys must be fetched securely, or an attacker could replace them. */
 function isSafeUrl(text: string): boolean {
   const { protocol, hostname = "", username, password } = parseUrl(text) ?? {};
   const local = ["localhost", "127.0.0.1", "[::1]"].includes(hostname);
   return (protocol === "https:" || (protocol === "http:" && local)) && username === "" && password === "";
 }
 
-/** Otherwise the text, without the character that separates the issuer's name from the user's id, and others. */
+/** Falls back to the sanitized string, which can't contain the `|` that separates issuer name and user ID. */
 function parseHost(text: string): string {
   return parseUrl(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
 }
@@ -95,51 +95,48 @@ function differ(texts: readonly string[]): boolean {
   return new Set(texts).size === texts.length;
 }
 
-/** An issuer of tokens for users of this service, and the rights that its tokens give. */
+/** A trusted JWT issuer and the permissions its tokens grant. */
 export interface JwtIssuer {
-  /** The exact claim `iss` of its tokens. */
+  /** The exact `iss` claim to accept. */
   readonly issuer: string;
   /**
-   * The issuer's name in events and the audit, where a user is `<name>|<sub>`. Letters, digits, `.` `_` `-`. Default:
-   * the host of `issuer`.
+   * The issuer's name in events and the audit log, where users appear as `<name>|<sub>`. Can contain letters, digits,
+   * `.`, `_`, and `-`. Default: the hostname of `issuer`.
    */
   readonly name?: string;
-  /** The claim `aud` must contain this, or one of these. */
+  /** The `aud` claim must contain at least one of these values. */
   readonly audience: string | readonly string[];
-  /** `["HS256"]` with `secret`, otherwise `ES256`, `RS256` or both. Tokens with other algorithms are refused. */
+  /** `["HS256"]` with `secret`; otherwise `ES256`, `RS256`, or both. Other algorithms are rejected. */
   readonly algorithms: readonly ("HS256" | "ES256" | "RS256")[];
   /** The shared secret for HS256, at least 32 bytes. */
   readonly secret?: string;
-  /** The URL of the public keys for ES256 and RS256. https, or http on this machine. */
+  /** The URL of the public keys for ES256 and RS256. Must use HTTPS, except on localhost. */
   readonly jwksUrl?: string;
   /** The public keys for ES256 and RS256. */
   readonly jwks?: { readonly keys: readonly Readonly<Record<string, unknown>>[] };
-  /** The scopes that its tokens can have; others are ignored. Default: `locks:acquire` and `locks:read`. */
+  /** The scopes a token can grant; others are ignored. Default: `locks:acquire` and `locks:read`. */
   readonly scopes?: readonly Scope[];
   /**
-   * The prefixes of the names that its users can use. The claims `holdfast_names` and `holdfast_prefixes` can restrict
-   * them further. `{sub}` stands for the claim `sub`, percent-encoded, and must be followed by a character such as `:`,
-   * so that no user's prefix is a prefix of another's. `[""]` allows all names. Default: only the claims count, and a
-   * token with neither is refused.
+   * The lock name prefixes that users can access. The `holdfast_names` and `holdfast_prefixes` claims can restrict them
+   * further. `{sub}` expands to the percent-encoded `sub` claim and must be followed by a separator such as `:`, so
+   * users' prefixes can't overlap. `[""]` allows all names. By default, only the claims apply, and a token with neither
+   * is rejected.
    */
   readonly prefixes?: readonly string[];
-  /** The tenant of its tokens. Default: none. */
+  /** The tenant for this issuer's tokens. Default: none. */
   readonly tenant?: string;
   /** The claim that contains the tenant, which must be in `tenants`. */
   readonly tenantClaim?: string;
-  /** The tenants that `tenantClaim` can contain. */
+  /** The allowed values of `tenantClaim`. */
   readonly tenants?: readonly string[];
   /**
-   * The longest lease that its users can acquire, in milliseconds. Default: a lease may last until five minutes after
-   * the token expires.
+   * The longest lease a user can acquire, in milliseconds. By default, a lease can last until five minutes after the
+   * token expires.
    */
   readonly maxTtlMs?: number;
-  /** A rate limit per user, with a sliding window. Default: no limit. */
+  /** A sliding-window rate limit per user. Default: unlimited. */
   readonly rateLimit?: { readonly requests: number; readonly windowMs: number };
-  /**
-   * The allowed difference between the clocks, in whole seconds. Tokens are accepted for that much longer. 0 to 300.
-   * Default 5.
-   */
+  /** Allowed clock skew, in whole seconds. Tokens stay valid this much longer. Range: 0 to 300. Default: 5. */
   readonly clockToleranceS?: number;
 }
 
@@ -151,7 +148,7 @@ export interface CheckedIssuer extends JwtIssuer {
 
 const MAX_NAMESPACE_LENGTH = 64;
 
-/** A tenant's namespace is `<namespace of the service>.<tenant>`, which must fit the limit for namespaces. */
+/** A tenant's namespace is `<service namespace>.<tenant>`, which must fit the namespace length limit. */
 export function maxTenantLength(namespace: string): number {
   return MAX_NAMESPACE_LENGTH - namespace.length - 1;
 }

@@ -8,61 +8,67 @@ import { type AlertsOptions, checkAlerts } from "./alerts.ts";
 import type { ServiceEvent } from "./events.ts";
 import { type CheckedIssuer, checkIssuers, type JwtIssuer } from "./jwt.ts";
 
-/** Options of a lock service. Requests with equal options share what is created from them. */
+/** Options for the lock service. Requests with equal options share the resources created from them. */
 export interface LockServiceOptions {
-  /** The database, over the Upstash REST protocol. It stores everything, except locks if there are `nodes`. */
+  /**
+   * The database, accessed over the Upstash REST protocol. Stores everything, including locks unless `nodes` is set.
+   */
   readonly redis: { readonly url: string | undefined; readonly token: string | undefined };
   /**
-   * Databases for the locks, so that they survive the loss of a minority: 3 to 9, independent, over the Upstash REST
-   * protocol. Exclusive locks only. Accounts, history and jobs stay in `redis`. Default: the locks are in `redis`.
+   * 3 to 9 independent Upstash REST databases that store the locks, so locks survive losing a minority of them. Only
+   * exclusive locks are supported. Accounts, history, and jobs stay in `redis`. By default, locks are stored in
+   * `redis`.
    */
   readonly nodes?: readonly LockNode[];
-  /** How the nodes work together. All clients of these nodes must use the same options. */
+  /** Quorum settings for `nodes`. All clients of these nodes must use the same settings. */
   readonly quorum?: NodesOptions;
   /**
-   * How many replicas of `redis` must have a grant before it counts, as in `restStore` of `holdfast`, with a
+   * How many `redis` replicas must acknowledge an acquisition. Works as in `restStore` from `holdfast`, with a
    * `timeoutMs` of 5,000. Default: none.
    */
   readonly acks?: AcksOptions;
-  /** Separates services that share a database: 1 to 64 of `A-Z a-z 0-9 _ . : -`. Default `holdfast`, as in the SDK. */
+  /**
+   * Isolates services that share a database. Must be 1 to 64 characters from `A-Z a-z 0-9 _ . : -`. Default:
+   * `holdfast`, as in the SDK.
+   */
   readonly namespace?: string;
-  /** The bearer token with all rights. Use at least 16 characters, or better 32 bytes from `openssl rand`. */
+  /** The bearer token with full permissions. Use at least 16 characters, ideally 32 bytes from `openssl rand`. */
   readonly operatorKey?: string;
-  /** Issuers of users' tokens. Default: none, so that only API keys are accepted. */
+  /** Trusted JWT issuers. By default, only API keys are accepted. */
   readonly jwt?: readonly JwtIssuer[];
   /**
-   * How long an isolate caches an API key, in milliseconds, which is how long a revoked key may still work elsewhere.
-   * 0 asks the database in each request. At most 600,000. Default 30,000.
+   * How long an isolate caches an API key, in milliseconds. A revoked key may keep working in other isolates this long.
+   * 0 queries the database on every request. Maximum: 600,000. Default: 30,000.
    */
   readonly keyCacheMs?: number;
   /**
-   * Origins whose pages may call the service, such as `https://app.example`. `http://localhost:*` allows every port
-   * of the visitor's machine, as do `127.0.0.1` and `[::1]`. Default: none.
+   * Browser origins allowed to call the service, such as `https://app.example`. `http://localhost:*` allows any local
+   * port, and the wildcard also works with `127.0.0.1` and `[::1]`. Default: none.
    */
   readonly allowedOrigins?: readonly string[];
   /**
-   * The size of the lock history. Default: about 10,000 events per tenant, for 7 days. Recording costs requests to the
-   * database, sent after the responses and shared by concurrent ones. `false` disables the history and the counters for
-   * `/metrics`.
+   * Lock history limits. Default: about 10,000 events per tenant, kept for 7 days. Recording costs database requests,
+   * which are sent after responding and batched across concurrent requests. `false` disables the history and the
+   * `/metrics` counters.
    */
   readonly history?: false | HistoryOptions;
   /**
-   * Reports failed and overdue jobs, stuck locks and losses to webhooks, and when they are over. Checked once a minute
-   * while requests arrive.
+   * Notifies webhooks of failed and overdue jobs, stuck locks, and lost leases, and again when they're resolved. Checks
+   * run once a minute while the service receives requests.
    */
   readonly alerts?: AlertsOptions;
   /**
-   * Aborts when the process is about to stop. Requests that wait for a lock then get a 503 at once, so that their
-   * clients continue elsewhere, and `/healthz` is 503.
+   * Signals a graceful shutdown. Once aborted, requests waiting for a lock immediately return 503 so clients can retry
+   * elsewhere, and `/healthz` returns 503.
    */
   readonly stopping?: AbortSignal;
-  /** Receives events about requests, locks and failures, without secrets. Its errors are ignored. */
+  /** Receives request, lock, and failure events, which contain no secrets. Handler errors are ignored. */
   readonly onEvent?: (event: ServiceEvent) => unknown;
 }
 
-/** Checked options. */
+/** Validated options. */
 export interface CheckedOptions extends Omit<LockServiceOptions, "jwt" | "history"> {
-  /** Without a history its limits are the defaults, since there may have been one before. */
+  /** Uses the default limits when history is disabled, because it may have been enabled before. */
   readonly history: Required<HistoryOptions>;
   readonly hasHistory: boolean;
   readonly namespace: string;
@@ -70,7 +76,7 @@ export interface CheckedOptions extends Omit<LockServiceOptions, "jwt" | "histor
   readonly keyCacheMs: number;
 }
 
-/** The names of options in error texts, with the Worker's variables. */
+/** Option names for error messages, with the Worker's environment variables. */
 export const OPTION_NAMES = {
   url: "redis.url (UPSTASH_REDIS_REST_URL)",
   token: "redis.token (UPSTASH_REDIS_REST_TOKEN)",
@@ -96,7 +102,7 @@ const history = z.strictObject({
 });
 const keyCacheMs = z.int().min(0).max(600_000).default(30_000);
 
-/** @throws Problem `misconfigured`. It names the missing or invalid option. */
+/** @throws Problem `misconfigured`, naming the missing or invalid option. */
 export function checkOptions(options: LockServiceOptions): CheckedOptions {
   const { redis, namespace = "holdfast", operatorKey, allowedOrigins = [] } = options;
   const missing = [
@@ -124,57 +130,57 @@ export function checkOptions(options: LockServiceOptions): CheckedOptions {
   };
 }
 
-/** The size of the history. */
+/** Limits for the lock history. */
 export interface HistoryOptions {
-  /** The approximate number of events per tenant: 100 to 1,000,000. Default 10,000. */
+  /** Approximate number of events kept per tenant. Range: 100 to 1,000,000. Default: 10,000. */
   readonly events?: number;
-  /** How long events are kept, in milliseconds: a minute to 90 days. Default 7 days. */
+  /** How long events are kept, in milliseconds. Range: 1 minute to 90 days. Default: 7 days. */
   readonly keepMs?: number;
 }
 
-/** A database for locks, over the Upstash REST protocol. */
+/** A lock database that speaks the Upstash REST protocol. */
 export interface LockNode {
   readonly url: string;
   readonly token: string;
   /**
-   * The node's name in responses, metrics and the dashboard: 1 to 64 of `A-Z a-z 0-9 _ . : -`. Default `node-1`,
-   * `node-2` and so on.
+   * The node's name in responses, metrics, and the dashboard. Must be 1 to 64 characters from `A-Z a-z 0-9 _ . : -`.
+   * Default: `node-1`, `node-2`, and so on.
    */
   readonly label?: string;
 }
 
-/** Options of the quorum, as for `quorumStore` of `holdfast`. */
+/** Quorum options, as in `quorumStore` from `holdfast`. */
 export type NodesOptions = Pick<
   QuorumOptions,
   "maxTtlMs" | "nodeTimeoutMs" | "driftFactor" | "writeBack" | "restarts"
 >;
 
-/** Any port of the visitor's machine, since development servers choose a free one. */
+/** Matches any local port, because development servers pick a free one. */
 const ANY_PORT = /^https?:\/\/(?:localhost|127\.0\.0\.1|\[::1\]):\*$/;
 
-/** Whether this can be listed: an origin as browsers send it, or a local host with `*` as its port. */
+/** Accepts an origin as browsers send it, or a local host with port `*`. */
 function isOrigin(text: string): boolean {
   return ANY_PORT.test(text) || parseUrl(text)?.origin === text;
 }
 
-/** The caller of a request. */
+/** The authenticated caller. */
 export interface Principal {
-  /** The caller's id in events and the audit: the key's id, the JWT's subject, or `operator`. */
+  /** The caller's ID in events and the audit log: the API key ID, the JWT subject, or `operator`. */
   readonly id: string;
   readonly via: "operator" | "key" | "jwt";
-  /** The label of the key. */
+  /** The API key's label. */
   readonly label?: string | undefined;
-  /** Missing for the operator's own names. */
+  /** Absent for the operator's own locks. */
   readonly tenant?: string | undefined;
   readonly scopes: readonly Scope[];
-  /** The prefixes of the names that it can use. `[""]` allows all names. */
+  /** Lock name prefixes the caller can access. `[""]` allows all names. */
   readonly prefixes: readonly string[];
-  /** The exact names that it can use besides those, from the claim `holdfast_names` of the JWT. */
+  /** Additional exact names the caller can access, from the JWT's `holdfast_names` claim. */
   readonly names?: readonly string[] | undefined;
   readonly maxTtlMs?: number | undefined;
   readonly rateLimit?: { readonly requests: number; readonly windowMs: number } | undefined;
-  /** The claim `sub` of the JWT. */
+  /** The JWT's `sub` claim. */
   readonly user?: string | undefined;
-  /** When the key or the JWT expires, in ms since the epoch. The keys and streams that it creates end no later. */
+  /** When the API key or JWT expires, in ms since the epoch. Keys and streams it creates can't outlive it. */
   readonly expiresAt?: number | undefined;
 }

@@ -31,7 +31,7 @@ interface Gauges {
   readonly values: Values;
 }
 
-/** Returns the gauges for the names that the principal may see. What cannot be read is reported as incomplete. */
+/** Returns gauges for the names the principal can see. Unreadable data is reported as incomplete. */
 export async function readGauges(context: TenantContext, principal: Principal, scan: Scan): Promise<Gauges> {
   const [ofLocks, ofJobs] = await Promise.all([
     readLocks(context, scan, "oldest").then(

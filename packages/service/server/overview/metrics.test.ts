@@ -82,8 +82,6 @@ function readExposition(text: string): Map<string, number> {
   return values;
 }
 
-/** Grafana's dashboard and Prometheus' rules use only metrics that /metrics has. */
-
 const file = (name: string) =>
   readFileSync(new URL(`../../../../docs/guides/service/monitoring/${name}`, import.meta.url), "utf8");
 

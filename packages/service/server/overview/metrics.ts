@@ -12,14 +12,14 @@ import type { Principal } from "../options/options.ts";
 import { CONTENT_TYPE, family } from "../prometheus.ts";
 import { formatGauges, readGauges } from "./gauges.ts";
 
-/** Twice the longest lease. A tenant that has been quiet for longer has no expiry left to count. */
+/** Twice the longest lease. A tenant that's idle for longer has no expirations left to count. */
 const MAX_QUIET_MS = 2 * DAY_MS;
 
-/** `GET /metrics`: those of the principal's tenant, or for the operator those of all tenants. */
+/** `GET /metrics`. Covers the principal's tenant, or all tenants for the operator. */
 export async function metrics(c: ServiceContext): Promise<Response> {
   const { principal, service } = c.var;
   const own = tenantContext(c);
-  // Several tenants, and the history's writes, need more requests than one list.
+  // Multiple tenants and history writes need more requests than a single list.
   const [scan] = await Promise.all([advanceScan(own, SCAN_PACE.monitor, READ_REQUESTS + 4), catchUp(own)]);
   const tenants = seesAllTenants(principal) ? await readTenants(own, scan) : undefined;
   const others = [...(tenants?.activeAt.keys() ?? [])].sort().map((tenant) => forTenant(own, tenant));
@@ -29,10 +29,10 @@ export async function metrics(c: ServiceContext): Promise<Response> {
   );
   const [gauges] = await Promise.all([
     Promise.all(all.map((context) => readGauges(context, principal, scan))),
-    // A tenant whose only holder has crashed sends no request that would record the expiry.
+    // If a tenant's only holder crashed, no request will arrive to record the expiration.
     Promise.all(active.map(catchUp)),
   ]);
-  // Counters are kept for all names together, so a key with prefixes cannot have its part of them.
+  // Counters aggregate all locks, so they can't be filtered for a prefix-restricted key.
   const counters = principal.prefixes.includes("") ? await Promise.all(all.map(readCounters)) : [];
   // The nodes are shared by all tenants, so only the operator sees their counters.
   const shared = tenants ? notices(service) + formatTenantsComplete(tenants.complete) : "";

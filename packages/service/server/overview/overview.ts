@@ -8,7 +8,7 @@ import type { Handler } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
 
-/** Statistics per minute exist only for all names together. With restricted prefixes, this many events are counted. */
+/** Per-minute statistics aggregate all locks. For restricted prefixes, up to this many events are counted instead. */
 const MAX_COUNTED = 10_000;
 
 export const overview: Handler<"overview"> = async (c, { query: { minutes } }) => {
@@ -30,13 +30,13 @@ export const overview: Handler<"overview"> = async (c, { query: { minutes } }) =
 
 interface Counted {
   readonly found: ReadonlyMap<number, MinuteStats>;
-  /** The statistics are complete since this time. */
+  /** The statistics are complete from this time on. */
   readonly since: number;
 }
 
 async function countedBefore(context: TenantContext, moments: readonly number[]): Promise<Counted> {
   const [found, { since, firstAt }] = await Promise.all([minutesAt(context, moments), readPosition(context)]);
-  // While a long history is processed for the first time, the latest minutes are still missing.
+  // The latest minutes are missing while a long history is first being processed.
   return { found, since: firstAt > 0 ? Number.POSITIVE_INFINITY : since };
 }
 

@@ -11,7 +11,6 @@ const names = (rows: readonly { readonly name: string }[]) => rows.map(({ name }
 const list = (app: LockApp, query: string) => app.call<LockPageBody>("GET", `/v1/locks?${query}`);
 const queue = { channel: `wake:${"a".repeat(22)}`, nonce: "nonce-of-the-test" };
 let waiters = 0;
-/** Joins the queue and stays in it. */
 const wait = (app: LockApp, name: string, forMs = 60_000) =>
   app.call("POST", `/v1/locks/${name}/acquire`, {
     inQueue: { ...queue, forMs },
@@ -84,7 +83,7 @@ test("waiters that are gone are not counted: their client has no subscription, o
   await waiting;
 });
 
-/** Moves the waiters of a lock into the past. */
+/** Backdates a lock's waiters. */
 async function queuedEarlier(key: string, ms: number): Promise<void> {
   const record = String(await service.gateway.command("GET", key));
   const [ticket = ""] = record.split(" ").slice(-12);

@@ -6,35 +6,35 @@ import type { LockServiceOptions } from "../options/options.ts";
 import { misconfigured } from "../problem.ts";
 
 /**
- * The settings of a deployed service as variables, for the Worker and for `holdfast serve`. `HOLDFAST_<NAME>` is the
- * option of {@link LockServiceOptions} with this name: a text, or else JSON, such as `{ "maxTtlMs": 120000 }`.
+ * Environment variables that configure the Worker and `holdfast serve`. Each `HOLDFAST_<NAME>` sets the matching option
+ * in {@link LockServiceOptions}, as a plain string or as JSON such as `{ "maxTtlMs": 120000 }`.
  */
 export interface ServiceVariables {
-  /** The database. Without it, the SDK's other variables are read, such as Vercel's `KV_REST_API_URL`. */
+  /** The database URL. Falls back to the SDK's other variables, such as Vercel's `KV_REST_API_URL`. */
   readonly UPSTASH_REDIS_REST_URL?: string;
   readonly UPSTASH_REDIS_REST_TOKEN?: string;
-  /** The operator's key, a bearer token with all rights. */
+  /** The operator key, a bearer token with full permissions. */
   readonly HOLDFAST_API_KEY?: string;
   readonly HOLDFAST_JWT?: string;
-  /** The secret of the issuer with HS256. */
+  /** The HS256 issuer's secret. */
   readonly HOLDFAST_JWT_SECRET?: string;
   readonly HOLDFAST_NODES?: string;
   readonly HOLDFAST_QUORUM?: string;
   readonly HOLDFAST_ACKS?: string;
   readonly HOLDFAST_NAMESPACE?: string;
-  /** Separated by commas or blanks. */
+  /** Allowed origins, separated by commas or whitespace. */
   readonly HOLDFAST_ALLOWED_ORIGINS?: string;
-  /** `off` disables the history and saves a request to the database for each event. Default `on`. */
+  /** `off` disables the history, saving one database request per event. Default: `on`. */
   readonly HOLDFAST_HISTORY?: string;
   readonly HOLDFAST_ALERTS?: string;
-  /** `off` disables the log, which has a line of JSON for each request, lock event and failure. Default `on`. */
+  /** `off` disables logging, which writes one JSON line per request, lock event, and failure. Default: `on`. */
   readonly HOLDFAST_LOGS?: string;
 }
 
 /**
- * Converts the variables to options for {@link lockService}, which checks their values.
+ * Converts environment variables to options for {@link lockService}, which validates them.
  *
- * @throws Problem `misconfigured`. It names the variable that cannot be parsed.
+ * @throws Problem `misconfigured`, naming the variable that can't be parsed.
  * @example
  * ```ts
  * const app = lockService<{ Bindings: ServiceVariables }>((c) => optionsFromVariables(c.env));
@@ -46,7 +46,7 @@ export function optionsFromVariables(env: ServiceVariables): LockServiceOptions 
   return options;
 }
 
-/** On edge runtimes, each request has the same object. */
+/** Edge runtimes pass the same `env` object to every request. */
 const known = /* @__PURE__ */ new WeakMap<ServiceVariables, LockServiceOptions>();
 
 function readAll(env: ServiceVariables): LockServiceOptions {
@@ -69,7 +69,7 @@ function readAll(env: ServiceVariables): LockServiceOptions {
 
 const log = jsonLogs();
 
-/** Returns empty texts if no database is set. The service then names everything that is missing at once. */
+/** Returns empty strings if no database is configured, so the service can report all missing settings together. */
 function readDatabase(env: ServiceVariables): Credentials {
   try {
     const { url = "", token = "" } = findDatabase(env) ?? {};
@@ -84,7 +84,7 @@ function readHistory(env: ServiceVariables): unknown {
   return isOff(env, "HOLDFAST_HISTORY") ? false : undefined;
 }
 
-/** Parses an object or a list. The service checks what it contains. */
+/** Parses an object or array. The service validates the contents. */
 function json(env: ServiceVariables, name: keyof ServiceVariables): unknown {
   const text = readVariable(env, name);
   if (text === "") return undefined;
@@ -102,10 +102,10 @@ function isOff(env: ServiceVariables, name: keyof ServiceVariables): boolean {
 }
 
 /**
- * Parses the issuers in `HOLDFAST_JWT`, a JSON list of `JwtIssuer`. The secret for HS256 comes from
- * `HOLDFAST_JWT_SECRET`, so that the list contains no secrets.
+ * Parses `HOLDFAST_JWT`, a JSON array of `JwtIssuer`. The HS256 secret comes from `HOLDFAST_JWT_SECRET`, which keeps
+ * secrets out of the array.
  *
- * @throws Problem `misconfigured`. The service checks the issuers' values.
+ * @throws Problem `misconfigured`. The service validates the issuers' values.
  */
 function readIssuers(env: ServiceVariables): readonly JwtIssuer[] {
   const issuers = json(env, "HOLDFAST_JWT") ?? [];
