@@ -1,5 +1,5 @@
-// All that the other packages use of this one besides its public entries. Users cannot import it. Each name here ties
-// another package to inner code, so add one only if no public name does the job.
+// Private exports for the other packages. Users can't import them. Each export couples another package to this one's
+// internals, so add one only if the public API isn't enough.
 
 export { type AllowedNames, mayName } from "./protocol/allowed-names.ts";
 export { SCOPES } from "./protocol/plain.ts";

@@ -1,13 +1,12 @@
 import { type Context, type Env, Hono } from "hono";
 
 /**
- * The pages may only run this site's scripts and send requests to this site. Names and metadata of locks come from
- * untrusted clients. Even if they were ever rendered as markup, they could neither run code nor send data elsewhere.
+ * Restricts scripts and requests to this origin. Lock names and metadata come from untrusted clients. Even if they were
+ * rendered as markup, they couldn't run code or send data elsewhere.
  */
 const POLICY =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
-/** Headers of all pages. */
 const PAGE_HEADERS: Readonly<Record<string, string>> = {
   "content-security-policy": POLICY,
   "cross-origin-opener-policy": "same-origin",
@@ -19,16 +18,16 @@ const PAGE_HEADERS: Readonly<Record<string, string>> = {
   "cache-control": "no-store",
 };
 
-/** Headers of scripts, styles and images. Their names change with their content. */
+/** Scripts, styles, and images have content-hashed filenames. */
 const ASSET_HEADERS: Readonly<Record<string, string>> = {
   ...PAGE_HEADERS,
   "cache-control": "public, max-age=31536000, immutable",
 };
 
 /**
- * Returns a file of the site. The request's path is the file's path below `holdfast/dashboard/site/`, such as
- * `/index.html`. Returns 404 for other paths. The context is that of the page's request, with the bindings of the
- * platform.
+ * Returns one of the dashboard's static files, or a 404 for unknown paths. The request path is relative to
+ * `holdfast/dashboard/site/`, such as `/index.html`. `c` is the page request's context, including the platform
+ * bindings.
  */
 export type FetchAsset<E extends Env = Env> = (
   request: Request,
@@ -43,11 +42,11 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Serves the dashboard at `/` and the API reference at `/docs`. Mount it at the root, beside the lock service, since
- * the pages call the same origin. Its responses have a Content-Security-Policy that allows only this site's own files.
- * Other paths are left to the app.
+ * Serves the dashboard at `/` and the API reference at `/docs`. Mount it at the root alongside the lock service,
+ * because the pages call the same origin. Its Content-Security-Policy allows only this site's own files. Other paths
+ * fall through to your app.
  *
- * @param fetchAsset - Returns the site's files: from static assets on Workers, otherwise from the package's folder.
+ * @param fetchAsset - Returns the site's files, from static assets on Workers or from the package directory elsewhere.
  * @example
  * ```ts
  * app.route("/", pages((request, c) => c.env.ASSETS.fetch(request)));
@@ -62,7 +61,7 @@ export function pages<E extends Env = Env>(fetchAsset: FetchAsset<E>): Hono<E> {
       return c.notFound();
     }
     const type = TYPES[path.slice(path.lastIndexOf(".") + 1)];
-    // Use only the file's own headers, since the asset server may add others.
+    // Discard any headers that the asset server added.
     return new Response(found.body, {
       headers: type === undefined ? headers : { ...headers, "content-type": type },
     });

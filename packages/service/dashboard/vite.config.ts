@@ -3,10 +3,10 @@ import type { UserConfig } from "vite";
 
 const root = fileURLToPath(new URL("site", import.meta.url));
 
-/** Imports types only, since `npm start` builds the site without this package's libraries. */
+/** Only import types from dependencies, because `npm start` builds the site without installing them. */
 export default {
   root,
-  // Relative, since the service can be below a path of a reverse proxy.
+  // Relative, because a reverse proxy may mount the service under a subpath.
   base: "./",
   publicDir: false,
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
@@ -14,7 +14,7 @@ export default {
     outDir: fileURLToPath(new URL("dist/site", import.meta.url)),
     emptyOutDir: true,
     target: "es2022",
-    // The Content-Security-Policy allows no inline scripts or styles.
+    // The Content-Security-Policy blocks inline scripts and styles.
     assetsInlineLimit: 0,
     modulePreload: false,
     rolldownOptions: {

@@ -2,10 +2,10 @@ import { z } from "@hono/zod-openapi";
 import { SCOPES } from "./plain.ts";
 import { duration, keyCursor, lockName, moment, prefix, since, ttlMs } from "./values.ts";
 
-/** The schema of a right that a key or a token can have. */
+/** Schema for an API key or token permission. */
 export const scope = z.enum(SCOPES);
 
-/** The schema of a tenant's name. */
+/** Schema for a tenant name. */
 export const tenant = z
   .string()
   .regex(
@@ -37,7 +37,7 @@ const rights = {
   rateLimit: rateLimit.optional().describe("A sliding window. Default: no limit."),
 };
 
-/** The schema of a request that creates an API key. */
+/** Request schema for creating an API key. */
 export const createKeyBody = z
   .strictObject({
     label: z.string().trim().min(1).max(100),
@@ -48,7 +48,7 @@ export const createKeyBody = z
   })
   .openapi("CreateKey");
 
-/** The schema of an API key's description, without its secret. */
+/** Schema for an API key's details, excluding its secret. */
 export const keyInfo = z
   .object({
     id: z.string().regex(/^[0-9A-Za-z]{12}$/),
@@ -95,7 +95,7 @@ export const keysQuery = z.strictObject({
 
 export const keyId = z.string().regex(/^[0-9A-Za-z]{12}$/, "must be a key's id: 12 letters and digits");
 
-/** The schema of the response that tells callers who they are and what they may do. */
+/** Response schema for the caller's identity and permissions. */
 export const me = z
   .object({
     id: z.string(),

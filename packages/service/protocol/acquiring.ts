@@ -14,7 +14,7 @@ import {
   within,
 } from "./values.ts";
 
-/** The channel for a client's wake-ups. The client chooses 22 random characters of base64url. */
+/** Schema for a client's notification channel: `wake:` plus 22 random base64url characters chosen by the client. */
 export const wakeChannel = z
   .string()
   .regex(/^wake:[\w-]{22}$/, "must be wake: and 22 characters of base64url")
@@ -59,7 +59,7 @@ const terms = {
     .describe("How long the name stays closed after this lease expires without a release."),
 };
 
-/** The schema of a request for a lock. */
+/** Request schema for acquiring a lock. */
 export const acquireBody = z
   .strictObject({
     kind: z.enum(["mutex", "read", "write", "semaphore"]).default("mutex"),
@@ -96,7 +96,7 @@ export const acquireBody = z
   )
   .openapi("Acquire", { example: { ttlMs: 60_000, waitMs: 5000, metadata: { job: "nightly" } } });
 
-/** The schema of a request for several names at once. */
+/** Request schema for acquiring multiple locks together. */
 export const acquireAllBody = z
   .strictObject({
     names: z
@@ -108,7 +108,7 @@ export const acquireAllBody = z
   })
   .openapi("AcquireAll", { example: { names: ["account:1", "account:2"], ttlMs: 60_000 } });
 
-/** A lease. `owner` is the secret of its holder. */
+/** Schema for a lease. `owner` is the holder's secret. */
 export const lease = z
   .object({
     name: lockName,
@@ -130,7 +130,7 @@ export const lease = z
 
 export const leaseAnswer = z.object({ lease }).openapi("LeaseAnswer");
 
-/** What waiters and refused callers learn about the current lease. */
+/** Current lease details returned to waiters and rejected callers. */
 const busy = {
   freeInMs: duration.describe("When the current lease ends unless it is extended."),
   heldForMs: duration.describe("Time since the lock was last granted."),

@@ -1,17 +1,17 @@
-// The service enforces this. The command line and the dashboard use it to leave out a request that would be refused.
+// The service enforces these rules. The CLI and dashboard use them to skip requests that would be denied.
 
-/** The names that a caller can use, as `GET /v1/me` lists them. */
+/** The lock names a caller can access, as returned by `GET /v1/me`. */
 export interface AllowedNames {
   readonly prefixes: readonly string[];
   readonly names?: readonly string[] | undefined;
 }
 
-/** Names are compared by UTF-16 units, as in the store, without Unicode normalization. */
+/** Compares names by UTF-16 code unit without Unicode normalization, as the store does. */
 export function mayName(allowed: AllowedNames, name: string): boolean {
   return mayPrefix(allowed, name) || allowed.names?.includes(name) === true;
 }
 
-/** Whether the caller can use every name that begins with this text. */
+/** Whether the caller can access every name that starts with `text`. */
 export function mayPrefix({ prefixes }: AllowedNames, text: string): boolean {
   return prefixes.some((prefix) => text.startsWith(prefix));
 }

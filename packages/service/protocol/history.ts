@@ -4,7 +4,7 @@ import { freshness, lockRow } from "./looking.ts";
 import { EVENT_TYPES, type LockEventBody } from "./plain.ts";
 import { duration, fence, hash, holderQuery, kind, lockName, mode, moment, prefix, since } from "./values.ts";
 
-/** An event in the history of a lock. It contains only what happened through this service. */
+/** Schema for a lock history event. The history only covers requests through this service. */
 export const lockEvent = z
   .object({
     id: z.string().openapi({ description: "Ids increase with time.", example: "1795256582079-0" }),
@@ -49,7 +49,7 @@ export const overviewQuery = z.strictObject({
   minutes: z.coerce.number().pipe(z.int().min(1).max(1440)).default(60),
 });
 
-/** Statistics of the namespace per minute, as far as the history goes back. */
+/** Per-minute namespace statistics, limited to the available history. */
 export const overview = z
   .object({
     minutes: z.array(
@@ -65,8 +65,6 @@ export const overview = z
     complete: z.boolean().describe("False if the history does not go back that far."),
   })
   .openapi("Overview");
-
-/** What an operator needs first when something is stuck. */
 
 const few = <T extends z.ZodType>(row: T) => z.array(row).max(10);
 

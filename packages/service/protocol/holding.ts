@@ -15,7 +15,7 @@ import {
   within,
 } from "./values.ts";
 
-/** For leases that were granted by a wake-up. The service learns of them with their first request. */
+/** The service only learns about a lease granted by notification when its holder next sends a request. */
 const woken = {
   waitedMs: waitedMs
     .optional()
@@ -24,7 +24,7 @@ const woken = {
     ),
 };
 
-/** Identifies a lease, so that the service need not look it up. */
+/** Identifies a lease so the service doesn't have to look it up. */
 const held = {
   owner: token,
   attemptId: token.optional().describe("Required if the lease was acquired with one."),

@@ -3,8 +3,6 @@ import { z } from "@hono/zod-openapi";
 import { job, now } from "./tasks.ts";
 import { duration, fence, jobCursor, metadata, moment, within } from "./values.ts";
 
-/** What operators see of jobs, and how they run them again or remove them. */
-
 const run = z
   .object({
     id: z.string(),
@@ -56,7 +54,7 @@ export const jobState = z
     "The state of its latest run, or `missed` if none started at its latest scheduled time; null if nothing is known.",
   );
 
-/** Values that are computed from the schedule and the history. */
+/** Computed from the schedule and history. */
 const due = {
   state: jobState,
   error: z.string().nullable().describe("The latest error or crash since the last success."),

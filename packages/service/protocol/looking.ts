@@ -16,7 +16,7 @@ import {
   within,
 } from "./values.ts";
 
-/** With any of these, the service compares all locks. The result can be a few seconds old. */
+/** Any of these makes the service examine all locks. Results can be a few seconds stale. */
 const sorting = {
   sort: z
     .enum(["name", "waiting", "held", "ends"])
@@ -35,7 +35,7 @@ const sorting = {
   queue: z.enum(["waiting"]).optional().describe("Only locks with waiters."),
 };
 
-/** Requests that read the state and the history of locks. Times are by the service's clock. */
+/** Timestamps use the service's clock. */
 
 const holding = {
   hash,
@@ -176,7 +176,7 @@ export const listQuery = z.strictObject({
   ...sorting,
 });
 
-/** How current a view of all locks is. */
+/** How up to date a lock listing is. */
 export const freshness = {
   complete: z
     .boolean()

@@ -1,17 +1,17 @@
-// Types that appear in the declarations of other packages. They are written out, so that those declarations do not
-// depend on the schema library. Each schema is checked against its type.
+// These types are written by hand so other packages' declarations don't depend on the schema library. Each schema is
+// checked against its type.
 
 /** The `code` of an error response. */
 export type ProblemCode = keyof typeof PROBLEMS;
 
-/** An invalid value. */
+/** A validation error for one field. */
 export interface FieldError {
-  /** The name of the value. */
+  /** The field name. */
   field: string;
   detail: string;
 }
 
-/** What a caller learns that did not get a lock. */
+/** Details returned when a lock isn't acquired. */
 type WaitFields = { [Field in keyof typeof WAIT_FIELDS]?: number | undefined };
 
 /** The body of an error response (RFC 9457). */
@@ -19,18 +19,18 @@ export interface ProblemBody extends WaitFields {
   type: string;
   title: string;
   status: number;
-  /** A stable code for programs. */
+  /** A stable, machine-readable error code. */
   code: ProblemCode;
   detail: string;
-  /** Only with invalid-argument. */
+  /** Validation errors. Only set for `invalid-argument`. */
   errors?: FieldError[] | undefined;
-  /** Only with held: the index of the busy name, from 0. */
+  /** Zero-based index of the contended lock. Only set for `held`. */
   blocked?: number | undefined;
-  /** Only with held, if the locks are on several nodes, which have no queue: when to retry. */
+  /** Milliseconds to wait before retrying. Only set for `held` on quorum locks, which have no queue. */
   retryInMs?: number | undefined;
-  /** Only with held and queue-full: the database's clock. */
+  /** The database's current time. Only set for `held` and `queue-full`. */
   storeTime?: number | undefined;
-  /** With lost; with refused if one applies. */
+  /** The cause. Set for `lost`, and for `refused` when applicable. */
   reason?:
     | "expired"
     | "taken"
@@ -40,16 +40,16 @@ export interface ProblemBody extends WaitFields {
     | "read-only"
     | "too-large"
     | undefined;
-  /** Only with lost: the lease's fencing token, if known. */
+  /** The lease's fencing token, if known. Only set for `lost`. */
   fence?: number | undefined;
 }
 
 /**
- * The rights of a key or a JWT: to acquire and release locks, to inspect and watch them, to take one away from its holder,
- * to break them and manage keys.
+ * The permissions an API key or JWT can have. In order: acquire and release locks, inspect and watch locks, steal a
+ * lock from its holder, and force release locks and manage keys.
  */
 export const SCOPES = ["locks:acquire", "locks:read", "locks:take-over", "locks:admin"] as const;
-/** A right that a key or a token can have. */
+/** An API key or token permission. */
 export type Scope = (typeof SCOPES)[number];
 
 export const EVENT_TYPES = [
@@ -64,21 +64,24 @@ export const EVENT_TYPES = [
   "broken",
 ] as const;
 
-/** An event in the history of a lock. Times are in milliseconds since the epoch. */
+/** A lock history event. Timestamps are in milliseconds since the epoch. */
 export interface LockEventBody {
-  /** Ids increase with time. */
+  /** IDs increase over time. */
   id: string;
   at: number;
   type: (typeof EVENT_TYPES)[number];
   name: string;
-  /** Who sent the request: the id of the key, or the subject of the JWT. */
+  /** The caller's API key ID or JWT subject. */
   actor: string;
   /** The key's label. */
   actorLabel?: string | undefined;
   kind?: "mutex" | "readwrite" | "semaphore" | undefined;
   mode?: "exclusive" | "shared" | undefined;
   holder?: string | undefined;
-  /** The holder's or waiter's name from its metadata, such as its host. For a broken lock also who acquired it. */
+  /**
+   * The holder's or waiter's name from its metadata, such as its host. For a force release, falls back to who acquired
+   * the lock.
+   */
   holderName?: string | undefined;
   fence?: number | undefined;
   waitedMs?: number | undefined;
@@ -87,7 +90,7 @@ export interface LockEventBody {
   reason?: string | undefined;
 }
 
-/** All kinds of error responses (RFC 9457). Programs can rely on the codes. */
+/** The status and title for each error code (RFC 9457). The codes are stable. */
 export const PROBLEMS = {
   "malformed-json": { status: 400, title: "The body is not valid JSON" },
   "malformed-path": { status: 400, title: "The path is not percent-encoded UTF-8" },
@@ -115,8 +118,8 @@ export const PROBLEMS = {
 } as const;
 
 /**
- * The fields of `LockTimeoutError` that the response has as well, with their descriptions. All are whole numbers. The
- * service needs nothing else for a new one.
+ * The `LockTimeoutError` fields included in error responses, with descriptions. All are integers. Adding one here is
+ * the only change the service needs.
  */
 export const WAIT_FIELDS = {
   freeInMs: "Only with held and queue-full: the time until the current lease ends, unless it is extended.",
@@ -124,7 +127,7 @@ export const WAIT_FIELDS = {
   position: "Only with held: the position in the queue; 0 for none.",
 } as const;
 
-/** Fields of metadata that identify a client, the most specific first. */
+/** Metadata fields that identify a client, most specific first. */
 const NAME_FIELDS = [
   ...["host", "hostname", "worker", "instance", "pod", "machine"],
   ...["user", "actor", "service", "name", "id"],

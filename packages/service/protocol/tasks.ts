@@ -2,7 +2,7 @@ import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
 import { duration, metadata, moment, token, within } from "./values.ts";
 
-/** The commands of `holdfast/cron` as request bodies: for occurrences of jobs, and for keys of `once`. */
+/** Request bodies for the `holdfast/cron` commands, covering job occurrences and `once` keys. */
 
 const text = (max: number) => z.string().min(1).max(max);
 export const job = text(LIMITS.jobLength).openapi({ description: "The job's name.", example: "nightly" });

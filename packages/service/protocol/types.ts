@@ -8,92 +8,92 @@ import type * as looking from "./looking.ts";
 import type * as tasks from "./tasks.ts";
 import type * as watching from "./watching.ts";
 
-/** Types of the bodies: requests as a client writes them, responses as it reads them. */
+/** Request types are schema inputs, and response types are schema outputs. */
 
 export type AcquireRequest = z.input<typeof acquiring.acquireBody>;
-/** The body of a request for several names at once. */
+/** Request body for acquiring multiple locks together. */
 export type AcquireAllRequest = z.input<typeof acquiring.acquireAllBody>;
-/** A lease, as responses describe it. */
+/** A lease returned by the service. */
 export type LeaseBody = z.output<typeof acquiring.lease>;
-/** The response to a request that was granted a lease. */
+/** Response containing a granted lease. */
 export type LeaseAnswer = z.output<typeof acquiring.leaseAnswer>;
-/** The response to a request that waits in the queue. */
+/** Response to a queued acquire request. */
 export type QueuedAnswer = z.output<typeof acquiring.queued>;
-/** The body of a request that extends a lease. */
+/** Request body for extending a lease. */
 export type ExtendRequest = z.input<typeof holding.extendBody>;
-/** The body of a request that releases a lease. */
+/** Request body for releasing a lease. */
 export type ReleaseRequest = z.input<typeof holding.releaseBody>;
-/** The response to a release. */
+/** Response to releasing a lease. */
 export type ReleaseAnswer = z.output<typeof holding.releaseAnswer>;
-/** The body of a request that upgrades or downgrades a lease. */
+/** Request body for upgrading or downgrading a lease. */
 export type ConvertRequest = z.input<typeof holding.convertBody>;
-/** The response to an upgrade or a downgrade. */
+/** Response to upgrading or downgrading a lease. */
 export type ConvertAnswer = z.output<typeof holding.convertAnswer>;
-/** The body of a request that changes the permits of a semaphore. */
+/** Request body for changing a semaphore's permit count. */
 export type ResizeRequest = z.input<typeof holding.resizeBody>;
-/** The body of a request that extends several leases. */
+/** Request body for extending multiple leases. */
 export type ExtendAllRequest = z.input<typeof holding.extendAllBody>;
-/** The response to extending several leases. */
+/** Response to extending multiple leases. */
 export type ExtendAllAnswer = z.output<typeof holding.extendAllAnswer>;
-/** The body of a request that releases several leases. */
+/** Request body for releasing multiple leases. */
 export type ReleaseAllRequest = z.input<typeof holding.releaseAllBody>;
-/** The body of a request that counts a latch down. */
+/** Request body for counting down a latch. */
 export type CountDownRequest = z.input<typeof holding.countDownBody>;
-/** The response to counting a latch down. */
+/** Response to counting down a latch. */
 export type CountDownAnswer = z.output<typeof holding.countDownAnswer>;
-/** The body of a request for a stream of wake-ups. */
+/** Request body for subscribing to waiter notifications. */
 export type WakeUpsRequest = z.input<typeof holding.wakeUpsBody>;
-/** The response that shows the holders and waiters of a lock. */
+/** Response listing a lock's holders and waiters. */
 export type InspectionBody = z.output<typeof looking.inspection>;
-/** The response that shows the databases of a quorum. */
+/** Response listing a quorum's databases. */
 export type NodesBody = z.output<typeof looking.nodes>;
-/** One lock in a list of locks. */
+/** One entry in a lock listing. */
 export type LockRow = z.output<typeof looking.lockRow>;
-/** The response with one page of locks. */
+/** Response containing one page of locks. */
 export type LockPageBody = z.output<typeof looking.lockPage>;
-/** The response with events of the history. */
+/** Response containing lock history events. */
 export type HistoryBody = z.output<typeof history.history>;
-/** The response with the service's overview. */
+/** Response containing per-minute lock statistics. */
 export type OverviewBody = z.output<typeof history.overview>;
-/** The body of a request that ends other holders' leases by force. */
+/** Request body for force releasing a lock. */
 export type BreakRequest = z.input<typeof looking.breakBody>;
-/** The response to ending leases by force. */
+/** Response to force releasing a lock. */
 export type BreakAnswer = z.output<typeof looking.breakAnswer>;
-/** The body of a request that begins an attempt of a job or of `once`. */
+/** Request body for starting a job or `once` attempt. */
 export type BeginTaskRequest = z.input<typeof tasks.beginBody>;
-/** The response that says whether an attempt has begun. */
+/** Response indicating whether an attempt started. */
 export type BeginTaskAnswer = z.output<typeof tasks.beginAnswer>;
-/** The body of a request that records the end of an attempt. */
+/** Request body for recording an attempt's outcome. */
 export type FinishTaskRequest = z.input<typeof tasks.finishBody>;
-/** The response to the end of an attempt. */
+/** Response to recording an attempt's outcome. */
 export type FinishTaskAnswer = z.output<typeof tasks.finishAnswer>;
-/** The body of a request for the records of tasks. */
+/** Request body for reading task records. */
 export type LookAtTasksRequest = z.input<typeof tasks.lookBody>;
-/** The response with the records of tasks. */
+/** Response containing task records. */
 export type LookAtTasksAnswer = z.output<typeof tasks.lookAnswer>;
-/** The response with the latest runs of a job. */
+/** Response containing a job's latest runs. */
 export type JobHistoryBody = z.output<typeof jobs.jobHistory>;
-/** The response to letting an occurrence run again. */
+/** Response to allowing an occurrence to run again. */
 export type RunAgainAnswer = z.output<typeof jobs.againAnswer>;
-/** The body of a request that lets several occurrences run again. */
+/** Request body for allowing multiple occurrences to run again. */
 export type RunManyAgainRequest = z.input<typeof jobs.manyAgainBody>;
-/** The response to letting several occurrences run again. */
+/** Response to allowing multiple occurrences to run again. */
 export type RunManyAgainAnswer = z.output<typeof jobs.manyAgainAnswer>;
-/** The response that lists what seems stuck. */
+/** Response listing locks and jobs that appear stuck. */
 export type StuckBody = z.output<typeof history.stuck>;
-/** The response with one page of jobs. */
+/** Response containing one page of jobs. */
 export type JobPageBody = z.output<typeof jobs.jobPage>;
-/** The body of a request that creates an API key. */
+/** Request body for creating an API key. */
 export type CreateKeyRequest = z.input<typeof accounts.createKeyBody>;
-/** The description of an API key, without its secret. */
+/** An API key's details, excluding its secret. */
 export type KeyInfo = z.output<typeof accounts.keyInfo>;
-/** A new API key, with its secret. */
+/** A new API key, including its secret. */
 export type CreatedKey = z.output<typeof accounts.createdKey>;
-/** The response that tells callers who they are and what they may do. */
+/** Response containing the caller's identity and permissions. */
 export type Me = z.output<typeof accounts.me>;
-/** One entry of the audit log. */
+/** An audit log entry. */
 export type AuditEntry = z.output<typeof accounts.auditEntry>;
-/** Who holds a lock and who waits for it, as `POST /v1/watch` reports it. */
+/** A lock's holders and waiters, as reported by `POST /v1/watch`. */
 export type LockStateBody = z.output<typeof watching.lockState>;
-/** The response of `POST /v1/watch/once`. */
+/** Response from `POST /v1/watch/once`. */
 export type LockStatesBody = z.output<typeof watching.lockStates>;

@@ -1,21 +1,21 @@
 import { LIMITS as LOCKS, type Range, TOKEN_PATTERN } from "@holdfast/sdk/commands";
 import { z } from "@hono/zod-openapi";
 
-/** The limits of requests, in addition to `LIMITS` of `holdfast/commands`. */
+/** Request limits, extending `LIMITS` from `holdfast/commands`. */
 export const LIMITS = {
   ...LOCKS,
-  /** The size of a body, in bytes. */
+  /** Maximum body size, in bytes. */
   bodyBytes: 16_384,
   /**
-   * How long a request may wait for a lock, in milliseconds. Proxies and browsers end connections that are silent for
+   * How long a request can wait for a lock, in milliseconds. Proxies and browsers close connections that are idle for
    * longer.
    */
   waitMs: { min: 0, max: 25_000 },
-  /** The number of rows on a page. */
+  /** Rows per page. */
   page: { min: 1, max: 100 },
 } as const;
 
-/** Zod's `max` counts code points, which can have two UTF-16 units. Unpaired surrogates cannot be encoded in a URL. */
+/** Zod's `max` counts code points, which can take two UTF-16 code units. Unpaired surrogates can't be URL-encoded. */
 const text = z
   .string()
   .max(LIMITS.nameLength.max, { abort: true })
@@ -24,16 +24,16 @@ const text = z
     `must have at most ${LIMITS.nameLength.max} UTF-16 units`,
   );
 
-/** The schema of a lock's name. */
+/** Schema for a lock name. */
 export const lockName = text
   .min(1)
   .refine((name) => !/\p{Surrogate}/u.test(name), "must be well-formed Unicode")
   .openapi({ description: "The lock's name: 1 to 512 UTF-16 units.", example: "invoice:42" });
 
-/** The schema of a prefix that selects names. */
+/** Schema for a lock name prefix. */
 export const prefix = text.describe("The prefix of the names.");
 
-/** The schema of an owner token or the id of an attempt. */
+/** Schema for an owner token or attempt ID. */
 export const token = z
   .string()
   .regex(TOKEN_PATTERN, "must be 8 to 128 of the characters A-Z a-z 0-9 _ . : -")
@@ -43,7 +43,7 @@ export const within = ({ min, max }: Range) => z.int().min(min).max(max);
 
 export const ttlMs = within(LIMITS.ttlMs);
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
-/** A cursor from the previous page: a 64-bit number, with an optional prefix that matches `before`, or `other`. */
+/** A page cursor: either a 64-bit number with an optional prefix matching `before`, or a match for `other`. */
 const cursorSchema = (before = "", other = "") => {
   const pattern = new RegExp(`^${before}(\\d{1,20})$${other && `|^${other}$`}`);
   return z
@@ -56,14 +56,14 @@ const cursorSchema = (before = "", other = "") => {
     .describe("The cursor of the previous page.");
 };
 export const keyCursor = cursorSchema();
-/** With a dot: a position in the job list. Without: a SCAN cursor, for unlisted jobs. */
+/** A job list position if it starts with a dot; otherwise, a SCAN cursor for unlisted jobs. */
 export const jobCursor = cursorSchema("\\.?");
-/** A SCAN cursor. With several nodes, its prefix is the node's number. In sorted lists: a position, or a name. */
+/** A SCAN cursor, prefixed with the node number in a quorum. Sorted lists use a position or name instead. */
 export const lockCursor = cursorSchema("(?:\\d{1,2}\\.)?", "after-[\\w-]+");
 const ISO_8601 = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d))?$/i;
 /** Milliseconds since the epoch. */
 export const moment = z.int().min(0).openapi({ example: 1_795_256_641_773 });
-/** A time in a query. People write it by hand, so ISO 8601 is accepted, too. */
+/** A timestamp in a query string. Also accepts ISO 8601, which is easier to type. */
 export const since = z
   .preprocess(
     (text) => (typeof text === "string" && ISO_8601.test(text) ? Date.parse(text) : Number(text)),
@@ -78,7 +78,7 @@ export const since = z
     example: 1_795_256_641_773,
   });
 export const duration = z.int().min(0);
-/** How long the client has waited. Only the client knows that if it waits between requests. At most 2,147,483,647. */
+/** How long the client has waited, which only it knows if it waits between requests. Maximum: 2,147,483,647. */
 export const waitedMs = z.int().min(0).max(2_147_483_647);
 export const mode = z.enum(["exclusive", "shared"]);
 export const kind = z.enum(["mutex", "readwrite", "semaphore"]);

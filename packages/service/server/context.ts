@@ -7,7 +7,7 @@ export function inBackground(c: Context): (work: Promise<unknown>) => void {
     try {
       c.executionCtx.waitUntil(quiet);
     } catch {
-      // There is none in processes that outlive their requests, and it may have ended elsewhere.
+      // Long-running processes have no execution context. On other runtimes, it may have already ended.
     }
   };
 }

@@ -1,7 +1,7 @@
 import { systemClock } from "@holdfast/sdk";
 import { randomToken as drawToken, sha1 } from "@holdfast/sdk/internal";
 
-/** 132 random bits as 22 characters of base64url. */
+/** Returns 132 random bits as 22 base64url characters. */
 export function randomToken(): string {
   return drawToken(systemClock);
 }

@@ -1,8 +1,9 @@
 /**
- * Aborts `stream` when the client of a request disconnects.
+ * Aborts `stream` when the client disconnects.
  *
- * A response's stream outlives its handler. In Node, the signal of a `Request` never aborts once that object has been
- * garbage-collected, so holding the signal is not enough. The listener on `stream` holds the request until the end.
+ * A response stream outlives its handler. In Node, a `Request`'s signal never aborts once the request is
+ * garbage-collected, so keeping the signal isn't enough. The listener on `stream` keeps the request alive until the
+ * stream ends.
  */
 export function endOnDisconnect(request: Pick<Request, "signal">, stream: AbortController): void {
   const end = () => stream.abort();

@@ -8,7 +8,6 @@ export function grouped<K, T>(items: readonly T[], toKey: (item: T) => K): Map<K
   return groups;
 }
 
-/** Splits a list into parts of at most `size` items. */
 export function inParts<T>(items: readonly T[], size: number): T[][] {
   return Array.from({ length: Math.ceil(items.length / size) }, (_, i) =>
     items.slice(i * size, (i + 1) * size),

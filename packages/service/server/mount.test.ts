@@ -5,7 +5,7 @@ import { type Answer, expectProblem, newLock, SOON, send, testApp } from "./test
 
 const service = testApp();
 
-/** What nginx makes of a request's path when it takes its own part away: it decodes the path and merges slashes. */
+/** Mimics nginx, which decodes the path and merges slashes when it strips its prefix. */
 function behindNginx(path: string): string {
   const [name = "", query] = path.replace(/^\/locks/, "").split("?");
   const decoded = encodeURI(decodeURIComponent(name)).replaceAll("?", "%3F").replace(/\/+/g, "/");
@@ -45,7 +45,7 @@ test("a key without the right to a decoded name is refused", async () => {
   expectProblem(await service.call("GET", "/v1/locks/-?name=other", undefined, headers), 403, "forbidden");
 });
 
-// The errors of a 422: the path of the invalid field, and a helpful text.
+// Expects a 422 and returns its field errors.
 
 const errorsOf = async (path: string, body?: unknown) => {
   const answer = await service.call(body === undefined ? "GET" : "POST", path, body);
@@ -143,7 +143,7 @@ test("other paths are 404, and HEAD returns the same without a body", async () =
     "/v1/locks/x//acquire/y",
     "/v1/locks/x/acquire/",
   ];
-  // URLs remove a dot segment, so it cannot be a name.
+  // URL parsing removes dot segments, so they can't be used as names.
   for (const path of [...paths, "/healthz/", "//v1/locks/x", "/v1/locks/%2e%2e/acquire"])
     for (const method of ["GET", "POST"]) expectProblem(await service.call(method, path), 404, "not-found");
   expect(await service.call("HEAD", newLock().path)).toMatchObject({ status: 200, text: "" });

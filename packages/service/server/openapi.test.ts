@@ -23,7 +23,7 @@ test("/openapi.json is a valid OpenAPI 3.1 document", async () => {
 test("every route of the protocol, and no other, exists and is described", async () => {
   const described = Object.values<object>(document.paths).flatMap(Object.keys);
   expect(described).toHaveLength(Object.keys(routes).length);
-  // Client generators use the ids.
+  // Client generators rely on operation IDs.
   expect(new Set(Object.values(routes).map(({ operationId }) => operationId)).size).toBe(described.length);
   for (const { method, path, summary, operationId } of Object.values(routes)) {
     expect(operationId).toMatch(/^[a-z][A-Za-z]+$/);

@@ -26,7 +26,7 @@ export function describeFetchError(error: unknown, url: string, token = "", body
   return networkFailure(error, { url, token, body }).text ?? "";
 }
 
-/** Limited in size and time, because the body may never end. */
+/** Limits size and time, because the body may never end. */
 async function readStart(body: ReadableStream<Uint8Array>): Promise<string> {
   const reader = body.getReader();
   const decoder = new TextDecoder();

@@ -6,20 +6,20 @@ import {
   type Scope,
 } from "../protocol/index.ts";
 
-/** What an error response has besides its code and its text. */
+/** Additional headers and body fields for an error response. */
 export interface ProblemExtras {
   readonly headers?: Readonly<Record<string, string>>;
-  /** Further members of the body (RFC 9457 §3.2). */
+  /** Extension members for the body (RFC 9457 §3.2). */
   readonly members?: Partial<Omit<ProblemBody, "type" | "title" | "status" | "code" | "detail">>;
 }
 
-/** A retry soon can succeed. */
+/** Errors where a quick retry may succeed. */
 const TEMPORARY = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
 
 /** A platform's explanation is always quoted after one of these phrases and its system error code. */
 const EXPLANATION = /(the (?:connection|request) failed(?: \([A-Z_]+\))?): .*/s;
 
-/** An error response as `application/problem+json` (RFC 9457). The caller sees its message. */
+/** An error sent as `application/problem+json` (RFC 9457). Its message is visible to the caller. */
 export class Problem extends Error {
   readonly code: ProblemCode;
   readonly extras: ProblemExtras;
@@ -66,7 +66,7 @@ export function unprocessable(errors: readonly FieldError[]): Problem {
   return new Problem("invalid-argument", detail, { members: { errors: [...errors] } });
 }
 
-/** Returns a 503 for a mistake that only the service's operator can fix. */
+/** Returns a 503 for a configuration error that only the operator can fix. */
 export function misconfigured(detail: string): Problem {
   return new Problem(
     "misconfigured",
@@ -74,7 +74,7 @@ export function misconfigured(detail: string): Problem {
   );
 }
 
-/** Refusals with the challenges of RFC 6750 §3. Their texts are fixed and contain nothing that the caller sent. */
+/** For RFC 6750 §3 challenges. Their messages are fixed and never echo caller input. */
 
 const REALM = 'Bearer realm="holdfast"';
 

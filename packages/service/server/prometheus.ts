@@ -13,7 +13,7 @@ export function family(
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** Nothing needs escaping: tenants use `a-z 0-9 -`, nodes `A-Z a-z 0-9 _ . : -`, and the other values are fixed. */
+/** No escaping needed: tenants use `a-z 0-9 -`, nodes use `A-Z a-z 0-9 _ . : -`, and other values are fixed. */
 export function sample(metric: string, labels: Labels, value: number): string {
   const pairs = Object.entries(labels).map(([label, text]) => `${label}="${text}"`);
   return `${metric}{${pairs.join(",")}} ${value}`;

@@ -2,7 +2,7 @@ import { replay, type StoredResponse } from "@holdfast/sdk/internal";
 import { afterEach, expect, test, vi } from "vitest";
 import { type Caller, callerOf, expectProblem, testService } from "./test-service.ts";
 
-// Data of a newer version of the service, which was rolled back or runs at the same time.
+// Tests data written by a newer service version that was rolled back or is running concurrently.
 
 const service = testService();
 afterEach(() => vi.restoreAllMocks());
@@ -12,7 +12,6 @@ function start(): { readonly caller: Caller; readonly namespace: string } {
   return { caller: callerOf({ ...options, keyCacheMs: 0 }), namespace: options.namespace };
 }
 
-/** Changes the stored record of a key. */
 async function rewrite(namespace: string, id: string, change: object): Promise<string> {
   const stored = String(await service.gateway.command("HGET", `${namespace}:svc:keys`, id));
   const text = JSON.stringify({ ...JSON.parse(stored), ...change });
@@ -37,7 +36,7 @@ test("a key with new fields, scopes and limits gives the rights that this versio
   expect(keys).toMatchObject([{ id, scopes: ["locks:read", "jobs:run"] }]);
   caller.expectUntold("of-a-later-version");
 
-  // A key without the new right cannot manage this key.
+  // A key without the new scope can't manage this key.
   const admin = await caller.newKey({ scopes: ["locks:read", "locks:admin"] });
   const revoked = await caller.call("DELETE", `/v1/keys/${id}`, { token: admin.key });
   expectProblem(revoked, 404, "not-found");
@@ -49,7 +48,7 @@ test("a key in a newer format is refused and kept, and lists still work", async 
   const { id, key } = await caller.newKey();
   const known = await caller.newKey();
   const text = await rewrite(namespace, id, { version: 2 });
-  // More requests than are allowed for unknown keys.
+  // Exceeds the lookup limit for unknown keys.
   for (let tries = 0; tries < 60; tries++) {
     const answer = await caller.call("GET", "/v1/me", { token: key });
     expectProblem(answer, 503, "newer-format");

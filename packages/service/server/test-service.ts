@@ -17,14 +17,14 @@ export type TestOptions = LockServiceOptions & { readonly namespace: string };
 
 export interface TestService {
   readonly gateway: Gateway;
-  /** Each call has a new namespace, so that tests share only the gateway. */
+  /** Each call returns a new namespace, so tests share only the gateway. */
   options(): TestOptions;
 }
 
 /** For `vi.waitFor`. */
 export const SOON = { timeout: 20_000, interval: 50 };
 
-/** A gateway for the tests of one file, and options for services on it. */
+/** Starts one gateway per test file and provides service options for it. */
 export function testService(): TestService {
   let engine: RunningEngine | undefined;
   let gateway: Gateway;
@@ -64,12 +64,12 @@ export interface Ask {
   readonly headers?: Record<string, string>;
 }
 
-/** An execution context like that of Workers. */
+/** A mock Workers execution context. */
 export function waitingFor(works: Promise<unknown>[]): ExecutionContext {
   return { waitUntil: (work) => void works.push(work), passThroughOnException() {}, props: {} };
 }
 
-/** For requests whose response is a stream. */
+/** For streaming requests. */
 export const AS_OPERATOR = { headers: { authorization: `Bearer ${OPERATOR}` } };
 
 export async function send(
@@ -106,7 +106,7 @@ export async function complete(app: Hono, method: string, path: string, ask?: As
   return answer;
 }
 
-/** Expects a complete problem (RFC 9457), with a challenge if one is required. */
+/** Asserts a complete error response (RFC 9457), including the challenge if given. */
 export function expectProblem(answer: Answer, status: number, code: string, challenge?: string): void {
   const some = expect.stringMatching(/./);
   const problem = { type: `urn:holdfast:problem:${code}`, title: some, status, code, detail: some };
@@ -152,21 +152,21 @@ export function newLock(): { name: string; path: string } {
 
 export const newToken = (): string => crypto.randomUUID();
 
-/** Creates a key that can read the names with these prefixes, and returns the header for requests with it. */
+/** Creates a read-only key for these prefixes and returns its authorization header. */
 export async function readerOf({ call }: LockApp, ...prefixes: string[]): Promise<{ authorization: string }> {
   const rights = { label: "reader", scopes: ["locks:read"], prefixes };
   return { authorization: `Bearer ${(await call<CreatedKey>("POST", "/v1/keys", rights)).key}` };
 }
 
-/** A service whose requests succeed. */
+/** A service whose requests are expected to succeed. */
 export interface LockApp {
   readonly app: Hono;
-  /** Returns the response after all background work is done. Fails for error responses. */
+  /** Resolves after all background work finishes. Throws on error responses. */
   call<T>(method: string, path: string, body?: object, headers?: Record<string, string>): Promise<T>;
   acquire(name: string, body: object): Promise<LeaseBody>;
-  /** The operator's own names, for functions that need no request. */
+  /** The operator's tenant context, for functions that don't need a request. */
   readonly context: TenantContext;
-  /** Records events as another caller's and waits for them, since they are written after the response. */
+  /** Records events as another caller and waits for the background writes. */
   record(events: readonly Recorded[], principal?: Partial<Principal>): Promise<void>;
 }
 
@@ -209,7 +209,7 @@ export function fenceAt(ms: number): number {
   return ms * 1000;
 }
 
-/** A service of which everything that it returns, reports and logs is recorded. */
+/** A service that records all its responses, events, and logs. */
 export interface Caller {
   readonly app: Hono;
   call(method: string, path: string, ask?: Ask): Promise<Answer>;
@@ -219,7 +219,7 @@ export interface Caller {
   expectUntold(...secrets: string[]): void;
 }
 
-/** The log lines of all callers, which cannot be separated. */
+/** Shared, because log lines can't be attributed to individual callers. */
 const logged: string[] = [];
 
 export function callerOf(options: LockServiceOptions): Caller {

@@ -4,9 +4,9 @@ import type { MiddlewareHandler } from "hono";
 import { type FieldError, LIMITS } from "../protocol/index.ts";
 import { misconfigured, Problem, unprocessable } from "./problem.ts";
 
-/** Parses requests. Errors name fields, but never repeat values, since they may be secret. */
+/** Validation errors name fields but never echo values, which may be secret. */
 
-/** Parses the body by its schema. A missing body counts as `{}`. */
+/** Parses and validates the body. A missing body is treated as `{}`. */
 export async function readBody<T extends z.ZodType>(request: Request, schema: T): Promise<z.output<T>> {
   const bytes = await request.arrayBuffer();
   const type = request.headers.get("content-type");
@@ -26,7 +26,7 @@ function parseJson(bytes: ArrayBuffer): unknown {
   }
 }
 
-/** Parses the query by its schema. Repeated parameters are invalid. */
+/** Parses and validates the query string. Duplicate parameters are invalid. */
 export function readQuery<T extends z.ZodType>(url: string, schema: T): z.output<T> {
   const searchParams = new URL(url).searchParams;
   const rows = [...new Set(searchParams.keys())].map((key) => {
@@ -37,8 +37,8 @@ export function readQuery<T extends z.ZodType>(url: string, schema: T): z.output
 }
 
 /**
- * @param whole - Describes an error of the value as a whole.
- * @param problemOf - Default: a 422 that names all invalid fields.
+ * @param whole - The field name for errors that apply to the entire value.
+ * @param problemOf - Default: a 422 listing all invalid fields.
  */
 export function check<T extends z.ZodType>(
   schema: T,
@@ -51,7 +51,7 @@ export function check<T extends z.ZodType>(
   throw problemOf(result.error.issues.flatMap((issue) => fieldErrors(issue, whole)));
 }
 
-/** @throws Problem `misconfigured`. It names the invalid settings of an option, but no value. */
+/** @throws Problem `misconfigured`, listing the option's invalid settings but not their values. */
 export function checkOption<T extends z.ZodType>(schema: T, value: unknown, option: string): z.output<T> {
   return check(schema, value, "value", (errors) => {
     const faults = errors.slice(0, 5).map(({ field, detail }) => `[${field}] ${detail}`);
@@ -72,13 +72,13 @@ function fieldErrors(
     });
   const nearest = issue.code === "invalid_union" ? nearestForm(issue.errors) : undefined;
   if (nearest) return nearest.flatMap((inner) => fieldErrors(inner, whole, path));
-  // Query parameters are text, so an invalid number must not be reported as "NaN".
+  // Query parameters are strings, so don't report an invalid number as "NaN".
   const isNumber = issue.code !== "invalid_type" || !issue.message.endsWith("received NaN");
   const field = path.length > 0 ? path.join(".") : whole;
   return [{ field, detail: isNumber ? `${issue.message}.` : "must be a number." }];
 }
 
-/** Of several possible forms, the most similar one counts, if the value has a field of it. */
+/** Picks the closest union variant among those that share a field with the value. */
 function nearestForm(forms: readonly z.core.$ZodIssue[][]): z.core.$ZodIssue[] | undefined {
   return forms
     .filter((issues) => issues.some(({ path, code }) => path.length > 0 || code === "unrecognized_keys"))
@@ -93,10 +93,10 @@ export const limitedBody: MiddlewareHandler = async (c, next) => {
   await next();
 };
 
-/** The most that is read of a refused body. */
+/** Maximum bytes to drain from a rejected body. */
 const MAX_DISCARDED = 64 * 1_048_576;
 
-/** Clients read a response only after sending everything. If the server closed earlier, they would see a failure. */
+/** Clients finish sending before they read the response, so closing early would look like a failed connection. */
 export const drainRefusedBody: MiddlewareHandler = async (c, next) => {
   const request = c.req.raw;
   await next();
@@ -109,7 +109,7 @@ export const drainRefusedBody: MiddlewareHandler = async (c, next) => {
   }
 };
 
-/** The body's length according to the client. `undefined` if it is unknown, 0 without a body. */
+/** Returns the declared body length: `undefined` if unknown, or 0 if there's no body. */
 function readLength({ method, headers }: Request): number | undefined {
   if (headers.has("transfer-encoding")) return undefined;
   const length = headers.get("content-length");

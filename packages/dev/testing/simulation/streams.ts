@@ -4,30 +4,30 @@ import type { Machine } from "./machine.ts";
 import type { SimulatedServer } from "./server.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-/** A client and the server of one connection, with what is needed to simulate it. */
+/** The client and server of a simulated connection, plus the simulation's dependencies. */
 export interface Ends {
   readonly client: string;
-  /** Prefix for the ids of the connection's faults; the same in every run. */
+  /** Prefix for this connection's fault IDs. Stable across runs. */
   readonly link: string;
   readonly machine: Machine;
   readonly server: SimulatedServer;
   readonly time: VirtualTime;
   readonly random: Random;
-  /** Random numbers for stopped scripts. A separate source, so that they do not change other random choices. */
+  /** Randomness for stopped scripts, kept separate so it doesn't affect other random choices. */
   readonly stops: Random;
   readonly injector: Injector;
-  /** Whether the client is in the server's data centre: round trips take a fraction of the usual time. */
+  /** Whether the client is in the server's data center, where round trips are much faster. */
   readonly near: boolean;
 }
 
-/** The event streams of one client. */
+/** One client's event streams. */
 export interface Streams {
   open(channel: string, signal: AbortSignal | null): Promise<Response>;
   /** Breaks the open streams; the client sees an error. */
   cut(): void;
-  /** Keeps the open streams open, but delivers nothing on them any more. */
+  /** Keeps the streams open but stops delivering messages. */
   stall(): void;
-  /** The same, but the server notices that they are gone. */
+  /** Like `stall`, but the server detects the disconnect. */
   drop(): void;
 }
 
@@ -60,7 +60,7 @@ interface Link {
 }
 
 const MAX_LATE_MS = 3000;
-/** After how long a server notices that the client disconnected. */
+/** How long the server takes to detect a client disconnect. */
 const NOTICED_AFTER_MS = 30;
 
 export function createStreams(ends: Ends, link: Link): Streams {
@@ -135,7 +135,7 @@ export function createStreams(ends: Ends, link: Link): Streams {
     });
   }
 
-  /** Sends a published message to the client, with the faults that are planned for it. */
+  /** Delivers a published message to the client, injecting any planned faults. */
   function wakeUp(
     data: string,
     line: (data: string) => void,

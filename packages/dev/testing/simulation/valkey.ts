@@ -11,22 +11,22 @@ const FIRST_DESCRIPTOR = 4096;
 const MAX_PASSES = 100;
 const RUN_ID_LENGTH = 40;
 
-/** A real Valkey in this process, without sockets, with a simulated clock. */
+/** A real Valkey server running in process, with a simulated clock and no sockets. */
 export interface Valkey {
   connect(): ValkeyConnection;
   /** Changes the server's `run_id` in INFO, as a restart does. */
   renewRunId(): void;
 }
 
-/** A reply as plain values. An error reply is a value. */
+/** A reply as plain values. Errors are returned, not thrown. */
 export type ServerReply = string | number | null | Error | Buffer | readonly ServerReply[];
 
 export interface ValkeyConnection {
-  /** Runs a command and returns its reply. Messages that it published are available on other connections afterwards. */
+  /** Runs a command and returns its reply. Any messages it publishes are then available on other connections. */
   call(...args: readonly Argument[]): ServerReply;
-  /** Runs several commands without anything in between. Takes hardly longer than one. */
+  /** Runs multiple commands without interleaving. Barely slower than a single command. */
   calls(commands: readonly (readonly Argument[])[]): ServerReply[];
-  /** Runs a command and returns its reply unchanged. */
+  /** Runs a command and returns the raw reply. */
   send(args: readonly Argument[]): Reply;
   /** Returns the messages published to this connection since the last call. */
   pushed(): ServerReply[];
@@ -42,9 +42,8 @@ interface Socket {
 let compiled: Promise<WebAssembly.Module> | undefined;
 
 /**
- * Starts a server that reads its time from `wallMs`, in milliseconds since the epoch (with fractions for microseconds).
- * It stores nothing on disk and has no external randomness, so the same calls at the same times return the same
- * replies.
+ * Starts a server whose clock is `wallMs`, in milliseconds since the epoch (fractions represent microseconds). It uses
+ * no disk or external randomness, so the same calls at the same times return the same replies.
  */
 export async function bootValkey(wallMs: () => number): Promise<Valkey> {
   compiled ??= valkeyWasm()
@@ -58,7 +57,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
   let next = FIRST_DESCRIPTOR;
   let exports: Record<string, WebAssembly.ExportValue> = {};
   let view = Buffer.alloc(0);
-  /** The memory has a new buffer after it has grown. */
+  /** WebAssembly memory replaces its buffer when it grows. */
   const memory = () => {
     const { buffer } = exports.memory as WebAssembly.Memory;
     if (view.buffer !== buffer) view = Buffer.from(buffer);
@@ -134,7 +133,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
   const step = exports.rk_step as () => void;
 
   let runs = 0;
-  /** The address of the server's run id in memory. */
+  /** The memory address of the server's run ID. */
   let runIdAt: number | undefined;
   function runId(): string {
     const connection = connect();
@@ -149,7 +148,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
     renewRunId() {
       const before = runId();
       const renewed = String(++runs).padStart(RUN_ID_LENGTH, "0");
-      // The run id also occurs in buffers and on the stack. INFO shows whether the right one was changed.
+      // The run ID also appears in buffers and on the stack, so use INFO to check that the right copy changed.
       for (let at = runIdAt ?? memory().indexOf(before, 0, "latin1"); ; ) {
         if (at < 0) throw new Error("the server's run id was not found in its memory");
         memory().write(renewed, at, "latin1");

@@ -1,18 +1,18 @@
 import { createTimeline, type Timeline } from "../timeline.ts";
 
-/** The clock and event queue of a simulation. Everything that happens is an event here. */
+/** The simulation's clock and event queue. Everything that happens is an event in this queue. */
 export interface VirtualTime extends Pick<Timeline, "nowMs" | "events" | "at"> {
-  /** Marks that the current event runs code under test, so that its promises must settle before the next event. */
+  /** Marks the current event as running code under test, whose promises must settle before the next event. */
   entered(): void;
-  /** Runs events, each until its promises have settled, until the condition holds or no event is planned. */
+  /** Runs events until `done` returns true or none remain, letting promises settle after each one. */
   runUntil(done: () => boolean): Promise<void>;
-  /** Runs the events of the next `ms` milliseconds, or until the condition holds. */
+  /** Runs events for the next `ms` milliseconds, or until `done` returns true. */
   advance(ms: number, done?: () => boolean): Promise<void>;
 }
 
 /**
- * How many immediates to run per turn of Node's event loop. Node runs all microtasks between two immediates, so every
- * promise that can settle does. One turn of the loop per event would take longer than the event.
+ * Immediates per event loop iteration. Node drains microtasks between immediates, so every promise that can settle
+ * does. A full iteration per event would take longer than the event itself.
  */
 const TURNS = 50;
 
@@ -56,7 +56,7 @@ export function createVirtualTime(): VirtualTime {
   };
   return time;
 
-  /** Runs events until promises have to settle. Returns false at the end. */
+  /** Runs events until promises need to settle. Returns false when finished. */
   function goOn(done: () => boolean): boolean {
     unsettled = false;
     while (!done() && timeline.next()) if (unsettled) return true;

@@ -60,7 +60,7 @@ function App() {
   useEffect(() => {
     document.title = signedIn === null ? "Sign in · Holdfast" : formatTitle(at);
   }, [at, signedIn]);
-  // The link of an alert names its tenant.
+  // Alert links specify a tenant.
   const { tenant: linked } = choices.value;
   useEffect(() => {
     if (linked === undefined || signedIn === null) return;
@@ -103,7 +103,7 @@ function View({ session: signedIn, at }: { session: Session; at: Route }) {
   return <Listed session={signedIn} key={signedIn.tenant} />;
 }
 
-/** The page was reloaded while the key could not be checked. */
+/** Shown when the key can't be verified after a reload. */
 function Waiting({ error }: { error: ApiError }) {
   return (
     <main class="sign-in">
@@ -151,7 +151,7 @@ const LIVE: Readonly<Record<LiveState, readonly [word: string, about: string, to
 };
 
 function Header({ session, route }: { session: Session; route: Route }) {
-  // The page of a lock belongs to the locks.
+  // Detail pages highlight their list's tab.
   const here = "name" in route ? `${route.view}s` : route.view;
   const live = session.mayRead && (route.view === "locks" || route.view === "lock");
   return (

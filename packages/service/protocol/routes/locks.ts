@@ -73,7 +73,7 @@ export const lockRoutes = {
     },
   }),
 
-  // Leases for several names, and latches.
+  // Multi-lock leases and latches.
   acquireAll: route("post", "/v1/leases/acquire", "acquireLocks", "Take several locks, all or none", {
     ...needs("locks:acquire", "Leases over several names"),
     request: { headers: idempotent, body: body(acquiring.acquireAllBody) },

@@ -36,7 +36,7 @@ export const operationRoutes = {
     responses: { 200: json(history.stuck, "At most ten of each.") },
   }),
 
-  // Streams and histories of events.
+  // Event streams and history.
   wakeUps: route("post", "/v1/wake-ups", "streamWakeUps", "Subscribe to wake-ups", {
     description:
       "A stream for clients that wait in a queue (inQueue). After the event `open`, no message is missed. Each " +
@@ -87,7 +87,7 @@ export const operationRoutes = {
     },
   ),
 
-  // API keys, their rights, and the audit.
+  // API keys, permissions, and the audit log.
   me: route("get", "/v1/me", "getMe", "Show the rights of this key", {
     tags: ["Accounts"],
     security: [{ key: [] }, { jwt: [] }],

@@ -4,9 +4,9 @@ import { PROBLEMS, type ProblemBody, type ProblemCode, type Scope, WAIT_FIELDS }
 import { duration, lockName, token } from "../values.ts";
 
 /**
- * Describes a route. Its error responses follow from what it requires and takes.
+ * Defines a route, deriving error responses from its security requirements and inputs.
  *
- * @param rest - With `problems`, the codes of its other errors.
+ * @param rest - `problems` lists any additional error codes.
  */
 export function route<
   const Method extends RouteConfig["method"],
@@ -47,14 +47,13 @@ export const stream = (description: string) => ({
   content: { "text/event-stream": { schema: z.string() } },
 });
 
-/** Routes whose names can be in use as another kind of lock. */
+/** Routes that can return `kind-mismatch`. */
 const ON_LOCKS = /^\/v1\/(locks\/|leases|latches)/;
 
 export const ALWAYS = ["internal", "misconfigured", "unavailable", "under-replicated", "refused"] as const;
 const SIGNED = ["unauthorized", "forbidden", "rate-limited", "malformed-path"] as const;
 const BODY = ["malformed-json", "body-too-large", "unsupported-media-type", "invalid-argument"] as const;
 
-/** Response headers that tell a client how to continue. */
 const HEADERS: Record<number, Record<string, { description: string; schema: object }>> = {
   401: {
     "WWW-Authenticate": {
@@ -113,7 +112,7 @@ const waitFields = Object.fromEntries(
   ]),
 ) as Record<keyof typeof WAIT_FIELDS, z.ZodOptional<typeof duration>>;
 
-/** The schema of an error response (RFC 9457). */
+/** Schema for an error response (RFC 9457). */
 export const problem = z
   .object({
     type: z.string().openapi({ example: "urn:holdfast:problem:held" }),

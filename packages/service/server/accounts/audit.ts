@@ -9,17 +9,17 @@ import { Problem } from "../problem.ts";
 import { keyIdIn } from "./key-records.ts";
 import { mayName } from "./rights.ts";
 
-/** The audit log: who did what with special rights. A stream per tenant, limited in length and time, without secrets. */
+/** The audit log records privileged actions, without secrets, in one stream per tenant with size and time limits. */
 
 const MAX_ENTRIES = 10_000;
 const KEPT_S = 90 * 86_400;
 const MAX_LENGTH = 512;
-/** The whole entry as JSON in one field, since the client would convert a separate value such as `42` to a number. */
+/** Entries are stored as one JSON field, because the client would parse a separate value like `42` as a number. */
 const FIELD = "entry";
 
 type Audited = Omit<AuditEntry, "id" | "at" | "actor" | "actorLabel">;
 
-/** Neither delays the response nor throws, since the action is already done. */
+/** Never delays the response or throws, because the action has already happened. */
 export function audit(c: ServiceContext, entry: Audited, tenant?: string): void {
   const { service, principal } = c.var;
   const namespace = service.namespaceOf({ tenant: tenant ?? principal.tenant });
@@ -39,7 +39,7 @@ function write(c: ServiceContext, namespace: string, entry: Omit<AuditEntry, "id
   inBackground(c)(awaitReply(writing.expire(key, KEPT_S).exec()));
 }
 
-/** `GET /v1/audit`: the latest entries since a time that the principal may read, oldest first. */
+/** `GET /v1/audit`: the latest entries from `since` onward that the principal can read, oldest first. */
 export const listAudit: Handler<"audit"> = async (c, { query: { since = 0, limit } }) => {
   const { service, principal } = c.var;
   const key = toKey(service.namespaceOf(principal));
@@ -50,14 +50,14 @@ export const listAudit: Handler<"audit"> = async (c, { query: { since = 0, limit
   return c.json({ entries: seen.slice(0, limit).reverse() });
 };
 
-/** A principal with restricted prefixes can read only entries for its names, and its own. */
+/** A prefix-restricted principal can only read its own entries and those about names it can access. */
 function mayRead(principal: Principal, { actor, action, target }: AuditEntry): boolean {
   if (actor === principal.id || principal.prefixes.includes("")) return true;
   const isAboutName = /^(lock|semaphore|job|once)-/.test(action);
   return isAboutName && target !== undefined && mayName(principal, target);
 }
 
-/** Returns nothing for an entry that only a newer version can read. */
+/** Skips entries that only a newer version can read. */
 function toEntry(row: unknown): AuditEntry[] {
   const [id, fields] = row as [string, string[]];
   const entry = readStored<AuditEntry>(findField(fields, FIELD));
@@ -73,12 +73,12 @@ function shorten(text: string): string {
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text;
 }
 
-/** Refused callers can repeat requests without limit, so an isolate writes one refusal per second and kind. */
+/** Denied callers can retry indefinitely, so each isolate logs one denial per second per status and namespace. */
 const PAUSE_MS = 1000;
 
 const getRefusals = /* @__PURE__ */ mapPerService<{ openAt: number; leftOut: number }>(500);
 
-/** Records a request without the necessary rights. A stranger's path is omitted, since it could contain a secret. */
+/** Logs a denied request. Omits the path for unauthenticated callers, because it could contain a secret. */
 export function auditRefusal(c: ServiceContext): void {
   const { error } = c;
   if (!(error instanceof Problem) || (error.status !== 401 && error.status !== 403)) return;

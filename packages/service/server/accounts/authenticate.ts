@@ -11,7 +11,7 @@ import { lookUpKey } from "./key-cache.ts";
 import { type KeyRecord, keyIdIn } from "./key-records.ts";
 import { inTenant, TENANT_HEADER } from "./rights.ts";
 
-/** Longer than any key. Servers do not accept headers with longer tokens. */
+/** Longer than any key. Servers reject headers with longer tokens. */
 const MAX_TOKEN_LENGTH = 8192;
 
 const OPERATOR: Principal = {
@@ -21,10 +21,10 @@ const OPERATOR: Principal = {
   prefixes: [""],
 };
 
-/** Of the operator's key and valid tokens. Most requests repeat one of them, and hashing takes longer than all else. */
+/** Caches digests of the operator key and valid tokens. Most requests reuse one, and hashing is the slowest step. */
 const digests = /* @__PURE__ */ mapPerService<string>(1000);
 
-/** @throws Problem `unauthorized` for an invalid token; `unavailable` and similar if it cannot be checked at present. */
+/** @throws Problem `unauthorized` if the token is invalid; `unavailable` or similar if it can't be verified now. */
 async function authenticate(service: Service, token: string): Promise<Principal> {
   if (token.length > MAX_TOKEN_LENGTH) throw invalidToken("The token is too long.");
   const { operatorKey = "" } = service.options;
@@ -43,7 +43,7 @@ async function authenticate(service: Service, token: string): Promise<Principal>
   throw invalidToken("The API key is not valid.");
 }
 
-/** The error is the same for unknown, revoked and wrong keys, so that callers learn nothing about them. */
+/** Unknown, revoked, and incorrect keys get the same error, so callers can't distinguish them. */
 function withKey(record: KeyRecord | undefined, digest: string): Principal {
   const same = sameDigest(digest, record?.sha256 ?? "0".repeat(64));
   if (record === undefined || !same) throw invalidToken("The API key is not valid.");
@@ -52,7 +52,7 @@ function withKey(record: KeyRecord | undefined, digest: string): Principal {
   return { id, via: "key", label, tenant, scopes, prefixes, maxTtlMs, rateLimit, expiresAt };
 }
 
-/** Only the header counts (RFC 6750), not the URL, since URLs get into logs. */
+/** Accepts tokens only in the header (RFC 6750), because URLs end up in logs. */
 export const signedIn: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   const { service } = c.var;
   const token = /^Bearer +([\x21-\x7e]+)$/i.exec(c.req.header("authorization") ?? "")?.[1];
@@ -65,20 +65,20 @@ export const signedIn: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   for (const [name, value] of Object.entries(limits)) c.res.headers.set(name, value);
 };
 
-/** How long a request waits for the limiter. Then it is allowed. */
+/** Requests are allowed if the rate limiter takes longer than this. */
 const TIMEOUT_MS = 1000;
-/** How long a refusal needs no database. Not longer, since a sliding window frees capacity all the time. */
+/** How long a rejection is cached. Kept short because a sliding window frees capacity continuously. */
 const BLOCKED_MS = 1000;
 
 const limiters = /* @__PURE__ */ mapPerService<Ratelimit>(500);
-/** When each caller was last refused, and when its window ends, in ms since the epoch. */
+/** When each caller was last rejected and when its window resets, in ms since the epoch. */
 const refusals = /* @__PURE__ */ mapPerService<{ readonly since: number; readonly reset: number }>(1000);
 
 /**
- * If the database does not answer, every request is allowed. It will then fail for the true reason, and a renewal
- * that was refused by mistake would lose its lease. Locks on several nodes keep working.
+ * Fails open if the database doesn't respond. The request then fails with the real cause, whereas wrongly rejecting a
+ * renewal would lose the lease. Quorum locks keep working.
  *
- * @returns the headers of draft-ietf-httpapi-ratelimit-headers; none without a limit.
+ * @returns The draft-ietf-httpapi-ratelimit-headers headers, or none if there's no limit.
  */
 async function limitRate(c: ServiceContext): Promise<Record<string, string>> {
   const { service, principal } = c.var;
@@ -90,7 +90,7 @@ async function limitRate(c: ServiceContext): Promise<Record<string, string>> {
   const resetS = Math.max(1, Math.ceil((result.reset - Date.now()) / 1000));
   const headers = {
     "ratelimit-policy": `"key";q=${rateLimit.requests};w=${Math.ceil(rateLimit.windowMs / 1000)}`,
-    // The parameters of draft 12 first, then those of earlier drafts for older clients.
+    // Draft 12 parameters first, then earlier drafts' parameters for older clients.
     ratelimit: `"key";a=${result.remaining};w=${resetS};r=${result.remaining};t=${resetS}`,
   };
   if (result.success) return headers;
@@ -105,7 +105,7 @@ async function limitRate(c: ServiceContext): Promise<Record<string, string>> {
 
 type Rate = NonNullable<Principal["rateLimit"]>;
 
-/** Returns `undefined` if the database did not answer. */
+/** Returns `undefined` if the database didn't respond. */
 async function checkRate(service: Service, namespace: string, id: string, rate: Rate) {
   const blocked = refusals(service);
   const callerKey = `${namespace} ${id}`;

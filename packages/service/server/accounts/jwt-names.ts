@@ -9,8 +9,8 @@ const MAX_PREFIXES = 20;
 const MAX_NAMES = 100;
 
 /**
- * The prefixes and exact names in a token, limited to the prefixes of its issuer. A token with neither claim has all
- * prefixes of its issuer.
+ * Returns the token's prefixes and exact names, restricted to the issuer's prefixes. A token with neither claim gets
+ * all the issuer's prefixes.
  *
  * @throws Problem `forbidden` if a claim is malformed.
  */
@@ -39,7 +39,7 @@ function readPrefixes(claimed: unknown, max: readonly string[] | undefined): rea
   return [...counting];
 }
 
-/** The list may be empty, as for a user who has no documents yet. */
+/** The list can be empty, such as for a user with no documents yet. */
 function readNames(claimed: unknown, max: readonly string[] = [""]): readonly string[] {
   const isName = (it: unknown) => lockName.safeParse(it).success;
   if (!Array.isArray(claimed) || claimed.length > MAX_NAMES || !claimed.every(isName))
@@ -50,7 +50,7 @@ function readNames(claimed: unknown, max: readonly string[] = [""]): readonly st
   return claimed.filter((name) => mayPrefix({ prefixes: max }, name));
 }
 
-/** Percent-encoded, the subject lacks the character that follows it, so no user's prefix is a prefix of another's. */
+/** Percent-encoding keeps the delimiter after `{sub}` out of the subject, so users' prefixes never overlap. */
 function filled(template: string, subject: string): string {
   return template.replaceAll("{sub}", () => encodeURIComponent(subject));
 }

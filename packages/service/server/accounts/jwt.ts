@@ -25,12 +25,12 @@ const getVerifiers = /* @__PURE__ */ perService(
     new Map(options.jwt.map((issuer) => [issuer.issuer, { issuer, keys: createKeyLookup(issuer) }] as const)),
 );
 
-/** Whether the text consists of three parts in base64url. The last one, the signature, must not be empty. */
+/** Whether the string has three nonempty base64url parts, including the signature. */
 export function looksLikeJwt(text: string): boolean {
   return /^[\w-]+\.[\w-]+\.[\w-]+$/.test(text);
 }
 
-/** The token's own claims only select a configured issuer and one of its keys, never an algorithm, a key or a URL. */
+/** The token can only select a configured issuer and one of its keys. It never supplies an algorithm, key, or URL. */
 export async function verifyJwt(service: Service, token: string): Promise<Principal> {
   const verifier = getVerifiers(service).get(issuerIn(token) ?? "");
   if (verifier === undefined) throw invalidToken("The token's issuer is unknown.");
@@ -42,7 +42,7 @@ export async function verifyJwt(service: Service, token: string): Promise<Princi
   }
 }
 
-/** Without a `kid`, several keys are possible, as during a rotation. The token is valid if one of them fits. */
+/** Without a `kid`, multiple keys can match, such as during rotation. The token is valid if any of them verifies it. */
 async function verifyPayload(
   token: string,
   issuer: CheckedIssuer,
@@ -71,7 +71,7 @@ async function verifyPayload(
   }
 }
 
-/** Reads the issuer without verification, to select the keys for it. */
+/** Reads the unverified issuer to select its keys. */
 function issuerIn(token: string): string | undefined {
   try {
     return decodeJwt(token).iss;
@@ -80,7 +80,7 @@ function issuerIn(token: string): string | undefined {
   }
 }
 
-/** Treats every unknown failure as an invalid token, so that it is never accepted by mistake. */
+/** Fails closed by treating unknown errors as an invalid token. */
 function toProblem(error: unknown): Problem {
   if (error instanceof Problem) return error;
   if (error instanceof KeysUnavailable)
@@ -97,11 +97,11 @@ function toProblem(error: unknown): Problem {
   return invalidToken("The token is not valid.");
 }
 
-/** The pause before the next request to an issuer that did not answer. */
+/** Backoff after a failed request to an issuer. */
 const PAUSE_MS = 5000;
 const TIMEOUT_MS = 3000;
 
-/** The issuer's keys could not be fetched. The token may be valid. The message says why. */
+/** The issuer's keys couldn't be fetched, so the token may still be valid. The message gives the cause. */
 class KeysUnavailable extends Error {}
 
 function createKeyLookup({ secret, jwks, jwksUrl }: CheckedIssuer): JWTVerifyGetKey {
@@ -113,7 +113,7 @@ function createKeyLookup({ secret, jwks, jwksUrl }: CheckedIssuer): JWTVerifyGet
   return remoteKeys(new URL(jwksUrl as string));
 }
 
-/** Fetches the keys with the first token, after 10 minutes, and for an unknown `kid`, but not twice within 30 s. */
+/** Fetches keys on first use, after 10 minutes, and for an unknown `kid`, but at most once every 30 seconds. */
 function remoteKeys(url: URL): JWTVerifyGetKey {
   const keys = createRemoteJWKSet(url, {
     timeoutDuration: TIMEOUT_MS,
@@ -132,7 +132,7 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
   };
 }
 
-/** jose pauses only after successful fetches, so a flood of tokens would flood a failing server with requests. */
+/** jose's cooldown only follows successful fetches, so a burst of tokens would flood a failing server. */
 function pausingFetch(): (url: string, options: RequestInit) => Promise<Response> {
   let closedUntil = 0;
   let reason = "";
@@ -141,7 +141,7 @@ function pausingFetch(): (url: string, options: RequestInit) => Promise<Response
     try {
       const response = await fetch(url, options);
       if (response.status === 200) return response;
-      // Start the pause before reading the body, which can take a moment.
+      // Start the backoff before reading the body, which can be slow.
       closedUntil = Date.now() + PAUSE_MS;
       reason = `HTTP ${response.status}`;
       reason = await describeResponse(response);
@@ -163,11 +163,11 @@ function isAboutToken(error: unknown): boolean {
 
 const MAX_SUBJECT = 255;
 
-/** @throws Problem `forbidden` if the token is valid but gives no rights here. */
+/** @throws Problem `forbidden` if the token is valid but grants no permissions here. */
 function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
   const subject = readSubject(claims);
   return {
-    // An issuer's name contains no `|`, so ids of two issuers' users never collide.
+    // Issuer names can't contain `|`, so user IDs never collide across issuers.
     id: `${issuer.name}|${subject}`,
     via: "jwt",
     tenant: readTenant(issuer, claims),
@@ -194,7 +194,7 @@ function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefin
   return tenant;
 }
 
-/** Reads `scopes` as a list, or `scope` as text with blanks (RFC 8693 §4.2). Scopes of other services are ignored. */
+/** Reads the `scopes` array or space-separated `scope` string (RFC 8693 §4.2). Ignores other services' scopes. */
 function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): readonly Scope[] {
   const carried = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
   const counting = issuer.scopes.filter((allowed) => carried.includes(allowed));

@@ -4,28 +4,28 @@ import { perService } from "../instance/service.ts";
 import { Problem } from "../problem.ts";
 import { findKey, type KeyRecord } from "./key-records.ts";
 
-/** Caches API keys, so that most requests need not read them. Requests share cached data, but never a pending read. */
+/** Caches API keys so most requests skip the lookup. Requests share cached data, but never an in-flight read. */
 
 const MAX_COUNT = 1000;
-/** Unknown ids are cached for a short time only, since the key may just have been created. */
+/** Unknown IDs are only cached briefly, because the key may have just been created. */
 const MAX_MISS_MS = 5000;
-/** How many lookups of unknown ids an isolate makes in a burst, and the time until another one is allowed. */
+/** Each isolate allows `BURST` unknown-ID lookups, then one more every `REFILL_MS`. */
 const BURST = 50;
 const REFILL_MS = 100;
 
 const getCache = /* @__PURE__ */ perService(() => ({
   known: new BoundedMap<string, { readonly record: KeyRecord; readonly until: number }>(MAX_COUNT),
   missing: new BoundedMap<string, number>(MAX_COUNT),
-  /** When all counted lookups will have been paid for: see `charge`. */
+  /** When the leaky bucket will be empty. See `charge`. */
   paidAt: 0,
-  /** The number of keys revoked here. What was read before the last revocation may be outdated. */
+  /** Counts local revocations. Reads that started before the latest one may be stale. */
   revoked: 0,
 }));
 
 /**
- * The record is at most `keyCacheMs` old.
+ * Returns a record that's at most `keyCacheMs` old.
  *
- * @throws Problem `rate-limited` while many unknown ids are tried, to protect the database. Cached keys still work.
+ * @throws Problem `rate-limited` after too many unknown IDs, to protect the database. Cached keys still work.
  */
 export async function lookUpKey(service: Service, id: string): Promise<KeyRecord | undefined> {
   const { keyCacheMs } = service.options;
@@ -38,7 +38,7 @@ export async function lookUpKey(service: Service, id: string): Promise<KeyRecord
   const refund = seen ? () => {} : charge(cache, now);
   const { revoked } = cache;
   const record = await findKey(service, id).catch((error) => {
-    // The key exists, so the lookup was no guess.
+    // The key exists, so this wasn't a guess.
     if (error instanceof Problem && error.code === "newer-format") refund();
     throw error;
   });
@@ -52,7 +52,7 @@ export async function lookUpKey(service: Service, id: string): Promise<KeyRecord
   return record;
 }
 
-/** Removes a key here at once. Other isolates accept it until their caches expire. */
+/** Evicts a key from this isolate immediately. Other isolates accept it until their caches expire. */
 export function forgetKey(service: Service, id: string): void {
   const cache = getCache(service);
   cache.revoked++;
@@ -60,7 +60,7 @@ export function forgetKey(service: Service, id: string): void {
   cache.missing.set(id, Date.now() + Math.min(service.options.keyCacheMs, MAX_MISS_MS));
 }
 
-/** A leaky bucket: each lookup of an unknown id costs some time. */
+/** A leaky bucket for unknown-ID lookups. Returns a refund function. */
 function charge(cache: { paidAt: number }, now: number): () => void {
   const paidAt = Math.max(cache.paidAt, now);
   if (paidAt - now >= BURST * REFILL_MS)

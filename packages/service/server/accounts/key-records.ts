@@ -4,13 +4,13 @@ import { randomToken } from "../digest.ts";
 import { awaitReply, newerFormat, parseStored } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 
-/** The stored data of an API key. It contains the key's SHA-256, never the key. */
+/** A stored API key record. Contains the key's SHA-256 hash, never the key itself. */
 
 export type KeyRecord = Omit<KeyInfo, "shown"> & { readonly sha256: string };
-/** Limits may differ in other versions, so stored values are not checked against them. */
+/** Stored values aren't validated against limits, which may differ between versions. */
 const keyRecord = keyInfo.omit({ shown: true }).extend({
-  // Unknown scopes of a newer version give no rights here. They still count when keys are compared: nobody may manage a
-  // key with scopes that they lack.
+  // Unknown scopes from a newer version grant nothing here. They still matter when comparing keys, because callers
+  // can't manage a key with scopes they lack.
   scopes: z.array(z.custom<Scope>((scope) => typeof scope === "string")),
   prefixes: z.array(z.string()),
   maxTtlMs: z.int().min(1).optional(),
@@ -22,11 +22,11 @@ const keyRecord = keyInfo.omit({ shown: true }).extend({
 export async function findKey(service: Service, id: string): Promise<KeyRecord | undefined> {
   const record = parse(await awaitReply(service.redis.hget<string>(recordsKey(service), id)));
   if (record === "newer") throw newerFormat("this API key");
-  // Ids are unique. A record with another id was not written by this service.
+  // IDs are unique, so this service didn't write a record with a mismatched ID.
   return record?.id === id ? record : undefined;
 }
 
-/** By an index of its own, so that the cost does not depend on other tenants. Omits keys in a newer format. */
+/** Uses a per-tenant index so the cost doesn't depend on other tenants. Omits keys in a newer format. */
 export async function keysOfTenant(service: Service, tenant: string | undefined): Promise<KeyRecord[]> {
   const ids = (await awaitReply(service.redis.smembers(indexKey(service, tenant)))) as string[];
   if (ids.length === 0) return [];
@@ -50,7 +50,7 @@ export async function removeKeys(
   tenant: string | undefined,
   ids: readonly string[],
 ): Promise<void> {
-  // No transaction, since a full database refuses those. The first command revokes, and the others only clean up.
+  // A full database rejects transactions, so use a pipeline. The first command revokes; the rest only clean up.
   const all = service.redis.pipeline();
   all
     .hdel(recordsKey(service), ...ids)
@@ -59,7 +59,7 @@ export async function removeKeys(
   await awaitReply(all.exec());
 }
 
-/** One hash for all tenants, since a request with a key does not name its tenant. */
+/** All tenants share one hash, because API key requests don't specify a tenant. */
 function recordsKey({ options }: Service): string {
   return `${options.namespace}:svc:keys`;
 }
@@ -79,7 +79,9 @@ function parse(text: unknown): KeyRecord | "newer" | undefined {
   return stored === "newer" ? stored : keyRecord.safeParse(stored).data;
 }
 
-/** An API key is `hf_<id>_<secret>`. The id finds its record and is not secret. The secret authenticates the caller. */
+/**
+ * An API key is `hf_<id>_<secret>`. The ID locates the record and isn't secret. The secret authenticates the caller.
+ */
 
 const KEY = /^hf_([0-9A-Za-z]{12})_[\w-]{32}$/;
 
@@ -90,7 +92,7 @@ export function newKey(): { readonly id: string; readonly key: string } {
   return { id, key: `hf_${id}_${random().slice(0, 32)}` };
 }
 
-/** Returns the id if the text has the format of a key. That does not prove that the key is valid. */
+/** Returns the ID if the string is formatted like a key. Doesn't verify the key. */
 export function keyIdIn(text: string): string | undefined {
   return KEY.exec(text)?.[1];
 }

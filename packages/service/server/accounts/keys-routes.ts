@@ -20,7 +20,7 @@ import {
 import { lastUses } from "./key-uses.ts";
 import { checkTenantFits, findMissingRight, foreignTenant, grantable } from "./rights.ts";
 
-/** A limit per tenant, so that none can fill the shared database. */
+/** Per-tenant limit, so no tenant can fill the shared database. */
 const MAX_KEYS = 1000;
 /** How long an expired key stays in the list. */
 const LISTED_MS = 30 * 86_400_000;
@@ -66,7 +66,7 @@ export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => 
   const { service, principal } = c.var;
   await checkCallerAgain(c);
   const record = await findKey(service, id);
-  // An earlier request may have removed the key without a response, so remove it from the cache as well.
+  // An earlier request may have deleted the key but lost the response, so evict it from the cache too.
   if (record === undefined) forgetKey(service, id);
   if (record === undefined || !canManage(principal, record))
     throw new Problem("not-found", "There is no key with this id.");
@@ -79,7 +79,7 @@ export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => 
   return c.body(null, 204);
 };
 
-/** The cache trusts a revoked key for some time, which must not be enough to create or revoke others. */
+/** Bypasses the cache so a recently revoked key can't create or revoke other keys. */
 async function checkCallerAgain({ var: { service, principal } }: ServiceContext): Promise<void> {
   if (principal.via !== "key" || (await findKey(service, principal.id)) !== undefined) return;
   forgetKey(service, principal.id);
@@ -97,8 +97,8 @@ function tenantFor(c: ServiceContext, named: string | undefined): string | undef
 }
 
 /**
- * A principal can manage the keys that it could have created. The operator can manage all keys. The expiry of a JWT does
- * not count here: its user gets one after the other, and could otherwise revoke hardly any key.
+ * A principal can manage any key it could have created. The operator can manage all keys. JWT expiration is ignored,
+ * because users keep getting new tokens and could otherwise revoke almost no keys.
  */
 function canManage(principal: Principal, record: KeyRecord): boolean {
   if (principal.via === "operator" && principal.tenant === undefined) return true;
@@ -121,15 +121,14 @@ async function makeRoom({ var: { service } }: ServiceContext, tenant: string | u
 }
 
 function toKeyInfo({ sha256: _, ...record }: KeyRecord): KeyInfo {
-  // The visible part identifies a key.
   return { ...record, shown: `hf_${record.id}_…` };
 }
 
-/** Up to this number of keys, the list is read for each request. */
+/** Lists with more keys than this are cached. */
 const FEW = 1000;
 const FRESH_MS = 5000;
 
-/** The keys of one tenant, or for the operator of all tenants. */
+/** One tenant's keys, or every tenant's keys for the operator. */
 const allKeys = /* @__PURE__ */ cached(
   async ({ service, tenant }) => {
     return tenant === undefined ? keysOfAll(service) : keysOfTenant(service, tenant);
@@ -137,7 +136,7 @@ const allKeys = /* @__PURE__ */ cached(
   (records) => (records.length > FEW ? FRESH_MS : 0),
 );
 
-/** `GET /v1/keys`. A page is sorted from old to new. The first page has the newest keys. */
+/** `GET /v1/keys`. The first page has the newest keys, but each page is sorted oldest first. */
 export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cursor = "0", limit } }) => {
   const { service, principal } = c.var;
   const after = Number(cursor);

@@ -98,7 +98,7 @@ test("a wrong key gets the same 401, whichever part is wrong", async () => {
     401,
     "unauthorized",
   );
-  // Strangers do not learn whether a path exists, or a body is valid.
+  // Unauthenticated callers can't tell whether a path exists or a body is valid.
   for (const path of ["/v1/nothing", "/v1/locks/a/acquire"])
     expectProblem(await caller.call("POST", path, { token: null, body: "{" }), 401, "unauthorized");
   const headers = { authorization: `bearer  ${key}` };
@@ -149,7 +149,7 @@ test("a key cannot create another one with more rights", async () => {
   });
   const wanted = { label: "x", scopes: ["locks:acquire"], prefixes: ["web:tab:"] };
   const made = await caller.call("POST", "/v1/keys", { token, body: wanted });
-  // Missing limits are those of the creator.
+  // Omitted limits are inherited from the creator.
   expect(made.json).toMatchObject({
     tenant: "acme",
     maxTtlMs: 10_000,
@@ -258,11 +258,11 @@ test("the audit log lists actions in order, and each key sees only its part", as
 test("the first page has the latest keys, and `contains` searches labels and ids", async () => {
   const app = lockApp(service.options());
   type Page = { readonly keys: KeyInfo[]; readonly cursor?: string };
-  // Ids never contain this character.
+  // IDs never contain `!`.
   for (const label of ["one", "two", "three", "four", "Five!"]) {
     const made = Date.now();
     await app.call("POST", "/v1/keys", { label, scopes: ["locks:read"] });
-    // Keys of the same millisecond have no order.
+    // Keys created in the same millisecond sort arbitrarily.
     await vi.waitUntil(() => Date.now() > made + 1, { interval: 1 });
   }
   const page = (query: string) => app.call<Page>("GET", `/v1/keys?${query}`);
@@ -281,7 +281,7 @@ test("the first page has the latest keys, and `contains` searches labels and ids
 });
 
 test("many requests with unknown keys cause few lookups, and cached keys keep working", async () => {
-  // The lookups are limited per second, and 300 requests may take several seconds.
+  // Freeze time, because lookups are rate limited and 300 requests may take several seconds.
   vi.useFakeTimers({ toFake: ["Date", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   const flooded = callerOf(service.options());
@@ -295,7 +295,7 @@ test("many requests with unknown keys cause few lookups, and cached keys keep wo
   expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([401, 429]));
   expect(answers.at(-1)?.headers.get("retry-after")).toBe("1");
   expect((await ask(key)).status).toBe(200);
-  // A key that was tried before costs nothing.
+  // Retrying an unknown key needs no lookup.
   const { requests } = await service.gateway.meter.read();
   for (let i = 0; i < 5; i++)
     expectProblem(await ask(madeUp[0] as string), 401, "unauthorized", INVALID_TOKEN);

@@ -7,33 +7,33 @@ import type { Principal } from "../options/options.ts";
 import { invalidToken, lacksScope, Problem, unprocessable } from "../problem.ts";
 import { check } from "../validate.ts";
 
-/** Checks the principal's rights. Scopes are independent: locks:admin alone can neither acquire nor read locks. */
+/** Scopes are independent: locks:admin alone can't acquire or read locks. */
 
 export function needScope(c: ServiceContext, scope: Scope | undefined): void {
   if (scope !== undefined && !hasScope(c.get("principal"), scope)) throw lacksScope(scope);
 }
 
-/** `locks:admin` includes `locks:take-over`, since it may break any lease. */
+/** `locks:admin` includes `locks:take-over`, because admins can revoke any lease. */
 function hasScope({ scopes }: Principal, scope: Scope): boolean {
   return scopes.includes(scope) || (scope === "locks:take-over" && scopes.includes("locks:admin"));
 }
 
-/** Whether the principal gets the body and the headers of a response that `idempotent` has stored. */
+/** Whether the principal can read the body and headers of responses stored by `idempotent`. */
 export function mayReadResponses(principal: Principal): boolean {
   return hasScope(principal, "locks:acquire") || hasScope(principal, "locks:admin");
 }
 
-/** A token that is accepted only because clocks may differ still gets a stream of this length. */
+/** Minimum stream duration, even for a token accepted only because of clock skew tolerance. */
 const MIN_STREAM_MS = 1000;
 
-/** How long a stream of this principal may last; `Infinity` without an expiry. */
+/** Returns the principal's maximum stream duration, or `Infinity` if it never expires. */
 export function msUntilExpiry({ expiresAt = Number.POSITIVE_INFINITY }: Principal): number {
   return Math.max(expiresAt - Date.now(), MIN_STREAM_MS);
 }
 
 export { mayName, mayPrefix };
 
-/** Returns the longer prefix if it begins with the other one, otherwise nothing. */
+/** Returns the longer prefix if it starts with the other, or an empty array. */
 export function commonPrefix(one: string, other: string): string[] {
   if (one.startsWith(other)) return [one];
   return other.startsWith(one) ? [other] : [];
@@ -48,14 +48,15 @@ export function checkName(c: ServiceContext, name: string): void {
 }
 
 /**
- * How long a lease may last after its token has expired. This lets a page renew its lease until the token expires, even with
- * the leases of 150 s that earlier versions request.
+ * How long a lease can outlive its token. This lets a page renew until the token expires, even with the 150-second
+ * leases that earlier versions request.
  */
 const MAX_MINUTES_PAST_EXPIRY = 5;
 
 /**
- * Without `maxTtlMs`, the token's expiry is the limit. That refusal is a 401, so that clients fetch a new token and go on.
- * Granting a shorter lease instead would be unsafe: it would end while its holder still relies on it.
+ * Without `maxTtlMs`, the token's expiration sets the limit. Exceeding that limit returns 401 so clients fetch a new
+ * token and continue. Granting a shorter lease would be unsafe, because it would expire while the holder still relies
+ * on it.
  */
 export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): void {
   const principal = c.get("principal");
@@ -71,7 +72,7 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
 
 type Rights = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" | "expiresAt">;
 
-/** Returns one of the rights that the principal lacks, in words, or `undefined` if it has them all. */
+/** Describes a permission that the principal lacks, or returns `undefined` if it has them all. */
 export function findMissingRight(principal: Principal, rights: Rights): string | undefined {
   const scope = rights.scopes.find((wanted) => !hasScope(principal, wanted));
   if (scope !== undefined) return `the scope ${scope}`;
@@ -93,7 +94,7 @@ function isFaster(wanted: Rights["rateLimit"], own: Rights["rateLimit"]): boolea
   return wanted.requests > own.requests || wanted.requests * own.windowMs > own.requests * wanted.windowMs;
 }
 
-/** The requested rights, and the creator's limits where none were requested. */
+/** Returns the requested permissions, inheriting omitted limits from the creator. */
 export function grantable(
   principal: Principal,
   wanted: CreateKeyRequest & { prefixes: string[] },
@@ -112,11 +113,11 @@ export function grantable(
   return rights;
 }
 
-/** Each tenant has separate lock names, in the namespace `<namespace of the service>.<tenant>`. */
+/** Each tenant has its own locks, in the namespace `<service namespace>.<tenant>`. */
 
 export const TENANT_HEADER = "Holdfast-Tenant";
 
-/** Only the operator can choose a tenant. Other callers get the same answer whether the tenant exists or not. */
+/** Only the operator can choose a tenant. Other callers get the same error whether or not the tenant exists. */
 export function inTenant(service: Service, principal: Principal, named: string | undefined): Principal {
   if (named === undefined || named === principal.tenant) return principal;
   if (principal.via !== "operator") throw foreignTenant();

@@ -7,7 +7,7 @@ import { type CreateKeyRequest, routes, scopeOf } from "../../protocol/index.ts"
 import { SCOPES } from "../../protocol/plain.ts";
 import { type Caller, callerOf, OPERATOR, type TestOptions, testService } from "../test-service.ts";
 
-// Walks every route with every kind of limited key. The table in docs/guides/service/accounts.md says what to expect.
+// Tests every route with every kind of restricted key, against the table in docs/guides/service/accounts.md.
 
 const page = readFileSync(new URL("../../../../docs/guides/service/accounts.md", import.meta.url), "utf8");
 const TABLE = [
@@ -20,7 +20,7 @@ const TABLE = [
   })),
 );
 
-/** In the name of everything that limited keys must not see. */
+/** Appears in the name of everything that restricted keys must not see. */
 const SECRET = "secret";
 const lease = { owner: "owner-token", attemptId: "attempt-id" };
 const task = { job: SECRET, occurrence: "first" };
@@ -88,7 +88,7 @@ beforeAll(async () => {
   await cron.run({ ...task, throwOnFailure: false }, () => Promise.reject(new Error(SECRET)));
 });
 
-/** Of a stream, it reads what has happened so far. */
+/** For streams, reads the events so far. */
 async function walk(route: string, token: string, { app } = caller) {
   const [method = "", template = ""] = route.split(" ");
   const path = template.replace(/\{(name|job)\}/, SECRET).replace("{id}", keyId);
@@ -120,7 +120,7 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
     if (names === "checked") expect(status, text).toBe(403);
     else expect(status, text).toBe(route.startsWith("DELETE") ? 404 : 200);
     expect(text).not.toMatch(/secret|hidden-host/);
-    // Counters, too, would show what happens to other names.
+    // Counters would also leak activity on other locks.
     expect(text).not.toMatch(/"grants":[1-9]|holdfast_lock_events_total/);
   });
 
@@ -128,7 +128,7 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
     const tenant = `t${TABLE.findIndex((row) => row.route === route)}`;
     const { status, text } = await walk(route, (await newKey({ tenant })).key);
     expect([200, 201, 204, 404, 409], text).toContain(status);
-    // The answer repeats the names of the request.
+    // The response echoes the requested names.
     const isAskedFor = names === "checked" || route.startsWith("POST /v1/watch");
     expect(text).not.toMatch(isAskedFor ? /hidden-host/ : /secret|hidden-host|tenant=""/);
   });

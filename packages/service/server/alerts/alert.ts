@@ -1,25 +1,25 @@
 import type { AlertsOptions } from "../options/alerts.ts";
 import type { Finding, Rule } from "./problems.ts";
 
-/** What a webhook gets: one problem, or several of the same kind. */
+/** A webhook payload describing one problem, or multiple problems of the same kind. */
 export interface Alert {
-  /** The same for as long as the problem lasts, also in its `resolved` message. */
+  /** Stays the same while the problem lasts, including in its `resolved` message. */
   readonly id: string;
   readonly rule: Rule;
   readonly tenant?: string;
-  /** The name of the lock or the job; for several, of the first. */
+  /** The lock or job name. For a group, the first name. */
   readonly name: string;
-  /** Only for several: the first of their names. */
+  /** The first names in the group. Only set for groups. */
   readonly names?: readonly string[];
-  /** When the problem began, in ms since the epoch. */
+  /** When the problem started, in milliseconds since the epoch. */
   readonly since: number;
   readonly text: string;
-  /** The URL of its page in the dashboard. */
+  /** The URL of the related dashboard page. */
   readonly url: string;
 }
 
 const MAX_NAMES = 20;
-/** How many losses a check reads. */
+/** Maximum number of lost leases read per check. */
 export const MAX_LOSSES = 200;
 
 const MANY: Readonly<Record<Rule, string>> = {
@@ -57,19 +57,19 @@ export function alertFor(
   return { ...about, names, text: toLine(text), url };
 }
 
-/** Slack refuses a whole message if one of its links has 3,000 characters. */
+/** Slack rejects the entire message if a link reaches 3,000 characters. */
 const MAX_PATH_LENGTH = 2000;
 
-/** The link of a name that is too long for that, or has half of a character, leads to the list. */
+/** Links to the list instead if the name is too long or contains an unpaired surrogate. */
 function toPath(name: string): string {
   const path = name.isWellFormed() ? `/${encodeURIComponent(name)}` : "";
   return path.length > MAX_PATH_LENGTH ? "" : path;
 }
 
-/** Line breaks, other control characters, changes of direction and halves of characters. */
+/** Line breaks, other control characters, bidirectional controls, and unpaired surrogates. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
-/** Names, errors and reasons come from users, and must not look like further alerts. */
+/** Names, errors, and reasons are user input and must not be able to spoof additional alerts. */
 function toOneLine(text: string): string {
   return text.replace(UNPRINTABLE, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

@@ -3,14 +3,14 @@ import { setClock } from "./clock.ts";
 
 const TIMEOUT_MS = 15_000;
 
-/** Sent with every request. The key is in a header, never in a URL, since URLs get into histories and logs. */
+/** Sent with every request. The key goes in a header because URLs end up in browser history and logs. */
 export interface Credentials {
   readonly key: string;
   /** Empty for the operator's own locks. */
   readonly tenant: string;
 }
 
-/** An error response, or none of the service (status 0). The code is `unknown` if another server wrote it. */
+/** An error response, or status 0 if the service didn't respond. `code` is `unknown` if another server responded. */
 export class ApiError extends Error {
   readonly status: number;
   readonly code: string;
@@ -24,7 +24,7 @@ export class ApiError extends Error {
     this.retryAfterMs = retryAfterMs;
   }
 
-  /** Whether the service itself refused the request, so that repeating it does not help. */
+  /** Whether the service itself rejected the request, so retrying won't help. */
   get isRefusal(): boolean {
     return this.status >= 400 && this.status < 500 && this.status !== 429 && this.code !== "unknown";
   }
@@ -75,7 +75,8 @@ export class Api {
   async #fetch(path: string, init: RequestInit): Promise<Response> {
     let answer: Response;
     try {
-      // Relative, since the service can be below a path of a reverse proxy. A sign-on proxy needs its cookies.
+      // Use a relative URL, because a reverse proxy may mount the service under a subpath. Send cookies for SSO
+      // proxies.
       answer = await fetch(`.${path}`, {
         ...init,
         headers: { ...this.#headers, ...init.headers },
@@ -88,7 +89,7 @@ export class Api {
       throw new ApiError(0, "unreachable", "The service does not answer.");
     }
     const isPage = answer.headers.get("content-type")?.startsWith("text/html");
-    // The service neither redirects nor answers with pages.
+    // The service never redirects or returns HTML, so this came from a proxy.
     if (answer.type === "opaqueredirect" || (answer.ok && isPage)) throw signOnNeeded();
     if (answer.ok) return answer;
     const error = await toError(answer);
@@ -98,7 +99,7 @@ export class Api {
   }
 }
 
-/** The proxy in front of the service wants its own sign-on, which may have expired. The key is still valid. */
+/** The proxy requires its own sign-in, which may have expired. The API key is still valid. */
 function signOnNeeded(): ApiError {
   return new ApiError(
     0,
@@ -107,7 +108,7 @@ function signOnNeeded(): ApiError {
   );
 }
 
-/** Proxies merge slashes and remove dot segments, also encoded ones. They do not change queries. */
+/** Proxies merge slashes and remove dot segments, even encoded ones, but leave query strings alone. */
 const CHANGED_IN_PATHS = /(?:^|\/)\.{0,2}(?:\/|$)/;
 
 export function buildPath(kind: "locks" | "jobs", name: string): string {
@@ -116,7 +117,7 @@ export function buildPath(kind: "locks" | "jobs", name: string): string {
   return `/v1/${kind}/-?${kind === "jobs" ? "job" : "name"}=${encoded}`;
 }
 
-/** An incomplete response counts as none. */
+/** Treats a truncated response as no response. */
 async function readJson<T>(answer: Response): Promise<T> {
   try {
     return (await answer.json()) as T;

@@ -1,13 +1,13 @@
 import { type Signal, signal } from "@preact/signals";
 
-/** The service's clock, by which holds and leases are timed. This machine's clock may be wrong by minutes. */
+/** Holds and leases are timed by the service's clock, because the local clock may be off by minutes. */
 
 const TICK_MS = 1000;
 
 let ahead = 0;
 let doubtMs = Number.POSITIVE_INFINITY;
 
-/** The current time by the service's clock. Updated every second while the page is visible. */
+/** The service's current time. Updated every second while the page is visible. */
 export const now: Signal<number> = signal(Date.now());
 
 function serviceNow(): number {
@@ -20,7 +20,7 @@ interface Timed {
   readonly jobs?: readonly Timed[];
 }
 
-/** Updates the estimate if the answer has the service's time. Fast answers are the most accurate. */
+/** Updates the offset if the response includes the service's time. Faster responses are more accurate. */
 export function setClock(
   { jobs = [], asOf, now: then = asOf ?? jobs[0]?.now }: Timed,
   askedAt: number,

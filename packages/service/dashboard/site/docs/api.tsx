@@ -77,7 +77,7 @@ export function describeType(schema: Schema): string {
   return (range && `${name}, ${range}${(minLength ?? maxLength) ? " characters" : ""}`) || name;
 }
 
-/** The properties of a schema, each in a line with its type and description. Nested ones are indented. */
+/** Lists a schema's properties, one per line, with types and descriptions. Indents nested properties. */
 export function outline(api: Api, schema: Schema, indent = ""): string {
   const { properties = {}, required = [], anyOf, oneOf, allOf, items } = resolved(api, schema);
   const own = Object.entries(properties).map(([name, property]) => {
@@ -89,7 +89,7 @@ export function outline(api: Api, schema: Schema, indent = ""): string {
   return [...own, ...parts.map((part) => outline(api, part, indent))].join("");
 }
 
-/** A value that the schema accepts: its example, or the examples of its required properties. */
+/** Builds a valid value from the schema's example, or from its required properties' examples. */
 function createExample(api: Api, schema: Schema): unknown {
   const { example, examples, default: standard, properties, required = [], ...whole } = resolved(api, schema);
   const own = example ?? examples?.[0] ?? standard;
@@ -100,7 +100,7 @@ function createExample(api: Api, schema: Schema): unknown {
   return Object.fromEntries(parts.map(([name, part]) => [name, createExample(api, part)]));
 }
 
-/** A description from the document, with `code` set as code. */
+/** Renders a description, formatting backticked text as code. */
 export function Prose({ text = "" }: { text?: string | undefined }) {
   const parts = text.split("`");
   return text === "" ? null : (
@@ -108,7 +108,7 @@ export function Prose({ text = "" }: { text?: string | undefined }) {
   );
 }
 
-/** The key for requests from this page. It is not stored. */
+/** The API key for requests from this page. Never persisted. */
 export const key = signal("");
 
 export interface EntryProps {
@@ -197,7 +197,7 @@ export function Try({ api, method, path, operation }: EntryProps) {
   );
 }
 
-/** The page may be below a path of a proxy, and the API is beside the page. */
+/** Resolves the URL relative to the page, which a proxy may mount under a subpath. */
 function addressed(path: string, parameters: readonly Parameter[], given: FormData): [URL, Headers] {
   let filled = `.${path}`;
   const query = new URLSearchParams();

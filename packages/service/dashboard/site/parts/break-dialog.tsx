@@ -10,13 +10,13 @@ import { Text, Who } from "./text.tsx";
 interface Props {
   readonly session: Session;
   readonly lock: InspectionBody;
-  /** The only holder whose lease ends. Without it, those of all shown holders end. */
+  /** The holder to revoke. If omitted, all displayed holders are revoked. */
   readonly holder?: InspectionBody["holders"][number] | undefined;
   readonly onClose: () => void;
   readonly onBroken: (message: string) => void;
 }
 
-/** Ends only the leases that it shows: they can run out while the user types, and the next holder must keep the lock. */
+/** Revokes only the displayed leases. They may expire while the user types, and the next holder must keep the lock. */
 export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props) {
   const { current: shown } = useRef(holder === undefined ? lock.holders : [holder]);
   const left = shown.filter(({ hash }) => lock.holders.some((other) => other.hash === hash));
@@ -25,7 +25,7 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
     let ended = 0;
     for (const { hash } of shown) {
       const { broken } = await session.api.send<BreakAnswer>("DELETE", buildPath("locks", lock.name), {
-        // With the same id, a retry after a lost response reports the lease as ended.
+        // A stable ID lets a retry after a lost response still report the lease as revoked.
         attemptId: `break:${hash}`,
         holder: hash,
         ...(reason !== "" && { reason }),

@@ -5,7 +5,7 @@ const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
-/** The distances between ticks: common durations, which are round numbers as well. */
+/** Tick intervals: common durations that are also round numbers. */
 const STEPS = [
   ...[1, 2, 5, 10, 20, 50, 100, 200, 500],
   ...[1, 2, 5, 10, 15, 30].map((many) => many * SECOND),
@@ -23,14 +23,14 @@ function ticks(from: number, to: number): number[] {
 }
 
 interface Props {
-  /** For screen readers, which skip a chart without it. */
+  /** Screen readers skip charts without a label. */
   readonly label?: string;
-  /** The ends of the horizontal axis. */
+  /** The x-axis range. */
   readonly from: number;
   readonly to: number;
-  /** The vertical axis from 0 to `most`. A chart without it is as high as its children. */
+  /** The y-axis, from 0 to `most`. If omitted, the chart is as tall as its children. */
   readonly values?: { readonly most: number; readonly format: (value: number) => string };
-  /** Placed by `--x`, from 0 to 1. Those with `data-tip` show that text under the pointer. */
+  /** Positioned by `--x`, from 0 to 1. `data-tip` sets a child's tooltip. */
   readonly children: ComponentChildren;
 }
 

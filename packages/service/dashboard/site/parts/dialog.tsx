@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ApiError } from "../api/client.ts";
 
-/** Sends a form. `wrong` is the reason why that failed. */
+/** Submits a form. `wrong` is the error message if submission failed. */
 export function useSending(send: (form: FormData) => Promise<void>) {
   const wrong = useSignal("");
   const busy = useSignal(false);
@@ -25,9 +25,9 @@ export function useSending(send: (form: FormData) => Promise<void>) {
 
 interface Props {
   readonly title: string;
-  /** The text of the button that sends the form. Without it, the dialog can only be closed. */
+  /** The submit button's label. If undefined, the dialog can only be closed. */
   readonly verb: string | undefined;
-  /** The text of the other button. */
+  /** The close button's label. */
   readonly leave?: string;
   readonly danger?: boolean;
   readonly disabled?: boolean;
@@ -36,7 +36,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-/** A modal dialog. The browser keeps the focus inside, and restores it afterwards. */
+/** A modal dialog. The browser traps focus and restores it afterward. */
 export function FormDialog(props: Props) {
   const { title, verb, leave = "Cancel", danger, disabled = false, onClose, children } = props;
   const { wrong, busy, submit } = useSending(props.send);

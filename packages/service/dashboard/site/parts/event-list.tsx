@@ -39,7 +39,7 @@ export function EventList({ events, error }: Props) {
           ]}
         >
           {shown.map((row) => (
-            // The earliest event identifies the row, since later ones can join it.
+            // Key by the earliest event, because later events can join the row.
             <Rows row={row} key={row.at(-1)?.id} />
           ))}
         </Table>

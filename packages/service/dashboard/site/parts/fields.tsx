@@ -25,14 +25,14 @@ export function Choice<V extends string | number>({ label, options, value, onCho
 const TYPING_MS = 250;
 
 interface SearchProps {
-  /** The choice that the text sets. */
+  /** The `choices` key that this field sets. */
   readonly choice: string;
   readonly label: string;
   readonly most: number;
   readonly placeholder?: string;
 }
 
-/** The text becomes a choice when the user pauses. The field follows if something else changes that, such as a link. */
+/** Debounces input into `choices`, and stays in sync if something else, such as a link, changes the value. */
 export function Search({ choice, label, most, placeholder }: SearchProps) {
   const chosen = choices.value[choice] ?? "";
   const typed = useSignal(chosen);
@@ -63,16 +63,16 @@ export function Search({ choice, label, most, placeholder }: SearchProps) {
   );
 }
 
-/** The position in a paginated list. Cursors only lead forward, so earlier ones are stored for the way back. */
+/** Pagination state. Cursors only move forward, so earlier ones are saved for going back. */
 interface Pages {
-  /** The cursor of this page; undefined for the first. */
+  /** Undefined on the first page. */
   readonly from: string | undefined;
   readonly before: number;
   forward(cursor: string | undefined): void;
   back(): void;
 }
 
-/** @param list - Identifies the list, such as its filter. Another list begins at its first page. */
+/** @param list - Identifies the list, for example by its filter. Changing it resets to the first page. */
 export function usePages(list: string): Pages {
   const path = useSignal<readonly (string | undefined)[]>([undefined]);
   const shown = useRef(list);
@@ -94,7 +94,7 @@ export function usePages(list: string): Pages {
 
 interface PagerProps {
   readonly pages: Pages;
-  /** The cursor of the next page; undefined after the last. */
+  /** The next page's cursor. Undefined on the last page. */
   readonly cursor: string | undefined;
 }
 

@@ -12,9 +12,9 @@ interface Props {
   readonly onAnswered: (answer: Forgetting) => void;
 }
 
-/** Forgets only the attempt that was shown: the key can run again while the user types, and that result must stay. */
+/** Clears only the displayed attempt. The key may run again while the user types, and that result must be kept. */
 export function ForgetDialog({ session, report: { key, fence }, onClose, onAnswered }: Props) {
-  // With the same id, a retry after a lost response changes nothing more.
+  // A stable ID makes it safe to retry after a lost response.
   const id = useMemo(() => randomToken(systemClock), []);
   const forget = async (form: FormData) => {
     const reason = String(form.get("reason")).trim();

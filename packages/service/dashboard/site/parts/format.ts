@@ -27,12 +27,12 @@ export function duration(ms: number): string {
   return `${integers.format(Math.floor(hours / 24))} d${rest(String(hours % 24), "h")}`;
 }
 
-/** In whole seconds, for durations that increase while they are shown. */
+/** Rounds down to whole seconds, for timers that count up. */
 export function age(ms: number): string {
   return ms < 1000 ? "0 s" : duration(Math.floor(ms / 1000) * 1000);
 }
 
-/** The same for remaining time. */
+/** Like `age`, for countdowns. */
 export function left(ms: number): string {
   return ms <= 0 ? "ending" : age(Math.ceil(ms / 1000) * 1000);
 }
@@ -64,7 +64,9 @@ function pad(value: number): string {
   return String(value).padStart(2, "0");
 }
 
-/** Invisible characters, since the texts come from untrusted clients, with fillers that look like spaces. */
+/**
+ * Matches invisible characters, including fillers that look like spaces, because strings come from untrusted clients.
+ */
 const SHAPELESS = new RegExp(
   `(${[
     // Joiners within an emoji are allowed, since they change its appearance.
@@ -77,12 +79,12 @@ const SHAPELESS = new RegExp(
   "u",
 );
 
-/** Splits a text. Every second part is an invisible character, shown by its code point. */
+/** Splits a string, replacing invisible characters with their code points at odd indexes. */
 export function shaped(value: string): string[] {
   return value.split(SHAPELESS).map((part, index) => (index % 2 === 0 ? part : codePoint(part)));
 }
 
-/** For places without markup, such as titles. */
+/** Like `shaped`, for plain-text contexts such as titles. */
 export function plain(value: string): string {
   return shaped(value)
     .map((part, index) => (index % 2 === 0 ? part : `\u2039${part}\u203a`))

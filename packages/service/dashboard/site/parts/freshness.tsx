@@ -1,10 +1,10 @@
 import type { LockPageBody } from "../../../protocol/index.ts";
 import { since } from "./values.tsx";
 
-/** A younger scan is not worth a note. */
+/** More recent scans don't need a notice. */
 const RECENT_MS = 30_000;
 
-/** Says if the list may lack locks. */
+/** Warns if the list may be incomplete. */
 export function Freshness({ page: { complete = true, scannedAt, asOf } }: { page: LockPageBody }) {
   if (!complete)
     return (

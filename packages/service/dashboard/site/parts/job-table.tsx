@@ -60,7 +60,7 @@ function Row({ row }: { row: JobRow }) {
 
 type Job = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
 
-/** The latest run. An old success says nothing about a job that should have run since. */
+/** Shows the latest run, or `missed` if the job is overdue, since an old success would be misleading. */
 export function Latest({ job }: { job: Job }) {
   const latest = findLatest(job.runs);
   const state = stateOfJob(job);

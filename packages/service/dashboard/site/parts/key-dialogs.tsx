@@ -41,7 +41,7 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
               name="scopes"
               value={scope}
               defaultChecked={scope === "locks:acquire"}
-              // Whoever may create keys has locks:admin, which includes locks:take-over.
+              // Anyone who can create keys has locks:admin, which includes locks:take-over.
               disabled={scope !== "locks:take-over" && !session.me.scopes.includes(scope)}
             />
             <code>{scope}</code> <span class="muted">{about}</span>

@@ -41,7 +41,7 @@ export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort
 interface SortableProps {
   readonly by: Sort;
   readonly now: Sort;
-  /** True if the greatest value comes first. */
+  /** True for descending order. */
   readonly down?: boolean;
   readonly class?: string;
   readonly width?: string;
@@ -92,7 +92,7 @@ function Row({ row }: { row: LockRow }) {
   );
 }
 
-/** Waiters that are gone are not counted. */
+/** Counts `gone` waiters separately. */
 function Queue({ waiting, gone = 0 }: LockRow) {
   return (
     <>

@@ -1,6 +1,6 @@
 import type { RunState } from "../state/runs.ts";
 
-/** Marks differ in shape, not only in colour. The shapes are paths from -1 to 1. */
+/** Marks differ by shape as well as color. Path coordinates range from -1 to 1. */
 const SHAPES = {
   square: "M-1-.5Q-1-1-.5-1H.5Q1-1 1-.5V.5Q1 1 .5 1H-.5Q-1 1-1 .5Z",
   cross: "M-1-.65-.65-1 0-.35 .65-1 1-.65 .35 0 1 .65 .65 1 0 .35-.65 1-1 .65-.35 0Z",
@@ -11,7 +11,7 @@ const SHAPES = {
   bar: "M-.85-.25H.85V.25H-.85Z",
 };
 
-/** A variable of the style sheet. */
+/** A CSS variable name. */
 export type Colour = "muted" | "good" | "accent" | "second" | "bad" | "warn" | "waiting";
 export type MarkOf = readonly [shape: keyof typeof SHAPES, colour: Colour];
 

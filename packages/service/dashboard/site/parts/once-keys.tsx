@@ -22,18 +22,18 @@ const PACE = { everyMs: 15_000, gapMs: 400 };
 
 interface Props {
   readonly session: Session;
-  /** The keys that may be meant. */
+  /** Candidate keys to look up. */
   readonly keys: readonly string[];
-  /** They are read again when this changes. */
+  /** Changing this reloads the keys. */
   readonly version?: unknown;
-  /** What is shown if all of them are free. */
+  /** Shown if all keys are free. */
   readonly children?: ComponentChildren;
 }
 
-/** A card for each of these keys of `once` that is not free. */
+/** Shows a card for each `once` key that isn't free. */
 export function OnceKeys({ session, keys, ...props }: Props) {
   const allowed = keys.filter((key) => mayReadKey(session, key));
-  // Other keys begin anew, without the message and the dialog of the former ones.
+  // Remount when the keys change, to clear the previous message and dialog.
   return allowed.length === 0 ? null : (
     <Cards {...props} session={session} keys={allowed} key={JSON.stringify(allowed)} />
   );
@@ -165,7 +165,7 @@ function Time({ name, at }: { name: string; at: number | null }) {
   );
 }
 
-/** A result may contain a customer's data, so it is not even loaded before somebody asks for it. */
+/** Results may contain customer data, so they're only loaded on request. */
 function StoredResult({ session, of }: { session: Session; of: string }) {
   const result = useSignal<ReadableResult | null | undefined>(undefined);
   const { wrong, busy, submit } = useSending(async () => {

@@ -11,7 +11,7 @@ import { Fact, useFolded } from "./view.tsx";
 type Holder = InspectionBody["holders"][number];
 type Waiter = InspectionBody["waiters"][number];
 
-/** The others are shown on request, since the page has more than this list. */
+/** Additional rows are collapsed to leave room for the rest of the page. */
 const FIRST = 5;
 
 interface HolderListProps {
@@ -53,7 +53,7 @@ export function HolderList({ holders, onRelease }: HolderListProps) {
   );
 }
 
-/** The waiters of a lock in order, with animated movements. Those that are gone come last. */
+/** Lists waiters in order and animates position changes. `gone` waiters come last. */
 export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; waiting: number }) {
   const list = useMovingList<HTMLOListElement>();
   const { shown, more } = useFirst([
@@ -100,12 +100,12 @@ function Share({ mode, weight }: { mode: string; weight: number }) {
   return <span class="kind">{mode}</span>;
 }
 
-/** Metadata that is a text is shown separately. */
+/** String metadata is shown separately. */
 function named<T extends { readonly metadata?: unknown }>({ metadata, ...person }: T) {
   return { ...person, metadata: typeof metadata === "string" ? undefined : metadata };
 }
 
-/** The metadata, unless the name says it all. */
+/** Shows the metadata unless it contains only the name. */
 function Rest({ metadata }: { metadata?: unknown }) {
   const isNamed = typeof metadata === "object" && nameInMetadata(metadata) !== undefined;
   if (metadata === undefined || (isNamed && Object.keys(metadata ?? {}).length === 1)) return null;
@@ -114,7 +114,7 @@ function Rest({ metadata }: { metadata?: unknown }) {
 
 const MOVE_MS = 350;
 
-/** Animates children with `data-key` to their new positions, so that movements in the queue are visible. */
+/** Animates children with `data-key` to their new positions. */
 function useMovingList<E extends HTMLElement>(): RefObject<E | null> {
   const list = useRef<E>(null);
   const places = useRef(new Map<string, number>());

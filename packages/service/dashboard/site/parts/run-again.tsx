@@ -20,13 +20,13 @@ const MAX_RUNS = 100;
 
 interface Props {
   readonly session: Session;
-  /** The runs whose occurrences can run again: failed ones, or one that succeeded. */
+  /** The runs to reopen: failed runs, or a single successful one. */
   readonly runs: readonly Run[];
   readonly onClose: () => void;
 }
 
 export function RunAgainDialog({ session, runs: given, onClose }: Props) {
-  // The list behind the dialog is read again while it is open.
+  // Take a snapshot, because the list keeps refreshing while the dialog is open.
   const { current: runs } = useRef(given.slice(0, MAX_RUNS));
   const left = useSignal<ReadonlySet<Run>>(new Set(runs));
   const results = useSignal<RunManyAgainAnswer["runs"] | null>(null);

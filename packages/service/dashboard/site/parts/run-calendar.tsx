@@ -11,7 +11,7 @@ interface Props {
   readonly onChoose: (from: number | null) => void;
 }
 
-/** The Tab key stops at it once. Arrow keys move between runs, and Enter lists the runs of a slot. */
+/** A single tab stop. Arrow keys move between slots, and Enter lists a slot's runs. */
 export function RunCalendar({ calendar, unit, chosen, onChoose }: Props) {
   const place = useRef<HTMLDivElement>(null);
   const active = useSignal<number | null>(null);
@@ -90,7 +90,7 @@ function slotText({ from, runs }: Slot, unit: Unit): string {
   return `${slotName(unit, from)}: ${counts.join(", ")}`;
 }
 
-/** Returns the next slot with runs in the direction of the key. */
+/** Returns the next nonempty slot in the key's direction. */
 function target(key: string, slots: readonly Slot[], { from }: Slot, unit: Unit): Slot | undefined {
   const { right, down } = STEPS[unit];
   // A day can have 23 hours.

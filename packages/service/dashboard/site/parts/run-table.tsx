@@ -10,7 +10,7 @@ import { At } from "./values.tsx";
 import { Table, useFolded } from "./view.tsx";
 
 const FIRST = 25;
-/** Longer errors, and those with several lines, are collapsed. */
+/** Longer or multiline errors are collapsed. */
 const SHORT = 140;
 
 export function RunTable({ runs, session }: { runs: readonly Run[]; session: Session }) {

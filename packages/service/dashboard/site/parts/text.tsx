@@ -1,7 +1,7 @@
 import { nameInMetadata } from "../../../protocol/plain.ts";
 import { plain, shaped } from "./format.ts";
 
-/** Text from untrusted clients is never markup, cannot change the writing direction around it, and hides nothing. */
+/** Renders untrusted text so it can't inject markup, change the surrounding text direction, or hide characters. */
 
 export function Text({ value, title }: { value: string; title?: boolean }) {
   return (
@@ -35,7 +35,7 @@ export function Metadata({ value }: { value: unknown }) {
   );
 }
 
-/** Space at the end of a line means something in a name or a value, but not in an error. */
+/** Trims trailing whitespace, which matters in names and values but not in errors. */
 export function ErrorText({ error }: { error: string }) {
   const lines = error.trimEnd().split("\n");
   return <Metadata value={lines.map((line) => line.trimEnd()).join("\n")} />;
@@ -62,7 +62,7 @@ interface WhoProps {
   readonly actor?: string | undefined;
 }
 
-/** A holder or waiter, by its host or key if known, and by the hash of its attempt. */
+/** Identifies a holder or waiter by host or key, if known, and by attempt hash. */
 export function Who({ hash, metadata, actor }: WhoProps) {
   const names = [...new Set([nameInMetadata(metadata), actor])].filter((name) => name !== undefined);
   return (

@@ -8,7 +8,7 @@ import { duration, plain, plural, time } from "./format.ts";
 import { Legend, Mark } from "./marks.tsx";
 
 const MAX_LANES = 10;
-/** Waits look alike, and the queue below lists them. */
+/** Show only a few waits, since they look alike and the queue below lists them. */
 const MAX_WAITS = 3;
 
 const MINUTE_MS = 60_000;
@@ -20,10 +20,10 @@ const WINDOWS = [
   ["24 h", 1440],
   ["7 d", 10_080],
 ] as const;
-/** The number of holds that are easy to distinguish. */
+/** How many holds are easy to distinguish. */
 const AT_A_GLANCE = 12;
 
-/** How the end of a hold is marked, except for a normal release. */
+/** Markers for how a span ended. A normal release has none. */
 const ENDINGS = {
   released: undefined,
   expired: ["diamond", "warn"],

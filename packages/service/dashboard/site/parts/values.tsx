@@ -8,7 +8,7 @@ interface TimeLeftProps {
   readonly full?: boolean;
 }
 
-/** A holder that has died does not renew. */
+/** Also shows the last renewal, because a crashed holder stops renewing. */
 export function TimeLeft({ since, expiresAt, renewedAt = since, full = false }: TimeLeftProps) {
   const never = full ? "not renewed yet" : undefined;
   const renewed = renewedAt > since ? `renewed ${age(now.value - renewedAt)} ago` : never;
@@ -20,7 +20,7 @@ export function TimeLeft({ since, expiresAt, renewedAt = since, full = false }: 
   );
 }
 
-/** A fencing token. Its 16 digits are grouped by style only, so that copying it returns the plain number. */
+/** Groups a fencing token's 16 digits with CSS only, so it copies as a plain number. */
 export function Fence({ value }: { value: number }) {
   const groups = String(value).split(/(?=(?:\d{3})+$)/);
   return (
@@ -47,12 +47,12 @@ function coarse(ms: number): string {
   return age(ms).split(" ", 2).join(" ");
 }
 
-/** Returns how long ago something happened, without the word `ago`. */
+/** Formats the elapsed time, without the word `ago`. */
 export function since(at: number): string {
   return coarse(now.value - at);
 }
 
-/** @param none - What is shown without a time. */
+/** @param none - Placeholder for a missing time. */
 export function FromNow({ at, none }: { at: number | null | undefined; none?: string }) {
   if (at === null || at === undefined) return <span class="muted">{none}</span>;
   const ms = at - now.value;

@@ -4,7 +4,7 @@ import type { ApiError } from "../api/client.ts";
 import type { Refresher } from "../state/refresher.ts";
 import { duration } from "./format.ts";
 
-/** The heading. Screen readers continue here after a change of pages. */
+/** The page heading. Screen readers resume here after navigation. */
 export function Title({ children }: { children: ComponentChildren }) {
   return (
     <h1 id="title" tabIndex={-1}>
@@ -15,7 +15,7 @@ export function Title({ children }: { children: ComponentChildren }) {
 
 interface LoadedProps<T> {
   readonly from: Refresher<T>;
-  /** The rows of the placeholder until there is data. */
+  /** Number of placeholder rows while loading. */
   readonly rows?: number;
   readonly children: (data: T) => ComponentChildren;
 }
@@ -73,7 +73,7 @@ export function Fact({ name, children }: { name: string; children: ComponentChil
   );
 }
 
-/** Returns the first rows, and a button that shows the others. */
+/** Returns the first rows and a button that reveals the rest. */
 export function useFolded<T>(
   rows: readonly T[],
   first: number,
@@ -94,7 +94,7 @@ interface TableProps {
   readonly class?: string;
   /** For screen readers. */
   readonly caption?: string;
-  /** The title of each column, or its header. `wide` and `widest` columns need a wide window. */
+  /** Column titles or header elements. `wide` and `widest` columns only appear in wide windows. */
   readonly columns: readonly (
     | string
     | readonly [title: string, classes?: string, width?: string]

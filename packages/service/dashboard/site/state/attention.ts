@@ -1,14 +1,14 @@
 import { type Signal, signal } from "@preact/signals";
 import { UNUSED_AFTER_MS } from "./pace.ts";
 
-/** Whether somebody uses this tab. `attention` has the events `unused` and `used`, when that changes. */
+/** Whether this tab is idle. `attention` emits `unused` and `used` when this changes. */
 export const isUnused: Signal<boolean> = signal(false);
 export const attention: EventTarget = new EventTarget();
 
 let usedAt = 0;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** Returns for how long the tab had not been used at that time. It is negative if it was used since. */
+/** Returns how long the tab had been idle at `time`. Negative if it's been used since. */
 export function unusedMsAt(time: number): number {
   return time - usedAt;
 }

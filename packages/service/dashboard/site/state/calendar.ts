@@ -34,7 +34,7 @@ const clock = createFormat({ hour: "2-digit", minute: "2-digit" });
 interface Shape {
   readonly rows: number;
   readonly columns: number;
-  /** When a slot begins, if the last row or column has the time `end`. */
+  /** Returns a slot's start time, given that the last row or column contains `end`. */
   from(end: number, row: number, column: number): number;
   /** @param from - The row's first slot. */
   rowLabel(from: number): string;
@@ -65,7 +65,7 @@ const SHAPES: Readonly<Record<Unit, Shape>> = {
       return localTime(end, row - sinceMonday - 7 * (25 - column));
     },
     rowLabel: createFormat({ weekday: "short" }),
-    // The label is on the week in which a month begins.
+    // Label the week in which a month starts.
     columnLabel: (_, sunday) => (new Date(sunday).getDate() <= 7 ? month(sunday) : ""),
   },
 };
@@ -101,14 +101,14 @@ export function slotName(unit: Unit, from: number): string {
   return unit === "days" ? date(from) : `${date(from)} ${clock(from)}`;
 }
 
-/** The steps of the arrow keys to the right and down. */
+/** How far the right and down arrow keys move. */
 export const STEPS: Readonly<Record<Unit, { readonly right: number; readonly down: number }>> = {
   minutes: { right: MINUTE, down: HALF_HOUR },
   hours: { right: 60 * MINUTE, down: DAY },
   days: { right: 7 * DAY, down: DAY },
 };
 
-/** The beginning of an hour on another day, counted from the day of `at`. */
+/** Returns the start of `hour`, `days` days after `at`, in local time. */
 function localTime(at: number, days: number, hour = 0): number {
   const local = new Date(at);
   return new Date(local.getFullYear(), local.getMonth(), local.getDate() + days, hour).getTime();

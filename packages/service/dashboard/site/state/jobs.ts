@@ -2,13 +2,13 @@ import type { JobHistoryBody, JobPageBody } from "../../../protocol/index.ts";
 import { type Api, buildPath } from "../api/client.ts";
 import { isInTrouble, type Run } from "./runs.ts";
 
-/** A page of the service can be empty without being the last, and each request is billed. */
+/** The service can return empty pages before the last one, and each request is billed. */
 const MAX_REQUESTS = 5;
 const ENOUGH = 20;
 const LATEST_RUNS = 12;
 const ALL_RUNS = 200;
 
-/** Missed times are among the runs. */
+/** `runs` includes missed runs. */
 type WithRuns<T> = Omit<T, "runs" | "missed"> & { readonly runs: readonly Run[] };
 export type JobRow = WithRuns<JobPageBody["jobs"][number]>;
 export type JobDetails = WithRuns<JobHistoryBody>;
@@ -18,7 +18,7 @@ export interface JobList {
   readonly cursor: string | undefined;
 }
 
-/** Loads one page of the list with few requests. Jobs with problems come first. */
+/** Loads one page of jobs using a limited number of requests. Jobs with problems come first. */
 export async function loadJobs(
   api: Api,
   prefix: string,
@@ -39,16 +39,15 @@ export async function loadJobs(
   return { rows: sorted, cursor };
 }
 
-/** A job with all of its runs. */
 export async function loadJob(api: Api, job: string, signal: AbortSignal): Promise<JobDetails> {
   const answer = await api.get<JobHistoryBody>(buildPath("jobs", job), { limit: ALL_RUNS }, signal);
-  // Earlier services send no missed times.
+  // Older service versions don't send `missed`.
   const { missed = [], ...details } = answer;
   const runs = [...answer.runs, ...missed.map((at) => missedRun(job, at))];
   return { ...details, runs: runs.sort((a, b) => b.startedAt - a.startedAt) };
 }
 
-/** A time at which the job was due and no delivery arrived, for the calendar and the table. */
+/** A placeholder for a scheduled run that was never delivered, for the calendar and table. */
 function missedRun(job: string, at: number): Run {
   const occurrence = new Date(at).toISOString();
   return {

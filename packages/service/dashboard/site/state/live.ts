@@ -7,11 +7,11 @@ import { until } from "./refresher.ts";
 
 const FIRST_RETRY_MS = 500;
 const LAST_RETRY_MS = 15_000;
-/** The service sends a comment more often than this. A stream that is silent for longer is dead. */
+/** The service sends keepalive comments more often than this, so a longer silence means the stream is dead. */
 const SILENCE_MS = 45_000;
 /** The stream stays open if the tab is hidden for less than this. */
 const HIDDEN_MS = 20_000;
-/** Edge platforms end long streams. A shorter one has failed. */
+/** Edge platforms routinely close long streams. Closing sooner than this is treated as a failure. */
 const STEADY_MS = 5000;
 
 export type LiveState = "connecting" | "live" | "reconnecting" | "offline" | "paused" | "off";
@@ -22,11 +22,11 @@ export interface Watching {
   readonly api: Api;
   readonly only: { readonly name?: string; readonly prefix?: string };
   onEvent(event: LockEventBody): void;
-  /** Called when the stream is open. No later event is missed, so load earlier data now. */
+  /** Called when the stream opens. No later events are missed, so load existing data now. */
   onOpen(): void;
 }
 
-/** Returns a function that ends the stream. */
+/** Returns a function that closes the stream. */
 export function watch(watching: Watching): () => void {
   const ended = new AbortController();
   void run(watching, ended.signal);
@@ -57,7 +57,7 @@ async function run(watching: Watching, ended: AbortSignal): Promise<void> {
       });
       if (Date.now() - openedAt > STEADY_MS) {
         failures = 0;
-        continue; // The next stream continues after the last event.
+        continue; // Resume after the last event.
       }
     } catch (error) {
       if (ended.aborted) return;
@@ -86,7 +86,7 @@ async function read(
 ): Promise<void> {
   const parser = createParser({
     onEvent: ({ event, data }) => {
-      // The history does not go back to the last event, so load the data again.
+      // The history no longer reaches our last event, so reload.
       if (event === "gap") onOpen();
       if (event !== "lock") return;
       const happened = JSON.parse(data) as LockEventBody;
@@ -104,7 +104,7 @@ async function read(
   }
 }
 
-/** Ends the stream with its view, when the network is lost, and when the tab has been hidden or unused for a while. */
+/** Closes the stream when the view unmounts, the network drops, or the tab has been hidden or idle for a while. */
 function cutWhen(cut: AbortController, ended: AbortSignal): () => void {
   const over = new AbortController();
   const { signal } = over;

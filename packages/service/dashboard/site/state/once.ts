@@ -8,7 +8,7 @@ export function mayReadKey({ me }: Session, key: string): boolean {
   return mayName(me, taskLock({ once: key }));
 }
 
-/** Returns `undefined` for a key of `once` that is free. */
+/** Returns `undefined` if the `once` key is free. */
 export async function loadKey(
   { api }: Session,
   key: string,
@@ -17,7 +17,7 @@ export async function loadKey(
   try {
     return await explainKey({ look: (ask) => api.send("POST", "/v1/tasks/look", ask) }, key, options);
   } catch (error) {
-    // A newer version has written the record.
+    // A newer version wrote the record.
     throw hasCode(error, "refused") ? new ApiError(409, error.code, error.message) : error;
   }
 }

@@ -1,8 +1,8 @@
-/** A tab counts as unused after this long without input. */
+/** A tab is idle after this long without input. */
 export const UNUSED_AFTER_MS = 120_000;
 const MAX_PAUSE_MS = 600_000;
 
-/** Returns the pause between two requests. Each is billed, so it grows while the tab is not used. */
+/** Returns the polling delay. Requests are billed, so it grows while the tab is idle. */
 export function slowDown(pauseMs: number, unusedMs: number): number {
   if (unusedMs < UNUSED_AFTER_MS) return pauseMs;
   return Math.max(pauseMs, Math.min(2 * unusedMs, MAX_PAUSE_MS));

@@ -6,13 +6,13 @@ import { slowDown } from "./pace.ts";
 import type { Session } from "./session.ts";
 
 export interface Pace {
-  /** The longest time between two requests while the page is used. */
+  /** Maximum time between requests while the page is in use. */
   readonly everyMs: number;
-  /** The shortest time between two requests. */
+  /** Minimum time between requests. */
   readonly gapMs: number;
 }
 
-/** The service's operator pays for each request, so their rate is limited, and none is sent while the page is hidden. */
+/** Polls at a limited rate and pauses while the page is hidden, because the operator pays for each request. */
 export class Refresher<T> {
   readonly data: Signal<T | null> = signal(null);
   readonly error: Signal<ApiError | null> = signal(null);
@@ -24,7 +24,7 @@ export class Refresher<T> {
     void this.#run(load, pace);
   }
 
-  /** Reloads as soon as the rate limit allows, after an event. */
+  /** Reloads as soon as the rate limit allows. */
   poke(): void {
     this.#poked = true;
     this.#pokes.dispatchEvent(new Event("poke"));
@@ -66,7 +66,7 @@ export class Refresher<T> {
   }
 }
 
-/** Resolves after the time, or earlier with one of the events or when the view ends. */
+/** Resolves after `ms`, or earlier if one of the events fires or `ended` aborts. */
 export function until(
   ended: AbortSignal,
   ms: number,
@@ -85,7 +85,7 @@ export function until(
   });
 }
 
-/** The answer to a GET request, or to another one when that changes. */
+/** Polls a GET endpoint, restarting when the request changes. */
 export function useAnswer<T extends object>(
   { api }: Session,
   path: string,
@@ -95,7 +95,7 @@ export function useAnswer<T extends object>(
   return useRefresher([api, path, JSON.stringify(query)], pace, (signal) => api.get<T>(path, query, signal));
 }
 
-/** A refresher that stops with its view. When one of `of` changes, another one begins. */
+/** Returns a refresher that stops on unmount and is recreated when a dependency in `of` changes. */
 export function useRefresher<T>(
   of: readonly unknown[],
   pace: Pace,

@@ -1,6 +1,6 @@
 import { type Signal, signal } from "@preact/signals";
 
-/** The current view, from the URL's fragment. Fragments are never sent to servers, so they can contain names. */
+/** The current view, from the URL fragment. Fragments are never sent to servers, so they can contain names. */
 
 export type Route =
   | { readonly view: "locks" | "once" | "jobs" | "overview" | "keys" | "audit" }
@@ -8,19 +8,19 @@ export type Route =
 
 export const route: Signal<Route> = signal(parse(location.hash));
 
-/** The options of a list, such as its order. They are in the fragment behind `?`, so that links include them. */
+/** List options, such as sort order. Stored after `?` in the fragment so links preserve them. */
 export type Choices = Readonly<Record<string, string>>;
 
 export const choices: Signal<Choices> = signal(choicesIn(location.hash));
 
 addEventListener("hashchange", () => {
   const next = parse(location.hash);
-  // Options of a view must not reload the view.
+  // Changing options must not reload the view.
   if (JSON.stringify(next) !== JSON.stringify(route.value)) route.value = next;
   choices.value = choicesIn(location.hash);
 });
 
-/** Changes options without a new entry in the browser's history. */
+/** Updates options without adding a browser history entry. */
 export function choose(changes: Choices): void {
   const [path = ""] = location.hash.split("?");
   const next = new URLSearchParams(
@@ -31,7 +31,7 @@ export function choose(changes: Choices): void {
   choices.value = Object.fromEntries(next);
 }
 
-/** The link to a lock's or a job's page. Empty for names that URLs cannot contain. */
+/** Returns link props for a lock or job page. Empty if the name can't be URL-encoded. */
 export function linkTo(kind: "locks" | "jobs", name: string): { href: string } | { href?: never } {
   return name.isWellFormed() ? { href: `#/${kind}/${encodeURIComponent(name)}` } : {};
 }

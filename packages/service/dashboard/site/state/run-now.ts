@@ -1,9 +1,9 @@
 import type { Run } from "./runs.ts";
 
-// The service cannot start a job, so it says how. Each way names the occurrence. A request in the scheduler's
-// name would not: it may count for another occurrence, and the work would then be done twice.
+// The service can't start jobs, so the dashboard shows instructions that specify the occurrence. A request imitating
+// the scheduler could be attributed to a different occurrence, which would run the work twice.
 
-/** One way to start runs now, with a line to copy for each. */
+/** One way to start runs manually, with a copyable line for each run. */
 export interface Way {
   readonly advice: string;
   readonly lines: readonly string[];

@@ -9,14 +9,14 @@ export function dueAt(run: Run): number {
   return run.scheduledAt ?? run.startedAt;
 }
 
-/** Runs are sorted latest first. Without one, it is the latest skipped delivery. */
+/** Returns the latest actual run, falling back to the latest entry. Expects runs sorted newest first. */
 export function findLatest(runs: readonly Run[]): Run | undefined {
   return runs.find(({ state }) => state !== "skipped" && state !== "missed") ?? runs[0];
 }
 
 const WORST_FIRST: readonly RunState[] = ["failed", "abandoned", "missed", "running", "skipped", "succeeded"];
 
-/** The worst outcome counts. An occurrence that has succeeded is fine, however many attempts it needed. */
+/** Returns the worst outcome. An occurrence that eventually succeeded is a success, however many attempts it took. */
 export function findState(runs: readonly Run[]): RunState {
   const outcomes = new Map<string, RunState>();
   for (const { occurrence, state } of runs.toSorted((a, b) => a.startedAt - b.startedAt)) {
@@ -35,9 +35,9 @@ export function tookMs({ state, startedAt, endedAt }: Run): number | undefined {
 interface Job {
   readonly overdue: boolean;
   readonly lastSucceededAt: number | null;
-  /** Missing in lists without the job's runs. */
+  /** Missing from lists that omit runs. */
   readonly runs?: readonly Run[];
-  /** Earlier services send neither of these with the runs. */
+  /** Older service versions don't send `state` or `error` with the runs. */
   readonly state?: RunState | null;
   readonly error?: string | null;
 }
@@ -46,7 +46,7 @@ function hasFailed(state: RunState | null): boolean {
   return state === "failed" || state === "abandoned";
 }
 
-/** Returns the state of the latest run, or `missed`: an old success says nothing about a job that is overdue. */
+/** Returns the latest run's state, or `missed` if the job is overdue and that run didn't fail. */
 export function stateOfJob({
   overdue,
   runs = [],
@@ -59,7 +59,7 @@ export function isInTrouble(job: Job): boolean {
   return job.overdue || hasFailed(stateOfJob(job)) || Boolean(job.error);
 }
 
-/** The first line of an error that says something. Prisma's messages, for one, begin with an empty line after the name. */
+/** Returns an error's first meaningful line. Prisma errors, for example, have a blank line after the name. */
 export function headline(error: string): string {
   const [first = "", second] = error
     .split("\n")
@@ -68,7 +68,7 @@ export function headline(error: string): string {
   return second !== undefined && /^\S+:$/.test(first) ? `${first} ${second}` : first;
 }
 
-/** Returns the problem in words. An error comes first, since missed runs can follow from it. */
+/** Describes the problem. Errors take priority because they can cause missed runs. */
 export function describeProblem(job: Job, ago: (at: number) => string): string | undefined {
   if (!isInTrouble(job)) return undefined;
   const { lastSucceededAt, runs = [], error = findLatest(runs)?.error } = job;
@@ -80,12 +80,12 @@ export function describeProblem(job: Job, ago: (at: number) => string): string |
     : `nothing has run for ${ago(lastSucceededAt)}: check the scheduler`;
 }
 
-/** Whether no later run of its occurrence has started. Runs are sorted latest first. */
+/** Whether this is its occurrence's latest run. Expects runs sorted newest first. */
 export function isLatestRun(run: Run, runs: readonly Run[]): boolean {
   return run === runs.find(({ occurrence, state }) => occurrence === run.occurrence && state !== "skipped");
 }
 
-/** The latest run of each occurrence, if it failed. Latest first. */
+/** Returns each occurrence's latest run if it failed, newest first. */
 export function listFailures(runs: readonly Run[]): Run[] {
   return runs.filter((run) => hasFailed(run.state) && isLatestRun(run, runs));
 }

@@ -2,7 +2,7 @@ import { type Signal, signal } from "@preact/signals";
 import type { Me } from "../../../protocol/index.ts";
 import { Api, ApiError, type Credentials } from "../api/client.ts";
 
-/** The signed-in user. The key is stored for this tab only, until it is closed. */
+/** The key is stored only for this tab, until the tab closes. */
 
 /** There is no list of tenants, so the operator enters the name. */
 export const TENANT_PATTERN = "[a-z0-9](?:[a-z0-9\\-]{0,30}[a-z0-9])?";
@@ -19,12 +19,12 @@ export interface Session {
 }
 
 export const session: Signal<Session | null> = signal(null);
-/** The reason why the last session ended, unless the user signed out. */
+/** Why the last session ended. Empty if the user signed out. */
 export const endedBecause: Signal<string> = signal("");
-/** Why the stored key cannot be checked at present. */
+/** Why the stored key can't be verified right now. */
 export const outage: Signal<ApiError | null> = signal(null);
 
-/** @throws ApiError if that is refused. */
+/** @throws ApiError if sign-in fails. */
 export async function signIn(credentials: Credentials): Promise<void> {
   if (!/^[\x21-\x7e]+$/.test(credentials.key))
     throw new ApiError(0, "no-key", "This is not a key. Keys contain no spaces or special characters.");
@@ -69,7 +69,7 @@ export function signOut(because = ""): void {
   session.value = null;
 }
 
-/** After a reload. Only a key that the service refuses is forgotten, since keys are shown once. */
+/** Restores the session after a reload. Keys are only shown once, so discard one only if the service rejects it. */
 export async function resume(failures = 0): Promise<void> {
   const stored = sessionStorage.getItem(STORED);
   if (stored === null) return;
@@ -88,7 +88,7 @@ export async function resume(failures = 0): Promise<void> {
   }
 }
 
-/** @throws ApiError if that is refused. */
+/** @throws ApiError if the switch fails. */
 export async function chooseTenant(tenant: string): Promise<void> {
   const stored = sessionStorage.getItem(STORED);
   if (stored === null) return;

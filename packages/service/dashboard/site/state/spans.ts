@@ -2,17 +2,17 @@ import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 
 const ENDINGS = ["released", "expired", "lost", "broken", "timed-out", "withdrawn"] as const;
 
-/** An attempt to acquire a lock, with its wait, its hold and its end, as far as they have happened. */
+/** One acquisition attempt: its wait, hold, and outcome so far. */
 export interface Span {
   readonly hash: string;
   mode: string;
   actor: string;
-  /** When the wait began; missing without a wait. */
+  /** Undefined if the attempt didn't wait. */
   waitedFrom?: number;
   heldFrom?: number;
-  /** Since when no other client could hold the lock. */
+  /** When the hold became exclusive. */
   aloneFrom?: number;
-  /** When the attempt ended; missing while it lasts. */
+  /** Undefined while the attempt is active. */
   endedAt?: number;
   ending?: (typeof ENDINGS)[number];
   fence?: number;
@@ -21,7 +21,7 @@ export interface Span {
 
 type Happened = Omit<LockEventBody, "id" | "name">;
 
-/** Events cover only requests through the service. The inspection also has other holders, and lacks those that ended. */
+/** Events only cover requests through the service. The inspection adds other holders, but only current ones. */
 export function buildSpans(events: readonly LockEventBody[], inspection: InspectionBody | null): Span[] {
   const present = presentIn(inspection);
   const spans = new Map<string, Span>();
@@ -56,7 +56,7 @@ export function buildSpans(events: readonly LockEventBody[], inspection: Inspect
   return all.sort((a, b) => findStart(a) - findStart(b));
 }
 
-/** How the present holders and waiters got there. */
+/** Synthesizes events for the current holders and waiters. */
 function presentIn(inspection: InspectionBody | null): Happened[] {
   const { holders = [], waiters = [] } = inspection ?? {};
   return [
@@ -70,7 +70,7 @@ function presentIn(inspection: InspectionBody | null): Happened[] {
   ].map((present) => ({ ...present, actor: "" }) as Happened);
 }
 
-/** Holds before an exclusive one have ended by then. Releases are recorded later, and crashed holders report nothing. */
+/** Ends each hold when a conflicting one starts, because releases are recorded late and crashes aren't reported. */
 function endWithNext(spans: readonly Span[]): void {
   const held = spans.filter(({ heldFrom, fence }) => heldFrom !== undefined && fence !== undefined);
   held.sort((a, b) => (b.fence ?? 0) - (a.fence ?? 0));
@@ -110,7 +110,7 @@ function note(span: Span, event: Happened): void {
   }
 }
 
-/** Unknown events of a newer version do not end a span. */
+/** Unknown event types from newer versions don't end a span. */
 function isEnding(type: string): type is NonNullable<Span["ending"]> {
   return (ENDINGS as readonly string[]).includes(type);
 }
@@ -141,12 +141,12 @@ export function buildLanes(spans: readonly Span[], now: number): Span[][] {
   return lanes;
 }
 
-/** An event, or several consecutive ones of waiters. Latest first. */
+/** One event, or consecutive waiter events, newest first. */
 export type EventRow = readonly [LockEventBody, ...LockEventBody[]];
 
 const WAITS = new Set<LockEventBody["type"]>(["queued", "timed-out", "withdrawn"]);
 
-/** Events of waiters that follow one another are one row, since a long queue would hide who held the lock. */
+/** Collapses consecutive waiter events into one row, so a long queue doesn't hide who held the lock. */
 export function eventRows(events: readonly LockEventBody[]): EventRow[] {
   const rows: [LockEventBody, ...LockEventBody[]][] = [];
   for (const event of events.toReversed()) {
@@ -157,7 +157,7 @@ export function eventRows(events: readonly LockEventBody[]): EventRow[] {
   return rows;
 }
 
-/** Returns such as `23 queued, 4 timed-out`. */
+/** For example, `23 queued, 4 timed-out`. */
 export function describeCounts(row: EventRow): string {
   const counts = new Map<string, number>();
   for (const { type } of row) counts.set(type, (counts.get(type) ?? 0) + 1);

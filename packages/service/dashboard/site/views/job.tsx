@@ -147,7 +147,7 @@ function RunPlot({ runs }: { runs: readonly Run[] }) {
   const [first = 0, last = first] = [ended[0]?.run.startedAt, ended.at(-1)?.run.startedAt];
   const marginMs = Math.max(5000, (last - first) * 0.03);
   const [from, to] = [first - marginMs, last + marginMs];
-  // Failures come last, so that successes do not hide them.
+  // Draw failures last so successes don't cover them.
   const isFine = ({ run }: Ended) => Number(run.state === "succeeded");
   return (
     <Chart label={summary(ended)} from={from} to={to} values={{ most, format: duration }}>

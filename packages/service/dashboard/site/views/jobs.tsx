@@ -21,7 +21,7 @@ export function JobsView({ session }: { session: Session }) {
   );
 
   const again = useSignal<readonly Run[] | null>(null);
-  // The latest failure of each job. The job's page has the others.
+  // Only each job's latest failure. The job page lists the rest.
   const failures = session.mayAdminister
     ? (page.data.value?.rows ?? []).flatMap(({ runs }) => listFailures(runs).slice(0, 1))
     : [];

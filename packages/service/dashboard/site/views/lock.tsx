@@ -21,7 +21,7 @@ import type { Session } from "../state/session.ts";
 type Holder = InspectionBody["holders"][number];
 
 const PACE = { everyMs: 5000, gapMs: 400 };
-/** Later events are in the stream. */
+/** Later events arrive on the stream. */
 const ONCE = { everyMs: Number.POSITIVE_INFINITY, gapMs: 0 };
 const EVENTS_KEPT = 500;
 
@@ -131,12 +131,12 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   );
 }
 
-/** The page of an ordinary lock that is in use spends no request on keys of `once`. */
+/** Avoids a `once` lookup for ordinary locks that are in use. */
 function mayBeKey({ name, kind }: InspectionBody): boolean {
   return kind === undefined || keyOfLock(name) !== undefined;
 }
 
-/** Only the first 100 waiters are known in detail. */
+/** Details are only available for the first 100 waiters. */
 function queueText({ waiting, waiters }: InspectionBody): string {
   const gone = waiters.filter((waiter) => waiter.gone).length;
   if (waiting === 0) return "empty";
@@ -168,7 +168,7 @@ function Summary({ lock }: { lock: InspectionBody }) {
   );
 }
 
-/** Ids are not enough: an expiry is recorded when somebody notices it. */
+/** Sorting by ID isn't enough, because an expiration is only recorded when it's detected. */
 function byTime(a: LockEventBody, b: LockEventBody): number {
   const [timeA = 0, countA = 0] = a.id.split("-").map(Number);
   const [timeB = 0, countB = 0] = b.id.split("-").map(Number);

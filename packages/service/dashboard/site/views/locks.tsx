@@ -143,7 +143,7 @@ interface Filter {
   readonly prefix: string;
   readonly contains: string;
   readonly kind: string;
-  /** A name from the holder's metadata, its key's label, or the beginning of its hash. */
+  /** A name from the holder's metadata, its key label, or a prefix of its hash. */
   readonly holder: string;
   readonly queue: string;
   readonly sort: Sort;

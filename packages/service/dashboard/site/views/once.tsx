@@ -49,7 +49,7 @@ function ByKey({ session }: { session: Session }) {
   );
 }
 
-/** The caller may be a bearer token. It is hashed here, and neither sent nor put into the address. */
+/** The caller field may contain a bearer token, so it's hashed locally and never sent or put in the URL. */
 function ByRequest({ session }: { session: Session }) {
   const keys = useSignal<readonly string[] | null>(null);
   const { wrong, submit } = useSending(async (form) => {

@@ -17,7 +17,7 @@ const SPANS = [
 ] as const;
 
 export function OverviewView({ session }: { session: Session }) {
-  // In the URL, so that it stays when another tenant is chosen.
+  // Stored in the URL so it survives switching tenants.
   const { minutes = "60" } = choices.value;
   const shownMinutes = SPANS.find(([, known]) => String(known) === minutes)?.[1] ?? 60;
   const pace = { everyMs: 30_000, gapMs: 5000 };
@@ -51,7 +51,7 @@ interface PlotProps {
     colour: Colour,
     value: (minute: Minute) => number | undefined,
   ])[];
-  /** The first line has bars, and all values are whole numbers. */
+  /** Draws the first series as bars and formats values as integers. */
   readonly counts?: true;
 }
 
@@ -96,7 +96,7 @@ function Plots({ data }: { data: OverviewBody }) {
     <>
       <dl class="facts big">
         <Fact name="Grants">{count(grants)}</Fact>
-        {/* Waits without a grant are contended but not granted, so there can be more of them than grants. */}
+        {/* `contended` includes unsuccessful waits, so it can exceed `grants`. */}
         <Fact name="Contention">{percent(contended / Math.max(grants, contended, 1))}</Fact>
         <Fact name="Worst p99 wait">{worstWaitMs < 0 ? "–" : duration(worstWaitMs)}</Fact>
         <Fact name="Losses">
@@ -158,7 +158,7 @@ function Plot({ title, about, lines, counts, minutes }: PlotProps & { minutes: r
       </Chart>
       <details>
         <summary>As a table</summary>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard. */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
         <section class="scroll" tabIndex={0} aria-label={`${title}, as a table`}>
           <Table columns={["Minute", ...lines.map(([label]) => [label, "number"] as const)]}>
             {minutes.map((minute) => (
@@ -180,12 +180,12 @@ function Plot({ title, about, lines, counts, minutes }: PlotProps & { minutes: r
 
 type Values = readonly (number | undefined)[];
 
-/** Paths with a unit per minute. */
+/** One x-axis unit is one minute. */
 function bars(values: Values): string {
   return values.map((value, index) => (value ? `M${index + 0.15} 0V${value}h.7V0Z` : "")).join("");
 }
 
-/** It has gaps where values are missing. */
+/** Leaves gaps for missing values. */
 function line(values: Values): string {
   return values
     .map((value, index) => {
