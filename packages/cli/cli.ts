@@ -14,7 +14,7 @@ const exitCode = await run(process.argv.slice(2), manifest.version, (signal) => 
 });
 // Exit once the output is written, without waiting for streams to close.
 process.stdout.write("", () => {
-  // A shell ends a loop at Ctrl-C only if its command was ended by that signal.
+  // On Ctrl-C, a shell breaks out of a loop only if the command died from SIGINT.
   if (signalled === "SIGINT" && process.platform !== "win32") process.kill(process.pid, signalled);
   process.exit(exitCode);
 });

@@ -11,7 +11,6 @@ import { keysInDatabase, keysInService, type OnceKeys } from "./once-keys.ts";
 import { useProxy } from "./proxy.ts";
 import { tcpStore } from "./tcp-store.ts";
 
-/** The options that choose the connection. */
 export interface ConnectOptions {
   readonly connection?: string;
   readonly namespace?: string;
@@ -19,22 +18,21 @@ export interface ConnectOptions {
 
 export interface Connection {
   readonly locks: Locks;
-  /** The records of jobs, in the same place as the locks. */
+  /** Job records, stored alongside the locks. */
   readonly jobs: CronCommands;
   readonly once: OnceKeys;
   /**
-   * Ends the leases of a lock, or only those with these fencing tokens. The lock service records the reason. Returns
-   * false if there were none.
+   * Revokes a lock's leases, optionally only those with the given fencing tokens. Returns false if there were none. The
+   * lock service records the reason.
    */
   breakLock(name: string, reason: string, fences?: readonly number[]): Promise<boolean>;
-  /** Registers background work, which is waited for in the end. */
+  /** Registers background work to await before exiting. */
   keep(work: Promise<unknown>): void;
 }
 
-/** One kind of connection, and how to close it. */
 type Backend = Omit<Connection, "keep"> & { readonly end: () => unknown };
 
-/** The longest time that background work may delay the end of a command, in milliseconds. */
+/** Maximum time that background work can delay exit. */
 const SETTLE_MS = 2000;
 
 const SOURCES = `The command line needs Redis, directly or through the lock service.
@@ -46,10 +44,10 @@ Set the connection in the environment or in a file (--connection):
   UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             a database over REST, if the URL begins with https://`;
 
 /**
- * Connects, runs the work, and then ends background work, such as releasing a late grant, also after an error.
+ * Connects and runs `work`. Then finishes background work, such as releasing a late grant, even after an error.
  *
- * @param signal - Ends only the wait for the connection.
- * @throws Failure if the connection is not set or incomplete, or if Redis cannot be reached.
+ * @param signal - Aborts only the connection attempt.
+ * @throws Failure if the connection settings are missing or incomplete, or Redis is unreachable.
  */
 export async function connected<T>(
   { connection: file, namespace }: ConnectOptions,
@@ -68,9 +66,9 @@ export async function connected<T>(
 }
 
 /**
- * Returns the database in the environment, to examine it.
+ * Opens the configured database for diagnostics.
  *
- * @throws Failure like {@link connected}, and if only a lock service is set.
+ * @throws Failure in the same cases as {@link connected}, or if only a lock service is configured.
  */
 export async function openDatabase(env: Environment): Promise<Database> {
   useProxy(env);
@@ -114,10 +112,10 @@ async function openBackend(
 }
 
 /**
- * Returns the URL and token of a database over REST, or the URL of a Redis server. Vercel's variables and the short
- * ones come last, since they may be there for something else.
+ * Returns a REST database's URL and token, or a Redis server's URL. Vercel's variables and the short names have the
+ * lowest precedence because they may be set for another purpose.
  *
- * @throws Failure if only a URL or only a token is set, or if it is not clear which database is meant.
+ * @throws Failure if only a URL or only a token is set, or if the choice of database is ambiguous.
  */
 export function namedDatabase(env: Environment): { rest?: [string, string]; redis?: string } {
   const redis = env.HOLDFAST_REDIS_URL;
@@ -127,11 +125,11 @@ export function namedDatabase(env: Environment): { rest?: [string, string]; redi
       `${rest.names.url} must begin with https://. Put an address for TCP into HOLDFAST_REDIS_URL.`,
     );
   if (!rest) return redis ? { redis } : {};
-  // The short variables are checked only here, when it is known that they are ours.
+  // The short-named variables aren't validated until now, when we know they're meant for Holdfast.
   return { rest: [checkConnection(rest.names.url, rest.url), checkConnection(rest.names.token, rest.token)] };
 }
 
-/** Reads settings. A mistake in them has an exit code of its own. */
+/** Gives configuration errors their own exit code. */
 function configured<T>(read: () => T): T {
   try {
     return read();
@@ -147,7 +145,7 @@ function toService(url: string, token: string, keep: Connection["keep"]): Backen
     jobs: cronCommands(client),
     once: keysInService(client),
     end: () => client.close().catch(() => {}),
-    // Only the history of the lock service stores reasons.
+    // Only the lock service's history stores reasons.
     breakLock: (name, reason, fences) =>
       forceRelease(createClient({ url, token, fetch: withReason(reason) }), name, fences),
   };

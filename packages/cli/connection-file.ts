@@ -10,10 +10,10 @@ const LATER_NAMES = new RegExp(String.raw`(?<=[\s;])${NAME}(?==)`, "gu");
 const ASSIGNED_NAMES = new RegExp(String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME})(?=[ \t]*[=:])`, "gmu");
 
 /**
- * Reads the variables of a `--connection` file. Node's own parser drops the line after an indented comment.
+ * Reads variables from a `--connection` file. Node's built-in parser drops the line after an indented comment.
  *
- * @throws Failure if the file cannot be read, or a line with one of our settings is not understood. Without its
- * namespace, say, a command would take another lock than the others.
+ * @throws Failure if the file is unreadable or a line with a Holdfast setting can't be parsed. Ignoring the namespace,
+ * for example, would make the command acquire a different lock than other clients.
  */
 export function readConnectionFile(file: string): Record<string, string> {
   let text: string;
@@ -38,7 +38,7 @@ export function readConnectionFile(file: string): Record<string, string> {
   return variables;
 }
 
-/** dotenv skips names with non-ASCII letters, which a database prefix may have, so it gets placeholders for those. */
+/** dotenv skips names with non-ASCII letters, which a database prefix may contain, so substitute placeholders. */
 function parseVariables(text: string): Record<string, string> {
   const names = new Map<string, string>();
   const escaped = text.replace(ASSIGNED_NAMES, (_, start: string, name: string) => {
@@ -61,16 +61,16 @@ function findSetting(line: string): string | undefined {
     .find((name) => isHoldfastVariable(name) || isDedicatedDatabaseVariable(name));
 }
 
-/** The parser skips what it does not understand, and an open quote takes the following lines with it. */
+/** The parser skips invalid lines, and an unclosed quote swallows the lines after it. */
 function isUnderstood(line: string, name: string, variables: Record<string, string>): boolean {
   const alone = parseVariables(line)[name];
   return alone !== undefined && !/^["'`]/.test(alone) && variables[name] !== undefined;
 }
 
-/** Reads a text file in UTF-8 or UTF-16, with or without a byte-order mark, and with any line ends. */
+/** Reads a UTF-8 or UTF-16 file, with an optional byte-order mark and any line endings. */
 function readText(file: string): string {
   const bytes = readFileSync(file);
-  // The decoder removes the byte-order mark. Invalid UTF-8 becomes U+FFFD, which settings refuse.
+  // The decoder strips the byte-order mark. Invalid UTF-8 becomes U+FFFD, which validation rejects.
   return new TextDecoder(detectEncoding(bytes)).decode(bytes).replaceAll(/\r\n?/g, "\n");
 }
 
@@ -78,7 +78,7 @@ function detectEncoding(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
-  // Without a byte-order mark: in UTF-16, one byte of each plain character is NUL.
+  // There's no byte-order mark, but in UTF-16, one byte of each ASCII character is NUL.
   if (first !== 0 && second === 0) return "utf-16le";
   return first === 0 && second !== 0 ? "utf-16be" : "utf-8";
 }

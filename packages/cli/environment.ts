@@ -11,10 +11,10 @@ const CLI_CONNECTION = ["HOLDFAST_URL", "HOLDFAST_API_KEY", "HOLDFAST_REDIS_URL"
 const ALWAYS_VALIDATED = [...CLI_CONNECTION, UPSTASH_VARIABLES.url, UPSTASH_VARIABLES.token];
 
 /**
- * Returns the environment, completed by the settings in a file. Non-empty variables of the environment take precedence,
- * as with `node --env-file`. The started command does not get the file's settings.
+ * Merges the environment with a file's settings. Non-empty environment variables take precedence, as with `node
+ * --env-file`. The child process doesn't inherit the file's settings.
  *
- * @throws Failure if the file cannot be read, has an invalid line, or contains no connection.
+ * @throws Failure if the file is unreadable, has an invalid line, or contains no connection.
  */
 export function environment(file: string | undefined): Environment {
   const set = settings(process.env);
@@ -32,7 +32,7 @@ function settings(env: Environment): Record<string, string> {
   return Object.fromEntries(variableNames(env).map((name) => [name, setting(env, name)]));
 }
 
-/** Returns a variable's value. Our own settings are cleaned up as in the SDK, and others are left unchanged. */
+/** Normalizes Holdfast settings as the SDK does, and returns other variables unchanged. */
 function setting(env: Environment, name: string): string {
   if (!isHoldfastVariable(name) && !isDatabaseVariable(name)) return env[name] ?? "";
   const text = readVariable(env, name);
@@ -40,9 +40,9 @@ function setting(env: Environment, name: string): string {
 }
 
 /**
- * Returns the URL or the token that a variable has.
+ * Validates and returns a URL or token.
  *
- * @throws Failure that names an invalid character, but not the value, which is secret.
+ * @throws Failure that identifies the invalid character without revealing the secret value.
  */
 export function checkConnection(name: string, text: string): string {
   const url = name.endsWith("_URL");

@@ -3,37 +3,34 @@ import { HoldfastError } from "@holdfast/sdk";
 import { span } from "./output/text.ts";
 import { proxyHint } from "./proxy.ts";
 
-/**
- * The exit codes of the command line itself, as in sysexits.h and flock(1). A conflict is 1 unless `-E` sets another
- * code.
- */
+/** The CLI's own exit codes, following sysexits.h and flock(1). `-E` overrides the conflict code. */
 export const EXIT = {
   conflict: 1,
   usage: 64,
-  /** The start fits no time of its schedule, and the latest one has succeeded. */
+  /** The invocation doesn't match a scheduled time, and the latest occurrence already succeeded. */
   offSchedule: 65,
-  /** The store or the service did not answer. */
+  /** The store or service didn't respond. */
   unavailable: 69,
   internal: 70,
   /** The lock was lost, and the command was stopped. */
   lost: 75,
-  /** Another run was in the way, and the work is not done. `EX_TEMPFAIL` asks to start it again. */
+  /** Another run blocked this one, so the work isn't done. `EX_TEMPFAIL` asks the caller to retry. */
   notDone: 75,
-  /** The job's attempts are used up. */
+  /** The job's attempts are exhausted. */
   gaveUp: 76,
   unauthorized: 77,
-  /** The connection is not set, or invalid. */
+  /** The connection settings are missing or invalid. */
   config: 78,
   cannotRun: 126,
   notFound: 127,
 } as const;
 
-/** The exit code for a process that was ended by a signal, as in shells. */
+/** Follows the shell convention for a process killed by a signal. */
 export function exitCodeOfSignal(signal: NodeJS.Signals): number {
   return 128 + constants.signals[signal];
 }
 
-/** Ends the command line with a message and an exit code. */
+/** Exits the CLI with a message and exit code. */
 export class Failure extends Error {
   readonly exitCode: number;
 
@@ -43,7 +40,7 @@ export class Failure extends Error {
   }
 }
 
-/** The error for invalid arguments. */
+/** Creates an error for invalid arguments. */
 export function usage(message: string): Failure {
   return new Failure(EXIT.usage, message);
 }
@@ -69,7 +66,7 @@ export function toFailure(error: unknown): Failure {
   return new Failure(EXIT.internal, error instanceof Error ? (error.stack ?? error.message) : String(error));
 }
 
-/** The options and variables for names in the library's errors. */
+/** Maps names in SDK error messages to CLI flags and environment variables. */
 const OPTIONS: Readonly<Record<string, string>> = {
   "restStore: url": "UPSTASH_REDIS_REST_URL",
   "restStore: token": "UPSTASH_REDIS_REST_TOKEN",

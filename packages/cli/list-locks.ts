@@ -13,15 +13,15 @@ import type { LockPageBody } from "@holdfast/service/protocol";
 import { span } from "./output/text.ts";
 
 export interface LockList {
-  /** In the order of their names. */
+  /** Sorted by name. */
   readonly locks: readonly Inspection[];
-  /** Says which locks may be missing. */
+  /** Explains which locks may be missing. */
   readonly note?: string | undefined;
 }
 
-/** Scans the whole database, so that no lock is missing. Only the free locks of keys and occurrences are left out. */
+/** Scans the whole database so no lock is missed. Omits only free locks for `once` keys and occurrences. */
 export async function scanLocks(locks: Locks, prefix: string): Promise<LockList> {
-  // A name can be on two pages.
+  // A lock can appear on two pages.
   const found = new Map<string, Inspection>();
   let cursor: string | undefined;
   do {
@@ -36,8 +36,8 @@ export async function scanLocks(locks: Locks, prefix: string): Promise<LockList>
 }
 
 /**
- * For a list that is repeated. A lock service returns the locks that its dashboard shows, so the cost does not grow with
- * the database.
+ * Lists locks for `--watch`. A lock service returns the same list as its dashboard, so the cost doesn't grow with the
+ * database.
  */
 export async function watchLocks(locks: Locks, prefix: string): Promise<LockList> {
   const transport = clientInternals.get(locks as Client)?.transport;
@@ -54,7 +54,7 @@ export async function watchLocks(locks: Locks, prefix: string): Promise<LockList
       cursor = page.cursor;
     } while (cursor !== "0");
   } catch (error) {
-    // A legacy service refuses this query.
+    // A legacy service rejects this query.
     if (hasCode(error, "invalid-argument")) return scanLocks(locks, prefix);
     throw error;
   }
@@ -70,7 +70,7 @@ function readSortedPage(answer: Answer): (LockList & { readonly cursor: string }
   return { locks, cursor: page.cursor, note: describeGaps(answer.body as LockPageBody) };
 }
 
-/** A younger scan is not worth a note. */
+/** Scans newer than this don't need a staleness note. */
 const RECENT_MS = 30_000;
 
 function describeGaps({ complete, asOf, scannedAt = asOf }: LockPageBody): string | undefined {

@@ -17,13 +17,13 @@ import {
 import { type AllowedNames, mayName } from "@holdfast/service/internal";
 import { EXIT, Failure } from "./failure.ts";
 
-/** The keys of `once`, in the same place as the locks. */
+/** `once` keys, stored alongside the locks. */
 export interface OnceKeys {
-  /** Returns those of the keys that are not free. */
+  /** Returns only the keys that aren't free. */
   inspect(keys: readonly string[], options?: { withResult: boolean }): Promise<ExplainedKey[]>;
-  /** Forgets a key, or only the attempt with this fencing token. The lock service records the reason. */
+  /** Clears a key, optionally only the attempt with this fencing token. The lock service records the reason. */
   forget(key: string, reason: string, fence: number | undefined): Promise<Forgetting>;
-  /** Whether the API key may read this lock, or its key. Trying it would put a refusal into the audit. */
+  /** Whether the API key can read this lock or its `once` key. Simply trying would add a denial to the audit log. */
   mayRead(name: string): Promise<boolean>;
 }
 
@@ -54,7 +54,7 @@ export function keysInService(client: Client): OnceKeys {
         )
         .catch(explainMissingRoute),
     mayRead(name) {
-      // A proxy may not pass this route on. The service then decides about each name itself.
+      // A proxy might not forward this route. In that case, let the service authorize each name.
       allowed ??= readAllowed().catch((error: unknown) =>
         hasCode(error, "unavailable") ? Promise.reject(error) : { prefixes: [""] },
       );

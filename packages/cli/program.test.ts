@@ -6,7 +6,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Runs the command line in this process and returns its output. */
+/** Runs the CLI in-process and captures its output. */
 async function runHoldfast(argv: readonly string[]): Promise<{ code: number; out: string; err: string }> {
   const written = { out: "", err: "" };
   for (const [stream, key] of [

@@ -42,9 +42,9 @@ HOLDFAST_API_KEY of a lock service, or HOLDFAST_REDIS_URL (redis://…). Duratio
 `;
 
 /**
- * Runs the command line.
+ * Runs the CLI.
  *
- * @param onSignalled - Called with the signal that ended it.
+ * @param onSignalled - Called with the signal that terminated it.
  * @returns the exit code.
  */
 export async function run(
@@ -75,7 +75,7 @@ export async function run(
   }
 }
 
-/** The commands that run what is after `--`. */
+/** Subcommands that run the command after `--`. */
 const RUNNING = ["lock", "run"];
 
 function program(given: Given): Command {
@@ -91,7 +91,7 @@ function program(given: Given): Command {
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, "holdfast: ")) })
     .addHelpText("after", HELP);
   for (const add of COMMANDS) add(root, given);
-  // Without --, the command is among our arguments. Its absence is the error, not one of its words.
+  // Without --, the user's command is parsed as our arguments. Report the missing -- rather than an unknown argument.
   if (given.command === undefined)
     for (const command of root.commands)
       if (RUNNING.includes(command.name())) command.allowExcessArguments().allowUnknownOption();

@@ -3,17 +3,17 @@ import http from "node:http";
 const VARIABLES = ["https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY"] as const;
 const LOOPBACK = ["localhost", "127.0.0.1", "::1"];
 
-/** Explains the proxy, for errors of requests without an answer. Empty without one. */
+/** Proxy details to append to network errors. Empty if there's no proxy. */
 let hint = "";
 export function proxyHint(): string {
   return hint;
 }
 
 /**
- * Sends requests through the proxy of the environment, like curl and npm. Node can do that for `fetch`, but does not
- * unless it is told to. Older versions cannot, and {@link proxyHint} says so.
+ * Routes requests through the proxy set in the environment, like curl and npm. Node's `fetch` only does this on
+ * request. Older Node versions don't support it, which {@link proxyHint} explains.
  *
- * @param direct - Never use it for addresses of this machine.
+ * @param direct - Always bypass the proxy for loopback addresses.
  */
 export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void {
   const name = VARIABLES.find((variable) => env[variable]);
@@ -27,7 +27,7 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void
   const [httpsProxy, httpProxy] = [env.https_proxy || env.HTTPS_PROXY, env.http_proxy || env.HTTP_PROXY].map(
     (url) => url && (url.includes("://") ? url : `http://${url}`),
   );
-  // A proxy on another machine cannot reach these addresses.
+  // A remote proxy can't reach our loopback addresses.
   const bypassed =
     direct || !LOOPBACK.some((host) => (httpsProxy ?? httpProxy)?.includes(host)) ? LOOPBACK : [];
   try {

@@ -2,24 +2,23 @@ import { environment } from "./environment.ts";
 import { EXIT, Failure } from "./failure.ts";
 import { proxyHint, useProxy } from "./proxy.ts";
 
-/** The options that choose a lock service, and a tenant in it. */
 export interface ServiceOptions {
   readonly url?: string;
   readonly connection?: string;
   readonly tenant?: string;
 }
 
-/** Sends one request, and returns the JSON of its answer. `path` is relative to the service's URL. */
+/** Sends a request and returns the JSON response. `path` is relative to the service URL. */
 export type CallService = <T>(method: string, path: string, body?: object) => Promise<T>;
 
 const TIMEOUT_MS = 15_000;
 const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
 
 /**
- * The routes of a lock service that its client has no methods for. Nothing is repeated: a second request to create a key
- * would create another one.
+ * Calls lock service routes that the client has no methods for. Never retries, because retrying a key creation would
+ * create a second key.
  *
- * @throws Failure if the service or the key is not set.
+ * @throws Failure if the service URL or API key isn't set.
  */
 export function serviceApi({ url, connection, tenant }: ServiceOptions): CallService {
   const env = environment(connection);
@@ -32,7 +31,7 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
   return async (method, path, body) => {
     const request: RequestInit = {
       method,
-      // A redirect could take the key to another host.
+      // A redirect could leak the key to another host.
       redirect: "error",
       signal: AbortSignal.timeout(TIMEOUT_MS),
       headers: {
@@ -56,7 +55,7 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
   };
 }
 
-/** Returns the URL with a slash at its end, since a service may be below a path. */
+/** Adds a trailing slash because the service may be mounted under a path. */
 function checkUrl(text: string | undefined): URL {
   if (!text) throw new Failure(EXIT.config, "Set HOLDFAST_URL to the service's URL, or pass --url.");
   const url = URL.canParse(text) ? new URL(text.replace(/\/*$/, "/")) : undefined;

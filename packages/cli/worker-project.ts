@@ -11,10 +11,10 @@ interface Manifest {
 }
 
 /**
- * Returns the files that make a folder a Worker with the lock service, by their relative paths. Those that it has
- * already are left out, so a second run changes nothing.
+ * Returns the files for a lock service Worker project, keyed by relative path. Up-to-date files are omitted, so a
+ * second run changes nothing.
  *
- * @throws Failure, before anything is written, if something of the user's is in the way.
+ * @throws Failure, before anything is written, if the user's files or scripts conflict.
  */
 export function planWorkerProject(folder: string): Map<string, string> {
   const read = (path: string) =>
@@ -46,9 +46,9 @@ export function planWorkerProject(folder: string): Map<string, string> {
 }
 
 /**
- * Reads a file of `apps/worker`: the copy in the installed package, or the original if this runs from the sources.
+ * Reads an `apps/worker` file from the installed package, or the original when running from source.
  *
- * @param packed - The name of the copy.
+ * @param packed - The file's name in the package.
  */
 function readTemplate(path: string, packed = path): string {
   const places = [`./template/${packed}`, `../../apps/worker/${path}`];
@@ -58,7 +58,7 @@ function readTemplate(path: string, packed = path): string {
   return readFileSync(file, "utf8");
 }
 
-/** What a user's project needs of the Worker's package.json. The Worker's own scripts work only in this repository. */
+/** The parts of the Worker's package.json that users need. Its own scripts work only in this repository. */
 function wantedManifest(): Manifest {
   const { dependencies, devDependencies } = JSON.parse(readTemplate("package.json"));
   const { holdfast: _, ...libraries } = dependencies;
@@ -69,7 +69,7 @@ function wantedManifest(): Manifest {
   };
 }
 
-/** The template cannot name the package: only the user knows where it came from. */
+/** The template can't list holdfast as a dependency, because only the user knows where it was installed from. */
 function parseManifest(text = "{}"): Manifest {
   let manifest: Manifest | null;
   try {
@@ -82,7 +82,7 @@ function parseManifest(text = "{}"): Manifest {
   return manifest;
 }
 
-/** Versions that the user has chosen stay. */
+/** Preserves the user's dependency versions. */
 function addToManifest(manifest: Manifest, wanted: Manifest): object {
   const chosen = { ...manifest.dependencies, ...manifest.devDependencies };
   const added = (section: Section) =>
@@ -103,7 +103,7 @@ function addLines(text: string, lines: string): string {
   return `${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${missing.join("\n")}\n`;
 }
 
-/** Cloudflare accepts 1 to 63 of a-z, 0-9 and -, without - at the start or end. */
+/** Cloudflare accepts 1 to 63 characters from a-z, 0-9, and -, with no leading or trailing hyphen. */
 function workerName(folder: string): string {
   const name = basename(folder)
     .toLowerCase()

@@ -6,20 +6,20 @@ import { ignoredSignals } from "./ignored-signals.ts";
 
 export interface ChildCommand {
   readonly words: readonly string[];
-  /** The command is a single word for the shell to interpret. */
+  /** Whether the command is a single string for the shell to interpret. */
   readonly shell: boolean;
   /** Additional environment variables. */
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Read at startup, since our parent may end before the command begins. */
+/** Read at startup, since our parent may exit before the command starts. */
 const maxOpenFiles = inheritedFileLimit();
 
 /**
- * Restores what Node changes for child processes. Node resets signals that were ignored when we started, and raises the
- * limit of open files. A shell sets both again and then executes the command.
+ * Restores inherited settings for the child process. Node resets ignored signals and raises the open file limit at
+ * startup, so a wrapper shell restores both and then executes the command.
  *
- * @throws Failure if the command does not exist or cannot be run. Otherwise the shell would print its own error.
+ * @throws Failure if the command doesn't exist or isn't executable. Otherwise the shell would print its own error.
  */
 export function withInheritedSettings({ words, shell }: ChildCommand): readonly string[] {
   const command = shell && process.platform !== "win32" ? [...chooseShell(), "-c", ...words] : words;
@@ -66,7 +66,7 @@ function isRunnable(path: string): boolean {
   }
 }
 
-/** The error if a command cannot start: 127 if it does not exist, 126 if it cannot be run. */
+/** Uses exit code 127 if the command doesn't exist, or 126 if it can't be run. */
 export function notStarted(file: string, code: string | undefined): Failure {
   const missing = code === "ENOENT";
   const why = missing ? "there is no such command" : `it cannot be run (${code})`;

@@ -1,9 +1,8 @@
 import { fstatSync, readdirSync, readlinkSync } from "node:fs";
 
 /**
- * Returns the descriptors from 3 up that were open at startup, such as `9>log` or the job server of make(1). Node would
- * close them for child processes. Call this before opening anything else. Descriptors that Node has opened itself are
- * recognized by their type.
+ * Returns inherited file descriptors 3 and up, such as `9>log` or the make(1) jobserver, which Node would close for
+ * child processes. Call this before opening anything else. Node's own descriptors are recognized by type.
  */
 export function inheritedDescriptors(): readonly number[] {
   try {
@@ -13,7 +12,6 @@ export function inheritedDescriptors(): readonly number[] {
   }
 }
 
-/** Returns the open descriptors from 3 up, each with what `describe` finds out about it. */
 function listOpen<T>(
   folder: string,
   describe: (descriptor: number) => T,
@@ -26,7 +24,7 @@ function listOpen<T>(
       try {
         return [{ descriptor, target: describe(descriptor) }];
       } catch {
-        // This descriptor was opened to read the folder.
+        // This descriptor was opened to read the directory.
         return [];
       }
     });
@@ -40,15 +38,15 @@ function onLinux(): number[] {
     .filter(({ descriptor, target }) => {
       if (descriptor < first) return true;
       if (target.startsWith("anon_inode:")) return false;
-      // Node has both ends of its own pipes. It also opens /dev/null, and passing on a second one does no harm.
+      // Node holds both ends of its own pipes. It also opens /dev/null, which is harmless to pass on.
       return !target.startsWith("pipe:") || found.filter((other) => other.target === target).length === 1;
     })
     .map(({ descriptor }) => descriptor);
 }
 
 /**
- * On other systems, pipes and queues look the same, so only files are passed on. With `bigint`, since Node 20 keeps the
- * result of a normal `fstat`: after one of a pipe, `import` no longer follows symbolic links.
+ * Outside Linux, pipes and event queues look the same, so only files are passed on. `bigint` avoids a Node 20 bug: it
+ * keeps the result of a regular `fstat`, and if that was a pipe, `import` stops following symlinks.
  */
 function elsewhere(): number[] {
   const isFile = (descriptor: number) => fstatSync(descriptor, { bigint: true }).isFile();

@@ -1,18 +1,18 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 
-/** All processes, or only those that get the signals which are meant for the command: its process group. */
+/** All of the command's processes, or only its process group, which receives forwarded signals. */
 export type Scope = "all" | "group";
 
 export interface Member {
   readonly pid: number;
-  /** The id of its process group. */
+  /** Process group ID. */
   readonly group: number;
 }
 
 interface Process extends Member {
   readonly parent: number;
-  /** Distinguishes the process from a later one with the same id. */
+  /** Distinguishes processes that reuse a PID. */
   readonly startedAt: string;
   readonly marked: boolean;
 }
@@ -20,9 +20,8 @@ interface Process extends Member {
 /**
  * Tracks a command and its descendants, including those in other groups and sessions.
  *
- * @param marks - Environment variables that only they have. On Linux, these find processes whose parent has ended.
- * @returns a function that lists the running ones, oldest first. One that has ended counts no more, even if nobody has
- * reaped it.
+ * @param marks - Environment variables unique to these processes, used to find orphans on Linux.
+ * @returns a function that lists the running processes, oldest first, excluding zombies.
  */
 export function findFamily(
   pid: number,
@@ -40,7 +39,7 @@ export function findFamily(
       one !== undefined && (one.marked || isKnown(one) || belongs(byPid.get(one.parent)));
     const members = running.filter(belongs);
     for (const one of members) known.set(one.pid, one.startedAt);
-    // At a terminal, the command is in our own group.
+    // In a terminal, the command shares our process group.
     return scope === "all" ? members : members.filter(({ group }) => group === pid || group === ours);
   };
 }
@@ -58,14 +57,14 @@ function fromProc(marks: Readonly<Record<string, string>>): Process[] {
     .flatMap((pid) => {
       try {
         const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
-        // The second field is the program's name in parentheses, which can itself contain blanks and parentheses.
+        // The second field is the parenthesized program name, which can contain spaces and parentheses.
         const [state = "", parent, group, ...rest] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
         const startedAt = rest[16] ?? "";
         return "ZX".includes(state)
           ? []
           : [{ pid, parent: Number(parent), group: Number(group), startedAt, marked: isMarked(pid, lines) }];
       } catch {
-        // The process has ended.
+        // The process has exited.
         return [];
       }
     });

@@ -1,9 +1,8 @@
 import { readFileSync } from "node:fs";
 
 /**
- * Returns the limit of open files for the command (`ulimit -n`), if it is lower than ours. Node raises its own limit at
- * startup, and child processes would inherit that. Our parent still has the original limit, which is readable on Linux
- * only.
+ * Returns the command's open file limit (`ulimit -n`) if it's lower than ours. Node raises its own limit at startup,
+ * and child processes would inherit that. Our parent still has the original limit, but only Linux exposes it.
  */
 export function inheritedFileLimit(): number | undefined {
   const given = readLimit(process.ppid);

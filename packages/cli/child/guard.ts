@@ -1,20 +1,20 @@
 import { spawn } from "node:child_process";
 
 /**
- * Ends the command if this process is killed (SIGKILL, out of memory). Otherwise the command would continue after its
- * lease has expired. A shell process waits for that at the other end of a pipe.
+ * A watchdog shell that terminates the command if this process is killed (SIGKILL, out of memory). Otherwise the
+ * command would keep running after its lease expired.
  */
 export interface Guard {
-  /** Sets the process to end, or a process group as a negative number. */
+  /** Sets the PID to terminate. A negative number means a process group. */
   watch(target: number): void;
-  /** Stops watching without ending anything. */
+  /** Stops watching without terminating anything. */
   dismiss(): void;
 }
 
-// The pipe closes when this process ends, since no other process holds its end. Besides the target, the shell ends all
-// processes that have both marks in their environment, where the system shows that (Linux). Each process gets a signal
-// only once, since some programs count them. Without a target, this process ended while it started the command, which
-// is then found by its marks.
+// The shell waits on a pipe that closes when this process exits, since no other process holds the write end. It then
+// terminates the target and, on Linux, every process with both marker environment variables. Each process gets a signal
+// only once, because some programs count them. If there's no target, this process died while spawning the command, so
+// the shell finds the command by its markers.
 const SCRIPT = `
 target=
 while read -r line; do target=$line; done
@@ -49,9 +49,9 @@ tell KILL $all $(family "$@")`;
 const NONE: Guard = { watch: () => {}, dismiss: () => {} };
 
 /**
- * Starts the shell process. On Windows there is none, and nothing is watched.
+ * Starts the watchdog shell. Does nothing on Windows.
  *
- * @param marks - Environment variables that only the command and its descendants have.
+ * @param marks - Environment variables unique to the command and its descendants.
  */
 export function startGuard(graceMs: number, marks: Readonly<Record<string, string>>): Guard {
   if (process.platform === "win32") return NONE;
@@ -62,9 +62,9 @@ export function startGuard(graceMs: number, marks: Readonly<Record<string, strin
     {
       stdio: ["pipe", "ignore", "ignore"],
       cwd: "/",
-      // The shell needs PATH, and must not get secrets.
+      // Pass only PATH, so the shell doesn't receive secrets.
       env: { PATH: process.env.PATH ?? "/usr/bin:/bin" },
-      // In a separate session, it gets neither Ctrl-C nor signals to our group.
+      // A separate session shields the shell from Ctrl-C and signals sent to our group.
       detached: true,
     },
   );

@@ -13,22 +13,21 @@ const SIGNALS = [
   "SIGTERM",
 ] as const;
 /**
- * Signals of job control. A shell that ignores them is interactive, and does not pass its ignored signals on to
- * commands.
+ * Job control signals. A shell that ignores these is interactive and doesn't pass its ignored signals on to commands.
  */
 const JOB_CONTROL = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
 const SHELLS = /^-?(?:ba|da|z|k|mk|a)?sh$|^busybox$/;
 
 /**
- * Returns the signals that our parent wants to be ignored, by us and by the command. Node resets them at startup, so
- * they are derived from our parent shell, which ignores them too, and from the name of `nohup`, which executed us.
+ * Returns the signals that our parent wants us and the command to ignore. Node resets them at startup, so infer them
+ * from what the parent shell ignores and whether `nohup` started us.
  */
 export function ignoredSignals(): readonly NodeJS.Signals[] {
   ignored ??= process.platform === "win32" ? [] : findIgnored();
   return ignored;
 }
 
-/** Determined once, since our parent shell may end before the command begins. */
+/** Cached, since the parent shell may exit before the command starts. */
 let ignored: readonly NodeJS.Signals[] | undefined;
 
 function findIgnored(): readonly NodeJS.Signals[] {
@@ -44,7 +43,7 @@ function findIgnored(): readonly NodeJS.Signals[] {
   });
 }
 
-/** Most shells put the started program into `_`. In a terminal, GNU's nohup makes standard input unreadable. */
+/** Most shells set `_` to the program they started. In a terminal, GNU nohup makes stdin unreadable. */
 function isNohup(): boolean {
   if (/(^|[/*])nohup$/.test(process.env._ ?? "")) return true;
   try {

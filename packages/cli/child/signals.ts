@@ -1,13 +1,13 @@
 import { exitCodeOfSignal } from "../failure.ts";
 import { ignoredSignals } from "./ignored-signals.ts";
 
-/** The signals that are forwarded to the command. */
+/** Signals forwarded to the command. */
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2"] as const;
 
-/** The signals that ask the command to end. */
+/** Signals that request termination. */
 const ENDING: ReadonlySet<NodeJS.Signals> = new Set(["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"]);
 
-/** The error of a wait that a signal has ended. */
+/** Thrown when a signal interrupts a wait. */
 export class Signalled extends Error {
   readonly signal: NodeJS.Signals;
   readonly exitCode: number;
@@ -19,18 +19,18 @@ export class Signalled extends Error {
   }
 }
 
-/** Receives the signals of this process and passes them to the current handler. */
+/** Dispatches this process's signals to the current handler. */
 export interface Signals extends Disposable {
   /** Aborts with a {@link Signalled} at the first signal, unless there is a handler. */
   readonly waiting: AbortSignal;
   /**
-   * Sends all further signals to the handler, including one that came too late to end the wait. This lasts until it is
-   * disposed. After a request to end, no further wait begins.
+   * Routes signals to the handler until disposed, including one that arrived too late to abort the wait. After a
+   * termination signal, no new wait starts.
    */
   takeOver(handler: (signal: NodeJS.Signals, asksToEnd: boolean) => void): Disposable;
 }
 
-/** A second request to end stops the process at once. */
+/** A second termination signal exits the process immediately. */
 export function listenToSignals(): Signals {
   const wait = new AbortController();
   const endWait = (signal: NodeJS.Signals) => {

@@ -5,7 +5,6 @@ import { type ChildCommand, notStarted, withInheritedSettings } from "./command.
 import { inheritedDescriptors } from "./descriptors.ts";
 import { findFamily, type Member, type Scope } from "./family.ts";
 
-/** The end of a command. */
 interface ChildExit {
   /** 128 + n after signal n. */
   readonly exitCode: number;
@@ -19,7 +18,7 @@ export interface Child {
   readonly ended: Promise<ChildExit>;
   /** Sends a signal to the command, or to its whole process group. */
   send(signal: NodeJS.Signals): void;
-  /** The running processes that it has started, also those outside of its group. */
+  /** Lists the command's running processes, including those outside its group. */
   living(scope: Scope): readonly Member[];
 }
 
@@ -35,9 +34,8 @@ export function atTerminal(): boolean {
 }
 
 /**
- * @param onTarget - Called with the `target` at once, before the event loop continues, since the command may already
- * work.
- * @throws Failure 127 if the command does not exist, 126 if it cannot be run.
+ * @param onTarget - Called synchronously after spawning, because the command may already be running.
+ * @throws Failure with exit code 127 if the command doesn't exist, or 126 if it can't be run.
  */
 export async function startChild(command: ChildCommand, onTarget: (target: number) => void): Promise<Child> {
   const [file = "", ...args] = withInheritedSettings(command);
@@ -57,7 +55,7 @@ export async function startChild(command: ChildCommand, onTarget: (target: numbe
     target,
     ended,
     send(signal) {
-      // After the process has ended, its id may be reused. The id of a group is not reused while it has members.
+      // A PID can be reused once the process exits. A group ID isn't reused while the group has members.
       if (grouped) sendTo(target, signal);
       else if (child.exitCode === null && child.signalCode === null) child.kill(signal);
     },
@@ -65,16 +63,16 @@ export async function startChild(command: ChildCommand, onTarget: (target: numbe
   };
 }
 
-/** Sends a signal to a process, or to a group as a negative number. */
+/** Signals a process, or a process group if `target` is negative. */
 export function sendTo(target: number, signal: NodeJS.Signals): void {
   try {
     process.kill(target, signal);
   } catch {
-    // It has ended, or belongs to another user.
+    // The process has exited or belongs to another user.
   }
 }
 
-/** The standard streams, and each inherited descriptor with its own number. */
+/** Maps the standard streams and inherited descriptors to the same numbers in the child. */
 function streams(): (number | "ignore")[] {
   const last = Math.max(2, ...inherited);
   return Array.from({ length: last + 1 }, (_, descriptor) =>

@@ -8,33 +8,32 @@ import { startGuard } from "./guard.ts";
 import { Signalled, type Signals } from "./signals.ts";
 import { atTerminal, type Child, sendTo, startChild } from "./start-child.ts";
 
-/** The right to run: a lease, and a signal for other reasons to stop. */
+/** The lease that allows the command to run. */
 export interface Held {
   readonly lease: Lease;
-  /** Aborts when the right to run is lost. */
+  /** Aborts when the command must stop, whether from a lost lease or another reason. */
   readonly signal: AbortSignal;
 }
 
-/** How the command has ended. */
 export interface Ended {
   readonly exitCode: number;
-  /** Whether a signal had asked it to end. Many programs then exit with 0, although their work is not done. */
+  /** Whether the command received a termination signal. Many programs then exit with 0 without finishing their work. */
   readonly wasInterrupted: boolean;
 }
 
-/** How often to check for processes that the command has left behind. */
+/** How often to check for leftover processes. */
 const CHECK_MS = 50;
 const MAX_CHECKS = 20;
 const MAX_SPARE_MS = 250;
 
 /**
- * Runs the command while the right to run lasts. It gets SIGTERM `graceMs` before the lease would expire without
- * renewal, or at once if the lease is lost, and SIGKILL `graceMs` later. So the command never runs longer than its
- * lease, even if the server does not answer.
+ * Runs the command while the lease is held. Sends SIGTERM `graceMs` before an unrenewed lease would expire, or
+ * immediately if it's lost, and SIGKILL `graceMs` later. This keeps the command from outliving its lease even if the
+ * server doesn't respond.
  *
- * @param lost - Describes the loss in the error.
- * @throws Failure if the command cannot be started, or was stopped because the right to run was lost, or about to be;
- * LockLostError if the lease was lost before; the reason that ended the wait; Signalled after SIGINT.
+ * @param lost - Describes the loss in the error message.
+ * @throws Failure if the command can't start, or was stopped because `held` was lost or about to be. Also throws
+ * LockLostError if the lease was already lost, the abort reason if the wait was aborted, and Signalled after SIGINT.
  */
 export async function supervise(
   command: ChildCommand,
@@ -59,7 +58,7 @@ export async function supervise(
     }
     const wasInterrupted = forwarding.endRequested;
     if (wasInterrupted) await endRest(child, performance.now() + graceMs, "group");
-    // End with the same signal. A shell's loop ends after the signal, but continues after an exit code.
+    // Exit with the same signal. A shell loop stops on SIGINT but continues after a normal exit code.
     if (signal === "SIGINT") throw new Signalled(signal);
     return { exitCode, wasInterrupted };
   } finally {
@@ -73,7 +72,7 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
   let endRequested = false;
   let keyPressedAt = Number.NEGATIVE_INFINITY;
   const handling = signals.takeOver((signal, asksToEnd) => {
-    // The terminal sends these signals to the whole foreground group, so the command gets them already.
+    // The terminal sends these to the whole foreground group, so the command already received them.
     if (shared && (signal === "SIGINT" || signal === "SIGQUIT")) {
       keyPressedAt = performance.now();
     } else if (asksToEnd) {
@@ -83,7 +82,7 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
   });
   return {
     get endRequested() {
-      // Programs with a prompt continue after Ctrl-C. Their end, much later, has another reason.
+      // Interactive programs keep running after Ctrl-C, so a much later exit is unrelated.
       return endRequested || performance.now() - keyPressedAt < graceMs;
     },
     [Symbol.dispose]: () => handling[Symbol.dispose](),
@@ -91,7 +90,7 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
 }
 
 function watchLoss(child: Child, held: Held, graceMs: number) {
-  // Timers and the end of processes are delayed on a busy machine.
+  // Timers and process exits are delayed on a busy machine.
   const spareMs = Math.min(graceMs / 10, MAX_SPARE_MS);
   let killAt: number | undefined;
   let timer: NodeJS.Timeout | undefined;
@@ -99,7 +98,7 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
     if (killAt !== undefined) return;
     killAt = performance.now() + graceMs;
     clearTimeout(timer);
-    // Finding the descendants takes time on a busy machine, so set this timer before, and kill the command before.
+    // Finding descendants is slow on a busy machine, so both set the timer and kill the command before searching.
     timer = setTimeout(() => {
       child.send("SIGKILL");
       signalAll(child, "SIGKILL", "all");
@@ -120,7 +119,7 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
     get lost() {
       return killAt !== undefined;
     },
-    /** When the remaining processes are killed, by the monotonic clock. */
+    /** When to kill the remaining processes, on the monotonic clock. */
     killAt: () => killAt ?? performance.now(),
     stop() {
       clearTimeout(timer);
@@ -129,9 +128,9 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
   };
 }
 
-/** Sends a signal to the processes of the command. Returns false if there are none. */
+/** Signals the command's processes. Returns false if there are none. */
 function signalAll(child: Child, signal: NodeJS.Signals, scope: Scope): boolean {
-  // Find them first: when a shell has ended, its children have another parent.
+  // List them first, because a shell's children are reparented when it exits.
   const living = child.living(scope);
   child.send(signal);
   for (const { pid, group } of living) {
@@ -144,12 +143,12 @@ function signalAll(child: Child, signal: NodeJS.Signals, scope: Scope): boolean 
 }
 
 /**
- * Waits for processes that the command has left behind, and kills them at `killAt`. A shell ends at once after a
- * signal, while its commands still work.
+ * Waits for leftover processes and kills them at `killAt`. A signaled shell exits immediately, while its commands keep
+ * running.
  */
 async function endRest(child: Child, killAt: number, scope: Scope): Promise<void> {
   while (performance.now() < killAt && child.living(scope).length > 0) await sleep(CHECK_MS);
-  // Repeat this, since a process may just have been starting.
+  // Repeat in case a process was just starting.
   for (let checks = 0; checks < MAX_CHECKS && signalAll(child, "SIGKILL", scope); checks++)
     await sleep(CHECK_MS);
 }

@@ -3,13 +3,13 @@ import { text } from "node:stream/consumers";
 import { Signalled } from "../child/signals.ts";
 import { EXIT, Failure, usage } from "../failure.ts";
 
-/** @throws Failure unless the person at the terminal says yes. */
+/** @throws Failure unless the user confirms. */
 export async function confirm(question: string): Promise<void> {
   const answer = await ask(`${question} [y/N] `, { output: process.stderr });
   if (!/^y(es)?$/i.test(answer.trim())) throw new Failure(EXIT.conflict, "cancelled.");
 }
 
-/** The caller of a request may be a bearer token. An argument would be in the shell's history and in `ps`. */
+/** Reads from stdin because the caller may be a bearer token, and arguments show up in shell history and `ps`. */
 export async function readCaller(): Promise<string> {
   const caller = process.stdin.isTTY ? await askUnseen() : (await text(process.stdin)).replace(/\r?\n$/, "");
   if (caller === "")
@@ -20,7 +20,7 @@ export async function readCaller(): Promise<string> {
 }
 
 async function askUnseen(): Promise<string> {
-  // Without an output, nothing is echoed. The prompt comes after the terminal has stopped echoing too.
+  // Omitting `output` disables echo. Prompt only after the terminal's echo is off too.
   const answer = ask("", { terminal: true });
   process.stderr.write("Caller (the whole Authorization header, or what scope returns): ");
   return answer.finally(() => process.stderr.write("\n"));
@@ -30,7 +30,7 @@ function ask(question: string, options: Omit<ReadLineOptions, "input">): Promise
   const asking = createInterface({ input: process.stdin, ...options });
   return new Promise<string>((resolve, reject) => {
     asking.once("SIGINT", () => reject(new Signalled("SIGINT")));
-    // Ctrl-D closes it without an answer.
+    // Ctrl-D closes the prompt without an answer.
     asking.once("close", () => resolve(""));
     asking.question(question, resolve);
   }).finally(() => asking.close());

@@ -27,7 +27,7 @@ Examples:
   holdfast break --forget payments:evt_1 --reason 'the credits were not added'
 `;
 
-/** `holdfast break`: breaks a lock, or forgets a key of `once`. */
+/** `holdfast break`: force-releases a lock or clears a `once` key. */
 export function breakCommand(parent: Command): void {
   const command = parent
     .command("break")
@@ -66,7 +66,7 @@ function breakName(name: string, options: BreakOptions): Promise<void> {
     if (!yes) {
       const shown = await locks.inspect(name);
       if (shown.held) await confirm(`${lockText(shown)}\n\nBreak "${printable(name)}"?`);
-      // While the question was open, a lease may have ended, and another client may have got the lock.
+      // Another client may have acquired the lock during the prompt, so revoke only the leases shown.
       fences ??= shown.holders.map((holder) => holder.fence);
     }
     const broken = await breakLock(name, reason, fences);
@@ -74,7 +74,7 @@ function breakName(name: string, options: BreakOptions): Promise<void> {
     if (broken) return print(printable(`Broken: "${name}".`));
     if (fences?.length) return print("Nothing was broken: that lease has ended already.");
     print(printable(`"${name}" was not held.`));
-    // This is only advice, so its failure must not change the exit code.
+    // This is only a hint, so a failure mustn't change the exit code.
     for (const { key, state, retryStatus } of await findKeys(once, name).catch(() => []))
       if (state === "remembered" || retryStatus !== undefined)
         printMessage(`once remembers the key "${printable(key)}". To let it run again, pass it to --forget.`);

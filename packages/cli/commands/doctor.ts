@@ -20,7 +20,7 @@ import { EXIT } from "../failure.ts";
 import { print } from "../output/text.ts";
 import { addConnectionOptions, type Given } from "./shared.ts";
 
-/** In the order of the report. The first check opens the connection. */
+/** In report order. The first check opens the connection. */
 const CHECKS: readonly Check[] = [
   connection,
   scripts,

@@ -13,7 +13,7 @@ import { keyText } from "../output/once-keys.ts";
 import { print, printable, printMessage } from "../output/text.ts";
 import { confirm, readCaller } from "./ask.ts";
 
-// `holdfast break --forget` and `--forget-request`. Without these options, `break` never forgets a key.
+// Implements `holdfast break --forget` and `--forget-request`. Without these flags, `break` never clears a key.
 
 export interface BreakOptions extends ConnectOptions {
   readonly reason: string;
@@ -34,7 +34,7 @@ export async function forgetRequest(requestKey: string, options: BreakOptions): 
   if (requestKey === "") throw usage("--forget-request needs the request's Idempotency-Key.");
   const keys = await possibleOnceKeys(await readCaller(), requestKey);
   await connected(options, async ({ once }) => {
-    // A failed one stops no retry. A wrapper leaves such a record when one further in has taken the request.
+    // Failed records don't block retries. An outer wrapper leaves one when an inner wrapper handles the request.
     const found = (await once.inspect(keys)).filter(({ state }) => state !== "failed").map(({ key }) => key);
     const [key] = found;
     if (found.length > 1)
@@ -56,11 +56,11 @@ async function forget(
   if (!shown) return "free";
   if (shown.state === "running") return "running";
   await confirm(`${keyText(shown)}\n\nForget "${printable(key)}", so that its next call runs again?`);
-  // While the question was open, the key may have run again.
+  // The key may have run again during the prompt.
   return once.forget(key, reason, fence ?? shown.fence ?? undefined);
 }
 
-/** @throws Failure if the key is still in the way of the next call. */
+/** @throws Failure if the key still blocks the next call. */
 function report(key: string | null, state: Forgetting, { json }: BreakOptions): void {
   if (json) print(JSON.stringify({ key, state }, undefined, 2));
   if (state === "running" || state === "changed") throw new Failure(EXIT.conflict, NOT_FORGOTTEN[state]);

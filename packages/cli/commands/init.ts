@@ -19,7 +19,7 @@ Deploy it:
   cp .dev.vars.example secrets.env     then fill in your database and a new key
   npx wrangler deploy --secrets-file secrets.env`;
 
-/** `holdfast init`: writes the lock service as a Cloudflare Worker. */
+/** `holdfast init`: scaffolds the lock service as a Cloudflare Worker. */
 export function initCommand(parent: Command): void {
   parent
     .command("init")
@@ -37,7 +37,7 @@ export function initCommand(parent: Command): void {
     });
 }
 
-/** With the package manager that started this command. */
+/** Uses the package manager that launched this command. */
 function installLibraries(): void {
   const [manager = "npm"] = /^(?:pnpm|yarn|bun)\b/.exec(process.env.npm_config_user_agent ?? "") ?? [];
   const { status } = spawnSync(manager, ["install"], {

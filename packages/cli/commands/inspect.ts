@@ -33,7 +33,7 @@ Examples:
   holdfast inspect --request order-7
 `;
 
-/** `holdfast inspect`: shows a lock, a key of `once`, or a request. */
+/** `holdfast inspect`: shows a lock, `once` key, or request. */
 export function inspectCommand(parent: Command): void {
   const command = parent
     .command("inspect")
@@ -65,7 +65,7 @@ function showRequest(once: OnceKeys, keys: readonly string[], options: InspectOp
 }
 
 async function showName({ locks, once }: Connection, name: string, options: InspectOptions): Promise<void> {
-  // An API key that is only for keys of `once` does not allow a lock with the name of such a key.
+  // An API key restricted to `once` keys can't read a regular lock with the same name.
   const ownLock = taskLock({ once: name });
   const isOnlyKey = canBeKey(name) && !(await once.mayRead(name)) && (await once.mayRead(ownLock));
   let hasWarned = false;
@@ -77,7 +77,7 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
   async function read(): Promise<{ lock: Inspection; reports: ExplainedKey[] }> {
     const lock = await locks.inspect(isOnlyKey ? ownLock : name);
     const reports = await findKeys(once, name, options.result).catch((error: unknown) => {
-      // The lock is still shown to a Redis user who may only read locks, and if only the service's nodes answer.
+      // Still show the lock if the Redis user can only read locks, or if only the service's nodes respond.
       if (!(error instanceof HoldfastError)) throw error;
       warn(error.message);
       return [];
@@ -96,13 +96,13 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
   );
 }
 
-/** Beside a key, a lock that nobody holds or waits for is left out: "free" would read as if the next call ran. */
+/** When showing a `once` key, omits an idle lock, because "free" would suggest that the next call will run. */
 function nameText(lock: Inspection, reports: readonly ExplainedKey[]): string {
   const showsLock = reports.length === 0 || lock.held || lock.waiting > 0;
   return [...reports.map(keyText), ...(showsLock ? [lockText(lock)] : [])].join("\n\n");
 }
 
-/** Returns the keys of `once` that a name may mean, as far as the API key allows them. */
+/** Returns the `once` keys that a name could refer to and the API key can read. */
 export async function findKeys(once: OnceKeys, name: string, withResult = false): Promise<ExplainedKey[]> {
   const allowed: string[] = [];
   for (const key of keysMeantBy(name)) if (await once.mayRead(taskLock({ once: key }))) allowed.push(key);

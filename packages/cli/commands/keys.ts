@@ -28,7 +28,7 @@ Examples:
   holdfast keys revoke 4kTq8sYc1LzR
 `;
 
-/** `holdfast keys`: manages the API keys of a lock service. */
+/** `holdfast keys`: manages a lock service's API keys. */
 export function keysCommand(parent: Command): void {
   const keys = parent
     .command("keys")
@@ -67,7 +67,7 @@ async function create(options: CreateOptions): Promise<void> {
   });
   if (options.json) return print(JSON.stringify(created, undefined, 2));
   printMessage(describe(created));
-  // Alone on standard output, so that it can be piped into a secret store.
+  // Only the key goes to stdout, so it can be piped into a secret store.
   print(created.key);
 }
 
@@ -78,7 +78,7 @@ async function list(options: KeysOptions): Promise<void> {
   do {
     const query = cursor === undefined ? "" : `?cursor=${encodeURIComponent(cursor)}`;
     const page = await call<{ keys: KeyInfo[]; cursor?: string }>("GET", `v1/keys${query}`);
-    // Each page has older keys than the one before it.
+    // Pages go from newest to oldest.
     keys.unshift(...page.keys);
     cursor = page.cursor;
   } while (cursor !== undefined);
@@ -87,7 +87,7 @@ async function list(options: KeysOptions): Promise<void> {
 }
 
 async function revoke(id: string, options: KeysOptions): Promise<void> {
-  // Checked here, since a whole key must not become a part of a URL.
+  // Validate locally so that a full API key never ends up in a URL.
   if (!/^[0-9A-Za-z]{12}$/.test(id))
     throw usage(
       "An id has 12 letters and digits: the part of the key after hf_, which holdfast keys list shows.",

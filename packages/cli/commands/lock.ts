@@ -78,7 +78,7 @@ function patience(text: string): number {
   return text === "forever" ? Number.POSITIVE_INFINITY : duration(text);
 }
 
-/** Adds the options of commands that run another one while they hold a lock. */
+/** Adds the options for subcommands that run a command under a lock. */
 export function addHoldOptions(command: Command, what: string): Command {
   const grace = "time between SIGTERM and SIGKILL (default: a third of --ttl, 8s at most)";
   return addConnectionOptions(
@@ -118,7 +118,7 @@ async function lock(name: string, options: LockOptions, given: Given): Promise<n
   );
 }
 
-/** Less than the 10 s after which `docker stop` kills us, so that the lock is released before. */
+/** Under the 10-second `docker stop` timeout, so the lock is released before we're killed. */
 const MAX_GRACE_MS = 8000;
 
 /** SIGKILL must come before the lease expires, and one late renewal must not stop the command. */
@@ -130,7 +130,7 @@ export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
   return graceMs ?? Math.min(Math.floor(ttlMs / 3), MAX_GRACE_MS);
 }
 
-/** The command has ended, and its exit code counts, even if the store does not answer. */
+/** Preserves the finished command's exit code even if the store doesn't respond. */
 async function release(lease: Lease): Promise<void> {
   try {
     await lease.release();
@@ -141,16 +141,16 @@ async function release(lease: Lease): Promise<void> {
   }
 }
 
-/** The longest possible time, since a command may run for long. */
+/** The maximum allowed, since commands can be long-running. */
 const MAX_HOLD_MS = 2_147_483_647;
 
-/** For waits that are shorter than this, connecting could take all of the time. */
+/** Connecting could consume all of a wait shorter than this. */
 const SHORT_WAIT_MS = 3000;
 
 /**
- * Acquires and renews the lock for a command.
+ * Acquires the lock and keeps renewing it.
  *
- * @throws Failure with the exit code for conflicts if the lock stays busy.
+ * @throws Failure with the conflict exit code if the lock stays held.
  */
 async function takeLock(
   locks: Locks,
@@ -166,11 +166,11 @@ async function takeLock(
   const waitMs = options.wait === false ? 0 : options.wait;
   try {
     if (waitMs === 0 || waitMs > SHORT_WAIT_MS) return await takeWithin(waitMs);
-    // The time limit applies to the lock, not to the connection.
+    // Try once first, so connection time doesn't count toward the wait.
     return await takeWithin(0).catch((busy) => {
       if (!(busy instanceof LockTimeoutError)) throw busy;
       return takeWithin(waitMs).catch((error) => {
-        // The time was too short for another answer. The first one was that the lock is held.
+        // The wait was too short for a second response, so report the first: the lock is held.
         throw (error as Partial<HoldfastError>).code === "unavailable" ? busy : error;
       });
     });

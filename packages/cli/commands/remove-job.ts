@@ -11,7 +11,7 @@ Examples:
   holdfast remove-job nightly
 `;
 
-/** `holdfast remove-job`: ends the alarm of a job that is no longer scheduled. */
+/** `holdfast remove-job`: stops missed-run alerts for a job that's no longer scheduled. */
 export function removeJobCommand(parent: Command): void {
   const command = parent
     .command("remove-job")

@@ -3,9 +3,9 @@ import { type Origin, occurrenceByHand } from "@holdfast/sdk/internal";
 import { printMessage } from "../output/text.ts";
 import { machineZone } from "../time-zone.ts";
 
-// Which occurrence a start of `holdfast run` stands for.
+// Maps a `holdfast run` invocation to an occurrence.
 
-/** GitHub Actions often starts a schedule 40 minutes late. */
+/** GitHub Actions often starts scheduled runs 40 minutes late. */
 const GITHUB_DELAY_MS = 3_600_000;
 
 type Flags = Pick<CronRunOptions, "occurrence" | "schedule" | "firedBy" | "timeZone" | "dialect"> & {
@@ -22,10 +22,10 @@ export function isOnGitHub(): boolean {
 }
 
 export function describeStart(flags: Flags): Start {
-  // The cron lines of a workflow share its steps, so there `--schedule` can only be the line that fired.
+  // A workflow's cron entries share its steps, so on GitHub `--schedule` can only be the entry that fired.
   const isFired = isOnGitHub() && flags.occurrence === undefined;
   const firedBy = flags.firedBy ?? (isFired ? flags.schedule : undefined);
-  // `github.event.schedule` is empty if somebody has started the workflow.
+  // `github.event.schedule` is empty for manual runs.
   if (firedBy === "") return { options: { occurrence: nameStartByHand() }, origin: {} };
   const expression = firedBy ?? flags.schedule;
   const timeZone = flags.timeZone ?? assumeZone(expression, flags);
@@ -39,18 +39,20 @@ export function describeStart(flags: Flags): Start {
   return { options, origin: { isZoneAssumed: flags.timeZone === undefined, mayBeLate: isGitHubSchedule() } };
 }
 
-/** A start by hand or by a push is not late. If its work is skipped, the step has to fail. */
+/** Manual and push-triggered runs are never late, so the step must fail if their work is skipped. */
 function isGitHubSchedule(): boolean {
   return isOnGitHub() && (process.env.GITHUB_EVENT_NAME || "schedule") === "schedule";
 }
 
-/** A dry run and the real one may be started within a minute. GitHub tells them apart by the id of the workflow's run. */
+/** A dry run and a real run may start within the same minute. On GitHub, the workflow run ID distinguishes them. */
 function nameStartByHand(): string {
   const id = process.env.GITHUB_RUN_ID;
   return id ? `by hand, run ${id}` : occurrenceByHand(Date.now());
 }
 
-/** In a terminal, report the time zone at once; in a crontab only with --verbose. `holdfast history` shows it, too. */
+/**
+ * Always reports the time zone in a terminal, but in a crontab only with --verbose. `holdfast history` also shows it.
+ */
 function assumeZone(expression: string | undefined, { dialect, verbose }: Flags): string | undefined {
   const zone = expression === undefined ? undefined : machineZone(expression, dialect);
   if (zone !== undefined && (verbose || process.stderr.isTTY))

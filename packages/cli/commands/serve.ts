@@ -55,16 +55,17 @@ async function serve({ connection, namespace, ...options }: ServeOptions, end: A
   // The service's own gateway is on this machine.
   useProxy(env, true);
   const listening = { host: options.host, port: options.port ?? portIn(env) };
-  // Legacy: builds up to 4bda6a2b start in memory beside this variable. With a database and no key, the start would fail.
+  // Legacy: builds up to 4bda6a2b use the memory store even with this variable set. Using the database without an API
+  // key would fail at startup.
   const { rest, redis } = namedDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
   const inMemory = !rest && !redis;
   if (redis) checkRedisUrl(redis);
-  // Keeps the heap for new objects small, which saves a third of the memory. It matters in small containers.
+  // Keeping the young generation small cuts memory use by a third, which matters in small containers.
   setFlagsFromString("--semi-space-growth-factor=1");
   setFlagsFromString("--optimize-for-size");
   // `fetch` parses HTTP in WebAssembly. Optimizing that parser would take another 20 MB during the first requests.
   setFlagsFromString("--no-wasm-tier-up --no-wasm-dynamic-tiering");
-  // Load the service and its libraries only here, since no other command needs them.
+  // Loaded lazily because no other command needs the service or its dependencies.
   const { LOOPBACK_ORIGINS, openDatabase, SITE, startServer } = await import("../serve/index.ts");
   const database = rest
     ? { variables: { UPSTASH_REDIS_REST_URL: rest[0], UPSTASH_REDIS_REST_TOKEN: rest[1] }, close() {} }

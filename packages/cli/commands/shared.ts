@@ -2,24 +2,23 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import parseDuration from "parse-duration";
 import { usage } from "../failure.ts";
 
-/** What a command gets besides its options. */
+/** Context passed to every subcommand. */
 export interface Given {
-  /** The words after `--`. */
+  /** The arguments after `--`. */
   readonly command: readonly string[] | undefined;
-  /** Of this command line. */
+  /** The CLI version. */
   readonly version: string;
-  /** Sets the exit code of the process. Default 0. */
+  /** Sets the process exit code. Default: 0. */
   end(exitCode: number): void;
 }
 
-/** Adds the options for the connection. The name `--env-file` is not possible, since Node itself would take it. */
+/** The flag can't be named `--env-file`, because Node would intercept it. */
 export function addConnectionOptions(command: Command): Command {
   return command
     .option("--connection <file>", "also read the connection from a file with NAME=value lines")
     .option("--namespace <name>", "the namespace of the locks (default: $HOLDFAST_NAMESPACE, else holdfast)");
 }
 
-/** Returns the command to run. */
 export function readCommand({ command }: Given, shell: boolean, example: string): readonly string[] {
   const taken = process.platform === "win32" ? ". PowerShell removes -- unless it is quoted: '--'" : "";
   if (command === undefined || command.length === 0 || command[0] === "")
@@ -31,7 +30,7 @@ export function readCommand({ command }: Given, shell: boolean, example: string)
   return command;
 }
 
-/** The library ignores text that it cannot parse, so `10m!` and `1 fortnight` must be refused here. */
+/** The duration parser ignores invalid text, so `10m!` and `1 fortnight` must be rejected here. */
 const WHOLE = /^(?:\d+(?:\.\d+)?(?:ms|s|m|h|d))+$/;
 
 /** Parses `500ms`, `30s`, `1h30m` or `0` to milliseconds. */
@@ -45,14 +44,14 @@ export function duration(text: string): number {
   return ms;
 }
 
-/** An option with a time. Its value gets the name that the library has for it. */
+/** Creates a duration option whose value is stored under the SDK's option name. */
 export function time(flags: string, name: string, description: string, value?: string): Option {
   const option = new Option(flags, description).argParser(duration);
   if (value !== undefined) option.default(duration(value), value);
   return Object.assign(option, { attributeName: () => name });
 }
 
-/** An option with one of these values, by default the first. */
+/** Creates an enum option that defaults to the first value. */
 export function choice(flags: string, description: string, values: readonly string[]): Option {
   return new Option(flags, description).choices(values).default(values[0]);
 }

@@ -9,7 +9,7 @@ import { lockJson, locksText } from "../output/locks.ts";
 import { print } from "../output/text.ts";
 import { addConnectionOptions, duration, whole } from "./shared.ts";
 
-/** The commands that show something, once or repeatedly. */
+/** Options for read-only subcommands. */
 
 export interface ShowOptions extends ConnectOptions {
   readonly json?: boolean;
@@ -26,7 +26,7 @@ Examples:
   holdfast ls --json | jq -r '.locks[] | select(.held) | .name'
 `;
 
-/** `holdfast ls`: lists the locks that are held, or were a moment ago. */
+/** `holdfast ls`: lists current and recently held locks. */
 export function lsCommand(parent: Command): void {
   const command = parent
     .command("ls")
@@ -89,7 +89,6 @@ async function allJobs(cron: Cron, prefix: string): Promise<JobStatus[]> {
 const PAUSE_MS = 2000;
 const CLEAR = "\u001b[H\u001b[2J\u001b[3J";
 
-/** Adds the options for the connection, `--json` and `--watch`. */
 export function addShowOptions(command: Command): Command {
   return addConnectionOptions(
     command
@@ -105,8 +104,8 @@ function pause(text: string): number {
 }
 
 /**
- * Prints the result of `read`, once or repeatedly until the command is stopped. JSON is a formatted document, or with
- * `--watch` one line per result.
+ * Prints the result of `read` once, or repeatedly with `--watch`. JSON is pretty-printed, except that `--watch` prints
+ * one line per result.
  */
 export async function show<T>(
   { json = false, watch }: ShowOptions,

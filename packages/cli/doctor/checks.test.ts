@@ -9,7 +9,7 @@ import { type Answer, type Database, NoAnswer } from "./database.ts";
 import { examine } from "./examine.ts";
 import { type Check, type Context, classifyRefusal } from "./finding.ts";
 
-/** A database with the given replies, for servers that the tests cannot start. */
+/** A mock database for servers that the tests can't start. */
 function server(host: string, answer: (command: readonly string[]) => Answer | undefined): Database {
   const ask = async (command: readonly string[]) => answer(command) ?? { error: "ERR unknown command" };
   return {
@@ -109,7 +109,7 @@ describe("servers that the tests cannot start", () => {
       const host = server("Upstash", () => undefined);
       const ask: Database["ask"] = async ([name, , , count]) => {
         if (name === "INFO") return { result: "" };
-        // It counts 200,000 per millisecond.
+        // Simulates 200,000 iterations per millisecond.
         const ms = Number(count) / 200_000;
         ran.push(ms);
         await new Promise((resolve) => setTimeout(resolve, 20 + (random.pop() ?? 0) + Math.min(ms, 250)));

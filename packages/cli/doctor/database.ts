@@ -4,22 +4,22 @@ import { exchange, type Answer as HttpAnswer } from "@holdfast/sdk/store";
 import { checkRedisUrl, loadIoredis } from "../tcp-store.ts";
 import { kindOfHost, redactor } from "./redact.ts";
 
-/** The server's reply to a command. Errors are the server's text, without secrets and addresses. */
+/** The server's reply. Secrets and addresses are redacted from errors. */
 export type Answer = { readonly result: unknown } | { readonly error: string };
 
 export interface Database {
   readonly over: "REST" | "TCP";
-  /** The kind of host, without its name, since reports are published. */
+  /** The kind of host. The hostname is omitted because reports get published. */
   readonly host: string;
-  /** Removes secrets and addresses from other texts of the server. Errors are already clean. */
+  /** Redacts secrets and addresses from server output. Errors are already redacted. */
   clean(text: string): string;
-  /** @throws NoAnswer if the server does not answer within `limitMs` (default 5,000), or cannot be reached. */
+  /** @throws NoAnswer if the server is unreachable or doesn't respond within `limitMs` (default 5,000). */
   ask(command: readonly string[], limitMs?: number): Promise<Answer>;
-  /** Sends several commands in one request, if the protocol allows it. */
+  /** Sends multiple commands in one request, if the protocol supports it. */
   askPipelined?(commands: readonly (readonly string[])[]): Promise<readonly Answer[]>;
-  /** Sends a subscription as a normal request, to get the reason why a stream does not open. */
+  /** Subscribes with a regular request to find out why a stream won't open. */
   askForStream(channel: string): Promise<Answer>;
-  /** Creates a new client, like an application. */
+  /** Creates a new client, as an application would. */
   newStore(): Promise<Store>;
   close(): void;
 }
@@ -28,7 +28,7 @@ export class NoAnswer extends Error {}
 
 const ASK_LIMIT_MS = 5000;
 
-/** Returns the result, or throws an unexpected error. For commands that an earlier check has proven to work. */
+/** Returns the result or throws. Use for commands that an earlier check has verified. */
 export function readResult(answer: Answer): unknown {
   if ("error" in answer) throw new ServerRefused(answer.error);
   return answer.result;
@@ -36,7 +36,7 @@ export function readResult(answer: Answer): unknown {
 
 export class ServerRefused extends Error {}
 
-/** Runs a script. Its text is constant, so that a server's script cache contains it at most once. */
+/** Runs a script. Keep `source` constant so the server caches it only once. */
 export function evaluate(
   { database }: { readonly database: Database },
   source: string,
@@ -48,8 +48,7 @@ export function evaluate(
 }
 
 /**
- * Returns the fields of a section of INFO, or `undefined` without the right to read it. Some servers return only a
- * heading.
+ * Returns an INFO section's fields, or `undefined` without permission to read it. Some servers return only a heading.
  */
 export async function readInfo(
   database: Database,
@@ -65,7 +64,7 @@ export async function readInfo(
   );
 }
 
-/** Connects once, without commands of the client's own and without a queue. */
+/** Disables reconnection, the client's own commands, and queuing. */
 const ONCE = {
   connectionName: "holdfast-doctor",
   lazyConnect: true,
@@ -75,12 +74,12 @@ const ONCE = {
   retryStrategy: () => null,
 } as const;
 
-/** Errors of the server begin with a code. Others are from the client, and mean that there was no reply. */
+/** Server errors start with a code. Other errors come from the client and mean there was no reply. */
 function isServers(message: string): boolean {
   return /^[A-Z][A-Z0-9]+ /.test(message);
 }
 
-/** @throws Failure for an invalid URL, or if the client's package is missing. */
+/** @throws Failure if the URL is invalid or ioredis isn't installed. */
 export async function tcpDatabase(url: string): Promise<Database> {
   checkRedisUrl(url);
   const { Redis, ioredisStore } = await loadIoredis();
@@ -152,7 +151,7 @@ export async function tcpDatabase(url: string): Promise<Database> {
 /** @throws HoldfastError `invalid-argument` for an invalid URL or token. */
 export function restDatabase(url: string, token: string): Database {
   const newStore = async () => restStore({ url, token, retry: { retries: 1 } });
-  // This checks both, and reports errors.
+  // Called only to validate the URL and token.
   restStore({ url, token });
   const base = new URL(url.trim());
   const clean = redactor(base.href, token.trim());
@@ -190,9 +189,7 @@ export function restDatabase(url: string, token: string): Database {
   };
 }
 
-/**
- * Parses the JSON of a response. Without JSON, or with an error status, returns an error that begins with the status.
- */
+/** Parses a JSON response. Any status other than 200 or 400 becomes an error that starts with the status. */
 function decode({ status, text }: HttpAnswer): unknown {
   let json: unknown;
   try {

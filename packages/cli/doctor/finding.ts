@@ -5,16 +5,16 @@ import type { Database } from "./database.ts";
 /**
  * The result of a check.
  *
- * - `fine`: locks work with it.
- * - `problem`: the database works, but not as locks need it.
- * - `not-allowed`: the token or user lacks the right.
- * - `not-supported`: the server does not support it.
- * - `unknown`: it could not be determined. The text says why.
- * - `not-tried`: it runs only on request.
+ * - `fine`: compatible with locks.
+ * - `problem`: the database works, but not the way locks require.
+ * - `not-allowed`: the token or user lacks permission.
+ * - `not-supported`: the server doesn't support the feature.
+ * - `unknown`: inconclusive. The message explains why.
+ * - `not-tried`: the check only runs on request.
  */
 export type Status = "fine" | "problem" | "not-allowed" | "not-supported" | "unknown" | "not-tried";
 
-/** The effect on locks. `error`: they fail or are unsafe. `warning`: something optional is missing, or slower. */
+/** The impact on locks. `error`: they fail or are unsafe. `warning`: an optional feature is missing or slower. */
 export type Severity = "none" | "warning" | "error";
 
 export interface Finding {
@@ -22,9 +22,9 @@ export interface Finding {
   readonly severity: Severity;
   /** A short description of what was found. */
   readonly found: string;
-  /** What to do about it. */
+  /** The suggested fix. */
   readonly cure?: string;
-  /** Values for programs. */
+  /** Machine-readable details. */
   readonly data?: Readonly<Record<string, string | number | boolean | readonly string[]>>;
 }
 
@@ -32,17 +32,16 @@ export function success(found: string, data?: Finding["data"]): Finding {
   return { status: "fine", severity: "none", found, ...(data && { data }) };
 }
 
-/** The result if the server works, but not as locks need it. */
 export function problem(severity: Severity, found: string, cure: string, data?: Finding["data"]): Finding {
   return { status: "problem", severity, found, cure, ...(data && { data }) };
 }
 
-/** Whether the plan or its budget is used up. Upstash may say so with the HTTP status of a wrong token. */
+/** Whether the plan's quota or budget is exhausted. Upstash may use the same HTTP status as for an invalid token. */
 function isUsedUp(error: string): boolean {
   return findRefusalReason(error.replace(/^HTTP \d+: /, "")) === "quota";
 }
 
-/** Classifies an error. Servers use different texts, also inside scripts. */
+/** Error wording varies between servers, including inside scripts. */
 export function classifyRefusal(error: string): "not-allowed" | "not-supported" | "unknown" {
   if (isUsedUp(error)) return "unknown";
   if (/NOPERM|NOAUTH|WRONGPASS|Unauthorized|^HTTP 40[13]|ACL failure|user executing the script/i.test(error))
@@ -52,7 +51,7 @@ export function classifyRefusal(error: string): "not-allowed" | "not-supported" 
   return "unknown";
 }
 
-/** The result if the server returned an error. The report contains the server's text, and always this `effect`. */
+/** Creates a finding for a server error. It includes the server's message and always appends `effect`. */
 export function refused(
   namespace: string,
   severity: Severity,
@@ -68,12 +67,12 @@ export function refused(
   return { status, severity, found: error, ...(cure && { cure }) };
 }
 
-/** Whether a refusal is about keys. Redis 7.0 says "one of the keys", and Valkey "a key". */
+/** Whether a permission error concerns keys. Redis 7.0 says "one of the keys", and Valkey says "a key". */
 export function deniesKeys(error: string): boolean {
   return /\b(?:keys|access a key)\b/.test(error);
 }
 
-/** The missing right, if the error names it. */
+/** Suggests the missing permission, if the error identifies it. */
 function missingRight(error: string, namespace: string): string | undefined {
   const [, command] = /the '([\w|]+)' command/.exec(error) ?? [];
   if (command) return `Allow the user +${command}.`;
@@ -83,12 +82,12 @@ function missingRight(error: string, namespace: string): string | undefined {
   return undefined;
 }
 
-/** What a check works with. All keys that it writes are deleted in the end, and have a TTL in case that fails. */
+/** A check's environment. Keys that a check writes are deleted afterward, and have a TTL in case deletion fails. */
 export interface Context {
   readonly database: Database;
-  /** The namespace of the locks. The user may have access to it only. */
+  /** The lock namespace, which may be the only one the user can access. */
   readonly namespace: string;
-  /** Aborts when the time for the check is over, or the user ends the command. */
+  /** Aborts when the check times out or the user interrupts the command. */
   readonly signal: AbortSignal;
   /** Whether checks may block the database briefly. */
   readonly scriptLimit: boolean;
@@ -98,20 +97,20 @@ export interface Context {
   key(part: string): string;
   /** Creates a new client. */
   newStore(): Promise<Store>;
-  /** Registers background work, which must end before the keys are deleted. */
+  /** Registers background work that must finish before the keys are deleted. */
   keep(work: Promise<unknown>): void;
 }
 
-/** A requirement of Holdfast. */
+/** Verifies one of Holdfast's requirements. */
 export interface Check {
-  /** A stable id for programs. */
+  /** A stable, machine-readable ID. */
   readonly id: string;
-  /** True if the check measures time or affects others. Nothing else runs at the same time. */
+  /** Runs the check in isolation, because it measures time or affects other checks. */
   readonly alone?: true;
-  /** True if locks also work without it. */
+  /** Set if locks still work when this check fails. */
   readonly optional?: true;
-  /** True if it is left out when the connection has failed, since its result would only mislead. */
+  /** Skips the check if the connection failed, since the result would be misleading. */
   readonly needsConnection?: true;
-  /** An error makes the result `unknown`. */
+  /** Throwing makes the result `unknown`, unless the error indicates a missing permission or feature. */
   run(context: Context): Promise<Finding>;
 }

@@ -5,7 +5,7 @@ const LONG_WORD = /\b[\w+=-]{32,}/g;
 const PLACE = / script:(?: \S+)? on @\w+:\d+\.?/g;
 const LONGEST = 200;
 
-/** Returns a function that removes secrets and addresses from a text. */
+/** Returns a function that redacts secrets and addresses. */
 export function redactor(url: string, ...secrets: readonly string[]): (text: string) => string {
   const { hostname, username, password } = new URL(url);
   const known = [...secrets, hostname, password, username === "default" ? "" : username]
@@ -14,7 +14,7 @@ export function redactor(url: string, ...secrets: readonly string[]): (text: str
     .sort((a, b) => b.length - a.length);
   return (text) => {
     let clean = text;
-    // A short secret is only removed as a whole word. Gaps within words would reveal it.
+    // Redact short secrets only as whole words, because gaps inside other words would reveal them.
     for (const secret of known)
       clean = secret.length < 8 ? clean.replaceAll(wholeWord(secret), "…") : clean.replaceAll(secret, "…");
     return clean
@@ -51,7 +51,7 @@ const PROVIDERS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Returns the kind of host, but not its name. */
+/** Classifies the host without revealing its name. */
 export function kindOfHost(url: string): string {
   const { hostname } = new URL(url);
   return PROVIDERS.find(([pattern]) => pattern.test(hostname))?.[1] ?? "another host";

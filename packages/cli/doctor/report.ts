@@ -2,7 +2,7 @@ import { table } from "../output/text.ts";
 import type { Database } from "./database.ts";
 import type { Examination } from "./examine.ts";
 
-/** The output of `--json`. Like the text, it is safe to publish in an issue. */
+/** The `--json` output. Like the text report, it's safe to post in an issue. */
 export type Report = ReturnType<typeof createReport>;
 
 export function createReport({ over, host }: Database, examination: Examination, holdfast: string) {
@@ -22,7 +22,7 @@ const WIDTHS = [14, 15, 48, 48];
 
 export function reportText({ versions, database, tookMs, keysLeft, checks, ok }: Report): string {
   const rows = checks.map(({ check, status, found, cure = "" }, i) => {
-    // Several checks can fail for the same reason. Only the first one has the advice.
+    // When multiple checks fail for the same reason, show the advice only once.
     const same = checks.slice(0, i).find((earlier) => earlier.found === found && earlier.status === status);
     return [check, status.replace("-", " "), ...(same ? [`as ${same.check}`, ""] : [found, cure])];
   });

@@ -1,7 +1,7 @@
 import { MAX_NAME_LENGTH } from "../core/limits.ts";
 import type { Lock, LockMode } from "./types.ts";
 
-/** The arguments of a request, converted as Web IDL specifies. */
+/** Request arguments after Web IDL conversion. */
 export interface RequestArguments {
   readonly name: string;
   readonly mode: LockMode;
@@ -13,7 +13,7 @@ export interface RequestArguments {
 
 type Options = Omit<RequestArguments, "name" | "callback">;
 
-/** Converts the arguments. `rest` are those after the name: the callback, or the options and the callback. */
+/** `rest` holds the arguments after the name: the callback, optionally preceded by options. */
 export function convertArguments(name: unknown, rest: readonly unknown[]): RequestArguments {
   const converted = convertString(name, "the name of a lock");
   const options = convertOptions(rest.length > 1 ? rest[0] : undefined);
@@ -50,7 +50,7 @@ function convertMode(value: unknown): LockMode {
   return mode;
 }
 
-/** Checks the members that are used, not the class, since the signal may come from another realm. */
+/** Avoids `instanceof` because the signal may come from another realm. */
 function convertSignal(value: unknown): AbortSignal | undefined {
   if (value === undefined) return undefined;
   const signal = value as AbortSignal | null;
@@ -68,7 +68,7 @@ function convertString(value: unknown, what: string): string {
   return String(value);
 }
 
-/** Runs the checks of the specification, in its order. The request rejects with the thrown error. */
+/** Runs the spec's checks in order. The request rejects with any error thrown here. */
 export function checkArguments({ name, mode, ifAvailable, steal, signal }: RequestArguments): void {
   if (name.startsWith(RESERVED)) throw notSupported(`lock names that begin with "${RESERVED}" are reserved.`);
   if (steal && ifAvailable) throw notSupported("steal and ifAvailable exclude each other.");
@@ -82,14 +82,14 @@ function notSupported(message: string): DOMException {
   return new DOMException(message, "NotSupportedError");
 }
 
-/** The specification reserves names with this prefix, so no request has one. */
+/** The spec reserves this prefix, so no request can use it. */
 const RESERVED = "-";
 
 /**
- * Returns the name for `locks`. They do not allow an empty name, so it becomes a reserved one. All others stay the
- * same.
+ * Returns the name to pass to `locks`. An empty name isn't allowed there, so it maps to a reserved name. Other names
+ * are unchanged.
  *
- * @throws RangeError if the name is too long. A hash would work for locking, but `query()` could not return the name.
+ * @throws RangeError if the name is too long. Hashing would work for locking, but `query()` couldn't return the name.
  */
 export function nameInLocks(name: string): string {
   if (name.length > MAX_NAME_LENGTH)

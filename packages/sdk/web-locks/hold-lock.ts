@@ -7,7 +7,7 @@ import type { RequestArguments } from "./arguments.ts";
 import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";
 
-/** The argument of the callback. Its members are getters of the class, as in interfaces of the web platform. */
+/** The callback's argument. Uses prototype getters, like web platform interfaces. */
 class GrantedLock implements Lock {
   readonly #lock: Lock;
 
@@ -32,12 +32,12 @@ class GrantedLock implements Lock {
   }
 }
 
-/** How long the callback's result waits for the release, which is sent after all earlier requests. */
+/** Maximum time to delay the callback's result for the release, which is queued behind earlier requests. */
 const PATIENCE_MS = 750;
 
 /**
- * Runs the callback, and releases the lease once the callback's result has settled. Then the request's promise settles
- * the same way. If the lease is lost, the promise rejects at once. The callback continues, but its result is ignored.
+ * Runs the callback, releases the lease once its result settles, and then settles the request with that result. If the
+ * lease is lost, the request rejects immediately. The callback keeps running, but its result is ignored.
  */
 export function holdLock(
   queue: ManagerQueue,
@@ -51,8 +51,8 @@ export function holdLock(
   const { fence } = lease;
   let settled = false;
   const stopKeepAlive = keepAlive(lease);
-  // If the callback blocked the thread past the end of the lease, its first look at `signal` must find it aborted,
-  // before any timer has fired.
+  // If the callback blocks the thread until the lease expires, `signal` must read as aborted even before any timer
+  // fires.
   guardSignal(lost.signal, () => void lease.signal.aborted);
   lease.signal.addEventListener("abort", onLost, { once: true });
   if (lease.signal.aborted) onLost();
@@ -81,7 +81,7 @@ export function holdLock(
     if (settled) return;
     stop();
     reportLoss(why, cause);
-    // A client that is being closed still holds the lease, so that the callback can finish.
+    // A closing client keeps the lease so the callback can finish.
     if (lease.signal.aborted && lease.remainingMs() > 0) return;
     // Stops the renewal, and releases the lease if it still exists.
     lease.release().catch(() => {});
@@ -95,7 +95,7 @@ export function holdLock(
   }
 
   async function end(settleRequest: () => void): Promise<void> {
-    // If the store does not answer, the release continues in the background. The lock is not known to be lost.
+    // If the store doesn't respond, the release continues in the background and the lock isn't reported as lost.
     const released = queue.add(() => lease.release()).catch(() => "released");
     const outcome = await atMost(systemClock, PATIENCE_MS, released, undefined);
     if (settled) return;
@@ -108,7 +108,7 @@ export function holdLock(
 
 /** Calls the callback as Web IDL specifies: without `this`, and with thrown errors as rejections. */
 export function invoke(callback: (lock: Lock | null) => unknown, lock: Lock | null): Promise<unknown> {
-  // Not an async function, whose promise settles later: the next call of the manager could overtake the release.
+  // Not async, because the promise would settle later and the manager's next call could overtake the release.
   try {
     return Promise.resolve(callback(lock));
   } catch (error) {

@@ -6,7 +6,7 @@ import { type ManagerContext, requestLock } from "./request-lock.ts";
 import { createQueue } from "./task-queue.ts";
 import type { LockInfo, LockManager, LockManagerSnapshot, LockMode } from "./types.ts";
 
-/** The class of the specification's `LockManager`. Its methods reject instead of throwing. */
+/** Implements the spec's `LockManager`. Methods reject instead of throwing. */
 class WebLockManager {
   readonly #context: ManagerContext;
 
@@ -18,7 +18,7 @@ class WebLockManager {
     return "LockManager";
   }
 
-  // The specification's function has two parameters (`request.length`).
+  // The spec requires `request.length` to be 2.
   request(name: unknown, second: unknown, ...third: unknown[]): Promise<unknown> {
     try {
       const context = this.#context;
@@ -41,10 +41,11 @@ class WebLockManager {
 }
 
 /**
- * Creates a lock manager with the interface of `navigator.locks`, for locks across machines. All managers with the same
- * store and namespace share their names, also with `locks.readWrite(name)`. Does no I/O.
+ * Creates a distributed lock manager with the same interface as `navigator.locks`. Managers with the same store and
+ * namespace share locks with each other and with `locks.readWrite(name)`. Creating a manager performs no I/O.
  *
- * A manager sends one request at a time, so that they take effect in order. Independent work can use separate managers.
+ * A manager sends requests one at a time so they take effect in order. You can use separate managers for independent
+ * work.
  *
  * @throws TypeError, RangeError for invalid options.
  * @example
@@ -61,12 +62,12 @@ export function createLockManager(locks: LocksBelow, options?: LockManagerOption
   }) as LockManager;
 }
 
-/** The largest page that the store allows. Each page is a request, and the database may contain many other keys. */
+/** The store's maximum page size. Each page costs a request, and the database may contain many unrelated keys. */
 const LIMIT = 1000;
 
-/** Returns the held and the pending locks of the namespace. The names are not read at the same moment. */
+/** Returns the namespace's held and pending locks. The snapshot isn't atomic. */
 async function snapshot(locks: LocksBelow): Promise<LockManagerSnapshot> {
-  // A name can be on two pages. The later entry counts.
+  // A lock can appear on two pages. The later entry wins.
   const seen = new Map<string, Inspection>();
   let cursor: string | undefined;
   do {

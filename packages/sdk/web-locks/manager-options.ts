@@ -1,27 +1,27 @@
 import { toHex } from "../core/digest.ts";
 import type { AcquireOptions, Locks, TryAcquireOptions } from "../core/index.ts";
 
-/** The functions of {@link Locks} that a lock manager needs. */
+/** The {@link Locks} methods that a lock manager needs. */
 export type LocksBelow = Pick<Locks, "list" | "readWrite">;
 
-/** The options of `createLockManager`. */
+/** Options for `createLockManager`. */
 export interface LockManagerOptions {
   /**
-   * How long the locks of a crashed holder stay held. After a steal on another machine, the former holder learns of its
-   * loss within a third of that. 10 to 86,400,000 ms; default: that of `locks`, usually 30,000.
+   * How long a crashed holder's locks stay held. If another machine steals a lock, the previous holder finds out within
+   * a third of this time. Range: 10 to 86,400,000 ms. Defaults to the setting on `locks`, usually 30,000.
    */
   readonly ttlMs?: number | undefined;
   /**
-   * How long a granted lock waits for its waiter to confirm it. A crashed waiter delays those behind it by that much.
-   * 100 to 60,000 ms; default: that of `locks`, usually 2,000.
+   * How long a lock stays reserved for the next waiter to confirm it. A crashed waiter stalls the queue for this long.
+   * Range: 100 to 60,000 ms. Defaults to the setting on `locks`, usually 2,000.
    */
   readonly claimMs?: number | undefined;
   /**
-   * The longest time that a lock can be held. Then it is lost, even if its holder is alive. From `ttlMs` to
-   * 2,147,483,647 ms (24 days), which is the default. The specification has no such limit.
+   * Maximum time a lock can be held before it's lost, even if the holder is alive. The Web Locks spec has no such
+   * limit. Range: `ttlMs` to 2,147,483,647 ms (24 days). Defaults to the maximum.
    */
   readonly maxHoldMs?: number | undefined;
-  /** This manager's name in the results of `query()`. 1 to 128 UTF-16 units; default: a random UUID. */
+  /** Identifies this manager in `query()` results. Length: 1 to 128 UTF-16 code units. Default: a random UUID. */
   readonly clientId?: string | undefined;
 }
 
@@ -32,10 +32,10 @@ const LIMITS = {
 } as const;
 const MAX_CLIENT_ID = 128;
 
-/** Options of `locks` for every request. */
+/** Options passed to `locks` with every request. */
 export interface ManagerOptions {
   readonly withoutWaiting: TryAcquireOptions;
-  /** Without a time limit, as in the specification, and in order of arrival. */
+  /** Waits indefinitely, as the spec requires, in FIFO order. */
   readonly whileWaiting: AcquireOptions;
 }
 
@@ -62,7 +62,7 @@ export function checkManagerOptions(locks: unknown, given: LockManagerOptions = 
   const withoutWaiting: TryAcquireOptions = {
     renew: { maxHoldMs },
     metadata: {
-      // Created with the first request, since Workers allow no random numbers before.
+      // Generated lazily, because Workers don't allow random numbers before the first request.
       get clientId() {
         clientId ??= randomId();
         return clientId;
@@ -83,7 +83,7 @@ function isClientId(id: unknown): boolean {
   return typeof id === "string" && id.length > 0 && id.length <= MAX_CLIENT_ID;
 }
 
-/** Returns a version 4 UUID. `randomUUID` is missing in pages without TLS. */
+/** Returns a version 4 UUID. `randomUUID` isn't available on pages without TLS. */
 function randomId(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   const [version = 0, variant = 0] = [bytes[6], bytes[8]];

@@ -5,7 +5,7 @@ import { holdLock, invoke } from "./hold-lock.ts";
 import type { LocksBelow, ManagerOptions } from "./manager-options.ts";
 import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
 
-/** Runs one request. `nameInLocks` is the name of its lock in `locks`. */
+/** Runs one request. `nameInLocks` is the lock name passed to `locks`. */
 export function requestLock(
   context: ManagerContext,
   request: RequestArguments,
@@ -17,10 +17,10 @@ export function requestLock(
   const { withoutWaiting, whileWaiting } = context.options;
   const lock = context.locks.readWrite(nameInLocks);
   const verbs = mode === "shared" ? lock.read : lock.write;
-  /** Ends the wait in the store. It aborts later than the caller's signal, after all tasks that were added before. */
+  /** Cancels the wait in the store. Aborts after the caller's signal does, once all earlier tasks have finished. */
   const wait = new AbortController();
   const result = deferred<unknown>();
-  /** Exists while the request is in the store's queue. Resolves when the request has left the queue. */
+  /** Set when the request joins the store's queue, and resolved when it leaves. */
   let place: Deferred<void> | undefined;
   /** A lease that was granted after the abort. */
   let lateLease: Lease | undefined;
@@ -46,9 +46,8 @@ export function requestLock(
     void queue.add(leave);
   }
 
-  /** Ends once the request is in the store's queue, or has its lock. */
+  /** Resolves once the request is queued in the store or holds the lock. */
   async function enter(): Promise<void> {
-    // The request was aborted, so there is nothing to send.
     if (signal?.aborted) return;
     try {
       if (ifAvailable) {
@@ -70,7 +69,7 @@ export function requestLock(
     }
   }
 
-  /** Ends once the store has removed the request, so that later requests do not find it. */
+  /** Resolves once the store has removed the request, so later requests don't see it. */
   async function leave(): Promise<void> {
     if (place && !lateLease) {
       wait.abort(signal?.reason);
@@ -99,13 +98,13 @@ export function requestLock(
   }
 }
 
-/** What all requests of one manager share. */
+/** State shared by all of a manager's requests. */
 export interface ManagerContext {
   readonly locks: LocksBelow;
   readonly options: ManagerOptions;
   /**
-   * The queue of the current request. In a Worker, each request that the Worker handles needs its own, because a task
-   * may end with the request that added it.
+   * Returns the current task queue. In a Worker, each incoming request needs its own, because a task may be terminated
+   * along with the request that added it.
    */
   readonly queue: () => ManagerQueue;
 }

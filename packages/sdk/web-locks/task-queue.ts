@@ -1,32 +1,32 @@
-/** A request of this manager that is not settled yet. It holds its lock or waits for it. */
+/** An unsettled request that's holding or waiting for a lock. */
 export interface Contender {
   readonly name: string;
   /**
-   * The greatest fencing token of a request of this manager that stole the lock, or 0. It can be known before this
-   * request's own grant arrives.
+   * The highest fencing token among this manager's requests that stole the lock, or 0. May be set before this request's
+   * own grant arrives.
    */
   stolenBy: number;
-  /** Called when `stolenBy` has changed. Missing until the lock is held. */
+  /** Called when `stolenBy` changes. Unset until the lock is held. */
   onStolen?: () => void;
 }
 
 export type ManagerQueue = ReturnType<typeof createQueue>;
 
-/** Settles the promise of a request. Only the first call counts. */
+/** Settles a request's promise. Only the first call takes effect. */
 export interface Settle {
   resolve(value: unknown): void;
   reject(reason: unknown): void;
 }
 
 /**
- * The specification's lock task queue. Concurrent requests could overtake each other, so each task lasts until its
- * response has arrived. For a waiting request, the task ends once it is in the store's queue.
+ * The spec's lock task queue. Concurrent requests could be reordered, so each task lasts until its response arrives. A
+ * waiting request's task finishes once the store has queued the request.
  */
 export function createQueue() {
   let last: Promise<unknown> = Promise.resolve();
   return {
     contenders: new Set<Contender>(),
-    /** Runs tasks one at a time. Settles like the task. A failed task does not stop the following ones. */
+    /** Runs tasks one at a time and returns each task's result. A failure doesn't block later tasks. */
     add<T>(task: () => T | Promise<T>): Promise<T> {
       const done = last.then(task);
       last = done.catch(() => {});

@@ -1,67 +1,68 @@
-/** Whether others can hold the name at the same time. */
+/** Whether other callers can hold the lock concurrently. */
 export type LockMode = "exclusive" | "shared";
 
-/** A granted lock. It is held until the callback's result has settled. */
+/** A granted lock, held until the callback's result settles. */
 export interface Lock {
   readonly name: string;
   readonly mode: LockMode;
   /**
-   * The fencing token, a safe integer: greater than that of every earlier lock with this name. Send it with each write,
-   * and let the resource refuse tokens that are smaller than the greatest it has seen. Only that stops writes of a
-   * holder that was frozen or had its lock stolen. Not in the specification.
+   * The fencing token, a safe integer that increases each time this lock is acquired. Send it with each write, and have
+   * the resource reject tokens lower than the highest it has seen. This is the only way to stop writes from a holder
+   * that froze or had its lock stolen. Not part of the Web Locks spec.
    */
   readonly fence: number;
   /**
-   * Aborts with an `AbortError` when the lock is lost: it was stolen, or its lease expired because the store could not
-   * be reached. It does not abort after a normal release. Not in the specification.
+   * Aborts with an `AbortError` if the lock is stolen or its lease expires because the store is unreachable. Doesn't
+   * abort on a normal release. Not part of the Web Locks spec.
    */
   readonly signal: AbortSignal;
 }
 
-/** The options of a lock manager's `request`, as in browsers. */
+/** Options for a lock manager's `request`, matching the browser API. */
 export interface LockOptions {
-  /** Default `exclusive`. */
+  /** The lock mode. Default: `exclusive`. */
   readonly mode?: LockMode | undefined;
-  /** Does not wait: if the lock is held or has waiters, the callback gets `null`. Default false. */
+  /** Passes `null` to the callback instead of waiting if the lock is held or has waiters. Default: false. */
   readonly ifAvailable?: boolean | undefined;
   /**
-   * Takes the lock from its holders, ahead of all waiters. Their requests reject with an `AbortError`. Default false.
+   * Takes the lock from its holders, ahead of all waiters. The holders' requests reject with an `AbortError`. Default:
+   * false.
    */
   readonly steal?: boolean | undefined;
-  /** Cancels the wait: the request rejects with the signal's reason. No effect after the lock is granted. */
+  /** Aborts the wait, rejecting with the signal's reason. Has no effect once the lock is acquired. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The function to run while the lock is held. */
+/** The callback to run while holding the lock. */
 export type LockGrantedCallback<T, Granted = Lock | null> = (lock: Granted) => T;
 
-/** A held lock, or a pending request. */
+/** A held lock or pending request. */
 export interface LockInfo {
   name: string;
   mode: LockMode;
-  /** The lock manager's id. Empty for a read/write lock that was acquired without a manager. */
+  /** The lock manager's ID. Empty for a read/write lock acquired without a manager. */
   clientId: string;
 }
 
-/** The held locks and the waiting requests that `query` returns. */
+/** The held locks and pending requests returned by `query`. */
 export interface LockManagerSnapshot {
   held: LockInfo[];
-  /** Requests for the same name are in the order in which they will be granted. */
+  /** Pending requests. Requests for the same lock are listed in the order they'll be granted. */
   pending: LockInfo[];
 }
 
-/** The interface of `navigator.locks`. */
+/** The `navigator.locks` interface. */
 export interface LockManager {
   /**
-   * Waits for the lock, runs `callback` while holding it, and releases it once the callback's result has settled. Then
-   * the returned promise settles the same way.
+   * Waits for the lock, runs `callback`, and releases the lock once the callback's result settles. The returned promise
+   * then settles with that result. All errors are reported as rejections.
    *
-   * @param name - Any string of at most 512 UTF-16 units that does not begin with `-`.
-   * @throws TypeError for arguments of the wrong type; RangeError for a longer name.
-   * @throws DOMException `NotSupportedError` for a name that begins with `-`, and for options that exclude each other;
-   * `AbortError` if the lock is lost while it is held, whatever the callback's result.
-   * @throws HoldfastError, such as `unavailable` if the store cannot be reached.
-   * @throws The signal's reason, if it aborts before the lock is granted. All errors are rejections.
+   * @param name - Any string of up to 512 UTF-16 code units that doesn't start with `-`.
+   * @throws TypeError for arguments of the wrong type, or RangeError if the name is too long.
+   * @throws DOMException `NotSupportedError` if the name starts with `-` or the options are mutually exclusive, or
+   * `AbortError` if the lock is lost while held, regardless of the callback's result.
+   * @throws HoldfastError, such as `unavailable` if the store is unreachable.
+   * @throws The signal's reason if it aborts before the lock is acquired.
    * @example
    * ```ts
    * await manager.request("invoice:42", async (lock) => charge(lock.fence));
@@ -75,10 +76,10 @@ export interface LockManager {
   ): Promise<Awaited<T>>;
   request<T>(name: string, options: LockOptions, callback: LockGrantedCallback<T>): Promise<Awaited<T>>;
   /**
-   * Returns the held and the pending locks of all managers in the namespace, with at most 100 holders and 100 waiters
-   * per name. Names are read one after the other, not at the same moment.
+   * Returns the held and pending locks of all managers in the namespace, with up to 100 holders and 100 waiters per
+   * lock. Locks are read sequentially, so the snapshot isn't atomic.
    *
-   * @throws HoldfastError if the store cannot be reached.
+   * @throws HoldfastError if the store is unreachable.
    */
   query(): Promise<LockManagerSnapshot>;
 }

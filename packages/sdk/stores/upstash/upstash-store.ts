@@ -20,21 +20,21 @@ import { notConfigured } from "../../core/store/not-configured.ts";
 import { explained, withoutToken } from "../../core/store/redact.ts";
 import { passOnSyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
-/** Time limit, retries and replica acknowledgement. The client's own retries count toward the time limit. */
+/** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */
 export type UpstashStoreOptions = StoreTiming;
 
 /**
- * Creates a store that uses an existing `@upstash/redis` client: its URL, token, agent, middleware and sync token.
- * Replies are read as the server sent them, with any options of the client. Waiters are notified over an event stream
- * with the same URL and token. If the client has its own requester (`new Redis({ request })`), they poll.
+ * Creates a store from an existing `@upstash/redis` client, reusing its URL, token, agent, middleware, and sync token.
+ * Replies are read unmodified, regardless of client options. Waiters are notified over an event stream using the same
+ * URL and token. With a custom requester (`new Redis({ request })`), they poll instead.
  *
- * Even if a replica answers, a holder that reads with this client sees what the holder before it wrote, unless the
- * client has `readYourWrites: false`. For that, a waiter confirms even a short lease, which costs it a round trip.
+ * Unless you set `readYourWrites: false`, a holder that reads through this client sees the previous holder's writes,
+ * even from a replica. To guarantee this, waiters confirm even short leases, which costs a round trip.
  *
- * The client's own `signal` does not abort requests of locks, because releases must get through.
+ * The client's `signal` doesn't abort lock requests, because releases must reach the server.
  *
- * @param redis - A client of 1.34.5 or newer, from any entry point of the package.
- * @throws HoldfastError `invalid-argument` for another kind of client or an invalid option.
+ * @param redis - A client, version 1.34.5 or later, from any of the package's entry points.
+ * @throws HoldfastError `invalid-argument` for an unsupported client or invalid option.
  * @example
  * ```ts
  * const locks = createLocks({ store: upstashStore(Redis.fromEnv()) });
@@ -57,28 +57,28 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
 }
 
 /**
- * An `@upstash/redis` client, from any of its entry points. The type has public members only, so that it also accepts a
- * client from another copy of the package.
+ * An `@upstash/redis` client from any entry point. This type has only public members, so it also accepts a client from
+ * another copy of the package.
  */
 export type UpstashRedis = Pick<Redis, "eval" | "evalsha" | "pipeline">;
 
-/** The part of a client that sends requests: `Requester` of `@upstash/redis`. */
+/** Mirrors `Requester` in `@upstash/redis`. */
 interface Requester extends SyncingRequester {
   request(request: { path?: string[]; body: readonly unknown[]; signal: AbortSignal }): Promise<unknown>;
 }
 
 /**
- * Returns the client's requester, which sends commands and replies unchanged.
+ * Returns the client's requester, which leaves commands and replies unmodified.
  *
- * `redis.evalsha` and `redis.eval` do not: they use auto-pipelining, where commands share failures and cannot be
- * aborted separately, and they parse replies, so that metadata `"1"` would become a number. `client` is a protected
- * member that every 1.x version has.
+ * `redis.evalsha` and `redis.eval` use auto-pipelining, so commands fail together and can't be aborted individually.
+ * They also parse replies, which would turn the metadata `"1"` into a number. `client` is a protected member in every
+ * 1.x version.
  *
- * @throws HoldfastError `invalid-argument` for another kind of client.
+ * @throws HoldfastError `invalid-argument` for an unsupported client.
  */
 function findRequester(redis: UpstashRedis): Requester {
   const { client, subscribe } = (redis ?? {}) as { client?: Partial<Requester>; subscribe?: unknown };
-  // A pipeline has a requester too, and so has a client before 1.34.5, which cannot abort a request. Neither subscribes.
+  // Pipelines and clients before 1.34.5 (which can't abort requests) also have a requester, but no `subscribe`.
   if (typeof client?.request !== "function" || typeof subscribe !== "function")
     throw wrongClient(
       "upstashStore needs a client of @upstash/redis 1.34.5 or newer: upstashStore(new Redis({ url, token })). " +
@@ -90,7 +90,7 @@ function findRequester(redis: UpstashRedis): Requester {
   return client as Requester;
 }
 
-/** A build creates its clients without secrets, so only a call reports that they are missing. */
+/** Clients are created without secrets at build time, so report missing credentials only on use. */
 function checkCredentials(requester: Requester): void {
   if ((requester as HttpClient).hasCredentials === false)
     throw notConfigured(
@@ -98,15 +98,15 @@ function checkCredentials(requester: Requester): void {
     );
 }
 
-/** Returns the token that the client's requester sends. Empty if the client has its own requester. */
+/** Returns the bearer token, or an empty string for a custom requester. */
 function findToken(requester: Requester): string {
   const { headers } = requester as { headers?: Readonly<Record<string, string>> };
   return /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1] ?? "";
 }
 
 /**
- * Sends commands through the client: one alone, several as a pipeline. Errors of `fetch` that are no network failures
- * are thrown unchanged.
+ * Sends a single command directly and multiple commands as a pipeline. `fetch` errors other than network failures are
+ * rethrown.
  */
 function sendOver(requester: Requester): Transport["send"] {
   return async (commands, signal) => {
@@ -130,8 +130,8 @@ const NOT_THE_PROTOCOL = {
 } as const;
 
 /**
- * Decodes an error of the client without the secrets in its text. After a status other than 2xx, the text is
- * "<server's error>, command was: <the whole command>". After a response that is not JSON, it contains the response.
+ * Decodes a client error, stripping secrets from its message. For a non-2xx status, the message is "<server's error>,
+ * command was: <the whole command>". For a non-JSON response, it contains the body.
  */
 function decodeError(thrown: unknown, sent: Sent): SendOutcome {
   const { name = "", message = "" } = (thrown ?? {}) as Partial<Error>;
@@ -141,7 +141,7 @@ function decodeError(thrown: unknown, sent: Sent): SendOutcome {
   return fetchFailure(thrown, sent);
 }
 
-/** Members of the client's own requester that say where it sends requests. */
+/** The built-in requester's endpoint settings. */
 interface HttpClient {
   readonly baseUrl?: string;
   readonly hasCredentials?: boolean;
@@ -149,11 +149,11 @@ interface HttpClient {
 }
 
 /**
- * Returns what is known about the client's server, and subscribes there with the client's URL and token, but without
- * its `Subscriber`. That does not report a broken stream, so a waiter would keep relying on it. It also parses messages
- * as JSON, which changes or (in 1.34.5) drops notifications, and writes errors to the console.
+ * Describes the server and subscribes using the client's URL and token. This avoids the client's `Subscriber`, which
+ * doesn't report a dropped stream, so waiters would keep relying on it. `Subscriber` also logs errors to the console
+ * and parses messages as JSON, which alters or (in 1.34.5) drops notifications.
  *
- * Without a URL, since the client has its own requester, waiters poll.
+ * A custom requester has no URL, so waiters poll.
  */
 function describeServer(requester: Requester): Pick<Transport, "host" | "listen" | "traits"> {
   const { baseUrl = "", options } = requester as Requester & HttpClient;
@@ -162,7 +162,7 @@ function describeServer(requester: Requester): Pick<Transport, "host" | "listen"
   const { host, origin, pathname, search, hash, username, password } = url;
   const traits = traitsOf(origin + pathname);
   const token = findToken(requester);
-  // The client's commands work with such a URL, but a channel cannot be appended to it.
+  // Commands work with such a URL, but a channel can't be appended to it.
   if (!token || search || hash || username || password) return { host, traits };
   // On Fastly, `fetch` needs a back end. Other platforms ignore the option.
   const backend = options?.backend && { backend: options.backend };

@@ -6,16 +6,16 @@ import { hashAttempt } from "./inspect.ts";
 import { type Holder, openLock, readLock, remember } from "./lock.ts";
 import { advance } from "./queue.ts";
 
-// What an operator can do to a lock. `call` identifies the call, so that a repetition does not undo what came after it.
+// Operator commands. `call` identifies each call so that a retry doesn't undo later changes.
 
 /**
- * Ends all leases without their owners, and returns whether there was one. `only`, a fencing token or the hash of an
- * attempt, limits it to that lease.
+ * Revokes all leases and returns whether there were any. Pass a fencing token or attempt hash as `only` to revoke just
+ * that lease.
  */
 export function forceRelease(step: Step, name: string, call: string, only: string | undefined): boolean {
   const lock = readLock(step, name);
   if (lock.outcomes.has(call)) return lock.outcomes.get(call) === "broke-a-lease";
-  // Serve no waiter before, since that lease would be broken as well.
+  // Don't serve waiters yet, or their new leases would be revoked too.
   expireLeases(lock, step.now);
   const isMeant = ({ attempt, fence }: Holder) =>
     only === undefined || only === String(fence) || only === hashAttempt(attempt);
@@ -28,7 +28,7 @@ export function forceRelease(step: Step, name: string, call: string, only: strin
   return broken.length > 0;
 }
 
-/** Changes the permits of a semaphore, also for its waiters. Leases stay, even if they no longer fit. */
+/** Changes a semaphore's permit count, including for waiters. Existing leases remain even if they no longer fit. */
 export function resize(step: Step, target: Target, call: string): void {
   const lock = openLock(step, target);
   if (lock.outcomes.has(call)) return;

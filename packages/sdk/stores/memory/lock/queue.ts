@@ -2,15 +2,14 @@ import { hasSubscriber, publish, type Step } from "../database/database.ts";
 import { expireLeases, freeAt, grant, hasRoom } from "./holders.ts";
 import type { Lock, Request, Waiter } from "./lock.ts";
 
-// The queue, and the handover. A store has no timers: a lease expires when the next command finds it over, and that
-// command also serves the waiters.
+// The store has no timers. The next command on a lock removes expired leases and serves the waiters.
 
-/** How long a skipped waiter keeps its place after its latest request. A live one asks more often. */
+/** How long a skipped waiter keeps its place after its last request. Live waiters poll more often than this. */
 const SKIPPED_MS = 120_000;
 
 /**
- * Brings a lock up to date. Commands call it before they look at a lock, and after they have changed it. `caller` is the
- * waiter whose request this is: it learns from its reply what others learn from a notification.
+ * Brings a lock up to date. Commands call this before reading a lock and after changing it. `caller` is the waiter that
+ * sent the current request, which gets a reply instead of a notification.
  */
 export function advance(step: Step, lock: Lock, caller?: Waiter): void {
   forgetDeparted(lock, step.now);
@@ -20,7 +19,7 @@ export function advance(step: Step, lock: Lock, caller?: Waiter): void {
   tellWatchers(step, lock, caller);
 }
 
-/** The waiters in the order in which they are served. */
+/** Returns the waiters in the order they'll be served. */
 export function listQueue(lock: Lock): Waiter[] {
   return lock.waiters.filter((waiter) => !waiter.isSkipped);
 }
@@ -39,12 +38,12 @@ export function leaveQueue(lock: Lock, attempt: string): void {
   lock.waiters = lock.waiters.filter((waiter) => waiter.claim.attempt !== attempt);
 }
 
-/** Whether the waiter's `waitMs` is over, although it has not left the queue. */
+/** Whether the waiter is still queued after its `waitMs` has elapsed. */
 export function hasTimedOut({ since, terms }: Waiter, now: number): boolean {
   return terms.placeMs > 0 && since + terms.placeMs < now;
 }
 
-/** A live waiter has an open stream. Or it has none, and then asks several times in a claim window. */
+/** A live waiter either has an open stream or polls several times per claim window. */
 export function isAbsent(step: Step, waiter: Waiter): boolean {
   return !isListening(step, waiter) && step.now - waiter.askedAt >= waiter.terms.claimMs;
 }
@@ -53,24 +52,24 @@ function isListening(step: Step, { terms }: Waiter): boolean {
   return terms.channel !== undefined && hasSubscriber(step, terms.channel);
 }
 
-/** A lock that is always in use never expires, and would grow with each waiter that has died or given up. */
+/** A lock in constant use never expires, so entries for dead or canceled waiters would otherwise pile up. */
 function forgetDeparted(lock: Lock, now: number): void {
   lock.waiters = lock.waiters.filter(({ isSkipped, askedAt }) => !isSkipped || now - askedAt <= SKIPPED_MS);
   lock.cancelled = new Map([...lock.cancelled].filter(([, until]) => until > now));
 }
 
-/** First come, first served, while there is room. A waiter that does not fit blocks those behind it. */
+/** Serves waiters in FIFO order while there's capacity. A waiter that doesn't fit blocks those behind it. */
 function serveWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void {
   for (const waiter of listQueue(lock)) {
     const { target, claim, terms } = waiter;
     if (hasTimedOut(waiter, step.now) && waiter !== caller) {
       leaveQueue(lock, claim.attempt);
     } else if (target.weight > waiter.capacity) {
-      // After a resize it will never fit. It learns that when it asks.
+      // After a resize, this waiter can never fit. It finds out on its next poll.
       leaveQueue(lock, claim.attempt);
       notify(step, waiter, "first", 0);
     } else if (hasRoom(lock, target.weight, waiter.capacity, step.now)) {
-      // It may be dead, so it gets the lock for one claim window only. It confirms this with another `acquire`.
+      // The waiter may be dead, so reserve the lock for only one claim window. Another `acquire` confirms it.
       const leaseMs = Math.min(terms.ttlMs, terms.claimMs);
       leaveQueue(lock, claim.attempt);
       const holder = grant(lock, waiter, leaseMs, step.now);
@@ -82,7 +81,7 @@ function serveWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void 
   }
 }
 
-/** Waiters often die together. After one has missed its reservation, the others must not cost a claim window each. */
+/** Waiters often die together. Once one misses its reservation, avoid spending a claim window on each of the rest. */
 function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void {
   for (const waiter of listQueue(lock)) {
     if (waiter === caller) return;
@@ -93,8 +92,8 @@ function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): 
 }
 
 /**
- * If a holder dies, nobody releases its lease. So the first waiter polls when that lease ends. If it may be dead too, so
- * does a deputy: the first one that listens.
+ * A dead holder never releases its lease, so the first waiter polls when the lease expires. If that waiter might be
+ * dead too, the first subscribed waiter also polls as a backup (`deputy`).
  */
 function tellWatchers(step: Step, lock: Lock, caller: Waiter | undefined): void {
   const [first, ...others] = listQueue(lock);

@@ -6,33 +6,33 @@ import { type Subscriber, type SubscriberEvents, tryServers } from "../store/sub
 import { tcpStore } from "../store/tcp-store.ts";
 
 /**
- * An ioredis client: `Redis` or `Cluster`, version 5 or newer. The type lists only the members that are used, so
- * neither ioredis nor its types need to be installed.
+ * An ioredis `Redis` or `Cluster` client, version 5 or later. This type lists only the members Holdfast uses, so you
+ * don't need ioredis or its types installed.
  */
 export interface IoredisClient {
   readonly status: string;
-  /** The client's method of this name, which makes a function that sends one command. */
+  /** The ioredis method that creates a function for sending a command. */
   createBuiltinCommand(name: string): object;
-  /** The client's method of this name, which opens another connection. */
+  /** The ioredis method that opens another connection. */
   duplicate(): unknown;
 }
 
 /**
- * Time limit and retries, and replica acknowledgement for a `Redis` (with Sentinel, too). The client's own retries
- * count toward the time limit.
+ * Timeout and retry options, plus replica acknowledgment for a `Redis` client (including Sentinel). The client's own
+ * retries count toward the timeout.
  */
 export type IoredisStoreOptions = StoreTiming;
 
 /**
- * Creates a store that uses an existing ioredis client: a `Redis` (with Sentinel and TLS, too) or a `Cluster`, with any
- * options. Its `keyPrefix` also applies to the keys of locks.
+ * Creates a store from an existing ioredis `Redis` (including Sentinel and TLS) or `Cluster` client. Any client options
+ * are supported, and `keyPrefix` also applies to lock keys.
  *
- * Commands use the client's connection. Waiters are notified on a second connection, a `duplicate()` that is open only
- * while there are waiters. The store does not close your client.
+ * Commands use the client's connection. Notifications use a second connection, created with `duplicate()`, that's open
+ * only while callers are waiting. The store doesn't close your client.
  *
- * @param client - A client of ioredis 5 or newer, for Redis 6.2 or newer, or Valkey. One that connects lazily is connected.
- * @throws HoldfastError `invalid-argument` for another kind of client or an invalid option. The first request throws
- * it if the client is closed or subscribed.
+ * @param client - An ioredis 5+ client for Redis 6.2+ or Valkey. Lazy clients connect automatically.
+ * @throws HoldfastError `invalid-argument` for an unsupported client or invalid option. The first request throws the
+ * same error if the client is closed or in subscriber mode.
  * @example
  * ```ts
  * const redis = new Redis("redis://127.0.0.1:6379");
@@ -43,10 +43,10 @@ export function ioredisStore(client: IoredisClient, options: IoredisStoreOptions
   return tcpStore(ioredisConnection(checkIoredis(client)), options);
 }
 
-/** Members that ioredis has at run time. Its published types lack some of them. */
+/** Runtime members of ioredis, some of which are missing from its published types. */
 interface Ioredis extends IoredisClient {
   readonly isCluster?: boolean;
-  /** True from the call of `disconnect()` until the connection is closed. */
+  /** True from the `disconnect()` call until the connection closes. */
   readonly manuallyClosing?: boolean;
   /** `subscriber` or `monitor` while a `Redis` is in that mode. */
   readonly mode?: string;
@@ -84,7 +84,7 @@ interface IoredisCluster extends Ioredis {
   nodes(role: "master"): IoredisNode[];
 }
 
-/** @throws HoldfastError `invalid-argument` for anything but a client. */
+/** @throws HoldfastError `invalid-argument` if this isn't an ioredis client. */
 function checkIoredis(client: IoredisClient): Ioredis {
   const { createBuiltinCommand, duplicate, options, status } = (client ?? {}) as Partial<Ioredis>;
   // A pipeline has the same functions, but no status.
@@ -102,7 +102,7 @@ function ioredisConnection(client: Ioredis): Connection {
   const send = sender(client);
   return {
     maker: "ioredisStore",
-    // With Sentinel or a socket file, the options have a default host that is not used.
+    // With Sentinel or a Unix socket, the options contain an unused default host.
     host: client.options.sentinels || client.options.path ? undefined : client.options.host,
     port: client.options.port,
     isCluster: client.isCluster === true,
@@ -127,8 +127,8 @@ function ioredisConnection(client: Ioredis): Connection {
 }
 
 /**
- * Sends a command with the client's own function for it, which adds the key prefix and finds the server.
- * `client.call` would use auto-pipelining, where a command waits for others.
+ * Sends commands through the client's built-in functions, which add the key prefix and pick the server. `client.call`
+ * would use auto-pipelining, making each command wait for others.
  */
 function sender(client: Ioredis): Send {
   // `createBuiltinCommand` creates two functions on every call.
@@ -140,7 +140,7 @@ function sender(client: Ioredis): Send {
   };
 }
 
-/** Sends the commands as a pipeline. After a broken connection, ioredis repeats a pipeline as a whole or not at all. */
+/** Uses a pipeline because, after a dropped connection, ioredis resends either all of it or none of it. */
 async function sendTogether(
   client: Ioredis,
   commands: readonly (readonly string[])[],
@@ -154,7 +154,7 @@ async function sendTogether(
   );
 }
 
-/** Text arrives as bytes. A string is therefore a number, from a client with `stringNumbers`. */
+/** Text arrives as bytes, so any string is a number from a client with `stringNumbers` enabled. */
 function decode(reply: unknown): unknown {
   if (Array.isArray(reply)) return reply.map(decode);
   if (typeof reply === "string") return Number(reply);
@@ -169,7 +169,7 @@ async function listMasters(cluster: IoredisCluster): Promise<Send[]> {
   return masters.sort((a, b) => (a.address < b.address ? -1 : 1)).map(({ send }) => send);
 }
 
-/** Options of the subscriber's connection: it does not reconnect, and the client's own options cannot block it. */
+/** Disables reconnection and overrides client options that could block the subscriber connection. */
 const SUBSCRIBER_OPTIONS = {
   lazyConnect: true,
   enableOfflineQueue: true,
@@ -183,7 +183,7 @@ const SUBSCRIBER_OPTIONS = {
   keyPrefix: "",
 };
 
-/** In a cluster any master will do, since every message is sent to all nodes. */
+/** In a cluster, any master works because messages are broadcast to all nodes. */
 async function openIoredisSubscriber(
   client: Ioredis,
   { onMessage, onClose }: SubscriberEvents,
@@ -203,14 +203,14 @@ async function connect(node: IoredisNode): Promise<IoredisNode> {
   const own = node.duplicate(SUBSCRIBER_OPTIONS);
   // Without this listener, ioredis writes errors to the console.
   own.on("error", () => {});
-  // The connection must not keep a process alive. Waiting for a lock does, by a timer.
+  // Don't let this connection keep the process alive. A waiter's timer does that.
   own.on("connect", () => own.stream?.unref?.());
   await own.connect();
   return own;
 }
 
 async function listReadyMasters(cluster: IoredisCluster): Promise<IoredisNode[]> {
-  // The client connects for this command if it must, and answers once it knows all masters.
+  // The ping makes the client connect if needed, and resolves once all masters are known.
   if (cluster.status !== "ready") await cluster.ping();
   return cluster.nodes("master");
 }

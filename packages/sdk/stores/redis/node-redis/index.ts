@@ -5,34 +5,35 @@ import { type Subscriber, type SubscriberEvents, tryServers } from "../store/sub
 import { tcpStore } from "../store/tcp-store.ts";
 
 /**
- * A node-redis client, version 5 or newer, from `createClient`, `createClientPool`, `createCluster` or
- * `createSentinel`. The type lists only the members that are used, so neither node-redis nor its types need to be
+ * A node-redis client, version 5 or later, from `createClient`, `createClientPool`, `createCluster`, or
+ * `createSentinel`. This type lists only the members Holdfast uses, so you don't need node-redis or its types
  * installed.
  */
 export interface NodeRedisClient {
   readonly isOpen: boolean;
-  /** The client's method of this name, which sends one command. */
+  /** The node-redis method that sends a command. */
   // biome-ignore lint/suspicious/noExplicitAny: the first parameters differ between kinds of clients.
   sendCommand(...args: any[]): Promise<unknown>;
 }
 
 /**
- * Time limit and retries, and replica acknowledgement for `createClient` and `createClientPool`. The client's own
- * retries count toward the time limit.
+ * Timeout and retry options, plus replica acknowledgment for `createClient` and `createClientPool`. The client's own
+ * retries count toward the timeout.
  */
 export type NodeRedisStoreOptions = StoreTiming;
 
 /**
- * Creates a store that uses an existing node-redis client from `createClient`, `createClientPool`, `createCluster` or
- * `createSentinel`, with TLS, RESP 2 or 3 and any other options. Its `keyPrefix` also applies to the keys of locks.
+ * Creates a store from an existing node-redis client (`createClient`, `createClientPool`, `createCluster`, or
+ * `createSentinel`). TLS, RESP 2 and 3, and any other client options are supported, and `keyPrefix` also applies to
+ * lock keys.
  *
- * Commands use the client's connection. Waiters are notified on a second connection, a `duplicate()` that is open only
- * while there are waiters; with `createSentinel` they poll. Connect the client, listen to its errors and close it
- * yourself.
+ * Commands use the client's connection. Notifications use a second connection, created with `duplicate()`, that's open
+ * only while callers are waiting. With `createSentinel`, waiters poll instead. You must connect the client, listen for
+ * its errors, and close it.
  *
- * @param client - A client of node-redis 5 or newer, for Redis 6.2 or newer, or Valkey.
- * @throws HoldfastError `invalid-argument` for another kind of client or an invalid option. The first request throws
- * it if the client is not connected.
+ * @param client - A node-redis 5+ client for Redis 6.2+ or Valkey.
+ * @throws HoldfastError `invalid-argument` for an unsupported client or invalid option. The first request throws the
+ * same error if the client isn't connected.
  * @example
  * ```ts
  * const redis = await createClient({ url: "redis://127.0.0.1:6379" }).connect();
@@ -43,7 +44,7 @@ export function nodeRedisStore(client: NodeRedisClient, options: NodeRedisStoreO
   return tcpStore(nodeRedisConnection(client, detectKind(client)), options);
 }
 
-/** Options of one command. They override the client's. */
+/** Per-command overrides for the client's options. */
 interface CommandOptions {
   readonly abortSignal: AbortSignal;
   readonly typeMapping: object;
@@ -79,23 +80,23 @@ interface NodeRedisCluster extends NodeRedisClient {
   nodeClient(master: Master): Promise<NodeRedisNode> | NodeRedisNode;
 }
 
-/** What differs between the kinds of clients. */
+/** Behavior that varies by client type. */
 interface Kind {
   /** Does not add the key prefix. */
   readonly send: Send;
   /** See {@link Connection}. */
   readonly sendTogether: SendTogether | string;
-  /** Only of a cluster. */
+  /** Clusters only. */
   masters?(): Promise<readonly Send[]>;
-  /** Opens a connection for subscriptions. Missing for a Sentinel client, which has none to duplicate: its waiters poll. */
+  /** Opens a subscriber connection. Sentinel clients have no connection to duplicate, so their waiters poll. */
   connect?(): Promise<NodeRedisNode>;
 }
 
-/** @throws HoldfastError `invalid-argument` for anything but a client. */
+/** @throws HoldfastError `invalid-argument` if this isn't a node-redis client. */
 function detectKind(client: NodeRedisClient): Kind {
   const has = (name: string) =>
     typeof (client as unknown as Record<string, unknown> | null | undefined)?.[name] === "function";
-  // Version 4 has no `destroy`, and would send a command after its time limit.
+  // Version 4, which lacks `destroy`, would send commands after they've timed out.
   if (typeof client?.isOpen === "boolean" && has("sendCommand") && has("destroy")) {
     if (has("nodeClient")) return ofCluster(client as NodeRedisCluster);
     if (has("getMasterNode"))
@@ -141,8 +142,8 @@ function nodeRedisConnection(client: NodeRedisClient, kind: Kind): Connection {
 }
 
 /**
- * Overrides the client's options for commands: replies keep their types, only the store's time limit counts, and a
- * command that is still queued when that ends is not sent.
+ * Overrides the client's command options so that replies keep their types, only the store's timeout applies, and
+ * commands that time out while queued aren't sent.
  */
 function createCommandOptions(signal: () => AbortSignal, chainId?: symbol): CommandOptions {
   return { abortSignal: signal(), typeMapping: {}, timeout: undefined, asap: false, chainId };
@@ -158,23 +159,23 @@ function ofCluster(cluster: NodeRedisCluster): Kind {
     send(command, signal) {
       const [, , keys, first] = command;
       if (keys !== "0") return cluster.sendCommand(first, false, command, createCommandOptions(signal));
-      // A script without keys may write. Without this, the client could send it to a read-only replica.
+      // A keyless script may write, so don't let the client route it to a read-only replica.
       return sendTo(cluster.masters[0] as Master)(command, signal);
     },
     sendTogether: severalConnections("createCluster"),
     masters: async () =>
       [...cluster.masters].sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1)).map(sendTo),
-    // Any master will do, since every message is sent to all nodes.
+    // Any master works because messages are broadcast to all nodes.
     connect: () => tryServers(cluster.masters, async (master) => connect(await cluster.nodeClient(master))),
   };
 }
 
-/** A single connection, or a pool. `execute` calls a function with one of its connections. */
+/** Handles a single connection or a pool. `execute` passes a connection to its callback. */
 function ofNodes(client: NodeRedisClient, execute: NodeRedisPool["execute"]): Kind {
   return {
     send: (command, signal) => client.sendCommand(command, createCommandOptions(signal)),
     sendTogether(commands, signal) {
-      // With one chain id, the rest is not sent on a new connection if the first one breaks.
+      // Sharing a chain ID prevents the remaining commands from being sent on a new connection if this one drops.
       const chain = createCommandOptions(signal, Symbol("script and wait"));
       return execute((node) =>
         Promise.allSettled(commands.map((command) => node.sendCommand(command, chain))),
@@ -200,13 +201,13 @@ async function openNodeRedisSubscriber(
   { onMessage, onClose }: SubscriberEvents,
 ): Promise<Subscriber> {
   const own = await connect();
-  // With `reconnectStrategy: false`, every error ends the connection.
+  // With `reconnectStrategy: false`, every error closes the connection.
   own.on("error", onClose);
   own.on("end", onClose);
   const listener = (message: string, channel: string) => onMessage(channel, message);
   return {
     subscribe: (channel) => own.subscribe(channel, listener),
-    // Without the listener, node-redis would drop a subscription to the same channel that begins before the reply.
+    // Without `listener`, node-redis would also drop any new subscription to this channel made before the reply.
     unsubscribe: (channel) => void own.unsubscribe(channel, listener).catch(() => {}),
     close: () => own.destroy(),
   };
@@ -220,9 +221,9 @@ async function connect(client: NodeRedisNode): Promise<NodeRedisNode> {
     disableOfflineQueue: false,
     readonly: false,
   });
-  // Without this listener, an error would end the process.
+  // Without this listener, an error would crash the process.
   own.on("error", () => {});
-  // The connection must not keep a process alive. Waiting for a lock does, by a timer.
+  // Don't let this connection keep the process alive. A waiter's timer does that.
   own.unref();
   try {
     await own.connect();

@@ -1,4 +1,4 @@
-/** A client of either library. */
+/** An ioredis or node-redis client. */
 export interface Emitter {
   on(event: string | symbol, listener: (error: unknown) => void): unknown;
   off(event: string | symbol, listener: (error: unknown) => void): unknown;
@@ -7,7 +7,7 @@ export interface Emitter {
 /** Each client's latest error since it was last ready. Stores share it, so a client gets only one set of listeners. */
 const latestErrors = new WeakMap<object, Error | undefined>();
 
-/** Starts tracking the client's connection errors. It holds commands back while reconnecting, so they only time out. */
+/** Tracks connection errors. A reconnecting client queues commands, so callers would otherwise see only timeouts. */
 export function watchErrors(client: Emitter): void {
   if (latestErrors.has(client)) return;
   latestErrors.set(client, undefined);
@@ -21,13 +21,13 @@ interface NodeGlobals {
   readonly process?: { getBuiltinModule?(id: "node:events"): { readonly errorMonitor?: symbol } | undefined };
 }
 
-/** Records only system and TLS errors. Other errors may carry a command, including the password of a login. */
+/** Records only system and TLS errors. Other errors may include a command, such as a login with its password. */
 export function noteError(client: object, error: unknown): void {
   const reason = nodeErrorOf(error);
   if (typeof reason?.code === "string" && !("command" in reason)) latestErrors.set(client, reason);
 }
 
-/** Unwraps the error of an ioredis cluster. */
+/** Unwraps an ioredis cluster error. */
 export function nodeErrorOf(error: unknown): (Error & { readonly code?: unknown }) | undefined {
   return ((error as { lastNodeError?: unknown } | undefined)?.lastNodeError ?? error) as Error | undefined;
 }

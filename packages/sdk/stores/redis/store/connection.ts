@@ -3,7 +3,7 @@ import { HoldfastError } from "../../../core/index.ts";
 import { type Emitter, nodeErrorOf, noteError, watchErrors } from "./connection-errors.ts";
 import type { OpenSubscriber } from "./subscriber.ts";
 
-/** Sends one command and returns its reply, both unchanged. `signal` creates the signal that ends the wait for it. */
+/** Sends a command and returns the reply, modifying neither. `signal` creates the signal that aborts the wait. */
 export type Send = (command: readonly string[], signal: () => AbortSignal) => Promise<unknown>;
 
 /** Sends commands back to back on one connection and returns the outcome of each. */
@@ -12,37 +12,38 @@ export type SendTogether = (
   signal: () => AbortSignal,
 ) => Promise<readonly PromiseSettledResult<unknown>[]>;
 
-/** What the store needs from a client of either library. */
+/** The store's common interface to ioredis and node-redis. */
 export interface Connection {
-  /** The public function that was called, for errors. */
+  /** The public factory function's name, for error messages. */
   readonly maker: string;
   /** The server's host name, if the client knows it. */
   readonly host: unknown;
   readonly port: unknown;
   /** The prefix that the client or `send` adds to every key. */
   readonly keyPrefix: string;
-  /** True for a Redis Cluster, whose keys are spread over several masters. */
   readonly isCluster: boolean;
-  /** If the client cannot send commands at present: the reason, and what to do about it. */
+  /** If the client can't currently send commands, returns the reason and the fix. */
   unusable(): string | undefined;
   /** Why the client can't connect, if it's disconnected and has reported a reason. */
   connectionError(): Error | undefined;
-  /** Sends a command to the server with its first key, or without keys to any master. */
+  /** Sends a command to the server that owns its first key, or to any master if it has no keys. */
   readonly send: Send;
-  /** Sends several commands to the server with the first command's key. A string says why the client cannot do that. */
+  /**
+   * Sends commands to the server that owns the first command's key. If unsupported, this is a string explaining why.
+   */
   readonly sendTogether: SendTogether | string;
-  /** All masters, always in the same order. None if the client does not know them yet. */
+  /** Returns all masters in a stable order, or an empty list if they aren't known yet. */
   masters(): Promise<readonly Send[]>;
-  /** Opens a second connection for subscriptions. Missing if the client cannot. */
+  /** Opens a second connection for subscriptions, if supported. */
   readonly openSubscriber?: OpenSubscriber;
 }
 
-/** The hash slot of a key, with the client's prefix. */
+/** Returns a key's hash slot after applying the client's prefix. */
 export function slotOf({ keyPrefix }: Connection, key: string): number {
   return calculateSlot(keyPrefix + key);
 }
 
-/** Refuses a prefix with `{}`: Redis then ignores the hash tag behind it, so the keys of a lock get several slots. */
+/** Rejects a prefix with `{}`, which makes Redis ignore later hash tags and spreads a lock's keys across slots. */
 export function checkPrefix({ maker, keyPrefix, isCluster }: Connection): void {
   const brace = keyPrefix.indexOf("{");
   if (isCluster && brace >= 0 && keyPrefix[brace + 1] === "}")
@@ -52,7 +53,7 @@ export function checkPrefix({ maker, keyPrefix, isCluster }: Connection): void {
     );
 }
 
-/** Refuses a guarded write whose keys are in several slots. The keys of a lock always share one. */
+/** Rejects a guarded write whose keys span multiple slots. A lock's own keys always share a slot. */
 export function checkTogether(connection: Connection, keys: readonly string[]): void {
   const [first, ...others] = keys;
   if (first === undefined || !connection.isCluster) return;
@@ -65,8 +66,8 @@ export function checkTogether(connection: Connection, keys: readonly string[]): 
 }
 
 /**
- * Rejects a command at once if the server refuses the client's login. The client would keep reconnecting and hold the
- * command back, and report the refusal only to its `error` listeners.
+ * Rejects a command immediately if authentication fails. Otherwise the client would keep reconnecting with the command
+ * queued, and report the failure only to its `error` listeners.
  */
 export function failFast(client: object, isReady: () => boolean): <T>(reply: Promise<T>) => Promise<T> {
   const emitter = client as Emitter;

@@ -3,8 +3,8 @@ import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../
 import type { Connection, Send } from "./connection.ts";
 
 /**
- * Sends commands through the client. The client may queue a command and send it after its attempt has timed out;
- * scripts are safe to run late, see `Store`.
+ * Sends commands through the client, which may queue one and send it after the attempt has timed out. Scripts are safe
+ * to run late (see `Store`).
  *
  * @param sendAlone - Sends a single command.
  */
@@ -34,16 +34,16 @@ const NOT_THE_PROTOCOL = {
   isOutage: false,
 } as const;
 
-/** Whether a value has a type that scripts return. Options of the client can change the types of replies. */
+/** Whether a script could have returned this type. Client options can change reply types. */
 function isReply(value: unknown): value is Reply {
   if (Array.isArray(value)) return value.every(isReply);
   return value === null || typeof value === "string" || typeof value === "number";
 }
 
-/** Matches errors of the server, which begin with a code. Errors of the client or the system do not. */
+/** Server errors start with a code. Client and system errors don't. */
 const CODED = /^[A-Z][A-Z0-9]+( |$)/;
 
-/** Passes on only the message, since both clients attach the command with its keys and arguments to the error. */
+/** Keeps only the message, because both clients attach the command's keys and arguments to the error. */
 function decodeError(
   connection: Connection,
   thrown: unknown,
@@ -52,7 +52,7 @@ function decodeError(
   const { message = "", code } = (thrown ?? {}) as Partial<NodeJS.ErrnoException>;
   if (isSubscribed(message)) throw unusable(connection, ALREADY_SUBSCRIBED);
   if (/^(MOVED|ASK) /.test(message)) throw new HoldfastError("refused", OF_A_CLUSTER);
-  // The server's answer to a long command that arrives before the login.
+  // The server's reply to a long command sent before authentication.
   if (message.includes("unauthenticated")) return { error: "NOAUTH" };
   if (CODED.test(message)) return { error: message };
   if (message === "Command timed out") return { retry: "timeout", text: "the client's command timeout" };
@@ -68,7 +68,7 @@ function isSubscribed(message: string): boolean {
   return /only \(P(\|S)?\)SUBSCRIBE|in subscriber mode/.test(message);
 }
 
-/** The error of a client that cannot send commands at present. */
+/** Creates the error for a client that can't currently send commands. */
 export function unusable({ maker }: Connection, reason: string): HoldfastError {
   return new HoldfastError("invalid-argument", `${maker}: ${reason}`);
 }

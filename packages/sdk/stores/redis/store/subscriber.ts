@@ -10,7 +10,7 @@ export interface Subscriber {
 
 export interface SubscriberEvents {
   onMessage(channel: string, message: string): void;
-  /** Called when the connection breaks: messages can be missed from then on. */
+  /** Called when the connection drops, after which messages may be missed. */
   onClose(): void;
 }
 
@@ -26,7 +26,7 @@ interface SharedConnection {
   readonly channels: Map<string, Channel>;
 }
 
-/** Uses one connection for all subscriptions of a store. The first one opens it, the end of the last one closes it. */
+/** Shares one connection among a store's subscriptions. It opens with the first and closes after the last. */
 export function shareSubscriber(openSubscriber: OpenSubscriber): Listen {
   let current: SharedConnection | undefined;
 
@@ -83,7 +83,7 @@ export function shareSubscriber(openSubscriber: OpenSubscriber): Listen {
     });
 }
 
-/** Tries the servers in turn, starting with a random one, and returns the first success. Rejects with the last error. */
+/** Tries each server, starting at a random one. Returns the first success or rejects with the last error. */
 export async function tryServers<Server, T>(
   servers: readonly Server[],
   attempt: (server: Server) => Promise<T>,

@@ -10,18 +10,18 @@ import { type Connection, checkPrefix, checkTogether, type Send, slotOf } from "
 import { sendOver, unusable } from "./send.ts";
 import { shareSubscriber } from "./subscriber.ts";
 
-/** Only Upstash supports key locking. Other servers would refuse the first script of every new client. */
+/** Only Upstash supports key locking. Other servers would reject every new client's first script. */
 function isUpstash({ host }: Connection): boolean {
   return typeof host === "string" && host.endsWith(".upstash.io");
 }
 
-/** A cluster, or a client of Sentinel, has no single address. */
+/** Cluster and Sentinel clients have no single address. */
 function addressOf({ host, port }: Connection): string | undefined {
   if (typeof host !== "string") return undefined;
   return typeof port === "number" ? `${host}:${port}` : host;
 }
 
-/** A store over a client's connection, with a second connection for notifications. */
+/** Creates a store on the client's connection, with a second connection for notifications. */
 export function tcpStore(connection: Connection, options: StoreTiming): Store {
   const { maker, openSubscriber, sendTogether } = connection;
   checkPrefix(connection);
@@ -37,7 +37,7 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
       listen: openSubscriber && shareSubscriber(openSubscriber),
       traits: { joined: true, refusesKeyLocking: !isUpstash(connection) },
       scan: (ask) => ({
-        // The cursor is "master.cursor", since the masters of a cluster are scanned in turn.
+        // The cursor format is "master.cursor" because cluster masters are scanned sequentially.
         async scan(cursor, pattern, count, options = {}) {
           const { keyPrefix } = connection;
           const [left = "0", right] = cursor.split(".");
